@@ -84,7 +84,7 @@ fn identified_rows(arguments: &mut Map<String, Value>) -> Vec<&mut Value> {
         match key.as_str() {
             "blocks" => rows.extend(items(value)),
             "attachments" => {
-                attached.extend(items(value).filter_map(|it| it.get_mut("blocks")).flat_map(items))
+                attached.extend(items(value).filter_map(|it| it.get_mut("blocks")).flat_map(items));
             }
             _ => {}
         }

@@ -277,8 +277,8 @@ refusals! {
     NoSuchInteraction = 79, "no_such_interaction", "Este comando ou clique não existe, ou tem mais de meia hora.",
         "There is no such command or press, or it is older than half an hour.";
     /// The bot has answered other bots too often.
-    BotLoop = 80, "bot_loop", "Este bot já respondeu a outros bots 30 vezes neste minuto. Talvez estejam respondendo um ao outro.",
-        "This bot has answered other bots 30 times in this minute. They may be answering each other.";
+    BotLoop = 80, "bot_loop", "Este bot já respondeu a outros bots 30 vezes em um minuto, ou 300 em uma hora. Talvez estejam respondendo um ao outro.",
+        "This bot has answered other bots 30 times in a minute, or 300 times in an hour. They may be answering each other.";
 }
 
 /// An outcome as one byte. It is part of the state's digest.

@@ -21,6 +21,7 @@ use papo_wire::reply::{Reply, SyncPage};
 use papo_wire::request::{Body, Request};
 use tokio::time::{Instant, sleep_until};
 
+use self::bots::Account;
 pub(crate) use self::bots::BotItem;
 use super::changes::Read;
 use super::people::Person;
@@ -67,10 +68,7 @@ pub(crate) struct LogReader {
     bearer: String,
     user: String,
     form: Form,
-    /// Whether the account is known to be no bot.
-    is_person: bool,
-    /// Whether `listen` was sent.
-    has_introduced_bot: bool,
+    account: Account,
     person: Person,
     position: Position,
     /// The highest index that the next read must reflect.
@@ -121,8 +119,7 @@ impl LogReader {
             bearer: bearer.to_owned(),
             user,
             form,
-            is_person: !bearer.starts_with(TOKEN_PREFIX),
-            has_introduced_bot: false,
+            account: if bearer.starts_with(TOKEN_PREFIX) { Account::Unknown } else { Account::Person },
             person,
             position,
             seen: logged_in.max(position.index),

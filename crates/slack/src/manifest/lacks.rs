@@ -9,7 +9,7 @@ use crate::fields::Origin::Slack;
 /// The events that bots get.
 const EVENTS: &str = "app_mention member_joined_channel message.channels message.groups message.im message.mpim \
                       reaction_added reaction_removed";
-/// The scopes whose main methods or events exist.
+/// The scopes whose main methods or events exist, separated by spaces.
 pub const SCOPES: &str = "app_mentions:read channels:history channels:join channels:read chat:write chat:write.public commands \
                       connections:write files:read files:write groups:history groups:read im:history im:read im:write incoming-webhook \
                       mpim:history mpim:read mpim:write reactions:read reactions:write team:read users:read";

@@ -9,7 +9,7 @@ use serde::Serialize;
 use serde_json::Value;
 use thiserror::Error;
 
-pub use self::lacks::{Kind, Lack};
+pub use self::lacks::{Kind, Lack, SCOPES};
 use crate::fields::Origin::Slack;
 use crate::fields::one_line;
 

@@ -13,15 +13,20 @@ use crate::log::Index;
 const PERIOD: Duration = Duration::from_mins(1);
 /// The most answers to other bots in one period.
 const ANSWERS_TO_BOTS: u32 = 30;
+/// The same for bots that answer slowly. An event of a person begins this count anew.
+const LONG_PERIOD: Duration = Duration::from_hours(1);
+const ANSWERS_IN_LONG_PERIOD: u32 = 300;
 /// How many messages one event of a person allows.
 const ANSWERS_TO_PROMPT: u32 = 3;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Allowance {
     period_began: WallTime,
-    /// The events of other bots in this period that no message has followed.
+    /// The messages of other bots in this period that no message has followed.
     unanswered: u32,
     answers_to_bots: u32,
+    long_period_began: WallTime,
+    answers_in_long_period: u32,
     recent: Prompts,
     /// These lapse once the bot has heard them, so a backlog can be answered in full.
     earlier: Prompts,
@@ -37,21 +42,36 @@ struct Prompts {
 impl Allowance {
     pub(super) fn new(now: WallTime) -> Self {
         let none = Prompts::default();
-        Self { period_began: now, unanswered: 0, answers_to_bots: 0, recent: none, earlier: none }
-    }
-
-    /// Returns the allowance at a later time, when the bot has heard everything up to `position`.
-    pub(super) fn at(self, now: WallTime, position: Index) -> Self {
-        if now < self.period_began.plus(PERIOD) {
-            self
-        } else if position < self.earlier.last {
-            Self { recent: self.recent, earlier: self.earlier, ..Self::new(now) }
-        } else {
-            Self { earlier: self.recent, ..Self::new(now) }
+        Self {
+            period_began: now,
+            unanswered: 0,
+            answers_to_bots: 0,
+            long_period_began: now,
+            answers_in_long_period: 0,
+            recent: none,
+            earlier: none,
         }
     }
 
+    /// Returns the allowance at a later time, when the bot has heard everything up to `position`.
+    pub(super) fn at(mut self, now: WallTime, position: Index) -> Self {
+        if self.long_period_began.plus(LONG_PERIOD) <= now {
+            self.long_period_began = now;
+            self.answers_in_long_period = 0;
+        }
+        if self.period_began.plus(PERIOD) <= now {
+            self.period_began = now;
+            self.unanswered = 0;
+            self.answers_to_bots = 0;
+            if self.earlier.last <= position {
+                self.earlier = std::mem::take(&mut self.recent);
+            }
+        }
+        self
+    }
+
     pub(super) const fn hear_prompt(&mut self, entry: Index) {
+        self.answers_in_long_period = 0;
         self.recent.last = entry;
         self.recent.answers_left = self.recent.answers_left.saturating_add(ANSWERS_TO_PROMPT);
     }
@@ -70,7 +90,9 @@ impl Allowance {
             self.recent.answers_left -= 1;
         } else if follows_bot {
             self.answers_to_bots += 1;
-            return self.answers_to_bots <= ANSWERS_TO_BOTS;
+            self.answers_in_long_period += 1;
+            return self.answers_to_bots <= ANSWERS_TO_BOTS
+                && self.answers_in_long_period <= ANSWERS_IN_LONG_PERIOD;
         }
         true
     }

@@ -81,7 +81,7 @@ impl ChatState {
         let conversation = conversation.id(context.index);
         let author = self.apps.listeners.get(&context.author).copied();
         let is_message = operation.text().is_some();
-        if author == Some(Listener::Stream) {
+        if is_message && author == Some(Listener::Stream) {
             self.assume_answer(context.author, conversation);
         } else if is_message && let Some(allowance) = self.allowance_of(context.author, context) {
             allowance.write();
@@ -89,7 +89,7 @@ impl ChatState {
         for bot in self.listeners_in(conversation).into_iter().filter(|bot| *bot != context.author) {
             if author.is_none() {
                 self.prompt(bot, context);
-            } else if let Some(allowance) = self.allowance_of(bot, context) {
+            } else if is_message && let Some(allowance) = self.allowance_of(bot, context) {
                 allowance.hear_bot();
             }
         }

@@ -16,6 +16,14 @@ use super::{Form, Item, LogReader};
 /// The most events of one read. All of them are sent at once, so that none waits in the gateway while it is being erased.
 const EVENTS: usize = 50;
 
+/// Whose stream of records it is. Only a chat that has commands tells.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Account {
+    Unknown,
+    Person,
+    Bot,
+}
+
 /// An event for a bot.
 pub(crate) struct BotItem {
     pub(crate) event: BotEvent,
@@ -77,26 +85,35 @@ impl LogReader {
         since: Index,
         upto: Index,
     ) -> Option<(Vec<(Index, Item)>, Index)> {
-        if self.is_person {
+        if self.account == Account::Person {
             return Some((Vec::new(), upto));
         }
         self.seen = self.seen.max(upto);
+        if self.account == Account::Unknown && !self.chat_has_commands().await? {
+            return Some((Vec::new(), upto));
+        }
         let page = match self.ask_for_bot(since).await {
-            Ok(page) => page,
-            Err(failure) if failure.reason.is_worth_a_retry() => return None,
-            // A chat whose upgrade is unfinished may not know the read, and has no commands.
-            Err(failure) => {
-                self.is_person = failure.reason == Refusal::NotABot.into();
+            Err(failure) if failure.reason == Refusal::NotABot.into() => {
+                self.account = Account::Person;
                 return Some((Vec::new(), upto));
             }
+            page => page.ok()?,
         };
-        if !page.reply.listens && !std::mem::replace(&mut self.has_introduced_bot, true) {
+        if std::mem::replace(&mut self.account, Account::Bot) == Account::Unknown && !page.reply.listens {
             // Events must flow even while nothing can be written, so the answer is not awaited.
             drop(self.feed.people.call(self.request(Body::Write(Listen::new(false).into()))));
         }
         let complete = upto.min(page.reply.upto);
         let items = page.into_items().map(|item| (item.event.index, Item::Bot(item)));
         Some((items.collect(), complete))
+    }
+
+    /// Brokers of earlier releases take an unknown read for a write, so it would wait whenever writes do.
+    async fn chat_has_commands(&self) -> Option<bool> {
+        match self.call(Body::Features).await.answer {
+            Err(failure) if failure.reason.is_worth_a_retry() => None,
+            answer => Some(matches!(answer, Ok(Answer::Features(features)) if features.offers("bot_events"))),
+        }
     }
 
     async fn ask_for_bot(&self, since: Index) -> Result<Page, Failure> {

@@ -55,7 +55,7 @@ pub(super) async fn send(call: &Call<'_>, place: &Place, files: &[String]) -> Re
         }
         warnings.push(warning);
     };
-    warnings.extend(add_controls(call, &sent["index"], &sent["index"]).await?);
+    warnings.extend(add_controls(call, &sent["index"], &sent["index"]).await);
     let mut answer = describe(place, &sent, data["message"].as_str().unwrap_or_default());
     if !data["reply_to"].is_null() {
         answer["message"]["thread_ts"] = arguments.get("thread_ts").into();
@@ -73,13 +73,9 @@ fn with_warnings(mut answer: Value, warnings: &[&str]) -> Value {
 
 /// Gives a message the call's buttons and menus, and returns any warning. `revision` is the entry with its text.
 ///
-/// That text names the controls, which is all that earlier releases made of them. So a plain token hears of no refusal.
-async fn add_controls(
-    call: &Call<'_>,
-    target: &Value,
-    revision: &Value,
-) -> Result<Option<&'static str>, Refused> {
-    let Some(interactive) = &call.arguments.interactive else { return Ok(None) };
+/// After an error, Slack's clients would post the message again. A plain token gets no warning either, as from earlier releases.
+async fn add_controls(call: &Call<'_>, target: &Value, revision: &Value) -> Option<&'static str> {
+    let interactive = call.arguments.interactive.as_ref()?;
     let keys = json!({
         "target": target,
         "revision": revision,
@@ -87,14 +83,8 @@ async fn add_controls(
         "caption": interactive.caption,
         "blocks": call.arguments.blocks,
     });
-    let is_whole = match call.write("controls", keys, 0).await {
-        // The message is stored, whatever has become of its controls.
-        Err(refused) if refused.failure.reason.is_worth_a_retry() => {
-            return Err(Failure::new(None, Reason::Unknown).into());
-        }
-        result => result.is_ok() && !interactive.is_cut,
-    };
-    Ok((call.has_slack_ids && !is_whole).then_some("controls_left_out"))
+    let is_whole = call.write("controls", keys, 0).await.is_ok() && !interactive.is_cut;
+    (call.has_slack_ids && !is_whole).then_some("controls_left_out")
 }
 
 pub(super) async fn update(call: &Call<'_>) -> Result<Value, Error> {
@@ -112,7 +102,7 @@ pub(super) async fn update_at(call: &Call<'_>, place: &Place, ts: &str) -> Resul
     let edit = json!({ "target": target["index"], "message": text, "color": color });
     let edited =
         call.write("edit", edit, 0).await.map_err(Error::naming(Refusal::Denied, "cant_update_message"))?;
-    let warning = add_controls(call, &target["index"], &edited["index"]).await?;
+    let warning = add_controls(call, &target["index"], &edited["index"]).await;
     let mut answer = describe(place, &target, text);
     answer["text"] = text.into();
     Ok(with_warnings(answer, warning.as_slice()))

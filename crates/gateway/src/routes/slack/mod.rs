@@ -23,6 +23,7 @@ use axum::body::Body;
 use axum::http::Method as Verb;
 use axum::http::request::Parts;
 use axum::response::{IntoResponse, Response};
+use papo_slack::manifest::SCOPES;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 use strum::{EnumString, VariantNames};
@@ -105,7 +106,8 @@ pub(super) async fn serve(web: &Web, visitor: Visitor, head: &Parts, name: &str,
     } else {
         answer(web, visitor, head, name, body).await.map(|mut answer| {
             answer["ok"] = true.into();
-            let scopes = (name == "auth.test").then_some([("x-oauth-scopes", users::SCOPES)]);
+            // Papo has no scopes, but Errbot does not start without them.
+            let scopes = (name == "auth.test").then(|| [("x-oauth-scopes", SCOPES.replace(' ', ","))]);
             (scopes, Json(answer)).into_response()
         })
     };

@@ -1,6 +1,6 @@
 //! Answers to commands and presses: in an acknowledgement, at a `response_url`, or by `chat.postEphemeral`.
 
-use std::time::SystemTime;
+use std::time::{Duration, SystemTime};
 
 use axum::body::Bytes;
 use axum::http::request::Parts;
@@ -11,6 +11,7 @@ use papo_core::log::Index;
 use papo_slack::PayloadError;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
+use tokio::time::{Instant, sleep};
 
 use super::call::{Call, Caller, media_type};
 use super::error::Error;
@@ -24,6 +25,10 @@ use crate::routes::refused::Refused;
 
 /// The name of the path of every `response_url`.
 pub(super) const METHOD: &str = "interactions.respond";
+
+/// For how long an acknowledgement is repeated during an outage. Until it is logged, the command could be delivered again.
+const PATIENCE: Duration = Duration::from_mins(2);
+const AGAIN: Duration = Duration::from_millis(200);
 
 /// The right to answer one command or press.
 #[derive(Serialize, Deserialize)]
@@ -64,7 +69,13 @@ impl ResponseTicket {
     /// Handles the acknowledgement of an envelope. That of a command may hold the answer.
     pub(super) async fn acknowledged(self, caller: Caller, answer: Option<Bytes>) {
         let result = async {
-            self.acknowledge(&caller).await?;
+            let deadline = Instant::now() + PATIENCE;
+            while let Err(error) = self.acknowledge(&caller).await.map_err(Error::from) {
+                if !error.may_pass() || deadline < Instant::now() {
+                    return Err(error);
+                }
+                sleep(AGAIN).await;
+            }
             let Some(body) = answer else { return Ok(()) };
             let headers = HeaderMap::new();
             let call = Call::parse(caller, &headers, "", body, "application/json").await?;

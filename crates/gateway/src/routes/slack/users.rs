@@ -9,11 +9,6 @@ use super::error::Error;
 use super::names::{NOBODY, Names, find_person, split_id};
 use super::shapes::with_cursor;
 
-/// Papo has no scopes, but Errbot does not start without this list. It names what the methods and events amount to.
-pub(super) const SCOPES: &str = "app_mentions:read,channels:history,channels:join,channels:read,chat:write,commands,\
-    files:read,files:write,groups:history,groups:read,im:history,im:read,im:write,mpim:history,mpim:read,mpim:write,\
-    reactions:read,reactions:write,team:read,users:read";
-
 /// What stands where Slack has the first part of a workspace's address.
 pub(super) const DOMAIN: &str = "papo";
 

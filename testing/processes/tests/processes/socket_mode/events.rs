@@ -66,13 +66,13 @@ fn a_backlog_lacks_only_what_is_erased_lost_or_skipped() {
     chat.ask("delete", &json!({ "target": deleted }));
     chat.ask("publish", &json!({ "channel": "cofre", "message": "secret" }));
     chat.ask("remove", &json!({ "channel": "cofre", "user": "robo" }));
-    (0..160).for_each(|number| drop(chat.say(&number.to_string())));
-    chat.wait_for_status(false, 162);
+    (0..310).for_each(|number| drop(chat.say(&number.to_string())));
+    chat.wait_for_status(false, 312);
     let mut socket = chat.connect();
     assert_eq!(socket.read()["payload"], first["payload"]);
     assert_eq!(socket.read()["payload"]["event"]["subtype"], "message_deleted");
     // More than may be in flight, and none is acknowledged: only pongs let the rest follow.
-    for number in 0..160 {
+    for number in 0..310 {
         assert_eq!(socket.read()["payload"]["event"]["text"], number.to_string());
     }
     drop(socket);

@@ -88,7 +88,7 @@ fn controls_are_erased_with_the_text_of_their_message() {
                     service,
                     json!({"target": target, "message": "Feito", "caption": "Aprovar"}),
                 )
-                .unwrap()
+                .unwrap();
             }
         }
         assert_eq!(shown(chat, "bia", target), Value::Null, "{service}");

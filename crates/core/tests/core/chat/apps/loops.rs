@@ -61,3 +61,23 @@ fn a_bot_that_hears_no_other_may_write_as_much_as_it_likes() {
         say(chat, "robo", "geral", "alerta");
     }
 }
+
+#[test]
+fn a_slow_loop_stops_within_the_hour() {
+    let chat = &mut team_with_bots(2);
+    let refused = BOTS[..2].iter().cycle().take(1000).position(|bot| {
+        pass(chat, 3);
+        chat.tries(bot, "publish", json!({"channel": "geral", "message": "eco"})) == Err(Refusal::BotLoop)
+    });
+    assert!(refused.is_some_and(|count| count >= 600), "{refused:?}");
+}
+
+#[test]
+fn a_bot_that_streams_its_answer_by_edits_holds_back_no_other() {
+    let chat = &mut team_with_bots(2);
+    let answer = say(chat, "eco", "geral", "Um");
+    for _ in 0..100 {
+        chat.must("eco", "edit", json!({"target": answer, "message": "Um momento"}));
+        say(chat, "robo", "geral", "alerta");
+    }
+}

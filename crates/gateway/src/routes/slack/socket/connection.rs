@@ -1,6 +1,6 @@
 //! The WebSocket of one bot: envelopes and pings go out, and acknowledgements and pongs come in.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 use std::convert::Infallible;
 use std::pin::pin;
 use std::time::Duration;
@@ -84,6 +84,8 @@ pub(super) struct Connection {
     /// The bytes that were sent since a held page last got its pong.
     burst: usize,
     awaited: BTreeMap<u64, Awaited>,
+    /// The times of the last commands and presses that were sent. A shift that begins after an outage reads them again.
+    interactions: VecDeque<String>,
     held_page: Option<HeldPage>,
 }
 
@@ -100,6 +102,7 @@ impl Connection {
             in_flight: InFlight::default(),
             burst: 0,
             awaited: BTreeMap::new(),
+            interactions: VecDeque::new(),
             held_page: None,
         }
     }
@@ -248,7 +251,7 @@ impl Connection {
         while let Some(item) = page.items.pop_front_if(|item| self.burst < BURST || item.event.index == last)
         {
             last = item.event.index;
-            if !item.is_late() {
+            if !item.is_late() && !self.interactions.contains(&item.event.timestamp) {
                 let envelopes = self.envelopes(&item, &page.names);
                 self.burst += envelopes.iter().map(String::len).sum::<usize>();
                 texts.extend(envelopes);
@@ -270,6 +273,7 @@ impl Connection {
                 let ticket = ResponseTicket::new(token, *has_slack_ids, item);
                 payload["response_url"] = ticket.address(web, root).into();
                 self.awaited.insert(number, Awaited { ticket, is_command });
+                self.interactions.push_front(item.event.timestamp.clone());
             }
             // Some programs discard retries, so a backlog must not look like one.
             let mut envelope = json!({
@@ -282,6 +286,7 @@ impl Connection {
             envelope["payload"] = payload;
             texts.push(envelope.to_string());
         }
+        self.interactions.truncate(MAX_AWAITED);
         while self.awaited.len() > MAX_AWAITED {
             self.awaited.pop_first();
         }

@@ -10,7 +10,7 @@ use papo_core::log::Index;
 
 const PATIENCE: Duration = Duration::from_secs(3);
 /// No further page of events is read while this many envelopes lack an acknowledgement.
-const MAX_UNACKNOWLEDGED: usize = 100;
+const MAX_UNACKNOWLEDGED: usize = 250;
 /// Nor while the position is this many envelopes behind.
 const MAX_ENVELOPES: usize = 2000;
 
