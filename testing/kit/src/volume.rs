@@ -70,7 +70,8 @@ impl Volume {
         let shrink = || {
             let disk = statvfs(&self.path)?;
             let used = (disk.f_blocks - disk.f_bfree) * disk.f_frsize;
-            self.remount(MountFlags::empty(), &format!("size={}", used + left))
+            // The size 0 would mean no limit.
+            self.remount(MountFlags::empty(), &format!("size={}", (used + left).max(1)))
         };
         // The volume cannot be smaller than its content, and a process may write to it in the meantime.
         (0..TRIES).find_map(|_| shrink().ok()).map_or_else(shrink, Ok)
@@ -178,10 +179,12 @@ mod tests {
         let volume = Volume::over(&path, SIZE).expect("it was tried");
         let mut file = fs::File::create(path.join("log")).expect("there is room");
         let writer = std::thread::spawn(move || {
-            while io::Write::write_all(&mut file, &[0; 16]).is_ok() {}
-            file.metadata().expect("it is open").len()
+            (0..SIZE / 16).try_for_each(|_| io::Write::write_all(&mut file, &[0; 16]))
         });
         volume.leave(0).expect("it is ours");
-        assert!(writer.join().expect("it ends") < SIZE);
+        assert_eq!(
+            writer.join().expect("it ends").expect_err("it is full").kind(),
+            io::ErrorKind::StorageFull
+        );
     }
 }
