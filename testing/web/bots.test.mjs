@@ -38,11 +38,13 @@ test('a bot’s command may begin with a digit, and is neither built in nor a pa
 test('a command is followed until it ends, whether its signal comes early, late or never', async () => {
   const { session, gateway, run, states } = await open();
   run();
+  await session.answer('deadline', { deadline: 7 });
   gateway.tell(signal(101, 'answered'));
   await session.answer('run_command', stored(101));
   assert.deepEqual(states(), []);
 
   run();
+  await session.answer('deadline', { deadline: 7 });
   await session.answer('run_command', stored(102));
   assert.deepEqual(states(), ['waiting']);
   for (const [state, shown] of [['waiting', 'slow'], ['expired', 'expired']]) {
@@ -58,7 +60,9 @@ for (const [receipt, state] of [[{ spent: true }, 'unsent'], [{ found: 101 }, 'w
   test(`a command without an answer is withdrawn and never repeated: ${state}`, async () => {
     const { session, client, gateway, run, states } = await open();
     const running = run();
-    const [{ request_id }] = session.open('run_command');
+    await session.answer('deadline', { deadline: 7 });
+    const [{ request_id, deadline }] = session.open('run_command');
+    assert.equal(deadline, 7);
     gateway.break();
     await assert.rejects(run(), { reason: 'offline' });
     await session.wait(1000);
@@ -70,10 +74,21 @@ for (const [receipt, state] of [[{ spent: true }, 'unsent'], [{ found: 101 }, 'w
   });
 }
 
+test('a command is not given to a silent connection', async () => {
+  const { session, run } = await open();
+  const refused = assert.rejects(run(), { reason: 'offline' });
+  assert.deepEqual(session.open('run_command'), []);
+  await session.wait(10_000);
+  await refused;
+  assert.deepEqual(session.open('run_command'), []);
+});
+
 test('a pending control takes no second press, and a refused choice is taken back', async () => {
   const { session, client: { interactions }, conversation, states } = await open();
   const menu = { ...APPROVE, value: 'a', options: [{ label: 'A', value: 'a' }, { label: 'B', value: 'b' }] };
   for (let n = 0; n < 2; n++) interactions.press({ conversation, key: '7', bot: 'ci', target: 7 }, menu, menu.options[1]);
+  assert.equal(session.open('deadline').length, 1);
+  await session.answer('deadline', { deadline: 7 });
   assert.deepEqual([session.open('press').length, interactions.choiceIn(menu)], [1, 'b']);
   await session.answer('press', { event: 'answer', outcome: 'refused', reason: 'bot_gone' });
   assert.deepEqual([states(), interactions.choiceIn(menu)], [['refused'], 'a']);

@@ -317,6 +317,8 @@ test('a bot’s controls follow its updates, and a command on a lost connection 
   await eventually(() => assert.ok(client.connection.takesWrites));
   let isStored;
   client.interactions.run({ conversation }, { name: 'deploy', bot: 'ci' }, '').then((result) => (isStored = result), () => (isStored = false));
+  // The command leaves once its own deadline has come, which is before this one.
+  await client.connection.ask('deadline');
   tab.cut();
   tab.mend();
   await eventually(() => assert.notEqual(isStored, undefined));

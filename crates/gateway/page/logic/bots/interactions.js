@@ -1,7 +1,7 @@
 import { RequestError, UNDECIDED } from '../connection.js';
 import { isolate } from '../names.js';
 import { newId } from '../outbox.js';
-import { pause } from '../waits.js';
+import { pause, within } from '../waits.js';
 
 /** @typedef {import('./controls.js').Control} Control */
 /** @typedef {{conversation: import('../store.js').Conversation, thread?: number}} Place */
@@ -27,6 +27,8 @@ import { pause } from '../waits.js';
 const FRESH = 400;
 const POLL = 4000;
 const RETRY = 1500;
+/** How long the gateway may take to name a deadline. */
+const PATIENCE = 10_000;
 /** For this long, an ephemeral message counts as the answer to a press. */
 const RECENT = 30_000;
 /** The most ended interactions that are remembered. */
@@ -166,15 +168,25 @@ export class Interactions {
   async #send(interaction, service, keys) {
     const { connection } = this.#client;
     connection.check();
-    if (!connection.takesWrites) throw new RequestError({ reason: 'offline' });
+    const deadline = await this.#askDeadline();
     const [request_id, after] = [newId(), connection.index];
     try {
-      this.#follow(interaction, (await connection.askOnce(service, { ...keys, request_id })).index, POLL);
+      this.#follow(interaction, (await connection.askOnce(service, { ...keys, request_id, deadline })).index, POLL);
     } catch (/** @type {any} */ failure) {
       if (!DOUBTFUL.includes(failure.reason)) throw failure;
       this.#set(interaction, 'unsure');
       await this.#withdraw(interaction, request_id, after);
     }
+  }
+
+  /** Returns the time after which the gateway refuses the request. Fails if the connection is silent. @returns {Promise<number>} */
+  async #askDeadline() {
+    const { connection } = this.#client;
+    // Timers stand still while a device sleeps.
+    const end = Date.now() + PATIENCE;
+    const answer = connection.takesWrites && await within(connection.askOnce('deadline', {}), PATIENCE);
+    if (!answer || Date.now() > end) throw new RequestError({ reason: 'offline' });
+    return answer.deadline;
   }
 
   /**

@@ -8,6 +8,7 @@
 mod bundle;
 mod compatibility;
 mod counts;
+mod deadline;
 mod emoji;
 mod fan_out;
 pub(super) mod files;

@@ -44,7 +44,7 @@ use tungstenite::{Message, Utf8Bytes};
 use super::compatibility::{Filtered, Understands};
 use super::counts::Due;
 use super::relay::Relay;
-use super::{fan_out, manifest, tree};
+use super::{deadline, fan_out, manifest, tree};
 use crate::admission::limits::Place;
 use crate::admission::meter::Meter;
 use crate::admission::problems::Problem;
@@ -418,7 +418,7 @@ async fn send_parts(socket: &mut Socket, event: Utf8Bytes) -> io::Result<()> {
 /// What has become of a page's request.
 enum Taken {
     Forwarded,
-    /// The gateway's own answer to `preview`, or an error event.
+    /// The gateway's own answer, or an error event.
     Answered(String),
     /// The keys of `slack_manifest`, whose parsing must wait for its turn.
     Manifest(Value),
@@ -428,6 +428,9 @@ enum Taken {
 fn take(person: &Person, relay: &mut Relay, text: &str) -> Taken {
     match json::ask(text) {
         Ok((id, ask)) => {
+            if let Some(refusal) = deadline::refusal(&id, &ask, text) {
+                return Taken::Answered(refusal);
+            }
             if relay.asked(&id, &ask) {
                 let bytes =
                     size_of::<papo_wire::request::Request>() + text.len() + text.split(',').count() * VALUE;
@@ -450,6 +453,8 @@ fn take(person: &Person, relay: &mut Relay, text: &str) -> Taken {
             }
             let answer = if request["service"] == "preview" {
                 tree::preview(&request)
+            } else if request["service"] == deadline::NAME {
+                Ok(deadline::answer(&request))
             } else {
                 Err(mistake.to_string())
             };

@@ -143,3 +143,19 @@ fn an_event_stream_brings_commands_and_presses_among_its_records() {
         "answered"
     );
 }
+
+#[test]
+fn a_command_that_reaches_the_gateway_after_its_deadline_never_runs() {
+    let chat = Chat::start();
+    let mut socket = chat.connect();
+    let mut page = chat.gateway.open(&chat.gateway.register("bia"), &Value::Null);
+    page.say(&json!({ "service": "deadline", "request_id": "1" }));
+    let deadline = page.event("deadline")["deadline"].as_u64().unwrap();
+    for (text, deadline, outcome) in
+        [("late", deadline - 20_000_000, "refused"), ("in time", deadline, "stored")]
+    {
+        page.say(&json!({ "service": "run_command", "channel": "ops", "name": "deploy", "text": text, "deadline": deadline }));
+        assert_eq!(page.event("answer")["outcome"], outcome);
+    }
+    assert_eq!(socket.payload()["text"], "in time");
+}
