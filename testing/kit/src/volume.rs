@@ -8,12 +8,15 @@ use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
+use std::time::{Duration, Instant};
 
 use rustix::fs::statvfs;
 use rustix::mount::{MountFlags, mount_remount};
 
 /// How often shrinking a volume in use is tried.
 const TRIES: usize = 10_000;
+/// How long a volume may stay busy after its last file was closed.
+const BUSY: Duration = Duration::from_secs(10);
 
 /// A mounted volume. It is unmounted when this is dropped.
 #[derive(Debug)]
@@ -90,7 +93,16 @@ impl Volume {
     /// # Errors
     /// If the system refuses.
     pub fn forbid_writing(&self) -> io::Result<()> {
-        self.remount(MountFlags::RDONLY, "")
+        let deadline = Instant::now() + BUSY;
+        loop {
+            match self.remount(MountFlags::RDONLY, "") {
+                // A program that another thread is starting shares this process's files for a moment.
+                Err(error) if error.kind() == io::ErrorKind::ResourceBusy && Instant::now() < deadline => {
+                    std::thread::yield_now()
+                }
+                result => return result,
+            }
+        }
     }
 
     /// Calls the system itself, because a busy volume grows in the time that the program `mount` takes to start.
