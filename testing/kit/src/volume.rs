@@ -98,7 +98,7 @@ impl Volume {
             match self.remount(MountFlags::RDONLY, "") {
                 // A program that another thread is starting shares this process's files for a moment.
                 Err(error) if error.kind() == io::ErrorKind::ResourceBusy && Instant::now() < deadline => {
-                    std::thread::yield_now()
+                    std::thread::yield_now();
                 }
                 result => return result,
             }

@@ -219,7 +219,8 @@ test('unread threads of several conversations are one list, whose messages stay 
 });
 
 test('a row that is drawn again keeps its elements, and only the listeners of its latest state', async (context) => {
-  const page = await arrive(context, 'Uli');
+  // The page's routes do not see what a service worker fetches.
+  const page = await arrive(context, 'Uli', { serviceWorkers: 'block' });
   // A gateway serves the modules only as one joined script.
   const body = readFileSync(new URL('../../../crates/gateway/page/dom.js', import.meta.url));
   await page.route('**/dom.js', (route) => route.fulfill({ contentType: 'text/javascript', body }));
