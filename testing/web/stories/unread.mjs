@@ -219,13 +219,11 @@ test('unread threads of several conversations are one list, whose messages stay 
 });
 
 test('a row that is drawn again keeps its elements, and only the listeners of its latest state', async (context) => {
-  // The page's routes do not see what a service worker fetches.
-  const page = await arrive(context, 'Uli', { serviceWorkers: 'block' });
+  const page = await arrive(context, 'Uli');
   // A gateway serves the modules only as one joined script.
-  const body = readFileSync(new URL('../../../crates/gateway/page/dom.js', import.meta.url));
-  await page.route('**/dom.js', (route) => route.fulfill({ contentType: 'text/javascript', body }));
-  const outcome = await page.evaluate(async () => {
-    const { button, h, reconcile } = await import(new URL('dom.js', document.baseURI));
+  const source = readFileSync(new URL('../../../crates/gateway/page/dom.js', import.meta.url), 'utf8').replaceAll(/^export /gm, '');
+  const dom = await page.evaluateHandle(`(() => { ${source}; return { button, h, reconcile }; })()`);
+  const outcome = await dom.evaluate(({ button, h, reconcile }) => {
     const [list, pressed] = [h('ul'), []];
     const create = (state) => h('li', null, h('span', null, button('OK', state === 'inert' ? null : () => pressed.push(state))));
     const buttons = ['first', 'second', 'inert'].map((state) => {
