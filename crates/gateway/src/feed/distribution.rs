@@ -98,7 +98,7 @@ fn size_of_answer(outcome: &RequestOutcome) -> usize {
     }
 }
 
-fn size_as_json(value: &impl Serialize) -> usize {
+pub(crate) fn size_as_json(value: &impl Serialize) -> usize {
     struct Length(usize);
     impl Write for Length {
         fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {

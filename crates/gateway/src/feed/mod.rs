@@ -25,6 +25,7 @@ use self::arrivals::Arrivals;
 pub(crate) use self::arrivals::Turn;
 pub(crate) use self::bookmark::{Bookmark, Shift};
 pub(crate) use self::changes::Changes;
+pub(crate) use self::distribution::size_as_json;
 pub(crate) use self::log_reader::{BotItem, Form, Item, LogReader};
 pub(crate) use self::lookahead::{Lookahead, Upcoming};
 pub(crate) use self::lookups::Found;

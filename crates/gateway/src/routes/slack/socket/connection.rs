@@ -23,7 +23,7 @@ use super::envelopes::{self, Translation};
 use super::in_flight::InFlight;
 use super::pages::{self, Page};
 use crate::admission::websocket::WebSocket;
-use crate::feed::{BotItem, Shift};
+use crate::feed::{BotItem, Shift, size_as_json};
 use crate::memory::{Held, Lease};
 use crate::routes::slack::ResponseTicket;
 use crate::routes::slack::call::Caller;
@@ -239,7 +239,7 @@ impl Connection {
     }
 
     async fn hold(&mut self, page: Page) -> Result<(), End> {
-        let bytes = page.items.iter().map(|item| json!(item.event).to_string().len()).sum();
+        let bytes = page.items.iter().map(|item| size_as_json(&item.event)).sum();
         self.held_page = Some(HeldPage { page, since: self.began.elapsed(), _held: self.lease.hold(bytes) });
         self.ping().await
     }
