@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import * as chat from './chat.mjs';
 import { inspect } from './inspect.mjs';
-import { enter, go, join, LANGUAGES, open, PHONE, request, say, settled, texts, WIDE } from './people.mjs';
+import { enter, fetched, go, join, LANGUAGES, open, PHONE, request, say, settled, texts, WIDE } from './people.mjs';
 import { address, arrive, browser, comeBack, logOut, openSettings, useTool } from './stage.mjs';
 // This story needs a chat that nobody has used.
 import './stories/newcomers.mjs';
@@ -90,6 +90,7 @@ test('two people talk while both gateways and the coordinator are killed: nothin
   }
   assert.deepEqual(await texts(caio), live, 'both see one order');
   await ana.reload();
+  await fetched(ana);
   await heard();
   const stored = await texts(ana);
   assert.deepEqual(stored, live.slice(-stored.length), 'and so does who comes later');
@@ -144,12 +145,13 @@ test('two tabs of one person agree on the channels, and on the end of the sessio
   await join(one, CHANNEL);
   await two.waitForSelector(`papo-sidebar a:has-text("${CHANNEL}")`);
   await logOutCleanly(one);
-  await two.waitForSelector('papo-login');
 });
 
 /** Logs out, which leaves nothing of the user in the browser. */
 async function logOutCleanly(page) {
   await logOut(page);
+  for (const tab of page.context().pages()) await tab.waitForSelector('papo-login');
+  // A save that was put off must not bring anything back.
   await page.waitForTimeout(1000);
   assert.deepEqual(await page.evaluate(() => Object.keys(localStorage)), []);
 }
@@ -164,12 +166,38 @@ test('on a phone, one sees the list or a conversation', async () => {
   await caio.waitForSelector('papo-sidebar');
 });
 
+test('the text stays in place for somebody who waits at the top for the oldest page', async (context) => {
+  const page = await arrive(context, 'Otília');
+  await request(page, Array.from({ length: 80 }, (_, n) => ({ service: 'message', dst: 'Otília', message: `nota ${n}` })));
+  let release;
+  const released = new Promise((done) => (release = done));
+  await page.routeWebSocket('**/chat', (socket) => {
+    const gateway = socket.connectToServer();
+    socket.onMessage(async (text) => {
+      if (JSON.parse(text).before) await released;
+      gateway.send(text);
+    });
+  });
+  await page.reload();
+  await go(page, '#/p/Otília');
+  await fetched(page);
+  await page.$eval('.log', (log) => (log.scrollTop = 0));
+  await page.waitForSelector('.to-newest');
+  const row = await page.locator('article').nth(3).elementHandle();
+  const before = await row.boundingBox();
+  release();
+  await page.waitForSelector('.intro[data-kind=begin]');
+  const moved = (await row.boundingBox()).y - before.y;
+  assert.ok(Math.abs(moved) < 3, `the text has moved by ${moved} px`);
+});
+
 test('thousands of messages scroll smoothly, and stay in their places', { timeout: 300_000 }, async (context) => {
   const [channel, count] = ['Conversa comprida', 3000];
   const text = (n) => `${n} ${'e mais uma linha\n'.repeat(n % 4)}${'palavra '.repeat((n * 7) % 40)}`;
   await request(ana, [{ service: 'channel', channel }]);
   await request(ana, Array.from({ length: count }, (_, n) => ({ service: 'publish', channel, message: text(n) })));
   await join(ana, channel);
+  await fetched(ana);
   await ana.waitForSelector('article');
   const newest = (await texts(ana)).at(-1);
 

@@ -154,6 +154,15 @@ export const texts = (page) => page.$$eval('article .text', (all) => all.map(({ 
 /** Waits until the chat has stored a message, and the page shows it. On its author's page, its formatting and its link may come later. */
 export const settled = (page, text) => page.waitForSelector(`article:not(.pending):has-text("${text}")`);
 
+/**
+ * Waits until the conversation shows the chat's own messages. The device's copy looks the same, but may be outdated or drawn in part.
+ * @param {object} page
+ */
+export const fetched = (page) => page.waitForFunction(() => {
+  const { feed, visit } = document.querySelector('papo-conversation papo-timeline') ?? {};
+  return feed?.loaded === 'yes' && !feed.isOld && !visit?.start;
+});
+
 /** Sends requests on connections of their own. On each, the chat takes one after another, from the last to the first. */
 export const request = (page, requests, connections = 16) => page.evaluate(async ({ requests, connections }) => {
   const sendAll = () => new Promise((done, fail) => {

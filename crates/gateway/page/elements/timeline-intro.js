@@ -47,7 +47,9 @@ function kindOf({ client, conversation, feed, drawEmpty }, isOldest) {
   // The place of the text field says why a conversation has ended.
   if (feed.failure) return conversation?.ending && conversation.ending.reason !== 'deleted' ? 'hidden' : 'failed';
   if (feed.older || feed.loaded !== 'yes') return client.connection.state === 'offline' ? 'offline' : 'loading';
-  if (isOldest && feed === conversation?.feed) return 'begin';
+  // The placeholder stays until rows take its place. At the top of the list, no scrolling could make up for its height.
+  if (!isOldest) return 'loading';
+  if (feed === conversation?.feed) return 'begin';
   return drawEmpty && !feed.entries.length ? 'empty' : 'hidden';
 }
 
