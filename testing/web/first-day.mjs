@@ -7,7 +7,8 @@ import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import * as chat from './chat.mjs';
 import { launchFirefox } from './firefox.mjs';
-import { act, enter, eventually, go, launch, open, request, require, say, texts } from './people.mjs';
+import { findViolations } from './inspect.mjs';
+import { act, enter, eventually, fetched, go, launch, open, request, require, say, texts } from './people.mjs';
 import { launchWebKit } from './webkit.mjs';
 
 const { ENGINE = 'Chromium', SCREENSHOTS } = process.env;
@@ -57,10 +58,8 @@ const focused = (page, selector) => page.waitForFunction((wanted) => document.ac
 
 /** Fails if axe finds anything, or the page is too wide. Unlike `inspect`, it needs no debugger of Chromium. @param {object} page @param {string} name */
 async function audit(page, name) {
-  // Colours that are fading in have too little contrast.
-  await page.evaluate(() => document.getAnimations().filter(({ effect }) => effect.getComputedTiming().endTime < Infinity).forEach((one) => one.finish()));
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe);
-  const found = await page.evaluate(async () => (await window.axe.run()).violations.map(({ id, nodes }) => `${id}: ${nodes[0].target}`));
+  const found = await page.evaluate(findViolations);
   await photograph(page, name);
   assert.deepEqual(found, [], name);
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${name} is too wide`);
@@ -178,6 +177,7 @@ step('a private message arrives, and messages and a draft outlast a reload', asy
 
   await ana.fill(FIELD, 'meia ideia');
   await ana.reload();
+  await fetched(ana);
   await ana.waitForSelector(`${message('Boas-vindas!')} .reaction[aria-pressed=true]`);
   assert.deepEqual((await texts(ana)).slice(0, 2), ['Boas-vindas!', '@Bia você vem hoje?']);
   assert.equal(await ana.inputValue(FIELD), 'meia ideia');
@@ -205,6 +205,7 @@ step('older messages load without moving the text, and the day line leads to the
   await ana.reload();
   await ana.click('papo-sidebar a:has-text("diário")');
   await ana.waitForSelector(message('linha 149.'));
+  await fetched(ana);
   // A conversation that is still being laid out returns to its end.
   await eventually(async () => assert.ok(await ana.$$eval(`${MAIN} .log`, async ([log]) => {
     log.scrollTop -= 300;

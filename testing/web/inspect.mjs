@@ -6,8 +6,10 @@ const { SCREENSHOTS } = process.env;
 const axe = readFileSync(require.resolve('axe-core/axe.min.js'), 'utf8');
 
 /** Runs in the page. Axe takes many turns, and may stumble over what is redrawn meanwhile, so it then looks again. */
-async function findViolations() {
+export async function findViolations() {
   for (let left = 4; ; left--) {
+    // Colours that are fading in have too little contrast.
+    for (const animation of document.getAnimations()) if (animation.effect.getComputedTiming().endTime < Infinity) animation.finish();
     let hasChanged = false;
     const observer = new MutationObserver(() => (hasChanged = true));
     observer.observe(document.body, { subtree: true, childList: true, attributes: true, characterData: true });

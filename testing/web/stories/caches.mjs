@@ -5,7 +5,7 @@ import { createServer, request as forward } from 'node:http';
 import { connect } from 'node:net';
 import { buffer } from 'node:stream/consumers';
 import { test } from 'node:test';
-import { eventually, go, logIn, open, say, settled } from '../people.mjs';
+import { eventually, fetched, go, logIn, open, say, settled } from '../people.mjs';
 import { address, arrive, browser } from '../stage.mjs';
 
 /** As over plain HTTP. kept-page.mjs has the stories with the worker. */
@@ -81,10 +81,11 @@ test('without the worker, a later visit fetches no file, and an upgrade still re
   Object.assign(cdn, { requests: [], isNext: () => true });
   await page.clock.install();
   await page.goto(`${cdn.address}#/p/Cássia`);
+  await fetched(page);
   await settled(page, 'de antes');
   assert.ok(await page.evaluate(() => !!window.earlySocket), 'the socket opens early under a path too');
   // The browser decides when it asks for the worker, the icons and the manifest.
-  assert.deepEqual(new Set(cdn.requests.filter((path) => !/version|worker|icon|manifest/.test(path))), new Set(['/chat', '/session']));
+  await eventually(() => assert.deepEqual(new Set(cdn.requests.filter((path) => !/version|worker|icon|manifest/.test(path))), new Set(['/chat', '/session'])));
 
   await hurry(page, async () => assert.equal(await page.getAttribute('meta[name=papo-version]', 'content'), 'next'));
   await settled(page, 'de antes');

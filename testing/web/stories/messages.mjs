@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import * as chat from '../chat.mjs';
-import { eventually, go, PHONE, say, texts } from '../people.mjs';
+import { eventually, fetched, go, PHONE, say, texts } from '../people.mjs';
 import { act, arrive, gone, MAIN, meet, message, PANEL, react, reply } from '../stage.mjs';
 import { openTerminal } from '../terminal.mjs';
 
@@ -13,6 +13,8 @@ test('the keyboard alone edits, reacts and replies', async (context) => {
     await keyboard.press('Enter');
   };
   await meet('teclado', page);
+  // The right to edit comes with the messages.
+  await fetched(page);
   await enter('Bom dua');
   await page.waitForSelector(message('Bom dua'));
   await keyboard.press('ArrowUp');
