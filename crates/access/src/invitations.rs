@@ -38,7 +38,10 @@ impl Received {
                 return Err(Refusal::PasswordsOff);
             }
         }
-        let is_link = matches!(self.body, Body::Write(Operation::CreateInvitationLink(_)));
+        let is_link = matches!(
+            self.body,
+            Body::Write(Operation::CreateInvitationLink(_) | Operation::MailInvitation(_))
+        );
         if is_link && self.access.registration == Registration::Closed {
             Err(Refusal::Denied)
         } else {

@@ -8,6 +8,7 @@ mod identity;
 mod imports;
 mod invitations;
 mod keys;
+mod mail;
 mod media;
 mod mentions;
 mod passwords;

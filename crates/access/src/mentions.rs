@@ -16,6 +16,7 @@ pub type IsOnline<'a> = &'a dyn Fn(Index) -> bool;
 #[derive(PartialEq)]
 enum Meant {
     User(Index),
+    Handle(Index),
     /// With the word that was written.
     Crowd(Crowd, String),
     /// Several members fit these words.
@@ -74,6 +75,24 @@ impl<'a> Readers<'a> {
         (!self.is_thread && may_post).then_some(channel)
     }
 
+    /// Tells the author whom a handle has not called, unless that would reveal who is in a private channel.
+    fn missed_by_handle(&self, handle: Index) -> Vec<Uncalled> {
+        let channel = self.chat.channel_of_handle(handle).filter(|it| self.chat.may_read(self.author, *it));
+        let members = channel.into_iter().flat_map(|channel| self.chat.members(channel));
+        let is_outside = |user: &Index| {
+            !self.has(*user)
+                && Some(*user) != self.author
+                && !self.chat.is_removed(*user)
+                && !self.chat.is_bot(*user)
+        };
+        let missed = |user| Uncalled {
+            text: format!("@{}", self.chat.account_name(handle).display),
+            user: Some(self.chat.account_name(user).display),
+            ambiguous: false,
+        };
+        members.filter(is_outside).take(MAX_UNCALLED).map(missed).collect()
+    }
+
     /// The name of an account comes first, because nobody else can take it.
     fn find(&self, spelling: &str) -> Option<Meant> {
         let name = names::refer(spelling).ok()?;
@@ -85,6 +104,10 @@ impl<'a> Readers<'a> {
         }
         if let Some(crowd) = Crowd::of(spelling) {
             return Some(Meant::Crowd(crowd, spelling.to_owned()));
+        }
+        // Messages from before the log held mentions come without an author, and no handle existed then.
+        if let Some(handle) = self.author.and_then(|author| self.chat.find_handle(author, &name)) {
+            return Some(Meant::Handle(handle));
         }
         let mut fitting = self.chat.also_known_as(&name).filter(|user| self.has(*user));
         let first = fitting.next()?;
@@ -125,7 +148,19 @@ pub(crate) fn require_named(
         Readers::of(chat, Some(author), &mut target.operation.clone()).ok_or(Refusal::Denied)?;
     let (meant, _) = papo_markup::all_mentions(&text, |spelling| readers.find(spelling));
     let user = mention.user.name().and_then(|name| chat.id_of(NameKind::User, name));
-    if user.is_some_and(|user| meant.contains(&Meant::User(user))) { Ok(()) } else { Err(Refusal::Denied) }
+    let names = |meant: &Meant, user| match *meant {
+        Meant::User(named) => named == user,
+        // The answer must not tell who is in a channel that the author cannot read.
+        Meant::Handle(handle) => chat
+            .channel_of_handle(handle)
+            .is_some_and(|channel| chat.may_read(readers.author, channel) && chat.is_member(user, channel)),
+        Meant::Crowd(..) | Meant::Ambiguous(_) => false,
+    };
+    if user.is_some_and(|user| meant.iter().any(|meant| names(meant, user))) {
+        Ok(())
+    } else {
+        Err(Refusal::Denied)
+    }
 }
 
 /// Sets whom the text of an operation mentions: only people who may read it.
@@ -140,9 +175,12 @@ pub fn find_mentions(
     let crowd = |kind| {
         readers.crowd().filter(|_| meant.iter().any(|it| matches!(it, Meant::Crowd(it, _) if *it == kind)))
     };
-    let named =
-        meant.iter().filter_map(|meant| if let Meant::User(user) = meant { Some(*user) } else { None });
-    let mut users: Vec<_> = named.filter(|user| readers.may_read(*user)).take(MAX_MENTIONS).collect();
+    let named = meant.iter().filter_map(|meant| match *meant {
+        Meant::User(user) => readers.may_read(user).then_some(user),
+        Meant::Handle(handle) => Some(handle),
+        Meant::Crowd(..) | Meant::Ambiguous(_) => None,
+    });
+    let mut users: Vec<_> = named.take(MAX_MENTIONS).collect();
     let members = crowd(Crowd::Here).into_iter().flat_map(|channel| chat.members(channel));
     let earlier = if let Operation::EditMessage(edit) = &*operation { &edit.mentions.0[..] } else { &[] };
     let earlier: Vec<_> =
@@ -170,7 +208,15 @@ pub(crate) fn uncalled(chat: &ChatState, author: &Name, mut operation: Operation
     let Some((_, mentions, all)) = operation.handler_mut().mentions_mut() else { return Vec::new() };
     let (meant, unknown) = papo_markup::all_mentions(&text, |spelling| readers.find(spelling));
     let written = |word: &str| Uncalled { text: format!("@{word}"), ..Uncalled::default() };
+    let handles =
+        meant.iter().filter_map(|meant| if let Meant::Handle(handle) = meant { Some(*handle) } else { None });
+    let outsiders: Vec<_> =
+        handles.flat_map(|handle| readers.missed_by_handle(handle)).take(MAX_UNCALLED).collect();
     let missed = meant.into_iter().filter_map(|meant| match meant {
+        Meant::Handle(handle) => {
+            let name = chat.account_name(handle);
+            mentions.0.iter().all(|it| it.name() != Some(&name)).then(|| written(&name.display))
+        }
         Meant::User(user) if Some(user) == readers.author => None,
         Meant::User(user) => {
             let name = chat.account_name(user);
@@ -188,7 +234,7 @@ pub(crate) fn uncalled(chat: &ChatState, author: &Name, mut operation: Operation
         Meant::Ambiguous(words) => Some(Uncalled { ambiguous: true, ..written(&words) }),
     });
     let mut uncalled = Vec::new();
-    for mention in missed.chain(unknown.iter().map(|word| written(word))) {
+    for mention in missed.chain(unknown.iter().map(|word| written(word))).chain(outsiders) {
         if uncalled.len() < MAX_UNCALLED && !uncalled.contains(&mention) {
             uncalled.push(mention);
         }

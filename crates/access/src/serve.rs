@@ -118,6 +118,9 @@ impl Received {
             Body::Write(Operation::SsoClaims(_) | Operation::AcceptInvitation(_) | Operation::SetUp(_)) => {
                 false
             }
+            // They need a password or a code, or an address that may be newer than the applied state.
+            Body::Write(Operation::ConfirmEmail(_)) => false,
+            _ if self.asks_for_mail() => false,
             _ if self.concerns_identity() => false,
             // They may need a code.
             Body::Write(
@@ -238,6 +241,10 @@ impl Received {
             Body::Write(Operation::DropPassword(_)) => self.drop_password(chat, at)?,
             Body::Write(Operation::AcceptInvitation(_)) => self.accept_invitation(chat, at)?,
             Body::Write(Operation::SetUp(_)) => self.set_up(chat, at)?,
+            Body::Write(Operation::RequestEmail(_)) => {
+                self.confirm_password(chat, at)?.unwrap_or(Step::Order)
+            }
+            Body::Write(Operation::ConfirmEmail(_)) => self.confirm_email(chat, at)?,
             Body::Write(_) if self.concerns_identity() => self.identity_step(chat, at)?,
             Body::Write(operation) => {
                 operation.handler().entry_to_authorize(chat).map_or(Step::Order, Step::LookUp)
@@ -258,7 +265,7 @@ impl Received {
                 {
                     return Ok(note);
                 }
-                Step::Query(query)
+                self.mail_prelude(chat, at, &query).unwrap_or(Step::Query(query))
             }
             Body::Invitation { user, is_admin } => self.invite(chat, at, user.as_ref(), *is_admin)?,
             &Body::Export { after, limit } => Step::Records { after, limit },
@@ -421,9 +428,10 @@ impl Received {
         match &self.body {
             Body::Status | Body::Features => false,
             // The login form needs them.
-            Body::Read(Query::LoginRules(_) | Query::Greet(_))
-                if self.session.is_none()
-                    && (self.access.sender >= Sender::Trusted || self.access.is_gateway) =>
+            Body::Read(
+                Query::LoginRules(_) | Query::Greet(_) | Query::ForgotPassword(_) | Query::StopMail(_),
+            ) if self.session.is_none()
+                && (self.access.sender >= Sender::Trusted || self.access.is_gateway) =>
             {
                 false
             }

@@ -28,6 +28,8 @@ impl Received {
                         | Operation::CreateToken(_)
                         | Operation::CreateReadToken(_)
                         | Operation::SetUp(_)
+                        | Operation::RequestEmail(_)
+                        | Operation::ConfirmEmail(_)
                         | Operation::Subscribe(_)
                         | Operation::EnableSecondFactor(_)
                         | Operation::DisableSecondFactor(_)

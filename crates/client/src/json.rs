@@ -119,6 +119,7 @@ pub const fn signal_name(signal: &Signal) -> &'static str {
         Signal::TeamChanged => "team_changed",
         Signal::Interaction { .. } => "interaction",
         Signal::Ephemeral { .. } => "ephemeral",
+        Signal::ScheduledChanged => "scheduled_changed",
     }
 }
 

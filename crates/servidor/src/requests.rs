@@ -17,12 +17,14 @@ mod expiry;
 mod files;
 mod health;
 mod lookup;
+mod mail;
 mod members;
 mod passwords;
 mod preludes;
 mod queue;
 mod reads;
 mod salts;
+mod schedule;
 mod series;
 mod subscriptions;
 mod upkeep;
@@ -171,6 +173,8 @@ pub struct ClientRequests<B> {
     upkeep: upkeep::Upkeep,
     expiry: expiry::Expiring,
     deleting: bulk_deletion::Deleting,
+    sending: schedule::Sending,
+    mailing: mail::Mailing,
     files: files::Files,
     health: health::Health,
     /// `None` if push is off.
@@ -210,6 +214,8 @@ impl<B> ClientRequests<B> {
             upkeep: upkeep::Upkeep::default(),
             expiry: expiry::Expiring::default(),
             deleting: bulk_deletion::Deleting::default(),
+            sending: schedule::Sending::default(),
+            mailing: mail::Mailing::default(),
             files: files::Files::default(),
             health: health::Health::default(),
             push_guard: None,
@@ -301,6 +307,7 @@ impl<B> ClientRequests<B> {
             return Some(answer);
         }
         self.upkeep_decided(now, token, verdict);
+        self.schedule_decided(now, replica, token, verdict);
         if let Some(next) = self.pending.get_mut(&token).and_then(|pending| pending.after_prelude.take()) {
             return self.prelude_decided(now, replica, token, verdict, next);
         }

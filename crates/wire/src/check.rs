@@ -122,6 +122,8 @@ pub fn operation(operation: &mut Operation, origin: Origin) -> Result<(), BadPar
         extensions.expired &= origin == Origin::Backup && is_erased;
     }
     let has_files = operation.extensions_mut().map_or(Ok(false), |it| attachments(&mut it.files, origin))?;
+    let has_files =
+        has_files || matches!(operation, Operation::ScheduleMessage(it) if !it.0.files.is_empty());
     // Only the message that it edits shows whether there are files.
     let may_be_empty =
         has_files || matches!(operation, Operation::EditMessage(edit) if edit.message.as_str().is_some());

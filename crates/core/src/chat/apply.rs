@@ -4,6 +4,7 @@ use super::outcome::{Outcome, Refusal};
 use super::record::{Delivery, Timeline, ViewUpdate};
 use super::requests::dedup_table::RecordedOutcome;
 use super::requests::fingerprint::{ContentHash, RequestKey};
+use super::schedule::sending::scheduled_in;
 use super::state::ChatState;
 use super::views::Change;
 use super::{ConversationId, digest};
@@ -84,7 +85,8 @@ impl ChatState {
             let is_discarded = entry
                 .payload
                 .operation()
-                .is_some_and(|it| it.is_upload() || it.handler().is_erased_if_refused());
+                .is_some_and(|it| it.is_upload() || it.handler().is_erased_if_refused())
+                || scheduled_in(entry).is_some();
             return ApplyResult { outcome, retry_of: Some(index), is_discarded, ..result };
         }
         let context = self.context_of(entry);
@@ -99,6 +101,7 @@ impl ChatState {
                 }
                 self.note_history(context.author);
                 self.note_in_apps(entry, context);
+                self.note_in_mail(entry, context);
                 // The steps of a restore must leave the chat as it was.
                 if operation.is_some() {
                     self.expire_in_logins();
@@ -109,7 +112,8 @@ impl ChatState {
             Err(refusal) => {
                 self.changes.clear();
                 self.erasures.clear();
-                let is_erased = operation.is_some_and(|operation| operation.handler().is_erased_if_refused());
+                let is_erased = operation.is_some_and(|operation| operation.handler().is_erased_if_refused())
+                    || scheduled_in(entry).is_some();
                 // Deleting an archived channel would not find what it has refused.
                 let is_discarded = is_erased
                     || matches!(
@@ -200,7 +204,10 @@ impl ChatState {
                     return Err(Refusal::Denied);
                 }
                 self.require_allowance(operation, context)?;
-                operation.handler().apply(self, context)?;
+                match scheduled_in(entry) {
+                    Some(scheduled) => self.send_scheduled(scheduled, operation, context)?,
+                    None => operation.handler().apply(self, context)?,
+                }
             }
             Payload::Restore(step) => self.restore(step, context)?,
             Payload::Purge { channel, entries } => {

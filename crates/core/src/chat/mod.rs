@@ -22,14 +22,18 @@
 //! |---|---|
 //! | `accounts` | who exists: names, roles, profiles, the directory |
 //! | `channels` | channels and groups, members, guests, permissions, topics |
+//! | `handles` | names such as `@designers`, which call the members of a channel |
 //! | `programs` | bots, hooks and tokens |
 //! | `files` | uploads, profile pictures, custom emoji |
 //! | `messages` | sending, editing, deleting, reactions, pins, history |
+//! | `previews` | the titles and descriptions of links |
+//! | `schedule` | messages that are sent later |
 //! | `attention` | what is unread or saved, the sidebar, presence, notifications |
 //! | `apps` | bots that listen: their events, commands and presses |
 //! | `search` | finding messages |
 //! | `retention` | erasing old messages |
 //! | `logins` | passwords, single sign-on, second factors, invitations |
+//! | `mail` | invitations, forgotten passwords and unread messages by e-mail |
 //! | `administration` | deactivating, deleting accounts and channels, the audit trail |
 //!
 //! Everything else here is machinery that all subjects share.
@@ -48,18 +52,22 @@ pub mod consequences;
 pub(crate) mod digest;
 mod erasable_text;
 mod files;
+mod handles;
 mod logins;
+mod mail;
 mod messages;
 mod name_resolver;
 mod names;
 pub mod operation;
 mod outcome;
+mod previews;
 mod programs;
 pub mod query;
 mod record;
 mod requests;
 mod restore;
 mod retention;
+mod schedule;
 mod schema;
 pub mod search;
 mod snapshot;
@@ -93,12 +101,17 @@ pub use files::{
     AVATAR_BYTES, Attachment, BadFileId, CHUNK_BYTES, ChunkAddress, FileId, FileInfo, FileLimits, FileUpkeep,
     FileUsage, MAX_FILES, MAX_UNSENT, Media, with_links,
 };
+pub use handles::HandleCall;
 pub use logins::invitations::{INVITATION_LIFETIME, InvitationGrant};
 pub use logins::passwords::check_new_password;
+pub use logins::reset_links::{RESET_LINK_LIFETIME, is_reset_link};
 pub use logins::session_kind::{PAGE_LOGIN, SessionKind};
 pub use logins::setup_links::{SETUP_LINK_LIFETIME, is_setup_link};
 pub use logins::sign_on::SignOnStep;
 pub use logins::totp::Totp;
+pub use mail::MailLanguage;
+pub use mail::content::{Mail, MailContent, Missed};
+pub use mail::mailer::{MailFailure, MailRead, MailReadDone, MailStep, Mailer};
 pub use messages::authored::BulkDeletion;
 pub use messages::control::{Confirmation, Control, MenuOption};
 pub use messages::reactions::ReactionGroup;
@@ -113,5 +126,6 @@ pub use requests::fingerprint::{ContentHash, RequestKey};
 pub use requests::request_ring::RequestBlock;
 pub use restore::{Provenance, Reservation, RestoreStep};
 pub use retention::{ExpiredEntry, Expiry, SweepRead, SweepReadDone, Sweeper, SweptAccount, SweptBlock};
+pub use schedule::sending::{DueMessage, DueRead};
 pub use snapshot::SnapshotSource;
 pub use state::{CLUSTER_VERSION, ChatState};

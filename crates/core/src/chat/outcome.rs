@@ -279,6 +279,42 @@ refusals! {
     /// The bot has answered other bots too often.
     BotLoop = 80, "bot_loop", "Este bot já respondeu a outros bots 30 vezes em um minuto, ou 300 em uma hora. Talvez estejam respondendo um ao outro.",
         "This bot has answered other bots 30 times in a minute, or 300 times in an hour. They may be answering each other.";
+    /// An account or another channel has that name.
+    HandleTaken = 81, "handle_taken", "Uma conta ou outro canal já usa este nome.",
+        "An account or another channel has this name already.";
+    /// The chat has as many handles as allowed.
+    TooManyHandles = 82, "too_many_handles", "Já há 1000 canais com um nome para menções. Remova algum antes.",
+        "The chat has 1000 handles already. Remove one first.";
+    /// The author has no such scheduled message.
+    NotScheduled = 83, "no_such_message", "Esta mensagem não está agendada. Talvez já tenha sido enviada, alterada ou cancelada.",
+        "This message is not scheduled. It may have been sent, changed or withdrawn.";
+    /// The time of a scheduled message has passed.
+    TimeHasPassed = 84, "time_has_passed", "Este horário já passou. Escolha um no futuro.",
+        "This time has passed. Choose one in the future.";
+    /// The author has as many scheduled messages as allowed.
+    TooManyScheduled = 85, "too_many_scheduled", "Você já tem 1000 mensagens agendadas. Cancele alguma antes.",
+        "You have 1000 scheduled messages already. Withdraw one first.";
+    /// A scheduled message is held back after a restore. No request gets this answer.
+    Restored = 86, "restored", "O chat foi restaurado, e esta mensagem talvez já tenha sido enviada. Agende-a de novo, se quiser.",
+        "The chat was restored, and this message may have been sent already. Schedule it again if you want to.";
+    /// The chat has no mail server, or is a rehearsal. Only a servidor says so, never the log.
+    MailOff = 87, "mail_off", "Este chat não envia e-mails: o operador não indicou um servidor, ou isto é um ensaio de restauração.",
+        "This chat sends no mail: its operator has named no server, or this is the rehearsal of a restore.";
+    /// The account has no e-mail address.
+    NoAddress = 88, "no_address", "Esta conta não tem endereço de e-mail.",
+        "This account has no e-mail address.";
+    /// The author has asked for too many mails, or too many wait.
+    TooManyMails = 89, "too_many_mails", "Foram pedidos e-mails demais. Tente de novo em uma hora.",
+        "Too many mails were asked for. Try again in an hour.";
+    /// The link of a mail does not work.
+    BadMailLink = 90, "bad_mail_link", "Este link venceu, já foi usado, ou é de outra conta.",
+        "This link has expired, was used already, or belongs to another account.";
+    /// Another account has that e-mail address.
+    AddressTaken = 91, "address_taken", "Outra conta já tem este endereço de e-mail.",
+        "Another account has this e-mail address already.";
+    /// The account needs no invitation.
+    AccountInUse = 92, "account_in_use", "Esta conta já está em uso, e não precisa de convite.",
+        "This account is in use already, and needs no invitation.";
 }
 
 /// An outcome as one byte. It is part of the state's digest.

@@ -78,6 +78,11 @@ const fn stays_out_of_backups(operation: &Operation) -> bool {
                 | Operation::ExpireInteractions(_)
                 | Operation::Heard(_)
                 | Operation::SkipBacklog(_)
+                | Operation::ReturnScheduled(_)
+                | Operation::MailInvitation(_)
+                | Operation::TestMail(_)
+                | Operation::RequestEmail(_)
+                | Operation::NoteMail(_)
         )
 }
 
@@ -90,6 +95,9 @@ impl ChatState {
     pub fn exported(&self, entry: &Entry) -> Option<(Record, Provenance)> {
         let entry = &mut entry.clone();
         let index = entry.index;
+        if let Operation::ScheduleMessage(scheduled) = entry.payload.operation_mut()? {
+            self.prepare_scheduled_for_backup(entry.author.id(index), index, scheduled);
+        }
         let is_gone = |channel: &NameRef| self.channel_names().is_deleted(channel.id(index));
         match entry.payload.operation_mut()? {
             Operation::DeleteChannel(_) => {}

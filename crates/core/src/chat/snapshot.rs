@@ -87,6 +87,7 @@ impl ChatState {
         self.attention.load(texts)?;
         self.apps.load(texts)?;
         self.logins.load(texts)?;
+        self.mails.load(texts)?;
         self.administration.load(texts)
     }
 }

@@ -10,15 +10,19 @@ use super::attention::Attention;
 use super::channels::Channels;
 use super::cluster::Cluster;
 use super::files::Files;
+use super::handles::Handles;
 use super::logins::Logins;
+use super::mail::Mails;
 use super::messages::Messages;
 use super::names::Names;
 use super::operation::{Field, Operation};
+use super::previews::Previews;
 use super::programs::Programs;
 use super::record::Record;
 use super::requests::dedup_table::{DedupTable, RecordedOutcome};
 use super::requests::fingerprint::RequestKey;
 use super::retention::Retention;
+use super::schedule::Schedule;
 use super::views::Change;
 use crate::clock::{Lamport, WallTime};
 use crate::log::{Bootstrap, Entry, ErasableData, Index, Name, NameKind, NameRef, RequestId};
@@ -36,13 +40,17 @@ pub struct ChatState {
     pub(super) cluster: Cluster,
     pub(super) accounts: Accounts,
     pub(super) channels: Channels,
+    pub(super) handles: Handles,
     pub(super) programs: Programs,
     pub(super) files: Files,
     pub(super) messages: Messages,
+    pub(super) previews: Previews,
+    pub(super) schedule: Schedule,
     pub(super) attention: Attention,
     pub(super) apps: Apps,
     pub(super) retention: Retention,
     pub(super) logins: Logins,
+    pub(super) mails: Mails,
     pub(super) administration: Administration,
     /// What the entry that is being applied changes in the views. Empty between entries.
     #[serde(skip)]
@@ -94,13 +102,17 @@ impl ChatState {
             cluster: Cluster::default(),
             accounts: Accounts::default(),
             channels: Channels::default(),
+            handles: Handles::default(),
             programs: Programs::default(),
             files: Files::default(),
             messages: Messages::default(),
+            previews: Previews::default(),
+            schedule: Schedule::default(),
             attention: Attention::default(),
             apps: Apps::default(),
             retention: Retention::default(),
             logins: Logins::default(),
+            mails: Mails::default(),
             administration: Administration::default(),
             changes: Vec::new(),
             erasures: Vec::new(),
@@ -218,7 +230,7 @@ impl ChatState {
 
     /// About how many bytes of memory the state takes for what grows with the history: names, files, edits and deletions.
     pub fn history_memory(&self) -> u64 {
-        self.name_memory() + self.file_memory() + self.messages.memory()
+        self.name_memory() + self.file_memory() + self.messages.memory() + self.previews.memory()
     }
 
     /// Applies the bootstrap entry. A log has only one; another would change nothing.

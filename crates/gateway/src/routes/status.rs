@@ -14,6 +14,7 @@ pub(super) fn of(reason: Reason) -> StatusCode {
             | Refusal::NotAPicture
             | Refusal::BadEmojiPicture
             | Refusal::WeakPassword
+            | Refusal::TimeHasPassed
             | Refusal::AmbiguousControl,
         ) => StatusCode::BAD_REQUEST,
         Reason::InvalidSession
@@ -34,6 +35,7 @@ pub(super) fn of(reason: Reason) -> StatusCode {
             | Refusal::AddressUnverified
             | Refusal::AskAdministrator
             | Refusal::ReadOnlyToken
+            | Refusal::BadMailLink
             | Refusal::NotABot,
         ) => StatusCode::FORBIDDEN,
         Reason::UnknownService => StatusCode::NOT_FOUND,

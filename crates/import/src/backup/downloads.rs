@@ -22,6 +22,7 @@ pub(crate) fn files_in(operation: &Operation) -> Vec<FileId> {
         (Operation::SetAvatar(SetAvatar { file }), _) => file.iter().copied().collect(),
         (Operation::SetTeamPicture(picture), _) => picture.file.into_iter().collect(),
         (Operation::AddEmoji(emoji), _) => vec![emoji.file],
+        (Operation::ScheduleMessage(scheduled), _) => scheduled.0.files.clone(),
         (_, Some(extensions)) => extensions.files.iter().map(|file| file.id).collect(),
         _ => Vec::new(),
     }

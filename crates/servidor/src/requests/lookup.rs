@@ -4,7 +4,10 @@ use papo_access::EarlierImport;
 use papo_core::chat::query::{Finish, PageRange, SearchRead, SyncTopics, TableRead};
 use papo_core::chat::search::{NoIndex, SearchIndex};
 use papo_core::chat::views::{ALL, List, Order, Tables, present_with_mentions, was_accepted};
-use papo_core::chat::{BulkDeletion, ChunkAddress, Operation, Refusal, SweepRead, SweepReadDone, Timeline};
+use papo_core::chat::{
+    BulkDeletion, ChunkAddress, DueMessage, DueRead, MailRead, MailReadDone, Operation, Refusal, SweepRead,
+    SweepReadDone, Timeline,
+};
 use papo_core::log::{Entry, Index};
 use papo_core::replica::RequestToken;
 use papo_store::{PageQuery, ReadError, Records, RecordsQuery, Since, SinceQuery, TimelinePage};
@@ -104,6 +107,10 @@ pub(super) enum Read {
     Sweep(SweepRead),
     /// The next messages of somebody whose messages are all deleted.
     Deletions(BulkDeletion),
+    /// The scheduled messages whose time has come.
+    Due(DueRead),
+    /// What some people have not read.
+    Mail(MailRead),
 }
 
 /// The result of a [`Lookup`].
@@ -122,6 +129,8 @@ pub(super) enum Found {
     Purge(Index, Vec<Index>),
     Sweep(SweepReadDone),
     Deletions(Deletions),
+    Due(Vec<DueMessage>),
+    Mail(MailReadDone),
     Chunk(ChunkAddress, Chunk),
     /// The index at which the message was imported before.
     Import(Option<Index>),
@@ -190,6 +199,8 @@ impl Lookup {
             ),
             Read::Sweep(read) => views.tables(move |tables| Found::Sweep(read.run(tables)), reply),
             Read::Deletions(read) => views.tables(move |tables| Found::Deletions(read.run(tables)), reply),
+            Read::Due(read) => views.tables(move |tables| Found::Due(read.run(tables)), reply),
+            Read::Mail(read) => views.tables(move |tables| Found::Mail(read.run(tables)), reply),
             Read::Purge(channel) => views.tables(
                 move |tables| {
                     let mut entries = Vec::new();

@@ -52,6 +52,9 @@ impl<B> ClientRequests<B> {
         replica: &mut Replica,
         token: RequestToken,
     ) -> Option<Outgoing<B>> {
+        if let Err(reason) = self.check_mail(replica.chat(), &self.pending.get(&token)?.request) {
+            return self.answer(now, replica, token, Err(reason));
+        }
         let checked = self.pending.get(&token)?.checked;
         let moment = self.moment(now, replica, checked);
         let request = &mut self.pending.get_mut(&token)?.request;
@@ -316,6 +319,14 @@ impl<B> ClientRequests<B> {
             }
             Ok(Found::Deletions(found)) => {
                 self.delete_found(now, replica, done.token, found);
+                return None;
+            }
+            Ok(Found::Due(due)) => {
+                self.send_due(now, replica, done.token, due);
+                return None;
+            }
+            Ok(Found::Mail(found)) => {
+                self.mail_is_read(now, replica, found);
                 return None;
             }
             Ok(Found::Sweep(found)) => {

@@ -24,7 +24,7 @@ const MARKER_INTERVAL: Duration = Duration::from_mins(5);
 /// This many markers are logged at once, which bounds their memory.
 const MANY_MARKERS: usize = 20_000;
 /// The pause after a failure, and the time for which another servidor than the coordinator keeps markers.
-const SOON: Duration = Duration::from_secs(1);
+pub(super) const SOON: Duration = Duration::from_secs(1);
 
 /// About how many chunks of a deleted channel's files one entry erases.
 const PURGE_CHUNKS: usize = 1024;
@@ -64,6 +64,8 @@ impl<B> ClientRequests<B> {
         self.keep_up_files(now, replica);
         self.keep_up_expiry(now, replica);
         self.keep_up_deleting(now, replica);
+        self.keep_up_schedule(now, replica);
+        self.keep_up_mail(now, replica);
         let mut answers = self.finish_markers(now, replica);
         answers.extend(self.give_up_on_bucket(now, replica));
         answers.extend(self.finish_survey(now, replica));
@@ -188,10 +190,23 @@ impl<B> ClientRequests<B> {
         payload: Payload,
     ) -> RequestToken {
         let Salt(random) = (self.salts)();
+        let request_id = RequestId::Operator(format!("{:016x}", u128::from_le_bytes(random) as u64));
+        self.submit_under(now, replica, request_id, user, payload)
+    }
+
+    /// The same under a given id.
+    pub(super) fn submit_under(
+        &mut self,
+        now: Now,
+        replica: &mut Replica,
+        request_id: RequestId,
+        user: Option<Index>,
+        payload: Payload,
+    ) -> RequestToken {
         let write = Box::new(WriteRequest {
             author: user.map(|user| replica.chat().account_name(user)),
             authenticated_user: user,
-            request_id: RequestId::Operator(format!("{:016x}", u128::from_le_bytes(random) as u64)),
+            request_id,
             payload,
             lamport: self.clock,
             salt: (self.salts)(),

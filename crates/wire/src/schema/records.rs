@@ -10,7 +10,7 @@ const OF_MESSAGES: &str = "caption files reply_to mentions mentions_all color bo
 
 /// The operations that conversations show. Each has the keys that are never absent, and those that it may have. Both
 /// lists take their schemas from [`shared_keys`], and leave out what the request describes well.
-const RECORDS: [(&str, &str, &str); 19] = [
+const RECORDS: [(&str, &str, &str); 21] = [
     ("publish", "user message", OF_MESSAGES),
     ("message", "src message", OF_MESSAGES),
     ("edit", "user message mentions", "channel dst thread mentions_all color"),
@@ -19,6 +19,8 @@ const RECORDS: [(&str, &str, &str); 19] = [
     ("react", "user emoji", "channel dst"),
     ("pin", "", "user channel dst"),
     ("controls", "user", "channel dst thread"),
+    ("add_preview", "user", "channel dst"),
+    ("remove_preview", "", "user channel dst"),
     ("mention", "", "by channel thread"),
     ("subject", "", "user"),
     ("rename", "title", "user name"),

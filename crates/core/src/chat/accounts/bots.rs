@@ -12,6 +12,8 @@ pub(in crate::chat) enum Bot {
     Program { owner: Index },
     /// The name under which hooks post. It is not listed, because nobody would read what is sent to it.
     Hook,
+    /// The name by which the members of a channel are called. It is not listed, and never acts.
+    Handle,
 }
 
 impl ChatState {
@@ -33,7 +35,7 @@ impl ChatState {
     pub(in crate::chat) fn owner_of_bot(&self, user: Index) -> Option<Index> {
         match self.accounts.bots.get(&user)? {
             Bot::Program { owner } => Some(*owner),
-            Bot::Hook => None,
+            Bot::Hook | Bot::Handle => None,
         }
     }
 

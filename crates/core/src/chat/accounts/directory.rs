@@ -174,6 +174,11 @@ impl ChatState {
         shown(self.accounts.directory.emails.get(&user)?)
     }
 
+    /// The users who have an address, each with it.
+    pub(in crate::chat) fn addresses(&self) -> impl Iterator<Item = (Index, &str)> {
+        self.accounts.directory.emails.iter().filter_map(|(user, address)| Some((*user, shown(address)?)))
+    }
+
     pub(in crate::chat) fn set_email(&mut self, user: Index, index: Index, email: Option<&Text>) {
         let replaced = self.accounts.directory.emails.insert(user, stored(index, email));
         self.erasures.extend(replaced.map(|email| ErasableData::Text(email.set)));
@@ -203,7 +208,7 @@ impl ChatState {
     }
 
     /// The entry that last set or erased the user's address.
-    pub(super) fn email_set_at(&self, user: Index) -> Option<Index> {
+    pub(in crate::chat) fn email_set_at(&self, user: Index) -> Option<Index> {
         Some(self.accounts.directory.emails.get(&user)?.set)
     }
 

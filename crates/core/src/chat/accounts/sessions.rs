@@ -159,6 +159,23 @@ impl SessionKey {
         Some(claims)
     }
 
+    /// Signs the code in a link of a mail.
+    pub(in crate::chat) fn sign_code(&self, purpose: &'static str, signed_part: &str) -> String {
+        format!("{signed_part}.{}", self.mac(&self.purpose_at(purpose, Index::MAX), signed_part))
+    }
+
+    /// Returns the parts of such a code, if this key has signed it. The first part is the last entry that the code refers to.
+    pub(in crate::chat) fn read_code<'a>(
+        &self,
+        purpose: &'static str,
+        code: &'a str,
+    ) -> Option<Vec<&'a str>> {
+        let (signed_part, signature) = code.trim().rsplit_once('.')?;
+        let parts: Vec<_> = signed_part.split('.').collect();
+        self.verify(purpose, parts.first()?.parse().ok()?, signed_part, signature)?;
+        Some(parts)
+    }
+
     /// `purpose` prevents a signature of one kind from being accepted as another.
     fn mac(&self, purpose: &str, signed_part: &str) -> blake3::Hash {
         let key = blake3::derive_key(&format!("papo {purpose}"), &self.0);

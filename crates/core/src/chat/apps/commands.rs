@@ -16,7 +16,8 @@ const NAME_CHARS: usize = 32;
 /// The page's own commands, and those with which people of other chats send their passwords.
 const BUILT_IN: &str = "msg m dm pm w whisper tell query privmsg message call chamada me eu shrug join j entrar \
     leave part sair-do-canal topic subject assunto invite convidar search find buscar busca procurar pesquisar \
-    help ajuda shortcuts say dizer password senha passwd pass login identify id auth register oper nickserv ns chanserv cs";
+    help ajuda shortcuts say dizer poll enquete \
+    password senha passwd pass login identify id auth register oper nickserv ns chanserv cs";
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Command {

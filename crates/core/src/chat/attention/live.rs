@@ -1,15 +1,16 @@
-//! What a servidor knows outside the log: who is online, which bots are connected, and read markers that are not logged yet.
+//! What a servidor knows outside the log: who is online, which bots are connected, how mail fares, and read markers that are not logged yet.
 //!
 //! Brokers send the requests that use this to the coordinator, so it is in one place. A crash loses it. Presence returns
 //! with the next heartbeats, and markers fall back to the last ones in the log.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::apps::sockets::Sockets;
+use crate::chat::mail::health::MailHealth;
 use crate::chat::operation::{Marker, SaveMarkers};
 use crate::chat::views::Change;
 use crate::chat::{
@@ -79,7 +80,7 @@ pub enum Signal {
     },
     /// The receiver has changed what they are notified of, perhaps on another device.
     PreferencesChanged,
-    /// What is unread, followed or saved has changed for the receiver, other than by a message or a marker.
+    /// What is unread, followed or saved has changed for the receiver, other than by a marker or by what the record of a message says.
     MarksChanged,
     /// Retention is erasing the messages of a conversation that were written before a time.
     Expired {
@@ -98,7 +99,7 @@ pub enum Signal {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         removed: Option<String>,
     },
-    /// The team has another name, picture or rule for copies on devices. Only users who have sent `presence` get it.
+    /// The team has another name, picture or rule for copies on devices, or other handles. Only users who have sent `presence` get it.
     TeamChanged,
     /// A bot has answered a command or a press of the receiver, or has let it expire. A bot gets this while one waits for it.
     #[non_exhaustive]
@@ -148,11 +149,13 @@ pub enum Signal {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         proof: Option<String>,
     },
+    /// A scheduled message of the receiver was added, changed, withdrawn, sent or returned.
+    ScheduledChanged,
 }
 
 impl Signal {
     /// The values of `service` that signals have.
-    pub const WIRE_NAMES: [&str; 12] = [
+    pub const WIRE_NAMES: [&str; 13] = [
         "read",
         "typing",
         "member_joined",
@@ -165,6 +168,7 @@ impl Signal {
         "team_changed",
         "interaction",
         "ephemeral",
+        "scheduled_changed",
     ];
 }
 
@@ -181,6 +185,7 @@ pub struct Live {
     count: usize,
     online_until: BTreeMap<Index, Instant>,
     pub(in crate::chat) sockets: Sockets,
+    pub(in crate::chat) mail: MailHealth,
     signals: Vec<(ConversationTopic, Signal)>,
     notices: Vec<(ConversationTopic, Index)>,
 }
@@ -195,7 +200,7 @@ impl Live {
         *marker = upto.max(*marker);
     }
 
-    pub(super) fn markers_of(&self, user: Index) -> BTreeMap<Place, Index> {
+    pub(in crate::chat) fn markers_of(&self, user: Index) -> BTreeMap<Place, Index> {
         self.markers.get(&user).cloned().unwrap_or_default()
     }
 
@@ -341,6 +346,16 @@ impl Live {
                 }
                 Change::Marked { user, .. } | Change::AllRead { user } | Change::Saved { user } => {
                     self.signal(chat, ConversationId::User(user), Signal::MarksChanged);
+                }
+                // The record does not say whom a handle calls, so clients must ask for their counts.
+                Change::Posted { ref handles, .. } | Change::Edited { ref handles, .. } => {
+                    let called: BTreeSet<_> = handles.iter().flat_map(|call| &call.users).collect();
+                    for user in called {
+                        self.signal(chat, ConversationId::User(*user), Signal::MarksChanged);
+                    }
+                }
+                Change::Scheduled { user } => {
+                    self.signal(chat, ConversationId::User(user), Signal::ScheduledChanged);
                 }
                 Change::Emoji { removed } => {
                     let signal = Signal::EmojiChanged { removed: removed.map(|file| file.to_string()) };

@@ -51,7 +51,7 @@ impl Schedule {
 
 impl ChatState {
     /// Whether the user is outside their working hours, and when those next begin or end.
-    pub(super) fn off_hours(&self, user: Index, now: WallTime) -> (bool, Option<WallTime>) {
+    pub(in crate::chat) fn off_hours(&self, user: Index, now: WallTime) -> (bool, Option<WallTime>) {
         match self.personal(user).working_hours.as_ref().and_then(|schedule| schedule.shift(now)) {
             Some((start, _)) if start > now => (true, Some(start)),
             shift => (false, shift.map(|(_, end)| end)),

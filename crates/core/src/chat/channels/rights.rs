@@ -68,6 +68,7 @@ impl ChatState {
             ("transfer", manages),
             ("delete_channel", manages),
             ("retention", manages),
+            ("handle", manages),
             ("hook", manages && !is_archived),
             ("default_channel", writes && channel.is_some_and(|channel| self.may_set_default(user, channel))),
         ]);

@@ -76,13 +76,19 @@ impl ChatState {
                 self.fork_session_key(index, history);
                 self.files.forget_storage();
                 self.skip_all_backlogs(index);
+                self.discard_letters(|_| true);
             }
             ForkStep::MoveToDisks(operation) => {
                 let Operation::UploadChunk(chunk) = &**operation else { return Err(Refusal::Denied) };
                 self.move_to_disks(index, chunk)?;
             }
             ForkStep::DropFile(id) => self.drop_file(*id),
-            ForkStep::Promote => self.cluster.forks.iter_mut().for_each(|fork| fork.is_rehearsal = false),
+            ForkStep::Promote => {
+                if self.is_rehearsal() {
+                    self.return_overdue_messages();
+                }
+                self.cluster.forks.iter_mut().for_each(|fork| fork.is_rehearsal = false);
+            }
         }
         Ok(())
     }

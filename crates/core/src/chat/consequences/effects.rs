@@ -57,15 +57,21 @@ pub enum Origin {
     Group,
     /// A channel gets a further name.
     Alias,
+    /// The members of a channel get a name by which they are called.
+    Handle,
 }
 
 impl Origin {
     /// Whether the name is an account's or a channel's.
     pub const fn kind(self) -> NameKind {
         match self {
-            Self::Login | Self::Invitation | Self::SignOn | Self::Provision | Self::Bot | Self::Hook => {
-                NameKind::User
-            }
+            Self::Login
+            | Self::Invitation
+            | Self::SignOn
+            | Self::Provision
+            | Self::Bot
+            | Self::Hook
+            | Self::Handle => NameKind::User,
             Self::PublicChannel | Self::PrivateChannel | Self::Group | Self::Alias => NameKind::Channel,
         }
     }

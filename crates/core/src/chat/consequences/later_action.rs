@@ -30,6 +30,8 @@ pub enum LaterAction {
     TeamPicture,
     DeviceCopiesOff,
     DeviceCopiesOn,
+    SetHandle,
+    RemoveHandle,
 }
 
 impl LaterAction {

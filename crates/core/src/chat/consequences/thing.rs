@@ -190,6 +190,15 @@ pub enum Matter {
     /// The buttons and menus of a message.
     #[strum(to_string = "buttons")]
     Controls,
+    /// The handle of a channel.
+    #[strum(to_string = "handle")]
+    Handle,
+    /// The preview of a link in a message.
+    #[strum(to_string = "preview")]
+    Preview,
+    /// One choice of a person about the mails that they get.
+    #[strum(to_string = "choice about e-mail")]
+    MailChoice,
 }
 
 impl Matter {
@@ -256,6 +265,9 @@ impl Matter {
             | Self::DeviceCopies
             | Self::Command
             | Self::Controls
+            | Self::Handle
+            | Self::Preview
+            | Self::MailChoice
             | Self::Subscription => false,
         }
     }

@@ -7,6 +7,7 @@ use super::{CHUNK_BYTES, File, FileId, MAX_UNSENT, Place, Unsent};
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::operation::{ApplyContext, StartUpload, UploadChunk};
 use crate::chat::{ChatState, Refusal};
+use crate::clock::WallTime;
 use crate::hash::hash;
 use crate::log::Index;
 
@@ -32,7 +33,11 @@ impl ChatState {
             return Ok(());
         }
         upload.thumbnail.map(|id| self.require_picture(user, id)).transpose()?;
-        let unsent = self.files.unsent.keys().filter(|id| self.files.by_id[id].owner == user);
+        let unsent = self
+            .files
+            .unsent
+            .keys()
+            .filter(|id| self.files.by_id[id].owner == user && !self.is_held_upload(**id));
         if unsent.count() < MAX_UNSENT { Ok(()) } else { Err(Refusal::TooManyUploads) }
     }
 
@@ -120,6 +125,30 @@ impl ChatState {
         self.files.reserve(context.author, in_bucket, growth);
         self.files.usage.written += if in_bucket { 0 } else { len };
         Ok(())
+    }
+
+    pub(in crate::chat) fn require_complete_upload(&self, user: Index, id: FileId) -> Result<(), Refusal> {
+        self.require_ready(user, id).map(drop)
+    }
+
+    /// Keeps a complete upload of the user from expiring. Returns false if there is none.
+    pub(in crate::chat) fn hold_upload(&mut self, user: Index, id: FileId) -> bool {
+        let is_ready = self.require_ready(user, id).is_ok();
+        if let Some(unsent) = self.files.unsent.get_mut(&id).filter(|_| is_ready) {
+            unsent.active_at = WallTime::NEVER;
+        }
+        is_ready
+    }
+
+    pub(in crate::chat) fn is_held_upload(&self, id: FileId) -> bool {
+        self.files.unsent.get(&id).is_some_and(|unsent| unsent.active_at == WallTime::NEVER)
+    }
+
+    /// Ends a file, unless a message has taken it.
+    pub(in crate::chat) fn end_held_upload(&mut self, id: FileId) {
+        if self.is_held_upload(id) {
+            self.end_file(id);
+        }
     }
 
     pub(super) fn cancel_upload(&mut self, user: Index, id: FileId) -> Result<(), Refusal> {

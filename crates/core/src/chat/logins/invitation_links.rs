@@ -51,6 +51,18 @@ impl ChatState {
         (!link.is_revoked).then(|| link.invitation(*id))
     }
 
+    /// The invitation of a link and its end, while it is open.
+    pub(in crate::chat) fn open_link(&self, id: u64, now: WallTime) -> Option<(String, WallTime)> {
+        let link = self.logins.invitation_links.get(&id).filter(|link| link.is_open(now))?;
+        Some((link.invitation(id), link.until))
+    }
+
+    /// Whether the user may learn the secret of a link: it leads to no channel that they cannot read.
+    pub(in crate::chat) fn may_pass_on_link(&self, user: Index, id: u64) -> bool {
+        let link = self.logins.invitation_links.get(&id).filter(|link| link.is_open(self.time()));
+        link.is_some_and(|link| self.channels_of_link(link).all(|channel| self.may_oversee(user, channel)))
+    }
+
     /// The time it takes does not depend on how much of the secret is right.
     fn find_link(&self, invitation: &str) -> Option<(u64, &InvitationLink)> {
         let id = u64::from_str_radix(invitation.split('.').nth(1)?, 16).ok()?;

@@ -8,6 +8,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
+use super::reset_links::is_reset_link;
 use super::setup_links::is_setup_link;
 use crate::chat::Invitation;
 use crate::chat::state::ChatState;
@@ -104,6 +105,9 @@ impl ChatState {
     pub fn invitation_grant(&self, invitation: &str, user: &Name, now: WallTime) -> Option<InvitationGrant> {
         if is_setup_link(invitation) {
             return self.setup_grant(invitation, user, now);
+        }
+        if is_reset_link(invitation) {
+            return self.reset_grant(invitation, user, now);
         }
         let (Invitation { id, until, is_admin, user: named }, version, issuer) =
             self.session_key()?.read_invitation(invitation)?;

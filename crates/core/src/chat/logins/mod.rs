@@ -12,6 +12,7 @@ pub(super) mod operations;
 pub(super) mod passwords;
 pub(super) mod reads;
 mod refusals;
+pub(super) mod reset_links;
 pub(super) mod second_factor;
 pub(super) mod session_kind;
 mod sessions;

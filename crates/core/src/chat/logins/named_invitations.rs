@@ -44,6 +44,17 @@ impl ChatState {
         Some((*id, note.until))
     }
 
+    /// The last invitation for an account that was noted after an entry: its id, and its end unless it was revoked.
+    pub(in crate::chat) fn invitation_noted_after(
+        &self,
+        entry: Index,
+        user: Index,
+    ) -> Option<(u64, Option<WallTime>)> {
+        let (id, note) =
+            self.logins.invitation_notes.range(entry..).rfind(|(_, note)| note.user == Some(user))?;
+        Some((*id, (!note.has_ended).then_some(note.until)))
+    }
+
     /// Whether an invitation for this name was revoked or replaced. One from before cluster version 4 has no note.
     pub(super) fn has_invitation_ended(&self, id: u64, name: &Name) -> bool {
         self.logins.invitation_notes.get(&id).is_some_and(|note| note.has_ended)

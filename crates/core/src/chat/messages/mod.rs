@@ -2,7 +2,7 @@
 //!
 //! **Keeps** which messages are edited, deleted, have controls or have just expired. Texts are in the log, and all else is in the [views](super::views).
 //!
-//! **Uses** `accounts`, `channels` and `files`. Against the order, it asks `attention` who follows all threads of a conversation, and for
+//! **Uses** `accounts`, `channels`, `handles` and `files`. Against the order, it asks `attention` who follows all threads of a conversation, and for
 //! the status of a recipient.
 
 pub(super) mod authored;
@@ -10,7 +10,7 @@ pub(super) mod control;
 pub(super) mod operations;
 pub(super) mod reactions;
 pub(super) mod reads;
-mod revisions;
+pub(super) mod revisions;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -19,7 +19,7 @@ use serde::{Deserialize, Serialize};
 use self::revisions::Revisions;
 use super::operation::ApplyContext;
 use super::views::Change;
-use super::{ChatState, Timeline};
+use super::{ChatState, Refusal, Timeline};
 use crate::clock::WallTime;
 use crate::log::{ErasableData, Index};
 
@@ -63,7 +63,25 @@ impl ChatState {
         self.messages.controls.get(message).flatten()
     }
 
-    /// Call it whenever the text of a message is erased, because the entry of its controls repeats that text.
+    /// Call it whenever the text of a message is erased, because its controls and its preview repeat parts of that text.
+    fn remove_extras(&mut self, message: Index) {
+        self.remove_controls(message);
+        self.remove_preview(message);
+    }
+
+    /// Refuses controls or a preview that were made for the text in the entry `revision`, if the message has lost that text.
+    pub(super) fn require_revision(
+        &self,
+        context: ApplyContext,
+        message: Index,
+        revision: Option<Index>,
+    ) -> Result<(), Refusal> {
+        let present = self.revision(message).unwrap_or(message);
+        let is_outdated =
+            revision.is_some_and(|revision| revision != present) || self.has_just_expired(message);
+        if is_outdated && !context.is_restored { Err(Refusal::NoSuchMessage) } else { Ok(()) }
+    }
+
     fn remove_controls(&mut self, message: Index) {
         self.erasures.extend(self.controls_of(message).map(ErasableData::Text));
         self.messages.controls.remove(message);
@@ -87,7 +105,7 @@ impl ChatState {
         let edit = self.revision(entry);
         self.erasures.extend([entry].into_iter().chain(edit).map(ErasableData::Text));
         self.end_files_of(entry);
-        self.remove_controls(entry);
+        self.remove_extras(entry);
         self.messages.revisions.remove(entry);
         self.messages.textless.remove(entry);
         if self.messages.just_expired.len() == JUST_EXPIRED {

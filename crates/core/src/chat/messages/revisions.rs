@@ -11,7 +11,7 @@ const OFFSET: u64 = (1 << OFFSET_BITS) - 1;
 
 /// A map from messages to the edit that holds their text, or to `None` if they are deleted.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Revisions {
+pub(in crate::chat) struct Revisions {
     /// By the upper bits of the message, sorted by its lower bits: the edit, or 0, followed by those bits. None is empty.
     ranges: BTreeMap<u64, Vec<u64>>,
     len: usize,
@@ -19,13 +19,13 @@ pub(super) struct Revisions {
 
 impl Revisions {
     #[allow(clippy::option_option, reason = "it is a map whose values are options")]
-    pub(super) fn get(&self, message: Index) -> Option<Option<Index>> {
+    pub(in crate::chat) fn get(&self, message: Index) -> Option<Option<Index>> {
         let range = self.ranges.get(&(message >> OFFSET_BITS))?;
         let edit = range[position(range, message).ok()?] >> OFFSET_BITS;
         Some((edit != 0).then_some(edit))
     }
 
-    pub(super) fn insert(&mut self, message: Index, edit: Option<Index>) {
+    pub(in crate::chat) fn insert(&mut self, message: Index, edit: Option<Index>) {
         let item = edit.unwrap_or(0) << OFFSET_BITS | message & OFFSET;
         let range = self.ranges.entry(message >> OFFSET_BITS).or_default();
         match position(range, message) {
@@ -41,7 +41,7 @@ impl Revisions {
         }
     }
 
-    pub(super) fn remove(&mut self, message: Index) {
+    pub(in crate::chat) fn remove(&mut self, message: Index) {
         let Some(range) = self.ranges.get_mut(&(message >> OFFSET_BITS)) else { return };
         let Ok(at) = position(range, message) else { return };
         range.remove(at);
@@ -52,7 +52,7 @@ impl Revisions {
     }
 
     /// About how many bytes of memory it takes.
-    pub(super) const fn memory(&self) -> u64 {
+    pub(in crate::chat) const fn memory(&self) -> u64 {
         self.len as u64 * 10
     }
 }

@@ -136,6 +136,18 @@ operations! {
     "listen" apps::listen::Listen,
     "heard" apps::heard::Heard,
     "skip_backlog" apps::skip_backlog::SkipBacklog,
+    "handle" handles::handle::SetHandle,
+    "schedule" schedule::schedule::ScheduleMessage,
+    "unschedule" schedule::unschedule::Unschedule,
+    "return_scheduled" schedule::return_scheduled::ReturnScheduled,
+    "add_preview" previews::add_preview::AddPreview,
+    "remove_preview" previews::remove_preview::RemovePreview,
+    "mail_invitation" mail::mail_invitation::MailInvitation,
+    "test_mail" mail::test_mail::TestMail,
+    "request_email" mail::request_email::RequestEmail,
+    "confirm_email" mail::confirm_email::ConfirmEmail,
+    "mail_choices" mail::mail_choices::SetMailChoices,
+    "mail_note" mail::mail_note::NoteMail,
 }
 pub use self::invalid::InvalidKey;
 pub use self::reply::{OperationReply, Uncalled};
@@ -146,9 +158,12 @@ pub use super::attention::operations::notify::LevelChoice;
 pub use super::attention::operations::subscribe::SubscribeFields;
 pub use super::logins::operations::login_refused::RefuseLoginFields;
 pub use super::logins::operations::sso_claims::SsoClaimsFields;
+pub use super::mail::MailLanguage;
 pub use super::messages::operations::color::{Color, ColorChange};
 pub use super::messages::operations::controls::SetControlsFields;
 pub use super::messages::operations::extensions::{Extensions, Mentions, MentionsAll};
+pub use super::previews::operations::add_preview::AddPreviewFields;
+pub use super::schedule::operations::schedule::ScheduleFields;
 
 /// The operations that each earlier cluster version introduced. All others are of [`CLUSTER_VERSION`].
 const EARLIER_OPERATIONS: [&[&str]; CLUSTER_VERSION as usize - 1] = [
@@ -437,6 +452,11 @@ impl ApplyContext {
     pub(super) fn require(self, is_allowed: bool) -> Result<(), Refusal> {
         if self.is_restored || is_allowed && !self.is_imported { Ok(()) } else { Err(Refusal::Denied) }
     }
+
+    /// Refuses to import what no backup holds.
+    pub(super) const fn require_native(self) -> Result<(), Refusal> {
+        if self.is_imported { Err(Refusal::Denied) } else { Ok(()) }
+    }
 }
 
 impl Operation {
@@ -461,8 +481,12 @@ impl Operation {
             | NoteInvitation::WIRE_NAME
             | RecordArchive::WIRE_NAME
             | ExpireInteractions::WIRE_NAME
+            | ReturnScheduled::WIRE_NAME
+            | NoteMail::WIRE_NAME
             | AuditNote::WIRE_NAME => Some(Requester::Servidor),
-            SingleSignOn::WIRE_NAME | SsoEmail::WIRE_NAME | SsoClaims::WIRE_NAME => Some(Requester::Gateway),
+            SingleSignOn::WIRE_NAME | SsoEmail::WIRE_NAME | SsoClaims::WIRE_NAME | AddPreview::WIRE_NAME => {
+                Some(Requester::Gateway)
+            }
             _ => None,
         }
     }
@@ -483,6 +507,8 @@ impl Operation {
         match self {
             Self::EditMessage(edit) => edit.message.len(),
             Self::SetControls(set) => sum(&[&set.controls, &set.caption, &set.blocks]),
+            Self::ScheduleMessage(scheduled) => sum(&[&scheduled.0.message]),
+            Self::AddPreview(AddPreview(keys)) => sum(&[&keys.address, &keys.title, &keys.description]),
             Self::RunCommand(command) => sum(&[&command.text]),
             Self::Press(press) => {
                 press.action_id.len() + sum(&[&press.block_id, &press.option, &press.control])

@@ -52,12 +52,16 @@ pub use super::files::reads::custom_emoji::{EmojiInfo, EmojiPage};
 pub use super::files::reads::download::FilePart;
 pub use super::files::reads::file::FileState;
 pub use super::files::reads::storage::{AccountStorage, StorageInfo};
+pub use super::handles::reads::handles::{HandleInfo, HandleList};
 pub use super::logins::reads::invitations::{OpenInvitation, OpenInvitations};
 pub use super::logins::reads::login_rules::PasswordRules;
 pub use super::logins::reads::named_invitations::{NamedInvitation, NamedInvitationPage};
 pub use super::logins::reads::refused_logins::{RefusedLogin, RefusedLoginList};
 pub use super::logins::reads::second_factor::SecondFactorState;
 pub use super::logins::reads::setup_link::SetupLink;
+pub use super::mail::health::MailAttempt;
+pub use super::mail::reads::mail_status::MailStatus;
+pub use super::mail::reads::own_mail::OwnMail;
 pub use super::messages::reads::lookup::{LookedUp, LookupReply, RemovedMessage};
 pub use super::messages::reads::message_at::FoundMessage;
 pub use super::messages::reads::message_controls::{ControlList, ControlledMessage};
@@ -65,9 +69,11 @@ pub use super::messages::reads::messages::{ChannelEvent, LastReply, MessagePage,
 pub use super::messages::reads::own_messages::{OwnMessage, OwnMessagePage};
 pub use super::messages::reads::receipt::WriteReceipt;
 pub use super::messages::reads::repliers::{ReplierList, ThreadRepliers};
+pub use super::previews::reads::previews::{LinkPreview, PreviewList};
 pub use super::programs::reads::read_tokens::ReadTokenList;
 pub use super::programs::reads::tokens::{TokenInfo, TokenList};
 pub use super::retention::reads::retention_policy::{ChannelAge, RetentionAges};
+pub use super::schedule::reads::scheduled::{ScheduledMessage, ScheduledPage};
 pub use super::search::reads::search::{SearchHit, SearchPage};
 use super::{ChannelInfo, Refusal};
 use crate::log::{NameKind, NameRef};
@@ -132,6 +138,13 @@ queries! {
     "bot_events" 4 apps::bot_events::BotEvents => BotEventPage,
     "bot_socket" 4 apps::bot_socket::LeaseSocket => SocketLease,
     "bot_status" 4 apps::bot_status::DescribeBot => BotStatus,
+    "handles" 4 handles::handles::ListHandles => HandleList,
+    "scheduled" 4 schedule::scheduled::ListScheduled => ScheduledPage,
+    "previews" 4 previews::previews::ListPreviews => PreviewList,
+    "own_mail" 4 mail::own_mail::DescribeOwnMail => OwnMail,
+    "mail_status" 4 mail::mail_status::DescribeMail => MailStatus,
+    "forgot_password" 4 mail::forgot_password::ForgotPassword => Done,
+    "stop_mail" 4 mail::stop_mail::StopMail => Done,
 }
 
 /// Handles one kind of query.
@@ -192,7 +205,14 @@ pub struct Done {}
 impl Query {
     /// Whether the query with this name is only for operators' tools, or for gateways themselves.
     pub fn is_for_tools(wire_name: &str) -> bool {
-        matches!(wire_name, "save_markers" | MakeSetupLink::WIRE_NAME | Greet::WIRE_NAME)
+        matches!(
+            wire_name,
+            "save_markers"
+                | MakeSetupLink::WIRE_NAME
+                | Greet::WIRE_NAME
+                | ForgotPassword::WIRE_NAME
+                | StopMail::WIRE_NAME
+        )
     }
 
     /// Whether the query with this name uses the [state outside the log](super::Live). That is kept by the coordinator, and
@@ -211,6 +231,7 @@ impl Query {
                 | "show_ephemeral"
                 | "bot_socket"
                 | "bot_status"
+                | "mail_status"
         )
     }
 
@@ -225,6 +246,8 @@ impl Query {
             | Self::LeaseSocket(_)
             | Self::Invitations(_)
             | Self::SecondFactor(_)
+            | Self::ForgotPassword(_)
+            | Self::StopMail(_)
             | Self::MakeSetupLink(_) => false,
             Self::Users(_)
             | Self::Channels(_)
@@ -274,6 +297,11 @@ impl Query {
             | Self::DescribeInteraction(_)
             | Self::FindIds(_)
             | Self::BotEvents(_)
+            | Self::ListHandles(_)
+            | Self::ListScheduled(_)
+            | Self::ListPreviews(_)
+            | Self::DescribeOwnMail(_)
+            | Self::DescribeMail(_)
             | Self::DescribeBot(_) => true,
         }
     }

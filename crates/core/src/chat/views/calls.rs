@@ -1,8 +1,10 @@
 //! Whom a message calls: the people whom it mentions, the recipients of a private message, and the followers of a thread.
 
+use std::collections::BTreeSet;
+
 use super::update::Conversation;
 use super::{EVERYBODY, List, Progress, Row, Rows};
-use crate::chat::ConversationId;
+use crate::chat::{ConversationId, HandleCall};
 use crate::log::Index;
 
 /// Why a message calls one user, or [`EVERYBODY`]. It is the value of a row in [`List::Notified`].
@@ -72,17 +74,46 @@ impl Conversation<'_> {
         self.add_call(message, user, Call { is_addressed: true, ..old });
     }
 
+    /// Lets the entry `at` mention users and handles. `names` has both.
+    pub(super) fn add_mentions(
+        &mut self,
+        message: Message,
+        names: &[Index],
+        handles: &[HandleCall],
+        at: Index,
+    ) {
+        for &name in names {
+            let Some(call) = handles.iter().find(|call| call.handle == name) else {
+                self.mention(message, name, at);
+                continue;
+            };
+            // The handle's own row tells an edit that its members have been called.
+            let own = Call { mentioned_at: Some(at), is_addressed: false };
+            self.rows.put(List::Notified(message.index), Row::new(name, own.value()));
+            // The members do not follow the thread by this, because everybody can see its followers.
+            for &user in call.users.iter().filter(|user| **user != message.author) {
+                if Call::find(self.rows, message.index, user).mentioned_at.is_none() {
+                    self.mark_as_mentioned(message, user, at);
+                }
+            }
+        }
+    }
+
     /// Lets the entry `at` mention a user.
-    pub(super) fn mention(&mut self, message: Message, user: Index, at: Index) {
+    fn mention(&mut self, message: Message, user: Index, at: Index) {
         if user == message.author {
             return;
         }
-        let is_addressed = self.remove_call(message.index, user).is_addressed || message.thread.is_some();
-        self.add_call(message, user, Call { mentioned_at: Some(at), is_addressed });
+        self.mark_as_mentioned(message, user, at);
         if let Some(root) = message.thread {
             self.take_part(root, user, at);
             self.list_thread(root, user);
         }
+    }
+
+    fn mark_as_mentioned(&mut self, message: Message, user: Index, at: Index) {
+        let is_addressed = self.remove_call(message.index, user).is_addressed || message.thread.is_some();
+        self.add_call(message, user, Call { mentioned_at: Some(at), is_addressed });
     }
 
     /// Lets the entry `at` mention a user, unless the message has mentioned them since they joined. So it calls them once.
@@ -95,18 +126,23 @@ impl Conversation<'_> {
     }
 
     /// Applies an edit. Only the mentions that it adds call anew, so correcting a word calls nobody twice.
-    pub(super) fn replace_mentions(&mut self, message: Message, users: &[Index], at: Index) {
+    pub(super) fn replace_mentions(
+        &mut self,
+        message: Message,
+        users: &[Index],
+        handles: &[HandleCall],
+        at: Index,
+    ) {
         let mut added = users.to_vec();
+        let members: BTreeSet<_> = handles.iter().flat_map(|call| &call.users).collect();
         for Row { index: user, value, .. } in self.rows.all(List::Notified(message.index)) {
             match Call::of(value).mentioned_at {
                 Some(_) if users.contains(&user) => added.retain(|it| *it != user),
-                Some(_) => self.unmention(message, user),
-                None => {}
+                Some(_) if !members.contains(&user) => self.unmention(message, user),
+                Some(_) | None => {}
             }
         }
-        for user in added {
-            self.mention(message, user, at);
-        }
+        self.add_mentions(message, &added, handles, at);
     }
 
     /// An unread reply stays unread, but no longer counts as a mention.

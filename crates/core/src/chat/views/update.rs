@@ -8,7 +8,7 @@ use super::{ALL, List, Order, Row, RowKind, RowsMut, TAKEN_BACK};
 use crate::chat::consequences::Act;
 use crate::chat::operation::Color;
 use crate::chat::search::{note_reactions, note_rewrites};
-use crate::chat::{ConversationId, ExpiredEntry, FileId, Timeline, ViewUpdate};
+use crate::chat::{ConversationId, ExpiredEntry, FileId, HandleCall, Timeline, ViewUpdate};
 use crate::log::Index;
 
 /// What an operation changes in the lists. Users and channels are ids.
@@ -20,6 +20,7 @@ pub enum Change {
         author: Index,
         thread: Option<Index>,
         mentions: Vec<Index>,
+        handles: Vec<HandleCall>,
         audience: Vec<Index>,
         also_to_channel: bool,
         is_tracked: bool,
@@ -35,7 +36,14 @@ pub enum Change {
     /// A file was removed from a message. A restored message may never have had its upload.
     Detached { message: Index, upload: Option<Index> },
     /// The entry holds the new text of a message. The mentions that it adds count as made by the entry `called_at`.
-    Edited { message: Index, author: Index, thread: Option<Index>, mentions: Vec<Index>, called_at: Index },
+    Edited {
+        message: Index,
+        author: Index,
+        thread: Option<Index>,
+        mentions: Vec<Index>,
+        handles: Vec<HandleCall>,
+        called_at: Index,
+    },
     /// The mention of a user in a message is to call them, because they have joined its channel since.
     Mentioned { message: Index, author: Index, thread: Option<Index>, user: Index },
     /// An edit also changed or removed the bar beside the message.
@@ -48,6 +56,10 @@ pub enum Change {
     Pinned { message: Index, remove: bool },
     /// A message has other buttons and menus. The state knows which entry holds them.
     Controls,
+    /// The same for the preview of its link.
+    Preview,
+    /// A user's scheduled messages have changed. No list has them.
+    Scheduled { user: Index },
     /// The command or the press in this entry has begun to wait, or has ceased to. No list has it.
     Interaction { entry: Index },
     /// A user became a member of a channel.
@@ -76,7 +88,7 @@ pub enum Change {
     Barred { user: Index },
     /// A custom emoji was added or removed.
     Emoji { removed: Option<FileId> },
-    /// What `team` answers has changed.
+    /// What `team` or `handles` answers has changed.
     Team,
     /// The entry belongs in the audit trail.
     Audited(Act),
@@ -104,6 +116,7 @@ impl Change {
             | Self::Detached { .. }
             | Self::Reacted { .. }
             | Self::Controls
+            | Self::Preview
             | Self::Pinned { .. } => Some(RowKind::Hidden),
             _ => None,
         }
@@ -177,7 +190,15 @@ impl Conversation<'_> {
             | Change::Reacted { message, .. }
             | Change::Pinned { message, .. }
                 if self.has_expired(message) => {}
-            Change::Posted { author, thread, ref mentions, ref audience, also_to_channel, is_tracked } => {
+            Change::Posted {
+                author,
+                thread,
+                ref mentions,
+                ref handles,
+                ref audience,
+                also_to_channel,
+                is_tracked,
+            } => {
                 if let Timeline::Pair(one, other) = self.timeline {
                     self.rows.put(List::Partners(one), Row::new(other, 0));
                     self.rows.put(List::Partners(other), Row::new(one, 0));
@@ -193,7 +214,7 @@ impl Conversation<'_> {
                         .for_each(|user| self.address(message, *user));
                 }
                 if is_tracked {
-                    mentions.iter().for_each(|user| self.mention(message, *user, at));
+                    self.add_mentions(message, mentions, handles, at);
                 }
                 if also_to_channel {
                     // It is unread in one place only: in the thread for those whom it calls.
@@ -207,9 +228,14 @@ impl Conversation<'_> {
             Change::Mentioned { message, author, thread, user } => {
                 self.mention_newcomer(Message { index: message, thread, author }, user, at);
             }
-            Change::Edited { message, author, thread, ref mentions, called_at } => {
+            Change::Edited { message, author, thread, ref mentions, ref handles, called_at } => {
                 self.rows.put(List::Revisions, Row::new(message, at));
-                self.replace_mentions(Message { index: message, thread, author }, mentions, called_at);
+                self.replace_mentions(
+                    Message { index: message, thread, author },
+                    mentions,
+                    handles,
+                    called_at,
+                );
             }
             Change::Recolored { message, color } => {
                 let bytes = color.map_or([0; 4], |Color([red, green, blue])| [1, red, green, blue]);

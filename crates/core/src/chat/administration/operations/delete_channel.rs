@@ -45,6 +45,8 @@ impl OperationHandler for DeleteChannel {
         }
         chat.forget_channel_in_channels(channel, context.index);
         chat.forget_channel_in_programs(channel);
+        chat.remove_handle(channel, context.index);
+        chat.forget_channel_in_schedule(channel);
         chat.forget_channel_in_messages(channel);
         chat.forget_channel_in_apps(channel);
         chat.forget_channel_in_attention(channel);

@@ -59,7 +59,7 @@ impl OperationHandler for DeleteAccount {
             context.require(user == context.author)?;
         }
         // The account of a hook is not listed.
-        if !chat.is_bot(user) {
+        if !chat.is_bot(user) || chat.channel_of_handle(user).is_some() {
             chat.user_names().require(&NameRef::ById(user), Refusal::NoSuchUser)?;
         }
         let is_allowed = user == context.author
@@ -83,6 +83,8 @@ impl OperationHandler for DeleteAccount {
         chat.forget_user_in_files(user);
         chat.forget_user_in_attention(user);
         chat.forget_user_in_apps(user);
+        chat.forget_user_in_schedule(user);
+        chat.forget_user_in_mail(user);
         chat.forget_user_in_retention(user);
         chat.forget_user_in_logins(user);
         // The account goes last, because the other subjects still ask what kind it is.

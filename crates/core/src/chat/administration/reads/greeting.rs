@@ -4,7 +4,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
-use crate::chat::{Refusal, is_setup_link};
+use crate::chat::{Refusal, is_reset_link, is_setup_link};
 
 /// Tells a gateway what its login page may show to somebody who has no session.
 #[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -42,9 +42,12 @@ pub struct Greeting {
     /// The name of the team. Only the holder of a link that still works is told.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub team: Option<String>,
-    /// For a setup link that no longer works: the reason with which `setup` would be refused.
+    /// For a setup link or a reset link that no longer works: the reason with which it would be refused.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ended: Option<String>,
+    /// Whether somebody who has forgotten their password can ask for a mail.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub resets: bool,
 }
 
 impl QueryHandler for Greet {
@@ -55,12 +58,18 @@ impl QueryHandler for Greet {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let chat = asker.chat;
         let link = self.link.as_deref().unwrap_or_default();
-        let ended = if is_setup_link(link) { chat.check_setup_link(link, asker.time).err() } else { None };
-        let team = chat.team_name().filter(|_| chat.is_open_invitation(link, asker.time));
+        let is_open = chat.is_open_invitation(link, asker.time);
+        let ended = if is_setup_link(link) {
+            chat.check_setup_link(link, asker.time).err()
+        } else {
+            (is_reset_link(link) && !is_open).then_some(Refusal::InvitationUsed)
+        };
+        let team = chat.team_name().filter(|_| is_open);
         Ok(Plan::Reply(QueryReply::Greet(Box::new(Greeting {
             empty: chat.people_with_accounts().next().is_none(),
             team: team.map(str::to_owned),
             ended: ended.map(|refusal| refusal.as_str().to_owned()),
+            resets: asker.live.sends_mail(chat) && chat.allows_password(None),
         }))))
     }
 }

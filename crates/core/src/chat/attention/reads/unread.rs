@@ -4,7 +4,7 @@ mod tracker;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-pub(in crate::chat::attention) use self::reader::Reader;
+pub(in crate::chat) use self::reader::Reader;
 pub use self::tracker::{Advance, PackedTracker, UnreadTracker};
 use super::list::has_expired;
 use crate::chat::Refusal;

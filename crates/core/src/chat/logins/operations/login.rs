@@ -60,6 +60,11 @@ impl OperationHandler for Login {
         if is_taken && (!replaces || chat.is_bot(context.author)) && !context.is_restored {
             return Err(Refusal::UserExists);
         }
+        if !context.is_restored
+            && self.grant.is_some_and(|grant| chat.is_outdated_reset(context.author, grant))
+        {
+            return Err(Refusal::InvitationUsed);
+        }
         if self.grant.is_some_and(|grant| !chat.use_invitation(grant, context.is_restored)) {
             return Err(Refusal::InvitationUsed);
         }

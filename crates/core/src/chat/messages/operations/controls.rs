@@ -145,11 +145,7 @@ impl OperationHandler for SetControls {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         target::require_changeable(chat, context, self.target, self.conversation())?;
         context.require(true)?;
-        let present = chat.revision(self.target).unwrap_or(self.target);
-        let is_outdated = self.revision.is_some_and(|revision| revision != present);
-        if !context.is_restored && (is_outdated || chat.has_just_expired(self.target)) {
-            return Err(Refusal::NoSuchMessage);
-        }
+        chat.require_revision(context, self.target, self.revision)?;
         chat.remove_controls(self.target);
         if self.controls.is_some() {
             chat.messages.controls.insert(self.target, Some(context.index));

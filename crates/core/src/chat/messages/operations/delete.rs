@@ -92,7 +92,7 @@ impl OperationHandler for DeleteMessage {
             target::require_present(chat, self.target)?;
         }
         chat.end_files_of(self.target);
-        chat.remove_controls(self.target);
+        chat.remove_extras(self.target);
         chat.messages.revisions.insert(self.target, None);
         chat.note(Change::Deleted { message: self.target, thread: self.thread });
         Ok(())

@@ -46,6 +46,7 @@ impl OperationHandler for DeleteMessages {
             .ok_or(Refusal::NoSuchUser)?;
         context.require(context.author == OPERATOR || !chat.is_safe_from_admins(user))?;
         chat.messages.bulk_deletions.insert(user, context.index);
+        chat.forget_user_in_schedule(user);
         Ok(())
     }
 }

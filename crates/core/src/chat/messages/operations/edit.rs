@@ -134,12 +134,15 @@ impl OperationHandler for EditMessage {
         if !context.is_restored && chat.has_just_expired(self.target) {
             return Err(Refusal::NoSuchMessage);
         }
-        chat.remove_controls(self.target);
+        chat.remove_extras(self.target);
         chat.messages.revisions.insert(self.target, Some(context.index));
         let (message, thread, mentions) = (self.target, self.thread, self.mentions.ids(self.mentions_all));
         // An upgrade must not make old edits unread.
         let called_at = if chat.cluster_version() >= 3 { context.index } else { message };
-        chat.note(Change::Edited { message, author: context.author, thread, mentions, called_at });
+        let handles = self
+            .conversation()
+            .map_or_else(Vec::new, |it| chat.handle_calls(&self.mentions, it.id(context.index)));
+        chat.note(Change::Edited { message, author: context.author, thread, mentions, handles, called_at });
         if let ColorChange::To(color) = self.color {
             chat.note(Change::Recolored { message, color });
         }

@@ -154,7 +154,7 @@ impl Extensions {
     }
 
     /// Checks that the message which is answered is in the same conversation, and replaces it by the root of its thread.
-    pub(super) fn authorize(
+    pub(in crate::chat) fn authorize(
         &mut self,
         chat: &ChatState,
         author: &Name,
@@ -176,21 +176,44 @@ impl Extensions {
         Ok(())
     }
 
+    /// Checks that the author may send such a message to that conversation.
+    pub(in crate::chat) fn require_sender(
+        &self,
+        chat: &ChatState,
+        context: ApplyContext,
+        conversation: ConversationRef<'_>,
+    ) -> Result<(), Refusal> {
+        match conversation {
+            ConversationRef::Channel(channel) => {
+                let channel = chat.require_writer(context, channel)?;
+                if self.reply_to.is_none() || self.also_to_channel {
+                    chat.require_poster(context, channel)?;
+                }
+            }
+            ConversationRef::User(recipient) => {
+                chat.user_names().require(recipient, Refusal::NoSuchRecipient)?;
+                if !context.is_imported {
+                    chat.require_reach(context.author, recipient.id(context.index))?;
+                }
+            }
+        }
+        self.reply_to.map_or(Ok(()), |root| target::require_present(chat, root))
+    }
+
     pub(super) fn apply(
         &self,
         chat: &mut ChatState,
         context: ApplyContext,
         conversation: ConversationRef<'_>,
     ) -> Result<(), Refusal> {
-        if let Some(root) = self.reply_to {
-            target::require_present(chat, root)?;
-        }
+        self.require_sender(chat, context, conversation)?;
         chat.attach(context, conversation.id(context.index), &self.files)?;
         let ApplyContext { author, is_tracked, .. } = context;
         chat.note(Change::Posted {
             author,
             thread: self.reply_to,
             mentions: self.mentions.ids(self.mentions_all),
+            handles: chat.handle_calls(&self.mentions, conversation.id(context.index)),
             audience: chat.audience(conversation.id(context.index), self.reply_to.is_some()),
             also_to_channel: self.also_to_channel,
             is_tracked,

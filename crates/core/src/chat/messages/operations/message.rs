@@ -70,13 +70,8 @@ impl OperationHandler for SendMessage {
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        chat.user_names().require(&self.dst, Refusal::NoSuchRecipient)?;
-        let recipient = self.dst.id(context.index);
-        if !context.is_imported {
-            chat.require_reach(context.author, recipient)?;
-        }
         self.extensions.apply(chat, context, ConversationRef::User(&self.dst))?;
-        chat.note_partners(context.author, recipient);
+        chat.note_partners(context.author, self.dst.id(context.index));
         Ok(())
     }
 

@@ -66,10 +66,6 @@ impl OperationHandler for SendToChannel {
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        let channel = chat.require_writer(context, &self.channel)?;
-        if self.extensions.reply_to.is_none() || self.extensions.also_to_channel {
-            chat.require_poster(context, channel)?;
-        }
         self.extensions.apply(chat, context, ConversationRef::Channel(&self.channel))
     }
 

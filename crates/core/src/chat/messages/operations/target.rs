@@ -43,7 +43,7 @@ pub(in crate::chat) fn locate_record(
 }
 
 /// Whether the user wrote the message. A person who registers the name of a former hook did not write its messages.
-pub(super) fn is_author(chat: &ChatState, user: &Name, message: &Record) -> bool {
+pub(in crate::chat) fn is_author(chat: &ChatState, user: &Name, message: &Record) -> bool {
     let is_of_bot = message.operation.extensions().is_some_and(|extensions| extensions.bot);
     chat.user(user) == Some(&message.from)
         && (!is_of_bot || chat.user_names().find(user).is_some_and(|user| chat.is_bot(user)))
@@ -66,7 +66,7 @@ pub(in crate::chat) fn conversation<'a>(
 }
 
 /// Checks that the conversation still exists. Erasing needs no right to write in it.
-pub(super) fn require_conversation(
+pub(in crate::chat) fn require_conversation(
     chat: &ChatState,
     channel: Option<&NameRef>,
     dst: Option<&NameRef>,
@@ -84,7 +84,7 @@ pub(in crate::chat) fn require_present(chat: &ChatState, message: Index) -> Resu
 }
 
 /// Checks that the message is not deleted, and that the author may write in its conversation.
-pub(super) fn require_changeable(
+pub(in crate::chat) fn require_changeable(
     chat: &ChatState,
     context: ApplyContext,
     message: Index,

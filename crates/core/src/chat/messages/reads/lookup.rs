@@ -165,7 +165,7 @@ fn written_at(tables: &dyn Tables, time: &str) -> Vec<Index> {
 }
 
 /// The first index that was not logged before a time.
-fn first_since(tables: &dyn Tables, micros: u64) -> Index {
+pub(in crate::chat) fn first_since(tables: &dyn Tables, micros: u64) -> Index {
     let (mut low, mut high) = (1, tables.applied() + 1);
     while low < high {
         let middle = low.midpoint(high);

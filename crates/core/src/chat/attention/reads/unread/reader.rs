@@ -16,7 +16,7 @@ const MAX_COUNT: usize = Unread::MAX_COUNT as usize;
 /// An unread message, and the entry by which it calls: itself, or the edit that added its mention.
 pub(super) type Counted = (UnreadMessage, Index);
 
-pub(in crate::chat::attention) struct Reader<'a> {
+pub(in crate::chat) struct Reader<'a> {
     pub(in crate::chat::attention) tables: &'a dyn Tables,
     pub(in crate::chat::attention) user: Index,
     unsaved: BTreeMap<Place, Index>,
@@ -25,19 +25,12 @@ pub(in crate::chat::attention) struct Reader<'a> {
 
 impl<'a> Reader<'a> {
     /// `unsaved` are the markers that the log may lack.
-    pub(in crate::chat::attention) fn new(
-        tables: &'a dyn Tables,
-        user: Index,
-        unsaved: BTreeMap<Place, Index>,
-    ) -> Self {
+    pub(in crate::chat) fn new(tables: &'a dyn Tables, user: Index, unsaved: BTreeMap<Place, Index>) -> Self {
         Self { tables, user, unsaved, all_read: tables.get(List::AllRead, user).unwrap_or(0) }
     }
 
     /// These channels, then the user's private conversations.
-    pub(in crate::chat::attention) fn conversations(
-        &self,
-        channels: &[Index],
-    ) -> impl Iterator<Item = ConversationId> {
+    pub(in crate::chat) fn conversations(&self, channels: &[Index]) -> impl Iterator<Item = ConversationId> {
         let partners =
             self.tables.all(List::Partners(self.user)).into_iter().map(|row| ConversationId::User(row.index));
         channels.iter().copied().map(ConversationId::Channel).chain(partners)
@@ -49,7 +42,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Returns the counts, and the messages that they count, ascending.
-    pub(in crate::chat::attention) fn count(&self, of: ConversationId) -> (UnreadConversation, Vec<Counted>) {
+    pub(in crate::chat) fn count(&self, of: ConversationId) -> (UnreadConversation, Vec<Counted>) {
         let joined = Progress::joined(self.tables, self.user, of);
         let mut counts = UnreadConversation { joined, ..Default::default() };
         let mut counted = self.count_messages(of, &mut counts);

@@ -1,0 +1,62 @@
+//! The requests that concern e-mail.
+
+use papo_core::chat::operation::{KeepTraces, NoteMail};
+use papo_core::chat::query::Query;
+use papo_core::chat::{ChatState, Operation, Refusal};
+use papo_wire::names;
+use papo_wire::reply::Reason;
+use papo_wire::request::Body;
+
+use crate::{Moment, Prelude, Received, Step};
+
+impl Received {
+    /// Whether the request is of no use unless the chat sends mail.
+    pub fn asks_for_mail(&self) -> bool {
+        matches!(
+            self.body,
+            Body::Read(Query::ForgotPassword(_))
+                | Body::Write(
+                    Operation::MailInvitation(_) | Operation::TestMail(_) | Operation::RequestEmail(_)
+                )
+        )
+    }
+
+    /// Returns the write that must be logged before a query is answered, if it needs one.
+    pub(crate) fn mail_prelude(&self, chat: &ChatState, at: &Moment, query: &Query) -> Option<Step> {
+        if self.has_had_prelude || chat.cluster_version() < 4 {
+            return None;
+        }
+        if let Query::ForgotPassword(forgot) = query {
+            let name = names::refer(forgot.account.trim()).ok();
+            let operation = forgot.note(chat, name.as_ref(), at.now)?.into();
+            // All attempts share one note, and so one mail.
+            let subject = format!("{operation:?}").into();
+            Some(Step::Prelude(Box::new(Prelude { author: None, operation, subject, refusal: None })))
+        } else if let Query::StopMail(stop) = query {
+            let (user, choice) = stop.choice(chat)?;
+            Some(Prelude::step(chat, Some(user), choice.into(), None))
+        } else if let Query::MarkRead(_) = query {
+            let note = NoteMail::before_reading(chat, self.authenticated_user?)?;
+            Some(Prelude::step(chat, None, note.into(), None))
+        } else {
+            None
+        }
+    }
+
+    /// Checks the code of a `confirm_email`, and gives its address to the operation. The author is proven by now.
+    pub(crate) fn confirm_email(&mut self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
+        self.require_version(chat)?;
+        let (user, code) =
+            self.authenticated_user.zip(self.invitation.as_ref()).ok_or(Refusal::BadMailLink)?;
+        let Some(address) = chat.confirmed_address(user, code.reveal(), at.now)? else {
+            return Ok(Step::Answer(self.done(chat, at)));
+        };
+        if let Some(traces) = KeepTraces::before_erasing_address(chat, user) {
+            return Ok(Prelude::step(chat, Some(user), traces.into(), None));
+        }
+        if let Body::Write(Operation::ConfirmEmail(confirm)) = &mut self.body {
+            confirm.email = Some(address.into());
+        }
+        Ok(Step::Order)
+    }
+}

@@ -1,0 +1,128 @@
+use papo_markup::{AT_SIGNS, Crowd};
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::accounts::bots::Bot;
+use crate::chat::consequences::{
+    Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Origin, Scene,
+};
+use crate::chat::handles::MAX_HANDLES;
+use crate::chat::operation::invalid::require;
+use crate::chat::operation::{ApplyContext, Field, InvalidKey, OperationHandler, Requester};
+use crate::chat::views::Change;
+use crate::chat::{ChatState, Refusal};
+use crate::log::{NameKind, NameRef};
+
+/// Gives a handle to a channel that the author manages, or takes it away. `@handle` then calls the members of that channel.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct SetHandle {
+    /// The channel. It has one handle at most.
+    pub channel: NameRef,
+    /// One word, which no account and no other channel has.
+    pub handle: Option<NameRef>,
+    /// Whether the channel loses its handle.
+    #[serde(default)]
+    pub remove: bool,
+}
+
+impl SetHandle {
+    /// The request. Without a handle, it removes the present one.
+    pub const fn new(channel: NameRef, handle: Option<NameRef>) -> Self {
+        Self { channel, remove: handle.is_none(), handle }
+    }
+}
+
+impl OperationHandler for SetHandle {
+    fn since_version(&self) -> u32 {
+        4
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Authenticated
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        let handle = self.handle.as_mut().map(|name| Field::NewName(NameKind::User, "handle", name));
+        [Field::ExistingName(NameKind::Channel, "channel", &mut self.channel)]
+            .into_iter()
+            .chain(handle)
+            .collect()
+    }
+
+    fn check(&mut self, is_restored: bool) -> Result<(), InvalidKey> {
+        self.handle.take_if(|_| self.remove);
+        if self.remove || is_restored {
+            return Ok(());
+        }
+        let word = self.handle.as_ref().map_or("", NameRef::display).trim().trim_start_matches(AT_SIGNS);
+        // A name that no text can mention would call nobody.
+        let calls = papo_markup::mentions(&format!("@{word}"), |name| (name == word).then_some(()));
+        let is_valid = !calls.is_empty() && !word.contains(char::is_whitespace) && Crowd::of(word).is_none();
+        self.handle = Some(word.into());
+        require(
+            is_valid,
+            "handle",
+            "uma palavra como designers, que não chame todos como `todos` ou `aqui`",
+            "one word such as designers, which does not call everybody as `all` or `here` do",
+        )
+    }
+
+    fn is_erased_if_refused(&self) -> bool {
+        true
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let channel = chat.require_moderator(context, &self.channel)?;
+        context.require(true)?;
+        let present = chat.handle_of(channel);
+        let Some(name) = &self.handle else {
+            chat.remove_handle(channel, context.index);
+            return Ok(());
+        };
+        let handle = name.id(context.index);
+        if present == Some(handle) {
+            return Ok(());
+        }
+        if present.is_none() && chat.handles.channels.len() >= MAX_HANDLES {
+            return Err(Refusal::TooManyHandles);
+        }
+        // A name without an account may have written messages, and would be erased with the handle. Only a restore reserves one.
+        let is_reserved = context.is_restored && !chat.user_names().is_listed(handle) && !chat.is_bot(handle);
+        if !matches!(name, NameRef::New(_)) && !is_reserved {
+            return Err(Refusal::HandleTaken);
+        }
+        chat.add_account(context, name, Some(Bot::Handle))?;
+        chat.remove_handle(channel, context.index);
+        chat.handles.channels.insert(handle, channel);
+        chat.note(Change::Team);
+        Ok(())
+    }
+}
+
+impl Consequences for SetHandle {
+    fn effects(&self, _: &NameRef) -> Effects {
+        let effects = Effects::new().sets(Matter::Handle.of_channel(&self.channel));
+        match &self.handle {
+            Some(handle) => effects.introduces(Origin::Handle, handle),
+            None => effects,
+        }
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        scene.chat.handle_of(scene.id(&self.channel))?;
+        Some(format!("the handle of #{} was replaced or removed", scene.channel(&self.channel)))
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        Some(scene.act(if self.remove { LaterAction::RemoveHandle } else { LaterAction::SetHandle }))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::logged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        false
+    }
+}

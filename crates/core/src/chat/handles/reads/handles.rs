@@ -1,0 +1,57 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::Refusal;
+use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+
+/// Lists the handles that the asker can mention. The signal `team_changed` tells of a change.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct ListHandles {}
+
+/// The handles.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct HandleList {
+    /// The oldest first.
+    pub handles: Vec<HandleInfo>,
+}
+
+/// One handle.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct HandleInfo {
+    /// Its name, without the `@`. A message that uses it has this among its `mentions`.
+    pub handle: String,
+    /// The first name of its channel, if the asker may read that.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub channel: Option<String>,
+    /// How many active members that channel has, if the asker may read it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub members: Option<usize>,
+    /// Whether the asker is one of them.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub joined: bool,
+}
+
+impl QueryHandler for ListHandles {
+    fn audience(&self) -> Audience<'_> {
+        Audience::Authenticated
+    }
+
+    fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
+        let user = asker.user()?;
+        let chat = asker.chat;
+        let usable = chat.handles.channels.iter().filter(|(_, channel)| chat.may_use_handle(user, **channel));
+        let handles = usable.map(|(&handle, &channel)| {
+            let is_shown = chat.may_read(Some(user), channel);
+            HandleInfo {
+                handle: chat.user_names().display(handle).to_owned(),
+                channel: is_shown.then(|| chat.channel_names().display(channel).to_owned()),
+                members: is_shown.then(|| chat.members(channel).filter(|it| !chat.is_removed(*it)).count()),
+                joined: chat.is_member(user, channel),
+            }
+        });
+        Ok(Plan::Reply(QueryReply::ListHandles(Box::new(HandleList { handles: handles.collect() }))))
+    }
+}

@@ -1,0 +1,241 @@
+//! E-mail: invitations, forgotten passwords, new addresses, and one mail about what somebody has missed.
+//!
+//! A *letter* is a mail that waits. It is logged before it is sent, and struck off afterwards. So a change of coordinator may repeat a
+//! mail, but loses none. A letter holds no secret: its link is signed when the [mailer] sends it, if it is still allowed then.
+//!
+//! **Keeps** the letters, each person's choices, and who has not been back since their last mail.
+//!
+//! **Uses** `accounts`, `channels`, `attention` and `logins`. Against the order, it asks `administration` for the team's name.
+
+pub(super) mod content;
+pub(super) mod health;
+mod links;
+pub(super) mod mailer;
+pub(super) mod operations;
+pub(super) mod reads;
+mod unread;
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::erasable_text::ErasableText;
+use super::operation::ApplyContext;
+use super::snapshot::Texts;
+use super::{ChatState, INVITATION_LIFETIME, Operation, Refusal};
+use crate::clock::WallTime;
+use crate::log::{Entry, ErasableData, Index, RequestId, Text};
+
+/// After this time a letter that no server has taken is given up, and an unread message is no longer worth a mail.
+const LETTER_LIFETIME: Duration = INVITATION_LIFETIME;
+/// Requests for mails are refused while this many letters wait.
+const MAX_LETTERS: usize = 100_000;
+/// How many resets and confirmations one account can cause in an hour.
+const REQUESTS_AN_HOUR: usize = 5;
+
+/// The language of a mail.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub enum MailLanguage {
+    /// Portuguese.
+    #[serde(rename = "pt")]
+    Portuguese,
+    /// English.
+    #[serde(rename = "en")]
+    English,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Mails {
+    letters: BTreeMap<LetterId, Letter>,
+    people: BTreeMap<Index, Recipient>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+struct LetterId {
+    /// The entry that asked for the letter.
+    entry: Index,
+    /// The account that it concerns; 0 for somebody who has none.
+    user: Index,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+struct Letter {
+    kind: LetterKind,
+    author: Index,
+    time: WallTime,
+    language: Option<MailLanguage>,
+    /// `None` for the address of its account.
+    address: Option<ErasableText>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+enum LetterKind {
+    /// To make an account, perhaps with an invitation link.
+    Invitation {
+        link: Option<u64>,
+    },
+    /// To take an imported or provisioned account.
+    Claim,
+    Reset,
+    Confirmation,
+    Unread,
+    Test,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+struct Recipient {
+    has_stopped_unread: bool,
+    language: Option<MailLanguage>,
+    /// The entry of the letter about unread messages, until they are back.
+    awaited_since: Option<Index>,
+    /// The entry by which they were last back. They have seen the marks of all earlier calls.
+    returned_at: Index,
+    invited_at: Option<WallTime>,
+    /// The times of the last resets and confirmations.
+    requests: Vec<WallTime>,
+}
+
+impl Letter {
+    fn new(
+        kind: LetterKind,
+        context: ApplyContext,
+        language: Option<MailLanguage>,
+        address: Option<&Text>,
+    ) -> Self {
+        let address = address.map(|address| ErasableText::new(context.index, address));
+        Self { kind, author: context.author, time: context.time, language, address }
+    }
+}
+
+impl Mails {
+    /// Reads the texts that a snapshot lacks.
+    pub(super) fn load(&mut self, texts: &mut Texts<'_>) -> Option<()> {
+        let mut addresses = self.letters.values_mut().filter_map(|letter| letter.address.as_mut());
+        addresses.try_for_each(|address| texts.fill(address, "email"))
+    }
+
+    fn require_room(&self) -> Result<(), Refusal> {
+        if self.letters.len() < MAX_LETTERS { Ok(()) } else { Err(Refusal::TooManyMails) }
+    }
+
+    fn may_request(&self, user: Index, now: WallTime) -> bool {
+        let oldest = self.people.get(&user).and_then(|it| it.requests.iter().nth_back(REQUESTS_AN_HOUR - 1));
+        self.require_room().is_ok() && oldest.is_none_or(|oldest| oldest.plus(Duration::from_hours(1)) <= now)
+    }
+
+    fn add(&mut self, entry: Index, user: Index, letter: Letter) {
+        match letter.kind {
+            LetterKind::Claim => self.recipient(user).invited_at = Some(letter.time),
+            LetterKind::Unread => self.recipient(user).awaited_since = Some(entry),
+            LetterKind::Reset | LetterKind::Confirmation => {
+                let requests = &mut self.recipient(user).requests;
+                requests.push(letter.time);
+                requests.drain(..requests.len().saturating_sub(REQUESTS_AN_HOUR));
+            }
+            LetterKind::Invitation { .. } | LetterKind::Test => {}
+        }
+        self.letters.insert(LetterId { entry, user }, letter);
+    }
+
+    fn recipient(&mut self, user: Index) -> &mut Recipient {
+        self.people.entry(user).or_default()
+    }
+}
+
+impl ChatState {
+    /// Strikes off a letter, and erases its address.
+    fn remove_letter(&mut self, id: LetterId) -> Option<LetterKind> {
+        let letter = self.mails.letters.remove(&id)?;
+        self.erasures.extend(letter.address.map(|address| ErasableData::Text(address.set)));
+        Some(letter.kind)
+    }
+
+    /// The same for one that was not sent, so that it keeps no later mail away.
+    fn discard_letter(&mut self, id: LetterId) {
+        match self.remove_letter(id) {
+            Some(LetterKind::Claim) => self.mails.recipient(id.user).invited_at = None,
+            Some(LetterKind::Unread) => self.mails.recipient(id.user).awaited_since = None,
+            Some(
+                LetterKind::Invitation { .. }
+                | LetterKind::Reset
+                | LetterKind::Confirmation
+                | LetterKind::Test,
+            )
+            | None => {}
+        }
+    }
+
+    /// Discards the letters for the accounts that `is_meant` selects.
+    pub(super) fn discard_letters(&mut self, is_meant: impl Fn(Index) -> bool) {
+        let meant: Vec<_> = self.mails.letters.keys().copied().filter(|id| is_meant(id.user)).collect();
+        for id in meant {
+            self.discard_letter(id);
+        }
+    }
+
+    /// Whether the user has had a mail about unread messages, and has not been back since.
+    pub fn is_awaited(&self, user: Index) -> bool {
+        self.mails.people.get(&user).is_some_and(|it| it.awaited_since.is_some())
+    }
+
+    fn note_return(&mut self, user: Index, index: Index) {
+        let Some(recipient) = self.mails.people.get_mut(&user) else { return };
+        if let Some(entry) = recipient.awaited_since.take() {
+            recipient.returned_at = index;
+            self.remove_letter(LetterId { entry, user });
+        }
+    }
+
+    /// Call it for every accepted entry.
+    pub(super) fn note_in_mail(&mut self, entry: &Entry, context: ApplyContext) {
+        let Some(operation) = entry.payload.operation().filter(|_| !context.is_imported) else { return };
+        // An open page writes some things by itself, and so does a servidor. Neither shows that a person is there.
+        let is_by_hand = operation.handler().conversation().is_some()
+            || matches!(
+                operation,
+                Operation::MarkAsRead(_) | Operation::MarkAllRead(_) | Operation::MarkUnread(_)
+            );
+        if is_by_hand && !matches!(entry.request_id, Some(RequestId::Operator(_))) {
+            self.note_return(context.author, context.index);
+        }
+        while let Some((&id, oldest)) = self.mails.letters.first_key_value()
+            && oldest.time.plus(LETTER_LIFETIME) <= context.time
+        {
+            self.discard_letter(id);
+        }
+    }
+
+    pub(super) fn forget_user_in_mail(&mut self, user: Index) {
+        self.discard_letters(|other| other == user);
+        self.mails.people.remove(&user);
+    }
+
+    /// Whether `author` may invite somebody to take that account.
+    fn may_offer(&self, author: Index, user: Index) -> bool {
+        self.is_claimable(user)
+            && !self.is_bot(user)
+            && !self.is_removed(user)
+            && self.may_give_away(author, user)
+    }
+
+    /// The accounts that wait for their people, who have no mailed invitation that still works.
+    fn uninvited(&self, author: Index, now: WallTime) -> impl Iterator<Item = Index> {
+        let is_invited = move |user: &Index| {
+            let invited_at = self.mails.people.get(user).and_then(|it| it.invited_at);
+            invited_at.is_some_and(|time| now < time.plus(INVITATION_LIFETIME))
+        };
+        self.user_names().listed().filter(move |user| self.may_offer(author, *user) && !is_invited(user))
+    }
+
+    /// Whether the user decides their own address. Otherwise a provider or the company's directory does.
+    fn may_choose_address(&self, user: Index) -> bool {
+        self.accounts.password(user).is_some() && !self.has_identity(user) && !self.is_managed(user)
+    }
+
+    fn accounts_with_address(&self, address: &str) -> impl Iterator<Item = Index> {
+        self.addresses().filter(move |(_, its)| its.eq_ignore_ascii_case(address)).map(|(user, _)| user)
+    }
+}

@@ -1,0 +1,66 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::mail::MailLanguage;
+use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
+use crate::chat::views::Change;
+use crate::chat::{ChatState, Refusal};
+use crate::log::NameRef;
+
+/// Changes the author's choices about e-mail. What is left out stays as it is.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[serde(default)]
+#[non_exhaustive]
+pub struct SetMailChoices {
+    /// Whether they get a mail about unread mentions and private messages. At first they do.
+    pub unread: Option<bool>,
+    /// The language of their mails.
+    pub language: Option<MailLanguage>,
+}
+
+impl OperationHandler for SetMailChoices {
+    fn since_version(&self) -> u32 {
+        4
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Authenticated
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        context.require(true)?;
+        let recipient = chat.mails.recipient(context.author);
+        if let Some(is_wanted) = self.unread {
+            recipient.has_stopped_unread = !is_wanted;
+        }
+        recipient.language = self.language.or(recipient.language);
+        chat.note(Change::Preferences { user: context.author });
+        Ok(())
+    }
+}
+
+impl Consequences for SetMailChoices {
+    fn effects(&self, author: &NameRef) -> Effects {
+        let keys = [self.unread.map(|_| "unread"), self.language.map(|_| "language")];
+        keys.iter()
+            .flatten()
+            .fold(Effects::new(), |effects, key| effects.sets(Matter::MailChoice.of_user(author).keyed(key)))
+    }
+
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::unlogged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
+    }
+}

@@ -1,0 +1,77 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::accounts::operations::email::check_address;
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Scene};
+use crate::chat::mail::{Letter, LetterKind, MailLanguage};
+use crate::chat::operation::invalid::require;
+use crate::chat::operation::{ApplyContext, Field, InvalidKey, OperationHandler, Requester};
+use crate::chat::{ChatState, Refusal};
+use crate::log::{NameRef, Text};
+
+/// Mails a link to an address that the author wants for their account. It needs their `password`, because an address can replace that.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[serde(default)]
+#[non_exhaustive]
+pub struct RequestEmail {
+    /// The address.
+    pub email: Option<Text>,
+    /// The language of the mail. If that is unknown, the mail has both.
+    pub language: Option<MailLanguage>,
+}
+
+impl OperationHandler for RequestEmail {
+    fn since_version(&self) -> u32 {
+        4
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Authenticated
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        self.email.iter_mut().map(|email| Field::Text("email", email)).collect()
+    }
+
+    fn is_erased_if_refused(&self) -> bool {
+        true
+    }
+
+    fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
+        check_address(&mut self.email)?;
+        require(self.email.is_some(), "email", "informado", "given")
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        context.require_native()?;
+        context.require(chat.may_choose_address(context.author))?;
+        if !chat.mails.may_request(context.author, context.time) {
+            return Err(Refusal::TooManyMails);
+        }
+        let letter = Letter::new(LetterKind::Confirmation, context, self.language, self.email.as_ref());
+        chat.mails.add(context.index, context.author, letter);
+        Ok(())
+    }
+}
+
+impl Consequences for RequestEmail {
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new()
+    }
+
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::unlogged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
+    }
+}

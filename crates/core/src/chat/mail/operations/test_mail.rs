@@ -1,0 +1,78 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::accounts::operations::email::check_address;
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Scene};
+use crate::chat::mail::{Letter, LetterKind, MailLanguage};
+use crate::chat::operation::{ApplyContext, Field, InvalidKey, OperationHandler, Requester};
+use crate::chat::{ChatState, Refusal};
+use crate::log::{Index, NameRef, Text};
+
+/// Sends a test mail, in one attempt. For administrators and operators. `mail_status` lists the result under the reply's `index`.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[serde(default)]
+#[non_exhaustive]
+pub struct TestMail {
+    /// The address; the author's own if absent.
+    pub email: Option<Text>,
+    /// The language of the mail. If that is unknown, the mail has both.
+    pub language: Option<MailLanguage>,
+}
+
+impl OperationHandler for TestMail {
+    fn since_version(&self) -> u32 {
+        4
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::AuthenticatedOrOperator
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        self.email.iter_mut().map(|email| Field::Text("email", email)).collect()
+    }
+
+    fn is_erased_if_refused(&self) -> bool {
+        true
+    }
+
+    fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
+        check_address(&mut self.email)
+    }
+
+    fn check_texts(&self, chat: &ChatState, author: Index) -> Result<(), Refusal> {
+        let lacks_address = self.email.is_none() && chat.email(author).is_none();
+        if lacks_address && chat.administers(author) { Err(Refusal::NoAddress) } else { Ok(()) }
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        context.require_native()?;
+        context.require(chat.administers(context.author))?;
+        chat.mails.require_room()?;
+        let letter = Letter::new(LetterKind::Test, context, self.language, self.email.as_ref());
+        chat.mails.add(context.index, context.author, letter);
+        Ok(())
+    }
+}
+
+impl Consequences for TestMail {
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new()
+    }
+
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::unlogged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        false
+    }
+}

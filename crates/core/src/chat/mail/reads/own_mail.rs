@@ -1,0 +1,47 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::{MailLanguage, Refusal};
+
+/// Tells whether the chat sends e-mail, and what the asker has chosen about that.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct DescribeOwnMail {}
+
+/// The asker's e-mail.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct OwnMail {
+    /// Whether the chat sends mail.
+    pub enabled: bool,
+    /// Their address.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub email: Option<String>,
+    /// Whether they can choose one with `request_email`. Otherwise their provider or an administrator does.
+    pub may_choose: bool,
+    /// Whether they want a mail about unread mentions and private messages.
+    pub unread: bool,
+    /// The language of their mails, if they have one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub language: Option<MailLanguage>,
+}
+
+impl QueryHandler for DescribeOwnMail {
+    fn audience(&self) -> Audience<'_> {
+        Audience::Authenticated
+    }
+
+    fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
+        let user = asker.user()?;
+        let chat = asker.chat;
+        let recipient = chat.mails.people.get(&user);
+        Ok(Plan::Reply(QueryReply::DescribeOwnMail(Box::new(OwnMail {
+            enabled: asker.live.sends_mail(chat),
+            email: chat.email(user).map(str::to_owned),
+            may_choose: chat.may_choose_address(user),
+            unread: !recipient.is_some_and(|it| it.has_stopped_unread),
+            language: recipient.and_then(|it| it.language),
+        }))))
+    }
+}

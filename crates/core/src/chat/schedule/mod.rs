@@ -1,0 +1,105 @@
+//! Messages that are to be sent later.
+//!
+//! The entry of a `schedule` belongs to no conversation, so only its author can read it. At its time, the coordinator [sends](sending) an
+//! ordinary message in the author's name, and that erases the waiting copy.
+//!
+//! **Keeps** when and where each one is to be sent, or why it was not. Its text stays in the log.
+//!
+//! **Uses** `accounts`, `channels`, `files` and `messages`. Against the order, deleting all messages of a person erases theirs here.
+
+pub(super) mod operations;
+pub(super) mod reads;
+pub(super) mod sending;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde::{Deserialize, Serialize};
+
+use super::operation::ScheduleMessage;
+use super::views::Change;
+use super::{ChatState, ConversationId, FileId, Refusal};
+use crate::clock::WallTime;
+use crate::log::{ErasableData, Index};
+
+/// The most scheduled messages of one account.
+const MAX_SCHEDULED: usize = 1000;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Schedule {
+    /// By author and entry.
+    all: BTreeMap<(Index, Index), Scheduled>,
+    /// Those that were not returned, by time, entry and author.
+    queue: BTreeSet<(WallTime, Index, Index)>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+struct Scheduled {
+    at: WallTime,
+    conversation: ConversationId,
+    files: Vec<FileId>,
+    /// Why it was returned to its author, who can change or withdraw it.
+    refusal: Option<Refusal>,
+}
+
+impl Schedule {
+    fn of(&self, author: Index) -> impl Iterator<Item = (Index, &Scheduled)> {
+        self.all.range((author, 0)..=(author, Index::MAX)).map(|((_, entry), it)| (*entry, it))
+    }
+}
+
+impl ChatState {
+    /// Erases a scheduled message, and those of its files that are neither sent nor `kept`.
+    fn end_scheduled(&mut self, author: Index, entry: Index, kept: &[FileId]) {
+        let Some(ended) = self.schedule.all.remove(&(author, entry)) else { return };
+        self.schedule.queue.remove(&(ended.at, entry, author));
+        self.erasures.push(ErasableData::Text(entry));
+        for file in ended.files.into_iter().filter(|file| !kept.contains(file)) {
+            self.end_held_upload(file);
+        }
+        self.note(Change::Scheduled { user: author });
+    }
+
+    fn return_scheduled(&mut self, author: Index, entry: Index, refusal: Refusal) {
+        let Some(scheduled) = self.schedule.all.get_mut(&(author, entry)) else { return };
+        scheduled.refusal.get_or_insert(refusal);
+        self.schedule.queue.remove(&(scheduled.at, entry, author));
+        self.note(Change::Scheduled { user: author });
+    }
+
+    /// Call it when a rehearsal ends. Its original may have sent what was due until now.
+    pub(super) fn return_overdue_messages(&mut self) {
+        while let Some(&(_, entry, author)) =
+            self.schedule.queue.first().filter(|(at, ..)| *at <= self.time())
+        {
+            self.return_scheduled(author, entry, Refusal::Restored);
+        }
+    }
+
+    /// Leaves a backup only the text and the files that still wait.
+    pub(super) fn prepare_scheduled_for_backup(
+        &self,
+        author: Index,
+        entry: Index,
+        scheduled: &mut ScheduleMessage,
+    ) {
+        let waits = self.schedule.all.contains_key(&(author, entry));
+        scheduled.0.message.take_if(|_| !waits);
+        scheduled.0.files.retain(|file| waits && self.is_held_upload(*file));
+    }
+
+    pub(super) fn forget_user_in_schedule(&mut self, user: Index) {
+        let entries: Vec<_> = self.schedule.of(user).map(|(entry, _)| entry).collect();
+        for entry in entries {
+            self.end_scheduled(user, entry, &[]);
+        }
+    }
+
+    pub(super) fn forget_channel_in_schedule(&mut self, channel: Index) {
+        let there =
+            self.schedule.all.iter().filter(|(_, it)| it.conversation == ConversationId::Channel(channel));
+        let keys: Vec<_> = there.map(|(key, _)| *key).collect();
+        for (author, entry) in keys {
+            self.end_scheduled(author, entry, &[]);
+        }
+    }
+}

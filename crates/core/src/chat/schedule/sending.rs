@@ -1,0 +1,131 @@
+//! How a scheduled message becomes a message, once.
+//!
+//! A message is always logged as `publish` or `message`, which have no field to spare. So its request id names the `schedule`. Clients
+//! cannot choose an id of that kind, and only the first such entry finds the message still waiting.
+
+use crate::chat::operation::{
+    ApplyContext, Extensions, ReturnScheduled, ScheduleMessage, SendMessage, SendToChannel,
+};
+use crate::chat::views::{Tables, was_accepted};
+use crate::chat::{ChatState, ConversationId, Operation, Refusal};
+use crate::clock::WallTime;
+use crate::log::{Entry, Index, RequestId, Salt};
+
+const ID_PREFIX: &str = "scheduled-";
+
+/// The most messages in one round. Many people choose the same minute.
+const AT_ONCE: usize = 64;
+
+/// A read of the messages that are due, for the thread that has the views.
+#[derive(Debug)]
+pub struct DueRead(Vec<Index>);
+
+/// A message that is due, with its text.
+#[derive(Debug)]
+pub struct DueMessage {
+    author: Index,
+    entry: Index,
+    scheduled: ScheduleMessage,
+    has_lost_thread: bool,
+}
+
+impl DueRead {
+    /// Reads the log.
+    pub fn run(self, tables: &dyn Tables) -> Vec<DueMessage> {
+        let is_gone = |root| !tables.entry(root).is_some_and(|root| was_accepted(tables, &root));
+        let read = |index| {
+            let entry = tables.entry(index)?;
+            let Operation::ScheduleMessage(scheduled) = entry.payload.operation()?.clone() else {
+                return None;
+            };
+            let has_lost_thread = scheduled.0.reply_to.is_some_and(is_gone);
+            Some(DueMessage { author: entry.author.id(index), entry: index, scheduled, has_lost_thread })
+        };
+        self.0.into_iter().filter_map(read).collect()
+    }
+}
+
+impl DueMessage {
+    /// The id of its author.
+    pub const fn author(&self) -> Index {
+        self.author
+    }
+
+    /// The id of one attempt. Each gets another, so that the state decides about it, and not what the log remembers of ids.
+    pub fn request_id(&self, Salt(random): Salt) -> RequestId {
+        RequestId::Operator(format!("{ID_PREFIX}{}-{:x}", self.entry, u128::from_le_bytes(random) as u64))
+    }
+
+    /// The message as its author would request it now. Applying it checks their rights.
+    ///
+    /// # Errors
+    /// If it no longer waits, or its thread or its recipient is gone.
+    pub fn message(&self, chat: &ChatState) -> Result<Operation, Refusal> {
+        let waiting = chat.schedule.all.get(&(self.author, self.entry)).ok_or(Refusal::NotScheduled)?;
+        let keys = &self.scheduled.0;
+        let message =
+            keys.message.as_ref().and_then(|text| text.as_str()).ok_or(Refusal::NotScheduled)?.into();
+        if self.has_lost_thread {
+            return Err(Refusal::NoSuchMessage);
+        }
+        let extensions = Extensions {
+            reply_to: keys.reply_to,
+            also_to_channel: keys.also_to_channel,
+            files: waiting.files.iter().map(|file| (*file).into()).collect(),
+            bot: chat.is_bot(self.author),
+            ..Extensions::default()
+        };
+        match waiting.conversation {
+            ConversationId::Channel(channel) => {
+                Ok(SendToChannel { channel: chat.channel_names().name(channel).into(), message, extensions }
+                    .into())
+            }
+            ConversationId::User(user) if chat.user_names().is_listed(user) => {
+                Ok(SendMessage { dst: chat.account_name(user).into(), message, extensions }.into())
+            }
+            ConversationId::User(_) => Err(Refusal::NoSuchRecipient),
+        }
+    }
+
+    /// The write that gives it back to its author.
+    pub fn returned(&self, refusal: Refusal) -> Operation {
+        ReturnScheduled { writer: self.author, target: self.entry, refusal }.into()
+    }
+}
+
+/// The entry of the `schedule` that this entry sends, if it is such a message.
+pub(in crate::chat) fn scheduled_in(entry: &Entry) -> Option<Index> {
+    let Some(RequestId::Operator(id)) = &entry.request_id else { return None };
+    entry.payload.operation()?.text()?;
+    id.strip_prefix(ID_PREFIX)?.split('-').next()?.parse().ok()
+}
+
+impl ChatState {
+    /// The read with which the coordinator begins to send, if anything is due. A rehearsal sends nothing.
+    pub fn due_messages(&self, now: WallTime) -> Option<DueRead> {
+        let due = self.schedule.queue.iter().take_while(|(at, ..)| *at <= now && !self.is_rehearsal());
+        let entries: Vec<_> = due.map(|(_, entry, _)| *entry).take(AT_ONCE).collect();
+        (!entries.is_empty()).then_some(DueRead(entries))
+    }
+
+    /// Applies the message that sends a scheduled one.
+    pub(in crate::chat) fn send_scheduled(
+        &mut self,
+        scheduled: Index,
+        message: &Operation,
+        context: ApplyContext,
+    ) -> Result<(), Refusal> {
+        let author = context.author;
+        let waiting = self.schedule.all.get(&(author, scheduled));
+        if waiting.is_none_or(|waiting| waiting.refusal.is_some()) {
+            return Err(Refusal::NotScheduled);
+        }
+        // For other messages, the session proves this.
+        if self.is_removed(author) || self.has_guest_ended(author, context.time) {
+            return Err(Refusal::AccountDeactivated);
+        }
+        message.handler().apply(self, context)?;
+        self.end_scheduled(author, scheduled, &[]);
+        Ok(())
+    }
+}
