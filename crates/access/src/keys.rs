@@ -45,6 +45,7 @@ impl Received {
                 Sender::Client => true,
                 Sender::OpenClient => {
                     chat.has_had_private_data()
+                        || chat.has_scheduled_messages()
                         || self.body.imports_private_data()
                         || self.restores_a_removal(chat)
                 }

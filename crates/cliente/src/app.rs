@@ -394,6 +394,7 @@ fn urgency(notice: &Notice) -> Urgency {
         | Notice::Member { .. }
         | Notice::Welcome(_)
         | Notice::Followed(_)
+        | Notice::Mentioned(_)
         | Notice::Message { .. } => Urgency::InTurn,
         _ => Urgency::Now,
     }

@@ -439,7 +439,8 @@ impl<B> ClientRequests<B> {
     fn tell_status(&mut self, now: Now, replica: &Replica, token: RequestToken) -> Option<Outgoing<B>> {
         let Pending { origin, request, .. } = self.pending.remove(&token)?;
         let sender = request.access.sender;
-        let details = (sender >= Sender::Trusted).then(|| answers::details(now, replica.chat(), &self.about));
+        let details = (sender >= Sender::Trusted)
+            .then(|| answers::details(now, replica.chat(), &self.live, &self.about));
         let mut status = answers::status(now, replica, &self.about, sender);
         status.archive = details.as_ref().and_then(|details| answers::worst_archive(&status, details));
         self.metrics.answered(Service::STATUS, "ok");

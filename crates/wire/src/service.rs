@@ -75,13 +75,18 @@ impl Service {
     pub fn may_hash(self) -> bool {
         matches!(
             self.0,
-            "login" | "password" | "enable_second_factor" | "disable_second_factor" | "drop_password"
+            "login"
+                | "password"
+                | "enable_second_factor"
+                | "disable_second_factor"
+                | "drop_password"
+                | "request_email"
         )
     }
 
     /// Whether it may need a code of the second factor.
     pub fn takes_a_code(self) -> bool {
-        self.may_hash() || matches!(self.0, "sso_login" | "token" | "read_token")
+        self.may_hash() && self.0 != "request_email" || matches!(self.0, "sso_login" | "token" | "read_token")
     }
 
     /// Whether the service may change the replicated state. If such a request is not answered, it may or may not have taken effect.

@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 use std::time::{Duration, Instant};
 
-use papo_client::query::{ChosenPreferences, ListPage};
+use papo_client::query::{CallKind, ChosenPreferences, ListPage};
 use papo_client::{ConversationName, NotifyLevel, Shown};
 use papo_core::clock::timestamp;
 
@@ -103,6 +103,9 @@ impl<C: Chat> Controller<C> {
             ConversationName::Channel(channel) => (to.clone(), self.known.titles.is_group(channel)),
             ConversationName::User(_) => (ConversationName::User(record.from.clone()), true),
         };
+        // A name that is not among the people may be a handle, and only the servidor knows whom that calls.
+        let may_have_handle = self.known.features.offers("handles")
+            && extensions.mentions.0.iter().any(|name| self.known.bots.lacks(name.display()));
         let has_preferences = self.known.features.offers("preferences");
         let Some(Me { bell, .. }) = self.me.as_mut().filter(|_| self.interactive && !is_own && !missed)
         else {
@@ -117,6 +120,10 @@ impl<C: Chat> Controller<C> {
             None => is_private,
         };
         let is_wanted = match record.thread() {
+            None if may_have_handle && !is_mentioned && !wants_all => {
+                self.ask(Pending::Bell(record.index));
+                return false;
+            }
             None => is_mentioned || wants_all,
             Some(_) if is_mentioned || wants_all && extensions.also_to_channel => true,
             // Only the servidor knows which threads the user follows.
@@ -131,11 +138,15 @@ impl<C: Chat> Controller<C> {
         is_wanted && bell.ring(self.now)
     }
 
-    /// Rings for a reply if it is among the user's calls.
-    pub(super) fn ring_if_listed(&mut self, reply: u64, calls: &ListPage) {
-        let is_listed = calls.messages.iter().any(|call| call.message.index == reply);
-        if is_listed && self.me.as_mut().is_some_and(|me| me.bell.ring(self.now)) {
-            self.notices.push(Notice::Followed(reply));
+    /// Rings for a message if it is among the user's calls: by a handle, or as a reply in a thread that they follow.
+    pub(super) fn ring_if_listed(&mut self, message: u64, calls: &ListPage) {
+        let notice = match calls.messages.iter().find(|it| it.message.index == message).map(|it| it.call) {
+            Some(Some(CallKind::Mention)) => Notice::Mentioned(message),
+            Some(Some(CallKind::Private)) | None => return,
+            Some(Some(CallKind::Reply | CallKind::Reminder) | None) => Notice::Followed(message),
+        };
+        if self.me.as_mut().is_some_and(|me| me.bell.ring(self.now)) {
+            self.notices.push(notice);
         }
     }
 }

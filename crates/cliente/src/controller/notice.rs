@@ -62,6 +62,8 @@ pub(crate) enum Notice {
     },
     /// The reply with this index, which was shown, rings the bell.
     Followed(u64),
+    /// The same for a message that calls the user by a handle.
+    Mentioned(u64),
     /// The user has sent a message.
     Pending {
         request: RequestId,

@@ -52,7 +52,7 @@ pub(super) enum Pending {
     People(PeopleQuery),
     /// Learn what rings the bell.
     Preferences,
-    /// Learn whether the reply with this index calls the user.
+    /// Learn whether the message with this index calls the user.
     Bell(u64),
     UnreadAtLogin,
     /// Learn what the user has marked as unread.

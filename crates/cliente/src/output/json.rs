@@ -36,6 +36,7 @@ pub(super) fn tell(notice: &Notice) -> Option<String> {
         | Notice::Page { .. }
         | Notice::Controls(..)
         | Notice::Followed(_)
+        | Notice::Mentioned(_)
         | Notice::Hits { .. }
         | Notice::People(_)
         | Notice::Tokens { .. }

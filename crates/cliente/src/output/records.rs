@@ -100,6 +100,12 @@ impl Writer<'_> {
             }
             // A message with a caption names its controls in its own text.
             Operation::SetControls(set) if set.caption.is_none() => self.controls(set.target, &set.parsed()),
+            // Scripts would take the line for something that somebody has done.
+            Operation::AddPreview(preview) if self.text.terminal => {
+                let title = clean::line(preview.0.title.as_ref()?.as_str()?);
+                let message = self.label(preview.0.target);
+                Some(self.remark(&say!("o link em {message}: {title}", "the link in {message}: {title}")))
+            }
             Operation::DetachFile(detach) => {
                 let message = self.quote(detach.target);
                 did(&say!("removeu um arquivo de {message}", "removed a file from {message}"))

@@ -150,6 +150,10 @@ impl Writer<'_> {
                 let reply = self.label(*reply);
                 self.remark(&say!("{reply} é de um tópico que você segue", "{reply} is in a thread that you follow")) + BELL
             }
+            Notice::Mentioned(message) => {
+                let message = self.label(*message);
+                self.remark(&say!("{message} menciona uma equipe sua", "{message} mentions a team of yours")) + BELL
+            }
             Notice::Hits { page, is_older } => self.hits(page, *is_older),
             Notice::People(people) => self.people(people),
             Notice::Tokens { channel: None, list } => self.tokens(list),

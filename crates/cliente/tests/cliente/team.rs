@@ -60,6 +60,25 @@ fn a_newcomer_follows_a_link_and_lands_among_colleagues() {
 }
 
 #[test]
+fn a_handle_rings_for_a_member_of_its_channel() {
+    let cluster = cluster();
+    let mut ana = script(&cluster, "ana", "ana");
+    let mut program = papo_kit::PlainClient::new(cluster.port("broker-1"));
+    let login = program.settle("login", &json!({ "user": "ana", "password": "a good password" })).data;
+    let keys = json!({ "session": login["session"], "channel": "geral", "handle": "crew" });
+    assert!(program.settle("handle", &keys).is_ok());
+    let mut command = bare_command(&cluster, "tom");
+    command.args(["--user", "tom", "--password-file", "password", "--channel", "geral"]);
+    let mut tom = Terminal::start(command, PATIENCE);
+    tom.see("you are in #geral");
+    // Only a message that is delivered at once rings, and the bell follows it.
+    until("the bell", || {
+        store(&mut ana, "@crew, lunch?");
+        tom.see("lunch?").contains("mentions a team of yours")
+    });
+}
+
+#[test]
 fn a_program_manages_names_roles_and_notifications() {
     let cluster = cluster();
     let mut ana = administrator(&cluster);

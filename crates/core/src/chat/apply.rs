@@ -191,6 +191,9 @@ impl ChatState {
                 if is_deleted || !context.is_authenticated && self.needs_proof(operation, context.author) {
                     return Err(Refusal::NotAuthenticated);
                 }
+                if context.is_imported && self.is_handle(context.author) {
+                    return Err(Refusal::HandleTaken);
+                }
                 // Files come only with a restore.
                 if context.is_imported
                     && (operation.is_upload() || matches!(operation, Operation::SetAvatar(_)))

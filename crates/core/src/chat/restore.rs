@@ -170,6 +170,7 @@ impl ChatState {
         let user = context.author;
         match step {
             _ if self.user_names().is_deleted(user) => Err(Refusal::NoSuchUser),
+            _ if self.is_handle(user) => Err(Refusal::UserExists),
             RestoreStep::Record { operation, .. } => {
                 operation.handler().apply(self, context)?;
                 self.note_restore_step();

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use papo_core::chat::query::SyncTopics;
-use papo_core::chat::{CLUSTER_VERSION, ChatState};
+use papo_core::chat::{CLUSTER_VERSION, ChatState, Live};
 use papo_core::clock::Now;
 use papo_core::log::Index;
 use papo_core::replica::Replica;
@@ -138,7 +138,7 @@ pub(super) fn status(now: Now, replica: &Replica, about: &About, sender: Sender)
 }
 
 /// Returns what only operators and services learn with a status.
-pub(super) fn details(now: Now, chat: &ChatState, about: &About) -> StatusDetails {
+pub(super) fn details(now: Now, chat: &ChatState, live: &Live, about: &About) -> StatusDetails {
     let mut details = StatusDetails::default();
     details.serving = about.is_serving;
     details.disk_full = about.is_disk_full;
@@ -146,6 +146,7 @@ pub(super) fn details(now: Now, chat: &ChatState, about: &About) -> StatusDetail
     details.inherited_places = details.places.iter().filter(|it| !chat.is_known_place(it)).cloned().collect();
     details.archivers = about.archivers.reports(now.instant, chat);
     details.elections = about.elections.recent().to_vec();
+    details.mail_problem = live.mail_problem().map(str::to_owned);
     details
 }
 

@@ -135,7 +135,7 @@ impl<B> ClientRequests<B> {
             return Vec::new();
         };
         let status = answers::status(now, replica, &self.about, Sender::Operator);
-        let details = answers::details(now, replica.chat(), &self.about);
+        let details = answers::details(now, replica.chat(), &self.live, &self.about);
         survey.answers.insert(status.name.clone(), (status, Some(details)));
         let servidores: Vec<_> = survey
             .answers

@@ -26,6 +26,9 @@ pub struct StatusDetails {
     pub archivers: Vec<ArchiverReport>,
     /// The elections that it remembers, newest first.
     pub elections: Vec<Election>,
+    /// Why the mail server takes no mails, if this servidor coordinates and has found that.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub mail_problem: Option<String>,
 }
 
 /// The last report of one process of `papo archive`.

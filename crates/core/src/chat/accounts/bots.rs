@@ -26,6 +26,10 @@ impl ChatState {
         self.accounts.bots.get(&user) == Some(&Bot::Hook)
     }
 
+    pub(in crate::chat) fn is_handle(&self, user: Index) -> bool {
+        self.accounts.bots.get(&user) == Some(&Bot::Handle)
+    }
+
     /// The accounts of all bots and hooks.
     pub(in crate::chat) fn bots(&self) -> impl Iterator<Item = Index> {
         self.accounts.bots.keys().copied()

@@ -43,6 +43,8 @@ pub(super) struct Directory {
     pub(super) entries: BTreeMap<Index, [ErasableText; 3]>,
     /// An erased address stays as an empty text, so that the next single sign-on does not bring it back.
     emails: BTreeMap<Index, ErasableText>,
+    /// See [`ChatState::has_unconfirmed_address`].
+    pub(super) unconfirmed: BTreeSet<Index>,
     pub(super) provisioned: BTreeSet<Index>,
     /// The imported people who have come with a password. Their logins write nothing, so nobody knows whether there were any.
     with_password: BTreeSet<Index>,
@@ -115,8 +117,9 @@ impl ChatState {
 
     pub(super) fn remove_from_directory(&mut self, user: Index) {
         self.erase_directory_texts(user);
-        let Directory { provisioned, with_password, unlisted, shielded, .. } = &mut self.accounts.directory;
-        for set in [provisioned, with_password, unlisted, shielded] {
+        let Directory { provisioned, with_password, unlisted, shielded, unconfirmed, .. } =
+            &mut self.accounts.directory;
+        for set in [provisioned, with_password, unlisted, shielded, unconfirmed] {
             set.remove(&user);
         }
     }
@@ -180,9 +183,21 @@ impl ChatState {
     }
 
     pub(in crate::chat) fn set_email(&mut self, user: Index, index: Index, email: Option<&Text>) {
+        self.accounts.directory.unconfirmed.remove(&user);
         let replaced = self.accounts.directory.emails.insert(user, stored(index, email));
         self.erasures.extend(replaced.map(|email| ErasableData::Text(email.set)));
         self.note(Change::Account { user });
+    }
+
+    /// Gives the user an address that a mail has proved to be theirs. No provider has vouched for it.
+    pub(in crate::chat) fn set_confirmed_email(&mut self, user: Index, index: Index, email: Option<&Text>) {
+        self.accounts.twins.verified.remove(&user);
+        self.set_email(user, index, email);
+    }
+
+    /// Whether an administrator has set their own address. That needs no password, so the thief of a session or a token could have.
+    pub(in crate::chat) fn has_unconfirmed_address(&self, user: Index) -> bool {
+        self.accounts.directory.unconfirmed.contains(&user)
     }
 
     /// Whether the account was provisioned, and nobody has claimed it.

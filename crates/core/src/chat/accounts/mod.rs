@@ -114,6 +114,7 @@ impl ChatState {
         match name {
             NameRef::New(name) => self.accounts.names.introduce(user, name),
             _ if user == 0 || self.accounts.names.is_deleted(user) => return Err(Refusal::UserExists),
+            _ if self.is_handle(user) => return Err(Refusal::UserExists),
             // A restore has reserved the name.
             _ if context.is_restored => {}
             _ if self.accounts.has(user) || self.accounts.names.is_listed(user) => {

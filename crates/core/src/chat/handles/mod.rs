@@ -54,6 +54,12 @@ impl ChatState {
         !self.is_guest(user) || self.is_member(user, channel)
     }
 
+    /// The handles that call the user.
+    pub(super) fn handles_of(&self, user: Index) -> impl Iterator<Item = Index> {
+        let joined = self.handles.channels.iter().filter(move |(_, channel)| self.is_member(user, **channel));
+        joined.map(|(handle, _)| *handle)
+    }
+
     fn handle_of(&self, channel: Index) -> Option<Index> {
         self.handles.channels.iter().find_map(|(handle, its)| (*its == channel).then_some(*handle))
     }
@@ -75,11 +81,8 @@ impl ChatState {
     pub(super) fn remove_handle(&mut self, channel: Index, index: Index) {
         let Some(handle) = self.handle_of(channel) else { return };
         self.handles.channels.remove(&handle);
-        // The name is in a field of the entry that made the handle. After a restore, it is the author of a reservation.
-        self.erasures.push(ErasableData::Name(handle));
-        if self.channel_names().is_deleted(handle) {
-            self.erasures.push(ErasableData::ChannelName(handle));
-        }
+        // The name is in a field of the entry that made the handle, as that of a channel would be.
+        self.erasures.push(ErasableData::ChannelName(handle));
         self.forget_user_in_accounts(handle, index);
         self.accounts.remove(handle);
         self.note(Change::Team);

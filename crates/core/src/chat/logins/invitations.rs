@@ -21,7 +21,7 @@ pub const INVITATION_LIFETIME: Duration = Duration::from_secs(7 * 24 * 3600);
 /// What an invitation allows. The login that uses the invitation carries this into the log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct InvitationGrant {
-    pub(super) id: u64,
+    pub(in crate::chat) id: u64,
     pub(super) until: WallTime,
     pub(super) is_admin: bool,
     /// Whether the invitation is for one name only.

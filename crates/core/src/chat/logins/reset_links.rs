@@ -32,6 +32,7 @@ impl ChatState {
         self.accounts.password(user).is_some()
             && self.allows_password(None)
             && !self.has_identity(user)
+            && !self.has_unconfirmed_address(user)
             && !self.has_guest_ended(user, now)
             && self.accounts.valid_from(user) < Some(asked)
             && self.email_set_at(user).is_some_and(|set| set < asked)

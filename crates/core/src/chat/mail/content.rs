@@ -125,12 +125,13 @@ impl ChatState {
 
     /// The content of a letter that needs no views; `None` if it is no longer allowed.
     pub(super) fn content_of(&self, id: LetterId, letter: &Letter, now: WallTime) -> Option<MailContent> {
-        let confirmation = || self.sign_confirmation(id, self.address_of(id, letter)?, now);
+        let confirmation =
+            |invitation| self.sign_confirmation(id, invitation, self.address_of(id, letter)?, now);
         match letter.kind {
             LetterKind::Invitation { link }
                 if self.administers(letter.author) && (link.is_none() || self.allows_password(None)) =>
             {
-                self.invitation(letter.author, confirmation(), || match link {
+                self.invitation(letter.author, confirmation(link.unwrap_or(id.entry)), || match link {
                     Some(link) => self.open_link(link, now),
                     // A repeated mail has the same invitation, which still admits only one person.
                     None => self.sign_for(letter, id.entry, letter.time.plus(INVITATION_LIFETIME), None),
@@ -146,7 +147,7 @@ impl ChatState {
                 Some(MailContent::Reset { code: self.sign_reset_link(id.user, id.entry, now)? })
             }
             LetterKind::Confirmation if self.may_choose_address(id.user) => {
-                Some(MailContent::Confirmation { code: confirmation()? })
+                Some(MailContent::Confirmation { code: confirmation(0)? })
             }
             LetterKind::Test => Some(MailContent::Test),
             LetterKind::Invitation { .. }

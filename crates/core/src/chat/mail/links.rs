@@ -1,5 +1,7 @@
 //! The codes that confirm an address and that stop mails. They are signed, so the log holds no secret of them.
 
+use std::time::Duration;
+
 use super::{LETTER_LIFETIME, LetterId};
 use crate::chat::accounts::sessions::{hex, unhex};
 use crate::chat::{ChatState, Refusal};
@@ -9,20 +11,46 @@ use crate::log::Index;
 const CONFIRM: &str = "confirm address";
 const STOP: &str = "stop mail";
 
+/// How long after making their account somebody can take the address to which their invitation was sent.
+const AFTER_REGISTERING: Duration = Duration::from_mins(10);
+
+/// What a code for `confirm_email` says.
+struct Confirmation {
+    letter: LetterId,
+    /// The id of the invitation in that letter, if the letter concerns no account.
+    invitation: u64,
+    address: String,
+}
+
 impl ChatState {
-    pub(super) fn sign_confirmation(&self, id: LetterId, address: &str, now: WallTime) -> Option<String> {
+    pub(super) fn sign_confirmation(
+        &self,
+        id: LetterId,
+        invitation: u64,
+        address: &str,
+        now: WallTime,
+    ) -> Option<String> {
         let until = now.plus(LETTER_LIFETIME).as_nanos();
-        let signed_part = format!("{}.{}.{until}.{}", id.entry, id.user, hex(address.as_bytes()));
+        let signed_part =
+            format!("{}.{}.{invitation}.{until}.{}", id.entry, id.user, hex(address.as_bytes()));
         Some(self.session_key()?.sign_code(CONFIRM, &signed_part))
     }
 
-    fn read_confirmation(&self, code: &str, now: WallTime) -> Option<(LetterId, String)> {
-        let [entry, user, until, address] = self.session_key()?.read_code(CONFIRM, code)?[..] else {
+    fn read_confirmation(&self, code: &str, now: WallTime) -> Option<Confirmation> {
+        let [entry, user, invitation, until, address] = self.session_key()?.read_code(CONFIRM, code)?[..]
+        else {
             return None;
         };
-        let id = LetterId { entry: entry.parse().ok()?, user: user.parse().ok()? };
-        let address = String::from_utf8(unhex(address)?).ok()?;
-        (now.as_nanos() < until.parse().ok()?).then_some((id, address))
+        (now.as_nanos() < until.parse().ok()?).then_some(Confirmation {
+            letter: LetterId { entry: entry.parse().ok()?, user: user.parse().ok()? },
+            invitation: invitation.parse().ok()?,
+            address: String::from_utf8(unhex(address)?).ok()?,
+        })
+    }
+
+    fn has_just_registered(&self, user: Index, invitation: u64, now: WallTime) -> bool {
+        let registration = self.mails.people.get(&user).and_then(|it| it.registration);
+        registration.is_some_and(|(id, time)| id == invitation && now < time.plus(AFTER_REGISTERING))
     }
 
     /// Returns the address that a mailed code proves to be the user's; `None` if they have it already.
@@ -35,13 +63,14 @@ impl ChatState {
         code: &str,
         now: WallTime,
     ) -> Result<Option<String>, Refusal> {
-        let (id, address) = self.read_confirmation(code, now).ok_or(Refusal::BadMailLink)?;
-        if self.email(user) == Some(&address) {
+        let Confirmation { letter: id, invitation, address } =
+            self.read_confirmation(code, now).ok_or(Refusal::BadMailLink)?;
+        if self.email(user) == Some(&address) && !self.has_unconfirmed_address(user) {
             return Ok(None);
         }
-        // The code in an invitation names nobody. With an older account, the thief of a session could go on to reset its password.
+        // The code in an invitation names nobody. If it worked for any account, its holder could go on to reset that password.
         let is_meant = if id.user == 0 {
-            user > id.entry
+            self.has_just_registered(user, invitation, now)
         } else {
             id.user == user && self.accounts.valid_from(user) < Some(id.entry)
         };

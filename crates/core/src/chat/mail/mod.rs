@@ -94,6 +94,8 @@ struct Recipient {
     /// The entry by which they were last back. They have seen the marks of all earlier calls.
     returned_at: Index,
     invited_at: Option<WallTime>,
+    /// The id of the invitation with which they have made their account, and when they did.
+    registration: Option<(u64, WallTime)>,
     /// The times of the last resets and confirmations.
     requests: Vec<WallTime>,
 }
@@ -192,6 +194,11 @@ impl ChatState {
     /// Call it for every accepted entry.
     pub(super) fn note_in_mail(&mut self, entry: &Entry, context: ApplyContext) {
         let Some(operation) = entry.payload.operation().filter(|_| !context.is_imported) else { return };
+        if let Operation::Login(login) = operation
+            && let Some(grant) = login.grant.filter(|grant| !grant.is_named())
+        {
+            self.mails.recipient(context.author).registration = Some((grant.id, context.time));
+        }
         // An open page writes some things by itself, and so does a servidor. Neither shows that a person is there.
         let is_by_hand = operation.handler().conversation().is_some()
             || matches!(

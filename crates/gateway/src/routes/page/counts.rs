@@ -54,6 +54,8 @@ pub(super) enum Due {
 /// The counts of one page.
 pub(super) struct Counts {
     user: String,
+    /// The handles that call the user, as the page has last read them.
+    handles: Vec<String>,
     state: State,
     /// The conversations whose counts the page does not have yet.
     changed: BTreeSet<ConversationName>,
@@ -67,7 +69,16 @@ pub(super) struct Counts {
 impl Counts {
     pub(super) fn new() -> Self {
         let (state, changed, next_read) = (State::Stale, BTreeSet::new(), Instant::now());
-        Self { user: String::new(), state, changed, due: None, next_read, index: 0, has_caught_up: false }
+        Self {
+            user: String::new(),
+            handles: Vec::new(),
+            state,
+            changed,
+            due: None,
+            next_read,
+            index: 0,
+            has_caught_up: false,
+        }
     }
 
     /// The bytes that they take.
@@ -152,6 +163,9 @@ impl Counts {
     }
 
     fn answered(&mut self, answered: &Answered) {
+        if let RequestOutcome::Stored(Answer::Read(QueryReply::ListHandles(list))) = &answered.outcome {
+            self.handles = list.handles.iter().filter(|it| it.joined).map(|it| it.handle.clone()).collect();
+        }
         let State::Reading(id, steps) = &mut self.state else { return };
         if *id != answered.request {
             return;
@@ -188,6 +202,8 @@ impl Counts {
             Step::Record(record, _) if record.index <= self.index => return,
             // It moves the marker of somebody who was out. The session does not notice a short absence.
             Step::Record(record, _) if admits(&record, &self.user) => return self.forget(),
+            // A signal says so too, but that is lost if the coordinator dies, and the record is not.
+            Step::Record(record, _) if mentions_any(&record, &self.handles) => return self.forget(),
             Step::Record(record, is_follower) => {
                 let Some(of) = record.conversation_for(&self.user) else { return };
                 if let ConversationName::User(with) = &of
@@ -235,6 +251,15 @@ fn admits(record: &Record, user: &str) -> bool {
         Operation::TransferChannel(transfer) => transfer.user.display() == user,
         _ => false,
     }
+}
+
+fn mentions_any(record: &Record, names: &[String]) -> bool {
+    let mentions = if let Operation::EditMessage(edit) = &record.operation {
+        Some(&edit.mentions)
+    } else {
+        record.operation.extensions().map(|extensions| &extensions.mentions)
+    };
+    mentions.iter().flat_map(|it| &it.0).any(|mentioned| names.iter().any(|name| name == mentioned.display()))
 }
 
 fn find(known: &[(ConversationName, PackedTracker)], of: &ConversationName) -> Result<usize, usize> {
@@ -310,6 +335,25 @@ mod tests {
                     "{events:?}"
                 );
             }
+        }
+    }
+
+    #[test]
+    fn counts_are_read_again_when_a_handle_of_the_user_is_mentioned() {
+        for is_joined in [true, false] {
+            let list = serde_json::json!({"handles": [{"handle": "designers", "joined": is_joined}]});
+            let reply = QueryReply::read("handles", list).expect("its keys").expect("a reply");
+            let handles = Event::Answered(Answered {
+                request: RequestId::random(),
+                service: Service::parse("handles").expect("it exists"),
+                seen: 0,
+                index: ANSWERED_AT,
+                outcome: RequestOutcome::Stored(Answer::Read(reply)),
+            });
+            let keys =
+                serde_json::json!({"channel": "cofre", "message": "@designers", "mentions": ["designers"]});
+            let message = Operation::read("publish", keys).expect("its keys").expect("an operation");
+            assert_eq!(reads_again(&[handles], &[happened(ANSWERED_AT + 1, message)]), is_joined);
         }
     }
 

@@ -11,7 +11,7 @@ use papo_service::contain_panic;
 use serde_json::{Value, json};
 
 use super::ids::{Conversation, Timestamp};
-use super::names::Names;
+use super::names::{NOBODY, Names};
 use crate::routes::api::files::PATH;
 
 /// The modifiers of skin tones, which Slack numbers from 2.
@@ -88,7 +88,8 @@ fn text(message: &PresentMessage, names: &Names) -> String {
     let text = message.message.as_deref().unwrap_or_default();
     let user_id = |typed: &str| {
         let user = papo_client::mentioned(typed, message.mentions.iter().map(String::as_str))?;
-        (!user.is_empty()).then(|| names.user(&user))
+        // A handle has no id, and stays as it was typed.
+        (!user.is_empty()).then(|| names.user(&user)).filter(|id| !id.ends_with(NOBODY))
     };
     let channel_id = |typed: &str| {
         let known = names.channel(typed).filter(|_| names.has_slack_ids)?;

@@ -54,7 +54,7 @@ impl FileSettings {
         self.message_reserve.of(disk.size)
     }
 
-    pub(super) fn page_url(&self) -> Option<&str> {
+    pub(crate) fn page_url(&self) -> Option<&str> {
         self.page_url.as_deref()
     }
 }

@@ -72,6 +72,9 @@ impl OperationHandler for SetEmail {
             chat.tell_owner(context, user, NoticeKind::AddressChanged);
         }
         chat.set_email(user, context.index, self.email.as_ref());
+        if user == context.author {
+            chat.accounts.directory.unconfirmed.insert(user);
+        }
         Ok(())
     }
 }

@@ -59,7 +59,7 @@ impl OperationHandler for DeleteAccount {
             context.require(user == context.author)?;
         }
         // The account of a hook is not listed.
-        if !chat.is_bot(user) || chat.channel_of_handle(user).is_some() {
+        if !chat.is_bot(user) || chat.is_handle(user) {
             chat.user_names().require(&NameRef::ById(user), Refusal::NoSuchUser)?;
         }
         let is_allowed = user == context.author

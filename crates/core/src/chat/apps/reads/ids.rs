@@ -99,7 +99,7 @@ impl LastingIds {
 }
 
 fn is_known(chat: &ChatState, asker: Index, user: Index) -> bool {
-    chat.user_names().has(user) && chat.may_see(asker, user)
+    chat.user_names().has(user) && !chat.is_handle(user) && chat.may_see(asker, user)
 }
 
 impl QueryHandler for FindIds {

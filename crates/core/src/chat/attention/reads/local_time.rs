@@ -3,9 +3,10 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::Refusal;
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::clock::timestamp;
 use crate::log::{NameKind, NameRef};
 
-/// Tells in which time zone somebody is.
+/// Tells in which time zone somebody is, and whether they are off work.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[non_exhaustive]
 pub struct LocalTime {
@@ -27,6 +28,9 @@ pub struct PersonZone {
     /// A name of the IANA database. It is absent if they have set none, or are deactivated.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub time_zone: Option<String>,
+    /// When their working hours next begin, while it is outside them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub off_until: Option<String>,
 }
 
 impl QueryHandler for LocalTime {
@@ -45,6 +49,8 @@ impl QueryHandler for LocalTime {
         let zone = chat.personal(person).time_zone.as_ref();
         let shown = zone.filter(|zone| !zone.text.is_empty() && !chat.is_removed(person));
         let time_zone = shown.map(|zone| zone.text.to_string());
-        Ok(Plan::Reply(QueryReply::LocalTime(Box::new(PersonZone { time_zone }))))
+        let (is_off, change) = chat.off_hours(person, asker.time);
+        let off_until = change.filter(|_| is_off && !chat.is_removed(person)).map(timestamp::format);
+        Ok(Plan::Reply(QueryReply::LocalTime(Box::new(PersonZone { time_zone, off_until }))))
     }
 }

@@ -87,9 +87,8 @@ impl OperationHandler for SetHandle {
         if present.is_none() && chat.handles.channels.len() >= MAX_HANDLES {
             return Err(Refusal::TooManyHandles);
         }
-        // A name without an account may have written messages, and would be erased with the handle. Only a restore reserves one.
-        let is_reserved = context.is_restored && !chat.user_names().is_listed(handle) && !chat.is_bot(handle);
-        if !matches!(name, NameRef::New(_)) && !is_reserved {
+        // A name without an account may have written messages, and would be erased with the handle.
+        if !matches!(name, NameRef::New(_)) {
             return Err(Refusal::HandleTaken);
         }
         chat.add_account(context, name, Some(Bot::Handle))?;

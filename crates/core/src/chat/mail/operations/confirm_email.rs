@@ -42,7 +42,7 @@ impl OperationHandler for ConfirmEmail {
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         context.require(chat.may_choose_address(context.author))?;
-        chat.set_email(context.author, context.index, self.email.as_ref());
+        chat.set_confirmed_email(context.author, context.index, self.email.as_ref());
         Ok(())
     }
 }

@@ -48,8 +48,9 @@ impl Consequences for SetMailChoices {
             .fold(Effects::new(), |effects, key| effects.sets(Matter::MailChoice.of_user(author).keyed(key)))
     }
 
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
-        None
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        (self.unread == Some(false))
+            .then(|| format!("{} stopped the mails about unread messages", scene.author()))
     }
 
     fn audited_act(&self, _: Scene<'_>) -> Option<Act> {

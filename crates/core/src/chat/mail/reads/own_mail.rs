@@ -18,6 +18,9 @@ pub struct OwnMail {
     /// Their address.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
+    /// Whether they have set it with `email`. It then gets no reset links until they have proved it with `request_email`.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub unconfirmed: bool,
     /// Whether they can choose one with `request_email`. Otherwise their provider or an administrator does.
     pub may_choose: bool,
     /// Whether they want a mail about unread mentions and private messages.
@@ -39,6 +42,7 @@ impl QueryHandler for DescribeOwnMail {
         Ok(Plan::Reply(QueryReply::DescribeOwnMail(Box::new(OwnMail {
             enabled: asker.live.sends_mail(chat),
             email: chat.email(user).map(str::to_owned),
+            unconfirmed: chat.email(user).is_some() && chat.has_unconfirmed_address(user),
             may_choose: chat.may_choose_address(user),
             unread: !recipient.is_some_and(|it| it.has_stopped_unread),
             language: recipient.and_then(|it| it.language),

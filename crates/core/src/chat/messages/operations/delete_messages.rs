@@ -42,7 +42,7 @@ impl OperationHandler for DeleteMessages {
         }
         // Hooks and clients of the old system write under names that are not listed.
         let user = Some(self.user.id(context.index))
-            .filter(|user| chat.user_names().has(*user))
+            .filter(|user| chat.user_names().has(*user) && !chat.is_handle(*user))
             .ok_or(Refusal::NoSuchUser)?;
         context.require(context.author == OPERATOR || !chat.is_safe_from_admins(user))?;
         chat.messages.bulk_deletions.insert(user, context.index);

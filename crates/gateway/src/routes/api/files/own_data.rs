@@ -8,8 +8,8 @@ use axum::http::header::{CONTENT_DISPOSITION, CONTENT_TYPE};
 use axum::response::{IntoResponse, Response};
 use papo_client::operation::Login;
 use papo_client::query::{
-    Directory, Download, Limit, LocalTime, OwnMessagePage, OwnMessages, People, Person, Preferences, Query,
-    QueryReply, SavedMessages, Sidebar, Tokens,
+    DescribeOwnMail, Directory, Download, Limit, ListScheduled, LocalTime, OwnMessagePage, OwnMessages,
+    People, Person, Preferences, Query, QueryReply, SavedMessages, Sidebar, Tokens,
 };
 use papo_client::{Answer, Reason, Refusal};
 use papo_core::chat::{FileId, FileInfo};
@@ -66,11 +66,21 @@ pub(super) async fn serve(transfer: &Transfer<'_>) -> Result<Response, Refused> 
     Ok(([(CONTENT_TYPE, "application/zip"), (CONTENT_DISPOSITION, &name)], body).into_response())
 }
 
+/// Returns the line of a message, with the paths of its files. Adds these files to those of the zip.
+fn line_of(mut message: Value, attached: &[FileInfo], files: &mut Files) -> String {
+    for (at, FileInfo { id, name, size, .. }) in attached.iter().enumerate() {
+        message["files"][at]["path"] = path(*id, name).into();
+        files.insert(*id, (path(*id, name), *size));
+    }
+    format!("{message}\n")
+}
+
 impl Reader {
     async fn write(&self, mut zip: ZipStream, person: Person, mut page: OwnMessagePage) -> io::Result<()> {
         let (mut files, mut missing) = (Files::new(), Vec::new());
         write_json(&mut zip, "account.json", self.account(&person).await?).await?;
         self.write_saved(&mut zip).await?;
+        self.write_scheduled(&mut zip, &mut files).await?;
         if let Some(avatar) = person.avatar {
             let info = self.caller.state(avatar).await?.info;
             files.insert(avatar, (path(info.id, &info.name), info.size));
@@ -78,12 +88,7 @@ impl Reader {
         zip.begin("messages.jsonl", None)?;
         loop {
             for message in &page.messages {
-                let mut line = json!(message);
-                for (at, FileInfo { id, name, size, .. }) in message.files.iter().enumerate() {
-                    line["files"][at]["path"] = path(*id, name).into();
-                    files.insert(*id, (path(*id, name), *size));
-                }
-                zip.write(format!("{line}\n").as_bytes()).await?;
+                zip.write(line_of(json!(message), &message.files, &mut files).as_bytes()).await?;
             }
             let Some(after) = page.next.filter(|_| files.len() < FILES) else { break };
             page = self.messages(after).await?;
@@ -121,17 +126,8 @@ impl Reader {
         let QueryReply::Tokens(mut list) = self.read(Tokens { channel: None }).await? else {
             return Err(unexpected());
         };
-        let time_zone = match self.read(LocalTime::of(person.user.as_str().into())).await {
-            Ok(QueryReply::LocalTime(zone)) => zone.time_zone,
-            Ok(_) => return Err(unexpected()),
-            // Nobody has a zone before the upgrade is finished.
-            Err(Refused { failure, .. })
-                if matches!(failure.reason, Reason::UpgradeUnfinished | Reason::UnknownService) =>
-            {
-                None
-            }
-            Err(refused) => return Err(refused),
-        };
+        let local_time = json!(self.read_if_offered(LocalTime::of(person.user.as_str().into())).await?);
+        let mail = self.read_if_offered(DescribeOwnMail::default()).await?;
         directory.channels.retain(|channel| channel.joined);
         list.tokens.retain(|token| token.user == person.user);
         Ok(json!({
@@ -139,9 +135,39 @@ impl Reader {
             "memberships": directory.channels,
             "preferences": preferences,
             "sidebar": sidebar,
-            "time_zone": time_zone,
+            "time_zone": local_time["time_zone"],
+            "mail": mail,
             "tokens": list.tokens,
         }))
+    }
+
+    /// Returns `None` while the upgrade that brings this read is unfinished. Nobody has such data then.
+    async fn read_if_offered(&self, query: impl Into<Query>) -> Result<Option<QueryReply>, Refused> {
+        match self.read(query).await {
+            Err(Refused { failure, .. })
+                if matches!(failure.reason, Reason::UpgradeUnfinished | Reason::UnknownService) =>
+            {
+                Ok(None)
+            }
+            reply => reply.map(Some),
+        }
+    }
+
+    async fn write_scheduled(&self, zip: &mut ZipStream, files: &mut Files) -> io::Result<()> {
+        let mut query = ListScheduled::default();
+        while let Some(QueryReply::ListScheduled(page)) = self.read_if_offered(query.clone()).await? {
+            if query.after.is_none() && (page.next.is_some() || !page.messages.is_empty()) {
+                zip.begin("scheduled.jsonl", None)?;
+            }
+            for message in &page.messages {
+                zip.write(line_of(json!(message), &message.files, files).as_bytes()).await?;
+            }
+            query.after = page.next;
+            if query.after.is_none() {
+                break;
+            }
+        }
+        Ok(())
     }
 
     async fn write_saved(&self, zip: &mut ZipStream) -> io::Result<()> {

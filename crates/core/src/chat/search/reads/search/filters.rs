@@ -184,13 +184,16 @@ impl Resolver<'_> {
         self.within(groups.collect(), (!is_named(self.reader)).then(|| people.to_vec()))
     }
 
-    /// For the reader, the `@all` of others counts too, in the reader's channels.
+    /// For the reader, the `@all` of others counts too, in the reader's channels, and so do the reader's handles.
     fn mentions(&self, people: &[Index]) -> Condition {
         let mut any: Vec<_> = people.iter().map(|user| Condition::Has(Facet::Mention(*user))).collect();
         if people == [self.reader] {
             let joined = self.within(self.chat.channels_of(self.reader).collect(), None);
             let of_others = !Condition::From(vec![self.reader]);
-            any.push(Condition::All(vec![Condition::Has(Facet::Mention(EVERYBODY)), of_others, joined]));
+            let crowds = self.chat.handles_of(self.reader).chain([EVERYBODY]);
+            let to_crowd =
+                Condition::Any(crowds.map(|crowd| Condition::Has(Facet::Mention(crowd))).collect());
+            any.push(Condition::All(vec![to_crowd, of_others, joined]));
         }
         Condition::Any(any)
     }
