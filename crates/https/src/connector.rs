@@ -1,5 +1,6 @@
 //! Outgoing connections: direct, or through the proxy that `HTTPS_PROXY` names.
 
+use std::io;
 use std::net::SocketAddr;
 use std::sync::Arc;
 use std::task::{Context, Poll};
@@ -25,6 +26,16 @@ pub trait AddressGuard: Clone + Send + Sync + 'static {
     /// # Errors
     /// If one of them must not be connected to.
     fn admit(&self, uri: &Uri, addresses: &[SocketAddr]) -> Result<(), BoxError>;
+
+    /// Resolves `HOST:PORT`, also if the host is an address.
+    fn resolve(&self, target: String) -> BoxFuture<'static, io::Result<Vec<SocketAddr>>> {
+        resolve(target)
+    }
+
+    /// Whether a proxy may resolve the name again. If not, the proxy is given an address that was checked.
+    fn trusts_proxy(&self) -> bool {
+        true
+    }
 }
 
 /// No guard.
@@ -49,22 +60,38 @@ impl<G: AddressGuard> Connector<G> {
         let (guard, proxies) = &*self.0;
         let target = host_and_port(&uri)?;
         let check = |found: &[SocketAddr]| guard.iter().try_for_each(|it| it.admit(&uri, found));
-        let lookup = async { lookup_host(target).await.map(Vec::from_iter) };
+        let lookup = match guard {
+            Some(guard) => guard.resolve(target),
+            None => resolve(target),
+        };
         let Some(proxy) = proxies.intercept(&uri).filter(|_| uri.scheme_str() == Some("https")) else {
             let addresses = lookup.await?;
             check(&addresses)?;
             return Ok(TokioIo::new(connect_to_any(addresses).await?));
         };
-        // Behind a proxy, public names often do not resolve here. It resolves them again, and has the last word.
-        if let Ok(Ok(addresses)) = timeout(CONNECT_TIMEOUT, lookup).await {
+        let destination = if guard.as_ref().is_none_or(G::trusts_proxy) {
+            // Behind a proxy, public names often do not resolve here. It resolves them again, and has the last word.
+            if let Ok(Ok(addresses)) = timeout(CONNECT_TIMEOUT, lookup).await {
+                check(&addresses)?;
+            }
+            uri
+        } else {
+            let addresses = lookup.await?;
             check(&addresses)?;
-        }
+            // Many proxies have no IPv6.
+            let address = addresses.iter().min_by_key(|it| it.is_ipv6()).ok_or("the name has no address")?;
+            format!("https://{address}").parse()?
+        };
         let mut tunnel = Tunnel::new(proxy.uri().clone(), HttpConnector::new());
         if let Some(credentials) = proxy.basic_auth() {
             tunnel = tunnel.with_auth(credentials.clone());
         }
-        Ok(tunnel.oneshot(uri).await?)
+        Ok(tunnel.oneshot(destination).await?)
     }
+}
+
+fn resolve(target: String) -> BoxFuture<'static, io::Result<Vec<SocketAddr>>> {
+    Box::pin(async { lookup_host(target).await.map(Vec::from_iter) })
 }
 
 fn host_and_port(uri: &Uri) -> Result<String, BoxError> {
@@ -119,7 +146,39 @@ impl<G: AddressGuard> tower::Service<Uri> for Connector<G> {
 
 #[cfg(test)]
 mod tests {
+    use std::io::{BufRead, BufReader};
+    use std::net::TcpListener;
+
     use super::*;
+
+    #[derive(Clone)]
+    struct Distrustful;
+
+    impl AddressGuard for Distrustful {
+        fn admit(&self, uri: &Uri, _: &[SocketAddr]) -> Result<(), BoxError> {
+            if uri.host() == Some("admitted.example") { Ok(()) } else { Err("not admitted".into()) }
+        }
+
+        fn resolve(&self, _: String) -> BoxFuture<'static, io::Result<Vec<SocketAddr>>> {
+            Box::pin(async { Ok(vec![([127, 0, 0, 1], 0).into()]) })
+        }
+
+        fn trusts_proxy(&self) -> bool {
+            false
+        }
+    }
+
+    #[tokio::test]
+    async fn a_proxy_that_is_not_trusted_gets_only_a_checked_address() {
+        let proxy = TcpListener::bind("127.0.0.1:0").unwrap();
+        let proxies = Matcher::builder().https(format!("http://{}", proxy.local_addr().unwrap())).build();
+        let asked = std::thread::spawn(move || BufReader::new(proxy.accept().unwrap().0).lines().next());
+        let connector = Connector(Arc::new((Some(Distrustful), proxies)));
+        let refusal = connector.clone().connect(Uri::from_static("https://other.example")).await;
+        assert_eq!(refusal.unwrap_err().to_string(), "not admitted");
+        let _closed = connector.connect(Uri::from_static("https://admitted.example")).await;
+        assert_eq!(asked.join().unwrap().unwrap().unwrap(), "CONNECT 127.0.0.1:0 HTTP/1.1");
+    }
 
     #[test]
     fn only_a_plain_host_and_port_are_resolved() {
