@@ -1,0 +1,79 @@
+//! Turns the bytes of a page into a title and a description.
+
+use std::io::Read;
+
+use encoding_rs::{Encoding, UTF_8, WINDOWS_1252};
+use flate2::bufread::GzDecoder;
+use papo_core::chat::operation::AddPreview;
+use unicode_properties::{GeneralCategory, UnicodeGeneralCategory};
+use unicode_segmentation::UnicodeSegmentation;
+
+use crate::tags::{Tags, charset_in};
+
+/// The most bytes of a page that are used, before and after decompression.
+pub(crate) const MAX_BYTES: usize = 512 * 1024;
+/// Emoji and some scripts need these invisible characters.
+const JOINERS: [char; 2] = ['\u{200c}', '\u{200d}'];
+
+/// The start of a page, as it has arrived.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct Document {
+    pub(crate) content_type: String,
+    pub(crate) is_gzip: bool,
+    pub(crate) bytes: Vec<u8>,
+}
+
+/// What a page says about itself. Each text is one plain line that fits into an [`AddPreview`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Summary {
+    /// The title.
+    pub title: String,
+    /// The description, unless it only repeats the title.
+    pub description: Option<String>,
+}
+
+impl Document {
+    /// Returns `None` if the page has no title. This can take many milliseconds, so call it outside an event loop.
+    pub fn summary(self) -> Option<Summary> {
+        let bytes = if self.is_gzip { decompress(&self.bytes) } else { self.bytes };
+        let declared = charset_in(&self.content_type).or_else(|| Tags::of(&bytes).charset);
+        // A byte order mark overrules the encoding here.
+        let (html, ..) = declared.unwrap_or_else(|| guess(&bytes)).decode(&bytes);
+        let tags = Tags::of(html.as_bytes());
+        let title = line(&tags.open_graph_title).or_else(|| line(&tags.title))?;
+        let description = line(&tags.open_graph_description).or_else(|| line(&tags.description));
+        Some(Summary { description: description.filter(|it| *it != title), title })
+    }
+}
+
+fn decompress(compressed: &[u8]) -> Vec<u8> {
+    let mut bytes = Vec::with_capacity(MAX_BYTES);
+    // A page that was cut off ends with an error, but its start is good.
+    let _cut_off = GzDecoder::new(compressed).take(MAX_BYTES as u64).read_to_end(&mut bytes);
+    bytes
+}
+
+/// A page in UTF-8 may have been cut off within a character.
+fn guess(bytes: &[u8]) -> &'static Encoding {
+    if str::from_utf8(bytes).is_err_and(|error| error.error_len().is_some()) { WINDOWS_1252 } else { UTF_8 }
+}
+
+/// Returns a text as one short line, without the characters that hide or reorder others.
+fn line(text: &str) -> Option<String> {
+    let is_kept = |c: &char| {
+        let is_hidden = matches!(c.general_category(), GeneralCategory::Control | GeneralCategory::Format);
+        !is_hidden || c.is_whitespace() || JOINERS.contains(c)
+    };
+    let visible: String = text.chars().filter(is_kept).collect();
+    let words = visible.split_whitespace().filter(|word| !word.trim_matches(JOINERS).is_empty());
+    let line = words.collect::<Vec<_>>().join(" ");
+    if line.chars().count() <= AddPreview::TEXT_CHARS {
+        return (!line.is_empty()).then_some(line);
+    }
+    let start: String = line.chars().take(AddPreview::TEXT_CHARS).collect();
+    // The last letter may be incomplete, so the ellipsis replaces all of it.
+    let (end, _) = start.grapheme_indices(true).next_back()?;
+    Some(format!("{}…", start[..end].trim_end()))
+}

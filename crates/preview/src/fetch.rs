@@ -1,0 +1,118 @@
+//! Fetches the start of a page, within limits of time, redirects and bytes.
+
+use std::time::Duration;
+
+use http::header::{ACCEPT, ACCEPT_ENCODING, CONTENT_ENCODING, CONTENT_TYPE, LOCATION, USER_AGENT};
+use http::{HeaderName, Request, Response, StatusCode};
+use http_body_util::{BodyExt, Empty};
+use hyper::body::{Bytes, Incoming};
+use papo_https::{AddressGuard, Client, Options, Roots};
+use tokio::time::{Instant, timeout_at};
+use url::{Position, Url};
+
+use crate::document::MAX_BYTES;
+use crate::{Document, Guard, Host};
+
+/// The time for one page, with all its redirects.
+const PATIENCE: Duration = Duration::from_secs(5);
+const MAX_REDIRECTS: usize = 5;
+const MAX_HEAD: usize = 32 * 1024;
+const AGENT: &str = "Mozilla/5.0 (compatible; Papobot; link preview)";
+
+/// Why a page was not fetched. The texts do not repeat the link, which may be a secret.
+#[derive(Debug, thiserror::Error)]
+#[non_exhaustive]
+pub enum NoPreview {
+    /// The link or a redirect has another scheme, or credentials.
+    #[error("it is not a plain http or https address")]
+    BadLink,
+    /// The site is not on the internet.
+    #[error("its address or port is not public, and --link-preview-hosts does not list it")]
+    NotPublic,
+    /// No answer has come.
+    #[error(transparent)]
+    Unreachable(#[from] papo_https::Error),
+    /// The redirects do not end.
+    #[error("it redirects more than {MAX_REDIRECTS} times")]
+    Redirects,
+    /// The site has refused.
+    #[error("the site answers {0}")]
+    Status(StatusCode),
+    /// The answer is a file of another kind.
+    #[error("it is not HTML")]
+    NotHtml,
+}
+
+/// Fetches pages. It sends no cookies, and keeps no connections.
+#[non_exhaustive]
+pub struct Fetcher<G = Guard> {
+    guard: Guard,
+    client: Client<Empty<Bytes>, G>,
+    pub(crate) patience: Duration,
+}
+
+impl Fetcher {
+    /// Returns a fetcher for public sites, and for `hosts`.
+    pub fn new(roots: Roots, hosts: &[Host]) -> Self {
+        let guard = Guard(hosts.into());
+        Self::with_resolver(roots, guard.clone(), guard)
+    }
+}
+
+impl<G: AddressGuard> Fetcher<G> {
+    pub(crate) fn with_resolver(roots: Roots, guard: Guard, resolver: G) -> Self {
+        let options = Options::default().max_head(MAX_HEAD).idle_per_host(0);
+        Self { guard, client: Client::guarded(roots, &options, resolver), patience: PATIENCE }
+    }
+
+    /// Returns as much of a page as arrives within the limits.
+    ///
+    /// # Errors
+    /// If the link may not be fetched, or leads to no page.
+    pub async fn fetch(&self, link: &str) -> Result<Document, NoPreview> {
+        let deadline = Instant::now() + self.patience;
+        let mut url = Url::parse(link).map_err(|_| NoPreview::BadLink)?;
+        for _ in 0..=MAX_REDIRECTS {
+            self.guard.check(&url)?;
+            let response = self.client.send(request(&url)?, deadline - Instant::now()).await?;
+            match header(&response, &LOCATION).filter(|_| response.status().is_redirection()) {
+                Some(location) => url = url.join(location).map_err(|_| NoPreview::BadLink)?,
+                None => return read(response, deadline).await,
+            }
+        }
+        Err(NoPreview::Redirects)
+    }
+}
+
+fn request(url: &Url) -> Result<Request<Empty<Bytes>>, NoPreview> {
+    Request::get(&url[..Position::AfterQuery])
+        .header(USER_AGENT, AGENT)
+        .header(ACCEPT, "text/html, application/xhtml+xml")
+        .header(ACCEPT_ENCODING, "gzip")
+        .body(Empty::new())
+        .map_err(|_| NoPreview::BadLink)
+}
+
+fn header<'a>(response: &'a Response<Incoming>, name: &HeaderName) -> Option<&'a str> {
+    str::from_utf8(response.headers().get(name)?.as_bytes()).ok()
+}
+
+async fn read(response: Response<Incoming>, deadline: Instant) -> Result<Document, NoPreview> {
+    if response.status() != StatusCode::OK {
+        return Err(NoPreview::Status(response.status()));
+    }
+    let content_type = header(&response, &CONTENT_TYPE).unwrap_or_default().to_ascii_lowercase();
+    if !matches!(content_type.split(';').next().map(str::trim), Some("text/html" | "application/xhtml+xml")) {
+        return Err(NoPreview::NotHtml);
+    }
+    let is_gzip = header(&response, &CONTENT_ENCODING).is_some_and(|it| it.eq_ignore_ascii_case("gzip"));
+    let mut body = response.into_body();
+    let mut bytes = Vec::with_capacity(MAX_BYTES);
+    while bytes.len() < MAX_BYTES
+        && let Ok(Some(Ok(frame))) = timeout_at(deadline, body.frame()).await
+    {
+        let data = frame.into_data().unwrap_or_default();
+        bytes.extend_from_slice(&data[..data.len().min(MAX_BYTES - bytes.len())]);
+    }
+    Ok(Document { content_type, is_gzip, bytes })
+}
