@@ -209,6 +209,22 @@ def check_files(session):
     return file
 
 
+def tomorrow() -> str:
+    return time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(time.time() + 86_400))
+
+
+def check_writing(session: str) -> None:
+    """Fills the replies about scheduled messages, handles and previews."""
+    file = transfer("post", "/api/v1/files?name=d.gif", session, PICTURE)["file"]
+    assert "warnings" not in call("schedule", session, channel="geral", files=[file], at=tomorrow())
+    assert call("scheduled", session)["messages"][0]["files"]
+    assert "warnings" not in call("handle", session, channel="geral", handle="equipe")
+    assert call("handles", session)["handles"]
+    assert not call("link_preview", session, text="")["enabled"]
+    target = call("publish", session, channel="geral", message="@equipe", preview=False)["index"]
+    call("previews", session, targets=[target])
+
+
 def check_apps(session: str) -> str:
     """Fills the replies about commands and controls, and returns the token of their bot."""
     manifest = call("slack_manifest", session, manifest=MANIFEST)
@@ -267,11 +283,14 @@ def check_events(session, other, bot, first_id):
     # These need a restore, an outage, an operator, an administrator, or a message of yesterday.
     missing = set(components()["schemas"]["Event"]["discriminator"]["mapping"]) - {"restored", "waiting", "make_public", "expired"}
     missing -= {"team_changed", *FOR_BOTS}
+    # Previews stay off here, because the random texts of `check_schema` could name any site.
+    missing.remove("add_preview")
     missing.remove(next(stream)["service"])
     file = transfer("post", "/api/v1/files?name=a.txt", session, b"a")["file"]
     target = call("publish", session, channel="sigilo", message="@all", files=[file], color="good")["index"]
     call("publish", session, channel="sigilo", message="também", thread=target, also_to_channel=True)
     call("detach", session, target=target, file=file)
+    call("remove_preview", session, target=target)
     for color in "danger", "":
         call("edit", session, target=target, message="@all!", color=color)
     call("retention", session, channel="sigilo", days=30)
@@ -293,6 +312,8 @@ def check_events(session, other, bot, first_id):
         interaction = call("run_command", session, channel="geral", name="deploy")["index"]
         call("show_ephemeral", bot, interaction=interaction, message="Onde?", controls=CONTROLS)
         call("acknowledge", bot, interaction=interaction)
+        later = call("schedule", session, dst="bia", message="depois", at=tomorrow())["index"]
+        call("unschedule", session, target=later)
         last = call("publish", other, channel="geral", message="fim")["index"]
         call("read", session, channel="geral", upto=last)
         call("save", session, target=last)
@@ -329,6 +350,7 @@ def main():
     check_bot(session)
     check_conversations(session, other)
     file = check_files(session)
+    check_writing(session)
     check_events(session, other, check_apps(session), first_id)
     check_schema(session, file)
 

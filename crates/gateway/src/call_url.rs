@@ -18,6 +18,12 @@ impl CallUrl {
         &self.0
     }
 
+    /// Whether a link is the address of a room.
+    pub(crate) fn has_room(&self, link: &str) -> bool {
+        let room = self.0.find(ROOM).and_then(|start| link.get(start..start + 32));
+        room.is_some_and(|room| self.0.replace(ROOM, room) == link)
+    }
+
     /// Returns the address of a room whose name has 128 random bits. They are hexadecimal, because Jitsi ignores case.
     pub(crate) fn new_room(&self) -> String {
         let random = blake3::hash(CsrfToken::new_random_len(32).secret().as_bytes());
@@ -59,6 +65,13 @@ mod tests {
     use proptest::prelude::*;
 
     use super::*;
+
+    #[test]
+    fn only_its_own_rooms_are_recognized() {
+        let url: CallUrl = "https://{room}.meet.example/{room}".parse().unwrap();
+        assert!(url.has_room(&url.new_room()));
+        assert!(!url.has_room(&url.new_room().replace("meet", "wiki")) && !url.has_room("https://é"));
+    }
 
     #[test]
     fn a_base_address_gets_the_room_at_its_end() {

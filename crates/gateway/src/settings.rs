@@ -75,6 +75,12 @@ pub struct GatewaySettings {
     /// Address of a meeting service such as Jitsi, for calls. A random name replaces `{room}` in it, or is added at its end
     #[arg(long, value_name = "URL")]
     pub call_url: Option<CallUrl>,
+    /// Show the title and the description of linked pages. The gateway fetches them, so a site learns that its link was shared
+    #[arg(long)]
+    pub(crate) link_previews: bool,
+    /// Sites of your own that get previews, although they have a private address or another port than 80 and 443
+    #[arg(long, value_name = "HOST[:PORT],...", value_delimiter = ',')]
+    pub(crate) link_preview_hosts: Vec<papo_preview::Host>,
     /// The command that lets other computers reach the page. The page shows it instead of links that only this computer can open
     #[arg(long, value_name = "COMMAND")]
     pub(crate) share_command: Option<String>,

@@ -146,7 +146,7 @@ fn no_memory(program: Option<Program>) -> Response {
 /// Programs prove themselves with tokens, which no browser adds by itself, so they may use any host name.
 fn program_refusal(web: &Web, request: &Request, visit: &Visit<'_>) -> Option<Refused> {
     let is_login_of_page =
-        request.uri().path() == api::LOGIN && request.headers().contains_key(header::ORIGIN);
+        api::LOGINS.contains(&request.uri().path()) && request.headers().contains_key(header::ORIGIN);
     if visit.https_address().is_some() {
         // A client that follows redirects would go on sending its token unencrypted, and nobody would notice.
         Some(Refused::new(

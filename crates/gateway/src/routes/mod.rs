@@ -22,6 +22,7 @@ mod login;
 mod mcp;
 mod naming;
 mod page;
+mod previews;
 mod refused;
 mod scim;
 mod slack;
@@ -67,6 +68,8 @@ struct Shared {
     feed: Arc<Feed>,
     rendering: Rendering,
     oidc: Option<Arc<oidc::Provider>>,
+    /// `None` if previews of links are off.
+    sites: Option<previews::Sites>,
     /// Becomes true when the process must stop.
     stopping: watch::Receiver<bool>,
 }
@@ -93,6 +96,7 @@ pub(crate) fn router(
         wrong_tokens: Arc::new(hooks::WrongTokens::new()),
         rendering: Rendering::default(),
         oidc: oidc::start(&settings.oidc)?,
+        sites: settings.link_previews.then(|| previews::Sites::new(&settings.link_preview_hosts)),
         stopping: server.stopping.clone(),
     });
     let router = page::routes()

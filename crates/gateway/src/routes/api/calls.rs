@@ -23,6 +23,7 @@ use crate::feed::people::People;
 use crate::routes::Web;
 use crate::routes::credentials::{bearer, owner, prove, succeeded};
 use crate::routes::login::second_factor;
+use crate::routes::previews::messages::Pending;
 use crate::routes::refused::Refused;
 
 const IDEMPOTENCY_KEY: &str = "idempotency-key";
@@ -96,9 +97,18 @@ pub(super) async fn answer(
         if request.new.is_some() || request.password.is_some() || request.code.is_some() {
             web.limits.admit_login(visitor.home)?;
         }
+        let mut preview = request.body.operation().and_then(|it| Pending::start(web, bearer, it, body));
+        if let Some(preview) = &mut preview {
+            preview.before_sending().await;
+        }
         match attempt.send(&web.people, bearer).await {
             Err(refused) => Err(Box::pin(files::name_limit(web, bearer, refused)).await),
-            Ok(reply) => Ok((attempt.request, reply)),
+            Ok(reply) => {
+                if let Some(preview) = preview {
+                    preview.stored(reply.index);
+                }
+                Ok((attempt.request, reply))
+            }
         }
     };
     match reply {
@@ -199,7 +209,8 @@ fn request_id(key: &[u8]) -> Result<String, Refused> {
 }
 
 pub(super) fn takes_present_password(service: Service) -> bool {
-    ["password", "drop_password", "enable_second_factor", "disable_second_factor"].contains(&service.as_str())
+    ["password", "drop_password", "enable_second_factor", "disable_second_factor", "request_email"]
+        .contains(&service.as_str())
 }
 
 /// Returns a request whose only proof is the bearer.
@@ -225,7 +236,7 @@ pub(in crate::routes) fn request(
 
 /// Whether somebody with a session gives this service the code of a link.
 fn takes_link(service: Service) -> bool {
-    matches!(service.as_str(), "accept_invitation" | "setup")
+    matches!(service.as_str(), "accept_invitation" | "setup" | "confirm_email")
 }
 
 /// Logs in with a password. A bearer is ignored: it may be the expired session that this login replaces.
@@ -338,9 +349,11 @@ mod tests {
         assert_eq!(
             missing,
             [
+                "add_preview",
                 "chunk",
                 "download",
                 "export",
+                "forgot_password",
                 "greeting",
                 "import",
                 "make_public",
@@ -351,7 +364,8 @@ mod tests {
                 "sso_claims",
                 "sso_email",
                 "sso_login",
-                "status"
+                "status",
+                "stop_mail"
             ]
         );
     }

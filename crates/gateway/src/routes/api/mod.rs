@@ -7,6 +7,8 @@ mod event_schemas;
 mod event_source;
 mod events;
 pub(super) mod files;
+mod link_preview;
+mod mail;
 pub(super) mod manifest;
 mod openapi;
 mod sending;
@@ -27,8 +29,8 @@ use crate::admission::body;
 use crate::admission::visit::Visitor;
 use crate::memory::Lease;
 
-/// The only path that needs no bearer and changes something.
-pub(super) const LOGIN: &str = "/api/v1/login";
+/// The paths that change something without a bearer or the code of a link.
+pub(super) const LOGINS: [&str; 2] = ["/api/v1/login", "/api/v1/forgot_password"];
 const PREFIX: &str = "/api/v1/";
 
 /// Whether the path is for the bytes of a file.
@@ -64,7 +66,14 @@ async fn route(web: &Web, visitor: Visitor, head: &Parts, body: &[u8]) -> Result
         manifest::NAME if head.method == Method::POST => {
             Box::pin(manifest::answer(web, visitor, head, body)).await
         }
-        call_room::NAME | manifest::NAME => Err(Refused::method("POST")),
+        link_preview::NAME if head.method == Method::POST => {
+            Box::pin(link_preview::answer(web, visitor, head, body)).await
+        }
+        mail::FORGOT if head.method == Method::POST => {
+            Box::pin(mail::forgot_password(web, visitor, head, body)).await
+        }
+        mail::STOP => Box::pin(mail::stop_mail(web, visitor, head, body)).await,
+        call_room::NAME | manifest::NAME | link_preview::NAME | mail::FORGOT => Err(Refused::method("POST")),
         name => match calls::offered(name) {
             Some(service) if head.method == Method::POST => {
                 calls::answer(web, visitor, service, head, body).await

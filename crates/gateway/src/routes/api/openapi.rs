@@ -12,7 +12,8 @@ use serde_json::{Map, Value, json};
 
 use super::calls::{LOGIN, OFFERED, successor, takes_present_password};
 use super::files::{self, PART_BYTES};
-use super::{PREFIX, call_room, event_schemas, manifest};
+use super::{PREFIX, call_room, event_schemas, link_preview, mail, manifest};
+use crate::routes::previews::messages as previews;
 
 /// The statuses of failures, each with the name and the description of its response.
 const FAILURES: [(&str, &str, &str); 11] = [
@@ -81,6 +82,10 @@ fn document() -> Value {
     paths.insert(format!("{PREFIX}events"), json!({ "get": events() }));
     paths.insert(format!("{PREFIX}{}", call_room::NAME), json!({ "post": room() }));
     paths.insert(format!("{PREFIX}{}", manifest::NAME), json!({ "post": slack_manifest() }));
+    paths.insert(format!("{PREFIX}{}", link_preview::NAME), json!({ "post": draft_preview() }));
+    for name in [mail::FORGOT, mail::STOP] {
+        paths.insert(format!("{PREFIX}{name}"), json!({ "post": without_session(name) }));
+    }
     paths.insert(files::PATH.to_owned(), json!({ "post": whole_file() }));
     paths.insert(format!("{}/{{id}}", files::PATH), file());
     paths.insert(files::OWN_DATA.to_owned(), json!({ "get": own_data() }));
@@ -158,6 +163,18 @@ fn call(service: Service) -> Value {
     operation
 }
 
+fn without_session(name: &str) -> Value {
+    let mut operation = call(Service::parse(name).expect("it is a query"));
+    let keys = json!({ "status": { "type": "string", "const": "OK" } });
+    let reply = with_warnings(json!({ "type": "object", "properties": keys, "required": ["status"] }));
+    operation["responses"]["200"]["content"]["application/json"]["schema"] = reply;
+    let request = &mut operation["requestBody"]["content"]["application/json"]["schema"];
+    request["properties"].as_object_mut().and_then(|keys| keys.remove("seen"));
+    operation["security"] = json!([]);
+    operation["tags"] = json!(["operations"]);
+    operation
+}
+
 /// The keys of a request, with the proofs that it takes besides the bearer.
 pub(super) fn request(service: Service) -> Value {
     let mut request = schema::request(service);
@@ -176,10 +193,21 @@ pub(super) fn request(service: Service) -> Value {
         request["properties"]["invitation"] = secret("The invitation of a link for guests.");
         request["required"] = json!(["invitation"]);
     }
+    if service.as_str() == "request_email" {
+        request["required"] = json!(["email", "password"]);
+    }
+    if service.as_str() == "confirm_email" {
+        request["properties"]["invitation"] = secret("The end of the mail's link, after `email=`.");
+        request["required"] = json!(["invitation"]);
+    }
     if service.as_str() == "setup" {
         request["properties"]["invitation"] =
             secret("The end of the link that `papo setup` prints, after `#convite=`.");
         request["required"] = json!(["invitation"]);
+    }
+    if previews::SERVICES.contains(&service.as_str()) {
+        let description = "With `false`, the text's first link is not fetched, and gets no preview.";
+        request["properties"][previews::KEY] = json!({ "type": "boolean", "description": description });
     }
     if ["publish", "message"].contains(&service.as_str()) {
         let thread =
@@ -279,6 +307,27 @@ fn slack_manifest() -> Value {
         "tags": ["reads"],
         "requestBody": { "required": true, "content": content(request) },
         "responses": responses(json!({ "description": "What the manifest says.", "content": content(reply) })),
+    })
+}
+
+fn draft_preview() -> Value {
+    let content = |schema| json!({ "application/json": { "schema": schema } });
+    let text = json!({ "type": "string" });
+    let preview = json!({ "address": text, "title": text, "description": text });
+    let keys = json!({
+        "status": { "type": "string", "const": "OK" },
+        "index": { "type": "integer" },
+        "enabled": { "type": "boolean", "description": "Whether the operator has turned previews on." },
+        "preview": { "type": "object", "properties": preview, "required": ["address", "title"] },
+    });
+    let reply = json!({ "type": "object", "properties": keys, "required": ["status", "index", "enabled"] });
+    json!({
+        "operationId": link_preview::NAME,
+        "summary": "Returns the preview of a text's first link",
+        "description": "The gateway fetches the page, and stores nothing. A token that only reads cannot fetch.",
+        "tags": ["reads"],
+        "requestBody": { "required": false, "content": content(json!({ "type": "object", "properties": { "text": text } })) },
+        "responses": responses(json!({ "description": "The preview, if the link has one.", "content": content(with_warnings(reply)) })),
     })
 }
 

@@ -23,7 +23,7 @@ use crate::routes::language::Language;
 use crate::routes::refused::Refused;
 
 /// None of these returns a session, which scripts must never see.
-const SERVICES: [&str; 9] = [
+const SERVICES: [&str; 11] = [
     "second_factor",
     "enable_second_factor",
     "disable_second_factor",
@@ -33,6 +33,8 @@ const SERVICES: [&str; 9] = [
     "drop_password",
     "accept_invitation",
     "setup",
+    "request_email",
+    "confirm_email",
 ];
 
 pub(super) async fn serve(

@@ -91,6 +91,9 @@ pub(super) async fn renew(
         if passwords_off {
             body["passwords_off"] = true.into();
         }
+        if greeting.resets {
+            body["resets"] = true.into();
+        }
         if greeting.empty {
             body["empty"] = true.into();
         }

@@ -57,6 +57,9 @@ use crate::memory::{Admitted, Held, Lease};
 use crate::routes::Web;
 use crate::routes::login::cookie::{Cookies, Proof};
 use crate::routes::login::sessions;
+use crate::routes::previews::drafts;
+use crate::routes::previews::messages::Pending;
+use crate::routes::previews::page::PagePreviews;
 
 /// How long a page may take to send `resume`.
 const FIRST_WORD: Duration = Duration::from_secs(10);
@@ -173,7 +176,7 @@ async fn serve(socket: &mut Socket, web: &Web, proof: &Proof, mut admitted: Admi
     };
     let end = match page {
         Ok(mut page) => {
-            let Err(end) = page.converse(socket, web, &mut admitted).await;
+            let Err(end) = page.converse(socket, web, &proof.token, &mut admitted).await;
             if end.is_none() {
                 let _late = timeout(CLOSING, page.await_markers()).await;
             }
@@ -208,6 +211,7 @@ struct Page {
     person: Person,
     events: Lookahead,
     relay: Relay,
+    previews: PagePreviews,
     /// The id of the login, until that has succeeded.
     login: Option<RequestId>,
     /// Held until the page has caught up.
@@ -249,6 +253,7 @@ impl Page {
             person,
             events: Lookahead::new(&web.feed, proof.token.clone(), has_changes),
             relay: Relay::new(resume.understands, web.rendering.clone()),
+            previews: PagePreviews::default(),
             login: Some(login),
             turn,
             unsent: first.into_iter().collect(),
@@ -264,6 +269,7 @@ impl Page {
         &mut self,
         socket: &mut Socket,
         web: &Web,
+        bearer: &str,
         admitted: &mut Admitted,
     ) -> Result<Infallible, End> {
         // Created once per connection, not once per message.
@@ -299,6 +305,10 @@ impl Page {
                     self.hear(next.ok_or(Some((code::TOO_SLOW, "too much has happened")))?, admitted)?;
                     continue;
                 }
+                answer = self.previews.next(web) => {
+                    self.unsent.push(answer.into());
+                    continue;
+                }
                 // The page's requests wait until it is logged in.
                 message = socket.receive(), if may_ask => match message.ok_or(None)? {
                     Message::Text(text) => text,
@@ -317,9 +327,19 @@ impl Page {
                 () = &mut stopping => return Err(Some((code::GOING_AWAY, "come back"))),
             };
             web.limits.admit_request(&mut requests).await;
-            let answer = match take(&self.person, &mut self.relay, &request) {
+            let answer = match take(web, bearer, &self.person, &mut self.relay, &request) {
                 Taken::Forwarded => continue,
                 Taken::Answered(event) => event,
+                Taken::WithLink(id, ask, mut preview) => {
+                    Box::pin(preview.before_sending()).await;
+                    self.previews.await_write(id.clone(), preview);
+                    self.person.ask(id, *ask);
+                    continue;
+                }
+                Taken::Draft(keys) => match self.previews.ask(web, bearer, &keys) {
+                    Some(event) => event,
+                    None => continue,
+                },
                 Taken::Manifest(keys) => {
                     let _held = self.person.backlog.hold(request.len() * COPIES);
                     Box::pin(manifest::answer(&web.memory, keys)).await
@@ -339,6 +359,7 @@ impl Page {
                     _ => Err(Some((code::TOO_SLOW, "nobody answers"))),
                 };
             }
+            Event::Answered(answered) => self.previews.answered(answered),
             Event::CaughtUp { .. } => self.turn = None,
             Event::Message(shown) if !shown.missed => self.share = Some(held),
             Event::SessionRejected(_) => return Err(LOG_IN_AGAIN),
@@ -422,10 +443,14 @@ enum Taken {
     Answered(String),
     /// The keys of `slack_manifest`, whose parsing must wait for its turn.
     Manifest(Value),
+    /// A write that gets a preview, and has yet to be forwarded.
+    WithLink(RequestId, Box<Ask>, Pending),
+    /// The keys of `link_preview`.
+    Draft(Value),
 }
 
 /// Sends a page's request to the chat, unless the gateway answers it.
-fn take(person: &Person, relay: &mut Relay, text: &str) -> Taken {
+fn take(web: &Web, bearer: &str, person: &Person, relay: &mut Relay, text: &str) -> Taken {
     match json::ask(text) {
         Ok((id, ask)) => {
             if let Some(refusal) = deadline::refusal(&id, &ask, text) {
@@ -435,6 +460,11 @@ fn take(person: &Person, relay: &mut Relay, text: &str) -> Taken {
                 let bytes =
                     size_of::<papo_wire::request::Request>() + text.len() + text.split(',').count() * VALUE;
                 person.backlog.await_answer(id.clone(), bytes, None);
+                if let Ask::Do(operation) = &ask
+                    && let Some(preview) = Pending::start(web, bearer, operation, text.as_bytes())
+                {
+                    return Taken::WithLink(id, Box::new(ask), preview);
+                }
                 person.ask(id, ask);
             }
             Taken::Forwarded
@@ -450,6 +480,9 @@ fn take(person: &Person, relay: &mut Relay, text: &str) -> Taken {
                 keys.parse(text.as_bytes()).or_else(|_| id.parse(text.as_bytes())).unwrap_or_default();
             if request["service"] == manifest::NAME {
                 return Taken::Manifest(request);
+            }
+            if request["service"] == drafts::NAME {
+                return Taken::Draft(request);
             }
             let answer = if request["service"] == "preview" {
                 tree::preview(&request)
