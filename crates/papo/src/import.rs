@@ -19,7 +19,8 @@ use crate::{backup, s3};
 ///
 /// An export of Slack or Mattermost is a zip, a tar or a folder, and is recognised by its content. Try --check first: the
 /// report says what comes, what is changed and what is left out. A newer export adds only what is missing, and
-/// nothing that was deleted here. Nothing is fetched without a token. `papo invite --all` then lets people in.
+/// nothing that was deleted here. Nothing is fetched without a token. `papo invite --all` then lets people in,
+/// and with `--mail` it sends their invitations.
 ///
 /// A backup is what `papo export` or `papo backup` wrote, also compressed with gzip. It is checked first: nothing is
 /// written if it is damaged, or if somebody else has one of its accounts here. People log in with their passwords as

@@ -3,11 +3,13 @@
 //! It asks a servidor directly, which requires an operator's key. So people who can run commands in a pod choose the administrators.
 
 mod all;
+mod mail;
 
 use std::ffi::OsString;
 use std::process::ExitCode;
 use std::time::Duration;
 
+use papo_core::chat::MailLanguage;
 use papo_core::log::NameKind;
 use papo_service::{Boot, Failure, Settings};
 use papo_wire::check;
@@ -15,7 +17,7 @@ use papo_wire::reply::Answer;
 use papo_wire::request::{Body, Request};
 
 use crate::ask::Client;
-use crate::operator::Servidores;
+use crate::operator::{Operator, Servidores};
 
 /// Timeout for an answer from the servidores.
 const PATIENCE: Duration = Duration::from_secs(15);
@@ -28,6 +30,8 @@ const PATIENCE: Duration = Duration::from_secs(15);
 /// page. To become the first administrator, use `papo setup`.
 ///
 /// After an import from another chat: `papo invite --all --page-url https://chat.example.com > invitations.csv`
+///
+/// If the chat sends e-mail: `papo invite --mail name@example.org` for a newcomer, and `papo invite --all --mail` after an import.
 #[derive(clap::Parser)]
 #[command(name = "papo invite", version)]
 pub(crate) struct Invite {
@@ -44,6 +48,13 @@ pub(crate) struct Invite {
     /// The address at which people open the page, for the links of --all [default: only the invitations]
     #[arg(long, value_name = "URL")]
     page_url: Option<String>,
+    /// Send invitations by e-mail instead of printing them. NAME is then the address of a newcomer, or an account that is not
+    /// used yet. With --all, people who were mailed in the last seven days are left out
+    #[arg(long, conflicts_with = "admin")]
+    mail: bool,
+    /// The language of these mails [default: both]
+    #[arg(long, value_name = "LANGUAGE", value_parser = ["pt", "en"], requires = "mail")]
+    mail_language: Option<String>,
     #[command(flatten)]
     servidores: Servidores,
 }
@@ -55,7 +66,15 @@ pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
 }
 
 fn invite(boot: Boot<Invite>) -> Result<(), Failure> {
-    let Invite { name, admin, all, page_url, servidores } = boot.settings;
+    let Invite { name, admin, all, page_url, mail, mail_language, servidores } = boot.settings;
+    if mail {
+        if name.is_none() && !all {
+            return Err(Failure::usage("--mail needs an address, the name of an account, or --all"));
+        }
+        let language =
+            mail_language.map(|it| if it == "pt" { MailLanguage::Portuguese } else { MailLanguage::English });
+        return mail::invite(Operator::new(&boot.context, servidores)?, name.as_deref(), language);
+    }
     if all {
         return all::invite(&boot.context, servidores, page_url.as_deref());
     }

@@ -54,7 +54,8 @@ pub(crate) use system::servidor_name;
 /// If --servidores is higher than last time, the new ones are admitted as members once the others answer.
 ///
 /// The other settings of `papo gateway --help` and `papo servidor --help` can be given as variables, such as
-/// `PAPO_BEHIND_PROXY=true` or `PAPO_OIDC_ISSUER`, except their names, addresses, folders, `PAPO_CONFIG` and `PAPO_HTTP`.
+/// `PAPO_BEHIND_PROXY=true`, `PAPO_SMTP_URL`, `PAPO_LINK_PREVIEWS=true` or `PAPO_OIDC_ISSUER`,
+/// except their names, addresses, folders, `PAPO_CONFIG` and `PAPO_HTTP`.
 ///
 /// Exit codes: 0 stopped on request, 1 failed, 64 usage, 78 configuration (for example a port in use).
 #[derive(clap::Parser)]

@@ -10,7 +10,7 @@
 //! | `links`, `codec` | connections to other servidores, and the format of their messages |
 //! | `brokers`, `requests` | connections to brokers, and the requests that they forward |
 //! | `proxies` | publishing to subscribers |
-//! | `pushes` | notifications for closed pages |
+//! | `pushes`, `mails` | notifications for closed pages, and e-mail |
 //! | `bucket` | files in S3 |
 //! | `replay`, `snapshots` | starting without reading the whole log |
 //! | `rewrites` | taking turns to free the room of erased texts |
@@ -26,6 +26,7 @@ mod cut;
 mod disk;
 mod indexing;
 mod links;
+mod mails;
 pub mod metrics;
 mod notices;
 mod probes;

@@ -30,6 +30,7 @@ use crate::cut::Cut;
 use crate::disk::{Measured, watch_disk};
 use crate::indexing::Indexing;
 use crate::links::Links;
+use crate::mails::Mails;
 use crate::metrics::{Metrics, int};
 use crate::notices::Notices;
 use crate::probes::Probes;
@@ -64,6 +65,7 @@ pub(crate) struct Server<N> {
     brokers: Brokers,
     proxies: Proxies,
     pushes: Option<Pushes>,
+    mails: Mails,
     bucket: Option<Bucket>,
     registration: Registration,
     resolver: Resolver,
@@ -153,10 +155,11 @@ impl<N: Net> Server<N> {
         let disk = watch_disk(data, &boot.health, boot.shutdown.clone())?;
         let (started, refusals) = (clocks.now().instant, boot.context.refusals().clone());
         let about = About { own, disk: disk.clone(), started, refusals, ..About::default() };
-        let requests = ClientRequests::new(about, settings.registration, salts(), metrics.clone())
+        let mut requests = ClientRequests::new(about, settings.registration, salts(), metrics.clone())
             .with_memory_limit(papo_service::memory_limit())
             .with_push(settings.push.guard())
             .with_files(settings.files.clone(), bucket.is_some());
+        let mails = Mails::start(boot, &mut requests, net.waker())?;
         let (time, outcomes) = (replica.agreed_time(clocks.now()), Outcomes::new(&boot.metrics));
         let pushes = Pushes::new(&settings.push, time, outcomes, net.waker());
         let header = Header { of: None, sender: Sender::new(replica.me(), None, None), bytes: Vec::new() };
@@ -174,6 +177,7 @@ impl<N: Net> Server<N> {
             brokers,
             proxies,
             pushes,
+            mails,
             bucket,
             registration,
             resolver,
@@ -262,7 +266,13 @@ impl<N: Net> Server<N> {
         }
         self.handle_outputs();
         self.push();
+        if let Some(result) = self.mails.take_result() {
+            self.requests.mail_finished(self.clocks.now(), &mut self.replica, result);
+        }
         self.keep_up();
+        if let Some(mail) = self.requests.take_mail() {
+            self.mails.send(mail);
+        }
         self.proxies.turn(&mut self.net, self.replica.has_unapplied());
         if let Some(failure) = self.contradiction.take() {
             return Err(failure);
@@ -369,6 +379,7 @@ impl<N: Net> Server<N> {
         let places = self.requests.review_places(self.clocks.now(), &self.replica);
         self.metrics.show_places(if self.replica.coordinates() { &places } else { &[] });
         let chat = self.replica.chat();
+        self.mails.show_waiting(chat.waiting_mails());
         self.metrics.rehearsal.set(i64::from(chat.is_rehearsal()));
         self.metrics.show_request_ids(chat.request_ids(), self.requests.request_id_threshold(chat));
         let indexed = self.indexing.keep_search_index(self.replica.chat().cluster_version());

@@ -91,6 +91,8 @@ pub(crate) struct Servidor {
     #[command(flatten)]
     pub(crate) push: papo_push::PushSettings,
     #[command(flatten)]
+    pub(crate) mail: papo_mail::MailSettings,
+    #[command(flatten)]
     pub(crate) files: crate::requests::FileSettings,
 
     #[command(flatten)]
@@ -111,6 +113,7 @@ fn registration() -> impl TypedValueParser<Value = Registration> {
 impl Settings for Servidor {
     fn mistakes(&self) -> Vec<Mistake> {
         let mut mistakes = self.bucket.mistakes();
+        mistakes.extend(self.mail.sender(self.files.page_url()).err());
         match (&self.slots, &self.name, &self.data) {
             (None, name, data) => {
                 if name.is_none() {

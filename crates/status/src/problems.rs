@@ -39,6 +39,8 @@ pub enum Problem {
     Rehearsal,
     /// The servidores tell nothing about archives, because the asker has no key.
     NoKey,
+    /// The mail server takes no mails. `reason` is what the last attempt has shown.
+    Mail { reason: String },
     /// A place of the archive has a flaw. `reason` is what its archiver says.
     Archive { place: String, flaw: Flaw, reason: String, silent_ms: u64, behind_ms: u64 },
 }
@@ -79,6 +81,8 @@ pub fn judge(servidores: &[Servidor<'_>], missing: &[&str]) -> Vec<Problem> {
             behind_ms: place.archive.behind_ms,
         })
     }));
+    let mail = servidores.iter().find_map(|it| it.details?.mail_problem.clone());
+    problems.extend(mail.map(|reason| Problem::Mail { reason }));
     problems
 }
 

@@ -48,6 +48,9 @@ pub fn sentence(problem: &Problem) -> String {
         Problem::NoKey => {
             "Without an operator's key, this status is incomplete: give --keys, or the --data of `papo local`.".to_owned()
         }
+        Problem::Mail { reason } => {
+            format!("Mails cannot be sent ({}): check the mail server and its settings, then send a test mail.", one_line(reason))
+        }
         Problem::Archive { place, flaw, reason, silent_ms, behind_ms } => {
             about_place(&place_name(place), *flaw, &one_line(reason), *silent_ms, *behind_ms)
         }

@@ -13,6 +13,7 @@ pub mod cluster;
 mod examination;
 pub mod faulty_bucket;
 mod http;
+pub mod mail;
 mod plain;
 pub mod s3;
 mod terminal;

@@ -117,8 +117,9 @@ fn is_withheld(variable: &OsStr, program: &str) -> bool {
         "LOG_LEVEL" => false,
         // These are meant for `papo local` itself, for a client, or for one process alone.
         "CONFIG" | "GRACE" | "TOKEN" | "HTTP" | "PEERS" | "SLOTS" => true,
-        // One of these is a secret.
+        // Both groups have a secret.
         _ if setting.starts_with("OIDC_") => program != "gateway",
+        _ if setting.starts_with("SMTP_") => !program.starts_with("servidor-"),
         _ => program != "gateway" && !program.starts_with("servidor-"),
     }
 }
@@ -164,6 +165,8 @@ mod tests {
         assert!(!is_withheld(OsStr::new("PAPO_SNAPSHOT_ENTRIES"), "servidor-2"));
         assert!(is_withheld(OsStr::new("PAPO_HTTP"), "servidor-2"));
         assert!(is_withheld(OsStr::new("PAPO_CONFIG"), "gateway"));
+        assert!(is_withheld(OsStr::new("PAPO_SMTP_PASSWORD"), "gateway"));
+        assert!(!is_withheld(OsStr::new("PAPO_SMTP_PASSWORD"), "servidor-2"));
         assert!(!is_withheld(OsStr::new("PAPO_LOG_LEVEL"), "gateway"));
         assert!(!is_withheld(OsStr::new("PATH"), "gateway"));
     }

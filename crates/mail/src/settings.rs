@@ -1,0 +1,133 @@
+//! The settings of e-mail, as an operator gives them.
+
+use std::path::PathBuf;
+use std::time::Duration;
+use std::{fmt, fs};
+
+use lettre::message::Mailbox;
+use lettre::transport::smtp::client::{Certificate, TlsParameters};
+use papo_https::Roots;
+use papo_service::Mistake;
+
+use crate::message::{Composer, parse_address};
+use crate::password::Password;
+use crate::sender::Sender;
+use crate::smtp::Server;
+use crate::smtp_url::{Encryption, SmtpUrl};
+
+/// The settings of e-mail.
+#[derive(Clone, clap::Args)]
+#[non_exhaustive]
+pub struct MailSettings {
+    // The secrets have no parser and take any value, because clap prints a value that it refuses.
+    /// The mail server: `smtp://USER@HOST:587` with STARTTLS, or `smtps://USER@HOST:465`. Add `?tls=off` for a relay on another
+    /// machine that has neither TLS nor a password [default: no mail is sent]
+    #[arg(long, value_name = "URL", hide_env_values = true)]
+    smtp_url: Option<String>,
+    /// The password of that user. Prefer the variable or a file, because other users of this machine can see flags
+    #[arg(long, value_name = "PASSWORD", hide_env_values = true, allow_hyphen_values = true)]
+    smtp_password: Option<String>,
+    /// A file with that password. It is read again for each mail
+    #[arg(long, value_name = "FILE")]
+    smtp_password_file: Option<PathBuf>,
+    /// Certificate authorities (PEM) to trust for the mail server, besides those of the system
+    #[arg(long, value_name = "FILE")]
+    smtp_ca_file: Option<PathBuf>,
+    /// The sender of mails, such as `Papo <papo@example.org>`
+    #[arg(long, value_name = "ADDRESS")]
+    mail_from: Option<String>,
+    /// How long a mention or a private message stays unread before a mail
+    #[arg(long, value_name = "TIME", default_value = "15m", value_parser = papo_service::duration)]
+    mail_after: Duration,
+}
+
+/// Without the password and the URL, which may hold it.
+impl fmt::Debug for MailSettings {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("MailSettings").field("mail_from", &self.mail_from).finish_non_exhaustive()
+    }
+}
+
+impl MailSettings {
+    /// How long a mention or a private message stays unread before a mail.
+    pub const fn delay(&self) -> Duration {
+        self.mail_after
+    }
+
+    /// Returns the sender, or `None` if mail is off. Links begin with `page`. No server is contacted yet.
+    ///
+    /// # Errors
+    /// If a setting is wrong or missing.
+    pub fn sender(&self, page: Option<&str>) -> Result<Option<Sender>, Mistake> {
+        let Some(url) = given(self.smtp_url.as_deref()) else { return Ok(None) };
+        let url = SmtpUrl::parse(url).map_err(|why| Mistake::new("smtp-url", why))?;
+        let login = self.login(&url)?;
+        let from = self.mailbox().map_err(|why| Mistake::new("mail-from", why))?;
+        let page = given(page).ok_or_else(|| {
+            Mistake::new(
+                "page-url",
+                "is missing: mails link to the page, so set PAPO_PAGE_URL, such as https://chat.example.org",
+            )
+        })?;
+        let tls = self.tls(&url.host)?;
+        let SmtpUrl { host, port, encryption, .. } = url;
+        let server = Server { host, port, encryption, tls, login, from: from.email.clone() };
+        Ok(Some(Sender::new(server, Composer { from, page: page.trim_end_matches('/').to_owned() })))
+    }
+
+    fn login(&self, url: &SmtpUrl) -> Result<Option<(String, Password)>, Mistake> {
+        let wrong = |why| Err(Mistake::new("smtp-url", why));
+        let texts = [Some(&url.password), self.smtp_password.as_ref()].into_iter().flatten();
+        let texts = texts.filter(|text| !text.is_empty()).cloned().map(Password::Text);
+        let mut passwords = texts.chain(self.smtp_password_file.clone().map(Password::File));
+        let Some(password) = passwords.next() else {
+            if url.user.is_empty() {
+                return Ok(None);
+            }
+            return wrong(
+                "names a user without a password: set PAPO_SMTP_PASSWORD or PAPO_SMTP_PASSWORD_FILE",
+            );
+        };
+        if passwords.next().is_some() {
+            return wrong(
+                "has several passwords: give one in the URL, in PAPO_SMTP_PASSWORD or in PAPO_SMTP_PASSWORD_FILE",
+            );
+        }
+        if url.user.is_empty() {
+            return wrong("names no user for the password: write smtp://USER@HOST:PORT");
+        }
+        if url.encryption == Encryption::Off && !url.is_loopback {
+            return wrong(
+                "would send the password unencrypted to another machine: remove `?tls=off`, or the user and the password",
+            );
+        }
+        password.read().map_err(|why| Mistake::new("smtp-password-file", why))?;
+        Ok(Some((url.user.clone(), password)))
+    }
+
+    fn mailbox(&self) -> Result<Mailbox, &'static str> {
+        const INVALID: &str = "is not an address such as papo@example.org or `Papo <papo@example.org>`";
+        let text = given(self.mail_from.as_deref())
+            .ok_or("is missing: set PAPO_MAIL_FROM to the sender of mails, such as papo@example.org")?;
+        let Mailbox { name, email } = text.parse().map_err(|_| INVALID)?;
+        let email = parse_address(email.as_ref()).filter(|email| email.user().is_ascii()).ok_or(INVALID)?;
+        Ok(Mailbox::new(name, email))
+    }
+
+    fn tls(&self, host: &str) -> Result<TlsParameters, Mistake> {
+        let mut tls = TlsParameters::builder(host.to_owned());
+        if let Some(file) = &self.smtp_ca_file {
+            // lettre would accept a file without any certificate.
+            let checked = Roots::of_system().add_file(file);
+            let authorities = checked.and_then(|()| Ok(Certificate::from_pem(&fs::read(file)?)?));
+            let unusable =
+                |error| Mistake::new("smtp-ca-file", format!("cannot use {}: {error}", file.display()));
+            tls = tls.add_root_certificate(authorities.map_err(unusable)?);
+        }
+        tls.build().map_err(|error| Mistake::new("smtp-ca-file", error.to_string()))
+    }
+}
+
+fn given(setting: Option<&str>) -> Option<&str> {
+    setting.map(str::trim).filter(|text| !text.is_empty())
+}

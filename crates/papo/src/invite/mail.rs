@@ -1,0 +1,58 @@
+//! `papo invite --mail`: the chat sends the invitations itself.
+
+use std::io::stdout;
+
+use papo_core::chat::operation::MailInvitation;
+use papo_core::chat::query::{DescribeMail, QueryReply};
+use papo_core::chat::{MailLanguage, Refusal};
+use papo_service::stage::note;
+use papo_service::{Failure, print_line};
+
+use crate::operator::{Operator, about_account, checked, unexpected};
+
+/// Invites an address, the owner of an account, or without either everybody whose account is not used yet.
+pub(super) fn invite(
+    mut operator: Operator,
+    who: Option<&str>,
+    language: Option<MailLanguage>,
+) -> Result<(), Failure> {
+    let mut invitation = MailInvitation::default();
+    invitation.language = language;
+    match who {
+        Some(address) if address.contains('@') => invitation.email = Some(address.to_owned().into()),
+        Some(name) => invitation.user = Some(name.into()),
+        None => invitation.everybody = true,
+    }
+    let name = who.unwrap_or_default();
+    let invitation = checked(invitation).map_err(|_| {
+        Failure::usage(format!("{name:?} is neither a name nor an address such as name@example.org"))
+    })?;
+    let QueryReply::DescribeMail(before) = operator.get(DescribeMail::default())? else {
+        return Err(unexpected());
+    };
+    operator.write(invitation, |refusal| Some(explain(name, refusal)))?;
+    let count = if who.is_some() { 1 } else { before.uninvited };
+    print_line(stdout(), format_args!("Invitations queued for e-mail: {count}."));
+    if count == 0 {
+        note("Nobody with an address is waiting, except those who were mailed in the last seven days.");
+    }
+    if who.is_none() && before.without_address > 0 {
+        note(format_args!(
+            "People without an address: {}. `papo invite NAME` prints an invitation.",
+            before.without_address
+        ));
+    }
+    if let Some(problem) = &before.problem {
+        note(format_args!("Mails wait until this is corrected: {problem}"));
+    }
+    Ok(())
+}
+
+fn explain(name: &str, refusal: Refusal) -> String {
+    match refusal {
+        Refusal::MailOff => "this chat sends no mail: set PAPO_SMTP_URL for its servidores, or run `papo promote` if it is a rehearsal".to_owned(),
+        Refusal::AddressTaken => format!("an account has the address {name}: give its name, which `papo people` lists"),
+        Refusal::AccountInUse => format!("{name} has logged in already; without --mail, an invitation replaces their password"),
+        _ => about_account(name, refusal),
+    }
+}
