@@ -206,8 +206,15 @@ services:
       PAPO_PUSH_CONTACT: ${PAPO_PUSH_CONTACT:-}
       PAPO_PUSH_DELAY: ${PAPO_PUSH_DELAY:-}
       PAPO_PUSH_ALLOW: ${PAPO_PUSH_ALLOW:-}
-      # The address at which people open the page, for links to files and the setup link. Set it if you set PAPO_WEB.
+      # The address at which people open the page, for links in mails, links to files and the setup link. Set it if you set PAPO_WEB.
       PAPO_PAGE_URL: *page-url
+      # E-mail: docs/mail.md. Without PAPO_SMTP_URL, none is sent.
+      PAPO_SMTP_URL: ${PAPO_SMTP_URL:-}
+      PAPO_SMTP_PASSWORD: ${PAPO_SMTP_PASSWORD:-}
+      PAPO_SMTP_PASSWORD_FILE: ${PAPO_SMTP_PASSWORD_FILE:-}
+      PAPO_SMTP_CA_FILE: ${PAPO_SMTP_CA_FILE:-}
+      PAPO_MAIL_FROM: ${PAPO_MAIL_FROM:-}
+      PAPO_MAIL_AFTER: ${PAPO_MAIL_AFTER:-}
       # Files: docs/files.md. Empty is the default.
       PAPO_MAX_FILE_SIZE: ${PAPO_MAX_FILE_SIZE:-}
       PAPO_ACCOUNT_FILE_QUOTA: ${PAPO_ACCOUNT_FILE_QUOTA:-}
@@ -284,6 +291,9 @@ services:
       PAPO_HTTPS_ONLY: ${PAPO_HTTPS_ONLY:-${PAPO_DOMAIN:+true}}
       # The meeting service: docs/calls.md. Empty means no calls.
       PAPO_CALL_URL: ${PAPO_CALL_URL:-}
+      # `true` turns on previews of links: docs/previews.md.
+      PAPO_LINK_PREVIEWS: ${PAPO_LINK_PREVIEWS:-}
+      PAPO_LINK_PREVIEW_HOSTS: ${PAPO_LINK_PREVIEW_HOSTS:-}
       # Single sign-on: docs/single-sign-on.md. Empty is the default.
       PAPO_OIDC_ISSUER: ${PAPO_OIDC_ISSUER:-}
       PAPO_OIDC_CLIENT_ID: ${PAPO_OIDC_CLIENT_ID:-}

@@ -214,6 +214,12 @@ gateway:
   loginsPerAddress: null
   # -- Address of a meeting service such as Jitsi. A random name replaces `{room}` in it, or is added at its end. Empty means no calls
   callUrl: ""
+  # -- Fetch the titles of links in messages (docs/previews.md). Gateways may then connect to ports 80 and 443 of public IPv4 addresses
+  linkPreviews: false
+  # -- Hosts that get previews although they are not public, as `host` or `host:port`. They also need `linkPreviewEgress`
+  linkPreviewHosts: []
+  # -- Extra NetworkPolicy egress rules for previews, such as for those hosts or IPv6: `[{to: [{ipBlock: {cidr: 10.0.0.5/32}}], ports: [{port: 443}]}]`
+  linkPreviewEgress: []
   ingress:
     # -- Create an Ingress for `host`
     enabled: false
@@ -624,6 +630,31 @@ push:
     ipv6: false
     # -- Extra NetworkPolicy egress rules for servidores: `[{to: [{ipBlock: {cidr: 10.0.0.5/32}}], ports: [{port: 3128}]}]`
     extra: []
+
+# E-mail: invitations, forgotten passwords and unread messages (docs/mail.md). Links begin with `files.pageUrl`.
+mail:
+  # -- The mail server, without a password: `smtp://USER@HOST:587`, `smtps://USER@HOST:465` or `smtp://HOST:25?tls=off`. Empty means no mail
+  smtpUrl: ""
+  # -- The sender, such as `papo@example.org`
+  from: ""
+  # -- How long a mention or a private message stays unread before a mail. Empty means `15m`
+  after: ""
+  # -- Secret with the password of the user in `smtpUrl`. A changed password needs no restart
+  existingSecret: ""
+  # -- Key of the password in that Secret
+  secretKey: password
+  ca:
+    # -- Secret with the mail server's certificate authority, if that is a private one
+    existingSecret: ""
+    # -- ConfigMap with it, instead of a Secret
+    existingConfigMap: ""
+    # -- Key of the certificate in either
+    key: ca.crt
+  egress:
+    # -- NetworkPolicy peers at which servidores reach the mail server. Empty means any address
+    to: []
+    # -- Its ports; for a server in the cluster, those of its pods. Empty means the port of `smtpUrl`
+    ports: []
 
 # Uploaded files (docs/files.md). Sizes are written like `100MiB`, `2Gi` or `5GB`.
 files:

@@ -8,6 +8,9 @@ gateway:
   proxyHops: 1
   loginsPerAddress: null
   callUrl: ""
+  linkPreviews: false
+  linkPreviewHosts: []
+  linkPreviewEgress: []
   ingress:
     enabled: false
     className: ""
@@ -105,6 +108,19 @@ push:
     public: true
     ipv6: false
     extra: []
+mail:
+  smtpUrl: ""
+  from: ""
+  after: ""
+  existingSecret: ""
+  secretKey: password
+  ca:
+    existingSecret: ""
+    existingConfigMap: ""
+    key: ca.crt
+  egress:
+    to: []
+    ports: []
 files:
   maxSize: ""
   accountQuota: ""

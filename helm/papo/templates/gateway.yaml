@@ -30,6 +30,12 @@ env:
   {{- if not (kindIs "invalid" .loginsPerAddress) }}
   - { name: PAPO_LOGINS_PER_ADDRESS, value: {{ int .loginsPerAddress | quote }} }
   {{- end }}
+  {{- if .linkPreviews }}
+  - { name: PAPO_LINK_PREVIEWS, value: "true" }
+  {{- with .linkPreviewHosts }}
+  - { name: PAPO_LINK_PREVIEW_HOSTS, value: {{ join "," . | quote }} }
+  {{- end }}
+  {{- end }}
   {{- with .callUrl }}
   - { name: PAPO_CALL_URL, value: {{ quote . }} }
   {{- end }}

@@ -16,6 +16,8 @@ out. Probes come from the node itself, which no policy keeps out.
   any         9100        networkPolicy.metrics
   API server              drill, repair, keys
   internet    443         servidor, for Web Push
+  internet    80, 443     gateway, for previews of links
+  mail server mail.egress servidor
   provider    oidc.egress gateway, for single sign-on
   S3 server   s3.egress   servidor, backup and archive, if they have a bucket
 
@@ -34,6 +36,12 @@ That it is so in a cluster, tests.stranger.enabled has `helm test` try, from out
 {{- range . }}
 - { protocol: TCP, port: {{ . }} }
 {{- end }}
+{{- end -}}
+
+{{- define "papo.publicAddresses" -}}
+- ipBlock:
+    cidr: 0.0.0.0/0
+    except: [0.0.0.0/8, 10.0.0.0/8, 100.64.0.0/10, 127.0.0.0/8, 169.254.0.0/16, 172.16.0.0/12, 192.0.0.0/24, 192.168.0.0/16, 198.18.0.0/15, 224.0.0.0/3]
 {{- end -}}
 
 {{- if .Values.networkPolicy.enabled }}
@@ -129,9 +137,7 @@ spec:
     {{- if $.Values.push.egress.public }}
     # Web Push. Users name the push services, so private and link-local addresses stay out of reach.
     - to:
-        - ipBlock:
-            cidr: 0.0.0.0/0
-            except: [0.0.0.0/8, 10.0.0.0/8, 100.64.0.0/10, 127.0.0.0/8, 169.254.0.0/16, 172.16.0.0/12, 192.0.0.0/24, 192.168.0.0/16, 198.18.0.0/15, 224.0.0.0/3]
+        {{- include "papo.publicAddresses" . | nindent 8 }}
         {{- if $.Values.push.egress.ipv6 }}
         - ipBlock:
             cidr: 2000::/3
@@ -140,6 +146,20 @@ spec:
         {{- include "papo.ports" (list 443) | trim | nindent 8 }}
     {{- end }}
     {{- with $.Values.push.egress.extra }}
+    {{- toYaml . | nindent 4 }}
+    {{- end }}
+    {{- end }}
+    {{- if and (eq $component "servidor") $.Values.mail.smtpUrl }}
+    # The mail server.
+    {{- include "papo.mail.egress" $.Values.mail | nindent 4 }}
+    {{- end }}
+    {{- if and (eq $component "gateway") $.Values.gateway.linkPreviews }}
+    # Previews. Users write the links, so private and link-local addresses stay out of reach.
+    - to:
+        {{- include "papo.publicAddresses" . | nindent 8 }}
+      ports:
+        {{- include "papo.ports" (list 80 443) | trim | nindent 8 }}
+    {{- with $.Values.gateway.linkPreviewEgress }}
     {{- toYaml . | nindent 4 }}
     {{- end }}
     {{- end }}

@@ -40,6 +40,7 @@ env:
   {{- end }}
   {{- end }}
   {{- include "papo.files.env" . | nindent 2 }}
+  {{- include "papo.mail.env" .Values.mail | nindent 2 }}
 ports:
   - { name: replica, containerPort: 5570 }
   - { name: replication, containerPort: 5571 }
@@ -47,12 +48,16 @@ ports:
 probes: { startupSeconds: {{ .Values.servidor.startupSeconds }} }
 {{ include "papo.lifecycle" .Values.servidor }}
 stopSeconds: {{ include "papo.stopSeconds" (dict "root" . "key" "servidor") }}
+{{- $mail := include "papo.mail.volume" .Values.mail }}
 {{- $s3 := and .Values.files.bucket (include "papo.s3.volume" .Values.s3) }}
 {{- if .Values.servidor.persistence.enabled }}
 claim: data
 {{- end }}
 volumeMounts:
   - { name: data, mountPath: /data }
+  {{- if $mail }}
+  - { name: mail, mountPath: /mail, readOnly: true }
+  {{- end }}
   {{- if $s3 }}
   - { name: s3, mountPath: /s3, readOnly: true }
   {{- end }}
@@ -63,6 +68,9 @@ initContainers: [{{ toJson .container }}]
 volumes:
   {{- with $restore }}
   {{- toYaml .volumes | nindent 2 }}
+  {{- end }}
+  {{- with $mail }}
+  {{- . | nindent 2 }}
   {{- end }}
   {{- with $s3 }}
   {{- . | nindent 2 }}

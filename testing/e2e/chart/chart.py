@@ -30,6 +30,9 @@ EVERYTHING = [
 OIDC = {"oidc.issuer": "https://login.example/realms/acme", "oidc.clientId": "papo", "oidc.group": "chat"}
 """The least that turns single sign-on on."""
 
+MAIL = {"mail.smtpUrl": "smtp://mail.example", "mail.from": "Papo <papo@example.org>", "files.pageUrl": "https://chat.example"}
+"""The least that turns e-mail on."""
+
 BUCKET = {"files.bucket": "s3://chat/files", "s3.existingSecret": "bucket"}
 """The least that puts files into a bucket."""
 

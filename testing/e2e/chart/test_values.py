@@ -4,7 +4,7 @@ import json
 import re
 import unittest
 
-from chart import BUCKET, CHART, EVERYTHING, OIDC, Refused, manifests, parse
+from chart import BUCKET, CHART, EVERYTHING, MAIL, OIDC, Refused, manifests, parse
 
 PAGE = {"gateway.host": "chat.example", "gateway.tlsSecret": "page", "gateway.httpRoute.parentRefs": [{"name": "mine"}]}
 ARCHIVE = {"archive.bucket": "s3://archive", "archive.keySecret": "key", "s3.existingSecret": "bucket"}
@@ -28,6 +28,8 @@ SCENES = {
     "buckets": [{**BUCKET, "s3.ca.existingSecret": "ca", "backup.enabled": True, "backup.bucket": "s3://backups"}],
     "an archive on a claim": ["archive.enabled=true,archive.keySecret=key,restore.enabled=true", {"archive.existingClaim": "nfs"}],
     "a bucket without an authority": [BUCKET],
+    "a relay and previews": [{**MAIL, "gateway.linkPreviews": True}],
+    "a mail account": [{**MAIL, "mail.smtpUrl": "smtp://papo@mail.example", "mail.existingSecret": "smtp", "mail.ca.existingSecret": "ca"}],
 }
 
 # Other values than the defaults, where no rule below would find one that is allowed.
@@ -46,6 +48,9 @@ OTHERS = {
     "gateway.callUrl": "https://meet.example",
     "oidc.issuer": "https://other.example",
     "oidc.egress.ports": [8443],
+    "mail.smtpUrl": "smtps://other.example",
+    "mail.from": "other@example.org",
+    "mail.egress.ports": [2525],
     "push.contact": "mailto:ana@example.org",
     "push.allow": ["push.example:8443"],
     **{f"files.{name}": "7Gi" for name in ("maxSize", "accountQuota", "chatQuota", "messageReserve")},
