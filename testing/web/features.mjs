@@ -48,5 +48,10 @@ import './stories/absence.mjs';
 import './stories/waiting.mjs';
 import './stories/kept-page.mjs';
 import './stories/tunnel.mjs';
+import './stories/scheduling.mjs';
+import './stories/handles.mjs';
+import './stories/polls.mjs';
+import './stories/previews.mjs';
+import './stories/mail.mjs';
 // This story stops all servidores for a moment.
 import './stories/health.mjs';

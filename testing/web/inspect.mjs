@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { require } from './people.mjs';
+import { PHONE, require, WIDE } from './people.mjs';
 
 const { SCREENSHOTS } = process.env;
 const axe = readFileSync(require.resolve('axe-core/axe.min.js'), 'utf8');
@@ -31,4 +31,12 @@ export async function inspect(page, name) {
     assert.deepEqual(result.value, [], `${name}, ${colorScheme}`);
   }
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${name} is too wide`);
+}
+
+/** Also looks at a wide screen as a phone would show it. @param {object} page @param {string} name */
+export async function inspectInBothSizes(page, name) {
+  await page.setViewportSize(PHONE.viewport);
+  await inspect(page, `${name}-phone`);
+  await page.setViewportSize(WIDE.viewport);
+  await inspect(page, name);
 }

@@ -100,9 +100,9 @@ test('only a whole name of a channel that exists becomes a link', () => {
 test('an invitation is found in what was pasted, and says whose it is and whether it has expired', () => {
   const code = (nanos) => `convite.1f.${nanos}.user.7ac3a9.0.abc`;
   assert.equal(codeIn(`Join: <https://a.example/#convite=${code(1)}>.`), code(1));
-  assert.deepEqual(readInvitation(code(1)), { hasExpired: true, isAdmin: false, isSetup: false, user: 'zé' });
+  assert.deepEqual(readInvitation(code(1)), { hasExpired: true, isAdmin: false, isSetup: false, isReset: false, user: 'zé' });
   assert.equal(readInvitation(code(`${Date.now() + 60_000}000000`)).hasExpired, false);
-  assert.deepEqual(readInvitation('convite.12.secret'), { hasExpired: false, isAdmin: false, isSetup: false, user: '' });
+  assert.deepEqual(readInvitation('convite.12.secret'), { hasExpired: false, isAdmin: false, isSetup: false, isReset: false, user: '' });
   assert.ok(readInvitation('convite.1f.1.setup..0.abc').isSetup);
 });
 

@@ -17,7 +17,7 @@ use sha2::{Digest, Sha256};
 use self::minify::minify;
 
 /// The style sheets, in the order in which they apply.
-const STYLES: [&str; 20] = [
+const STYLES: [&str; 24] = [
     "theme.css",
     "parts.css",
     "style.css",
@@ -38,6 +38,10 @@ const STYLES: [&str; 20] = [
     "forwarding.css",
     "setup.css",
     "admin.css",
+    "scheduled.css",
+    "polls.css",
+    "previews.css",
+    "mail.css",
 ];
 
 /// The service worker keeps its address, at which browsers look for its next version.

@@ -8,6 +8,7 @@ import { ChatPage } from './elements/chat-page.js';
 import { requiredSetup } from './elements/factor-setup.js';
 import { LoginForm } from './elements/login-form.js';
 import { offerShare, reportShareProblem } from './elements/incoming-share.js';
+import { mailLinkScreen, opensMailLink } from './elements/mail/links.js';
 import { raiseNotice, showNotice } from './parts/notice.js';
 import { reloadFailedMedia } from './elements/picture.js';
 import { confirmLogout, leaveDevice } from './elements/logout.js';
@@ -62,7 +63,7 @@ async function askWho() {
 
 /** Shows the chat from the device's copy, if there is one and the address asks for nothing else. @param {Promise<Session>} asking @returns {Promise<boolean>} */
 async function openFromDevice(asking) {
-  if (opensSetupLink() || invitationOfAddress() || isAtSetup() || hasOutcome()) return false;
+  if (opensSetupLink() || opensMailLink() || invitationOfAddress() || isAtSetup() || hasOutcome()) return false;
   const rows = await loadCopy(asking);
   if (!rows) return false;
   try {
@@ -87,6 +88,7 @@ async function start(mayUseCopy = true) {
   } catch (/** @type {any} */ error) {
     if (error.reason === 'invalid_session' && before) eraseSidebar(before);
     if (error.reason === 'invalid_session' && opensSetupLink()) return showSetupLink(error.registration);
+    if (error.reason === 'invalid_session' && opensMailLink()) return showMailLink(error.registration);
     if (error.reason === 'invalid_session') return showLogin({ registration: error.registration, isEmpty: !!error.empty });
     showWaiting(['offline', 'unavailable'].includes(error.reason) ? t.login.unreachableHint : t.errorText(error));
     return void setTimeout(() => start(mayUseCopy), PAUSE);
@@ -94,6 +96,7 @@ async function start(mayUseCopy = true) {
     clearTimeout(slow);
   }
   if (opensSetupLink()) return showSetupLink(who.registration, who);
+  if (opensMailLink()) return showMailLink(who.registration, who);
   // An invitation may be opened by a member, or by a newcomer on a member's computer.
   if (invitationOfAddress()) return showLogin({ registration: who.registration, current: who });
   const outcome = takeOutcome();
@@ -113,7 +116,7 @@ function showLogin(options) {
   closeEarlySocket();
   if (!options.current) eraseCopy();
   document.title = 'Papo';
-  show(Object.assign(new LoginForm(), { ...options, done: showChat }));
+  show(Object.assign(new LoginForm(), { done: showChat, ...options }));
 }
 
 /** @param {string} registration @param {Session} [current] */
@@ -122,6 +125,14 @@ function showSetupLink(registration, current) {
   if (!current) eraseCopy();
   const done = (/** @type {Session | undefined} */ who) => (who ? showChat(who) : showLogin({ registration }));
   show(Object.assign(new SetupLink(), { registration, current, done }));
+}
+
+/** @param {string} registration @param {Session} [current] */
+function showMailLink(registration, current) {
+  closeEarlySocket();
+  if (!current) eraseCopy();
+  const logIn = () => showLogin({ registration, done: (who) => showMailLink(registration, who) });
+  show(mailLinkScreen({ user: current?.user, logIn, leave: () => (current ? showChat(current) : showLogin({ registration })) }));
 }
 
 /** Shows the chat once the user has turned on the second factor that it requires. @param {Session} who @param {boolean} [isNewcomer] */
@@ -262,8 +273,8 @@ acceptText();
 registerWorker();
 reportShareProblem();
 sweepKeptFiles();
-// An invitation that is opened in this tab changes only the end of the address.
-addEventListener('hashchange', () => invitationOfAddress() && location.reload());
+// An invitation or a mail's link that is opened in this tab changes only the end of the address.
+addEventListener('hashchange', () => (invitationOfAddress() || opensMailLink()) && location.reload());
 setInterval(() => session('GET').catch(() => {}), RENEWAL);
 start().catch((error) => {
   console.error(error);

@@ -63,4 +63,4 @@ export function placeOfAddress(hash = location.hash) {
 export const linkOfAddress = (hash = location.hash) => decode(/^#\/m\/(.+)$/.exec(withoutList(hash))?.[1]);
 
 /** The invitation in the address, if any. */
-export const invitationOfAddress = () => /^#convite=(.+)$/.exec(location.hash)?.[1] ?? '';
+export const invitationOfAddress = () => /^#convite=([^&]+)/.exec(location.hash)?.[1] ?? '';

@@ -7,8 +7,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { program } from '../chat.mjs';
-import { inspect } from '../inspect.mjs';
-import { eventually, go, logIn, open, PHONE, say, WIDE } from '../people.mjs';
+import { inspect, inspectInBothSizes } from '../inspect.mjs';
+import { eventually, go, logIn, open, PHONE, say } from '../people.mjs';
 import { browser, message } from '../stage.mjs';
 
 /** Within the hundred ports of the run, above those of its shared chat. */
@@ -39,14 +39,6 @@ async function visit(context, address, options) {
   const page = await open(browser, address, options);
   context.after(() => page.context().close());
   return page;
-}
-
-/** Also looks at the screen as a phone would show it. @param {object} page @param {string} name */
-async function inspectInBothSizes(page, name) {
-  await page.setViewportSize(PHONE.viewport);
-  await inspect(page, `${name}-phone`);
-  await page.setViewportSize(WIDE.viewport);
-  await inspect(page, name);
 }
 
 test('the printed link leads, through interruptions, to a named team and a colleague’s first message', async (context) => {

@@ -1,5 +1,6 @@
 /** The first tab of a conversation's details: what it is about, and who sees it. */
 import { button, h, icon } from '../dom.js';
+import { isolate } from '../logic/names.js';
 import { isRoom, isWithDeleted } from '../logic/store.js';
 import { ask } from '../parts/ask.js';
 import { field, section } from '../parts/forms.js';
@@ -67,12 +68,14 @@ function factsOf(client, conversation) {
   const { people, retention } = client;
   const { about, isArchived, isPrivate } = conversation;
   const fact = (/** @type {Parameters<typeof icon>[0]} */ symbol, /** @type {string} */ text) => h('li', null, icon(symbol), h('span', null, text));
+  const handle = client.handles.of(conversation);
   const isPublic = isRoom(conversation) && !isPrivate;
   return [
     isArchived && fact('archive', t.composer.archived),
     fact(isPublic ? 'hash' : 'lock', isPublic ? texts.public : whoSees(client, conversation)),
     isRoom(conversation) && !!about?.owner && fact('crown', t.about.owner(people.inSentence(about.owner))),
     !!about?.posters && fact('megaphone', t.team.announcements.who(about.posters.map((user) => people.inSentence(user)))),
+    !!handle && fact('people', t.handles.calls(isolate(`@${handle}`))),
     !!about?.isDefault && fact('personAdd', texts.isDefault),
     retention.hasAnswer && fact('clock', t.retention.here(retention.daysOf(conversation))),
   ];

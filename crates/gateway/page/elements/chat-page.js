@@ -16,12 +16,14 @@ import { HealthMark } from './health-mark.js';
 import { Home } from './home.js';
 import { invitationsPage } from './invitations-page.js';
 import { leaveLink, LinkPage } from './link-page.js';
+import { mailLanguage } from './mail/language.js';
 import { peoplePage } from './people-list.js';
 import { openSwitcher } from './pickers.js';
 import { BottomBar } from './places.js';
 import { PrivatePage } from './private-page.js';
 import { NameOffer } from './profile.js';
 import { savedPage } from './saved-page.js';
+import { ReturnedBar } from './scheduled/list.js';
 import { openSearch, searchIn } from './search-opening.js';
 import { SearchOrigin } from './search-origin.js';
 import { ResultsBar, SearchPage } from './search-page.js';
@@ -65,9 +67,10 @@ export class ChatPage extends View {
     const { client } = this;
     this.content = h('div', { class: 'content' });
     client.people.deletedLabel = t.team.deletedAccount;
+    client.mail.language = mailLanguage;
     this.replaceChildren(Object.assign(new ConnectionStatus(), { client }), Object.assign(new HealthMark(), { client }),
       this.isNewcomer ? Object.assign(new NameOffer(), { client }) : '',
-      Object.assign(new AccountNotices(), { client }),
+      Object.assign(new AccountNotices(), { client }), Object.assign(new ReturnedBar(), { client }),
       Object.assign(new ResultsBar(), { client }), h('main', null, Object.assign(this.#sidebar, { client }), this.content),
       Object.assign(new BottomBar(), { client }));
 

@@ -14,7 +14,9 @@ import { EarlyEdit } from './early-edit.js';
 import { keptText } from './kept.js';
 import { MessageField } from './message-field.js';
 import { isEqual } from './page.js';
-import { send, startCall } from './sending.js';
+import { DraftPreview } from './previews/draft.js';
+import { Scheduling } from './scheduled/composing.js';
+import { send, startCall, startPoll } from './sending.js';
 import { isWithGuest } from './symbol.js';
 import { attachText } from './text-file.js';
 import { forgetUncalled, UncalledNote } from './uncalled.js';
@@ -44,6 +46,10 @@ export class Composer extends View {
       if (!isTouch()) this.#field.textarea.focus();
     },
   });
+  #poll = iconButton('poll', t.polls.create, () => startPoll({ ...this.destination, alsoToChannel: this.#alsoBox.checked }), { name: 'poll' });
+  #scheduling = new Scheduling((at) => this.#field.submit((text) => this.#submit(text, at)));
+  /** @type {DraftPreview | undefined} */
+  #linkPreview;
   /** @type {EarlyEdit | undefined} */
   #early;
   /** @type {UploadList | undefined} */
@@ -69,6 +75,7 @@ export class Composer extends View {
       const { value } = this.#field.textarea;
       client.drawer.set(draft, (!isSecret(value) && !this.#early?.isUntouched && value) || undefined);
       this.#enableSending();
+      this.#linkPreview?.update();
       if (value && !value.startsWith('/')) client.presence.type(conversation, thread);
     };
     const submit = (/** @type {string} */ text) => this.#submit(text);
@@ -77,7 +84,8 @@ export class Composer extends View {
       press: (event) => this.#press(event),
       isEdit: () => !!this.#early?.write,
       attach: (text) => attachText(client, this.#draft, text),
-    }, this.#send, meetingService.template ? [this.#attach, this.#call] : [this.#attach]);
+    }, [this.#scheduling.button, this.#send], [this.#attach, ...(meetingService.template ? [this.#call] : []), this.#poll]);
+    this.#linkPreview = new DraftPreview(client, this.#draft, this.#field);
     this.#early = timeline && new EarlyEdit(timeline, this.#field);
     this.#uploads = new UploadList(client, () => client.uploads.inDraft(this.#draft), (upload) => {
       client.uploads.remove(upload);
@@ -85,6 +93,7 @@ export class Composer extends View {
     });
     const load = () => {
       this.#field.textarea.value = client.drawer.get(draft) ?? '';
+      this.#linkPreview?.update(true);
       this.#enableSending();
       this.#field.fit();
     };
@@ -117,6 +126,7 @@ export class Composer extends View {
 
   #enableSending() {
     this.#send.disabled = !this.#field.textarea.value.trim() && !this.client.uploads.inDraft(this.#draft).length;
+    this.#scheduling.update(this.destination, !this.#send.disabled && !this.#early?.write);
   }
 
   disconnectedCallback() {
@@ -167,7 +177,7 @@ export class Composer extends View {
     return !conversation.isChannel && (this.client.guest || isWithGuest(this.client, conversation)) ? 'outOfReach' : 'readOnly';
   }
 
-  /** @param {string} kind @returns {HTMLElement[]} */
+  /** @param {string} kind @returns {(HTMLElement | string)[]} */
   #draw(kind) {
     const { client } = this;
     const change = (/** @type {string} */ service) => () => client.attempt(client.change(service, this.destination.conversation.name));
@@ -175,8 +185,8 @@ export class Composer extends View {
     const note = (text, action) => [h('div', { class: 'outside' }, h('p', null, text), action)];
     switch (kind) {
       case 'field':
-        return [awayNote(client, this.destination.conversation, this.#field.textarea), this.#uncalled.element, this.#field.element,
-          ...(this.destination.thread ? [this.#also] : []), this.#typing];
+        return [awayNote(client, this.destination.conversation, this.#field.textarea), this.#scheduling.notes, this.#uncalled.element,
+          this.#linkPreview?.element ?? '', this.#field.element, ...(this.destination.thread ? [this.#also] : []), this.#typing];
       case 'ended':
         return note(this.#why);
       case 'outside':
@@ -216,14 +226,14 @@ export class Composer extends View {
     reconcile(this.#edits, this.timeline?.strayEdits() ?? [], { key: ([index]) => String(index), isSame: isEqual, create });
   }
 
-  /** @param {string} text @returns {Promise<void>} */
-  async #submit(text) {
+  /** @param {string} text @param {Date} [at] @returns {Promise<void>} */
+  async #submit(text, at) {
     if (this.#early?.write) return this.#early.save(text);
     if (!text && !this.client.uploads.inDraft(this.#draft).length) return;
     const { textarea } = this.#field;
     const typed = textarea.value;
     forgetUncalled(this.destination.conversation);
-    if (await send({ ...this.destination, alsoToChannel: this.#alsoBox.checked }, text)) {
+    if (await send({ ...this.destination, alsoToChannel: this.#alsoBox.checked, at, isWithoutPreview: this.#linkPreview?.isDismissed }, text)) {
       this.#alsoBox.checked = false;
       // The user may have typed on while a command waited for the chat.
       if (textarea.value.startsWith(typed)) this.#field.setText(textarea.value.slice(typed.length));

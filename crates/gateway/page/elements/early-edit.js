@@ -71,7 +71,7 @@ export class EarlyEdit {
     const text = editable({ text: before }).complete(typed);
     if (!text && !this.write?.uploads) throw complaint(t.editor.empty);
     this.#isSaving = true;
-    const isWanted = await confirmEdit(conversation, { text: before, reply_to: feed.thread }, text);
+    const isWanted = await confirmEdit({ client, conversation }, { text: before, reply_to: feed.thread }, text);
     this.#isSaving = false;
     if (!isWanted) return;
     const isKnown = !!this.write && client.actions.correct(this.write, text);

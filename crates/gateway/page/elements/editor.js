@@ -1,29 +1,31 @@
 import { button, h } from '../dom.js';
 import { commandIn } from '../logic/commands.js';
 import { editable } from '../logic/forwards.js';
-import { callToAll, flawOf } from '../logic/outgoing.js';
+import { flawOf } from '../logic/outgoing.js';
+import { keyOf } from '../logic/rows.js';
 import { holdsToken } from '../logic/tokens.js';
 import { t } from '../settings.js';
 import { drawAttachments } from './attachments.js';
 import { complaint } from './complaint.js';
 import { drawLinkedMessage } from './linked-message.js';
 import { MessageField } from './message-field.js';
+import { confirmPollEdit } from './polls/writing.js';
 import { confirmAsText, confirmCall, confirmToken } from './sending.js';
 import { avatar } from './symbol.js';
 import { forgetUncalled } from './uncalled.js';
 
 /**
  * Asks the questions that a new message would raise, about what an edit adds. Throws if a forward's address makes it too long.
- * @param {import('../logic/store.js').Conversation} conversation @param {{text?: string | null, reply_to?: number}} before @param {string} text
- * @returns {Promise<boolean>} whether it may be saved
+ * @param {Pick<import('./sending.js').Destination, 'client' | 'conversation'>} place @param {{text?: string | null, reply_to?: number}} before
+ * @param {string} text @returns {Promise<boolean>} whether it may be saved
  */
-export async function confirmEdit(conversation, before, text) {
+export async function confirmEdit(place, before, text) {
   const flaw = flawOf(text);
   if (flaw && 'excess' in flaw) throw complaint(t.writing.tooLong(flaw.excess));
   if (text !== before.text && holdsToken(text) && !(await confirmToken())) return false;
   const command = commandIn(text);
-  if (command && command.word !== commandIn(before.text ?? '')?.word && !(await confirmAsText({ conversation }, command))) return false;
-  return !!callToAll(before.text ?? '') || confirmCall({ conversation }, text, before.reply_to);
+  if (command && command.word !== commandIn(before.text ?? '')?.word && !(await confirmAsText(place, command))) return false;
+  return confirmCall(place, text, before.reply_to, before.text ?? '');
 }
 
 /**
@@ -46,7 +48,8 @@ export function createEditor(timeline, entry, close) {
     async submit(typed) {
       const text = complete(typed);
       if (!text && !entry.files?.length) return client.notice((t) => t.editor.empty);
-      if (!(await confirmEdit(conversation, entry, text))) return;
+      if (!(await confirmEdit({ client, conversation }, entry, text))) return;
+      if (!(await confirmPollEdit(timeline.entryOf(keyOf(entry)) ?? entry, text))) return;
       if (text !== entry.text || entry.write?.failure) {
         forgetUncalled(conversation);
         client.edit(conversation.id, entry, text);

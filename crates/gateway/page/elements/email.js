@@ -6,6 +6,7 @@ import { confirm } from '../parts/dialog.js';
 import { field, section } from '../parts/forms.js';
 import { t } from '../settings.js';
 import { explain } from './complaint.js';
+import { addressButton } from './mail/settings.js';
 import { View } from './view.js';
 
 const texts = t.accounts.email;
@@ -28,21 +29,23 @@ export async function editEmail(client, user) {
   return ask(question, field(texts.label, input, texts.hint), () => save(client, { user, email: input.value || undefined })).isDone;
 }
 
-/** The user's own address, if the account has one. */
+/** The user's own address, if the account has one or the user can choose one. */
 export class OwnEmail extends View {
   build() {
     this.client.people.refresh();
+    this.client.mail.refresh();
   }
 
   render() {
     const { client } = this;
     const email = client.people.get(client.user)?.email;
-    if (!email) return [];
+    const choose = addressButton(client);
+    if (!email && !choose) return [];
     const erase = async () => {
-      if (await confirm({ title: texts.eraseTitle, text: texts.eraseText, action: texts.erase })) await save(client, {});
+      if (await confirm({ title: texts.eraseTitle, text: choose ? t.mail.own.eraseText : texts.eraseText, action: texts.erase })) await save(client, {});
     };
-    const action = button(texts.erase, () => client.attempt(erase()), '', { name: 'erase-email' });
-    return [section({ title: texts.label, hint: texts.own, action, level: 'h3' }, h('p', null, isolate(email)))];
+    const action = email && button(texts.erase, () => client.attempt(erase()), '', { name: 'erase-email' });
+    return [section({ title: texts.label, hint: texts.own, action, level: 'h3' }, email && h('p', null, isolate(email)), choose)];
   }
 }
 

@@ -78,14 +78,14 @@ function drawTable(rows, align, client) {
 /** Names and channels stay as they were typed, so that columns line up and a copy is exact. @param {TextNode[]} nodes @param {Client} client */
 const drawVerbatim = (nodes, client) => drawCode(client, nodes.map((node) => {
   if (typeof node === 'string') return node;
-  return node.href ? drawLink(node.href, childrenOf(node).map(String)) : h(node.user === client.user ? 'mark' : 'span', { class: 'mention' }, node.text);
+  return node.href ? drawLink(node.href, childrenOf(node).map(String)) : h(client.handles.callsUser([node.user ?? '']) ? 'mark' : 'span', { class: 'mention' }, node.text);
 }));
 
 /** `MessageActions` opens the card. A real button could not be selected with the text. @param {string} user @param {Client} client @param {boolean} isInLink */
 function drawMention(user, client, isInLink) {
   const opensCard = !isInLink && !!client.people.get(user) && { role: 'button', tabIndex: -1, 'data-action': 'person', 'data-person': user };
   const look = { class: 'mention', dir: 'auto', title: `@${user}`, ...opensCard };
-  return h(user === client.user ? 'mark' : 'span', look, `@${client.people.label(user)}`);
+  return h(client.handles.callsUser([user]) ? 'mark' : 'span', look, `@${client.people.label(user)}`);
 }
 
 /** Each item gets the mark that a copy has in place of its bullet. @param {number | null | undefined} start @param {(Node | string)[]} items */

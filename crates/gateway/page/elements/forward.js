@@ -56,7 +56,7 @@ async function compose(client, entry, conversation) {
     const texts = copy?.texts ?? [forwardText(comment, addressOfMessage(link))];
     for (const flaw of texts.map(flawOf)) if (flaw && 'excess' in flaw) throw complaint(t.composer.tooLong(flaw.excess));
     if (texts.some(holdsToken) && !(await confirmToken())) return;
-    if (!(await confirmCall({ conversation }, comment))) return;
+    if (!(await confirmCall({ client, conversation }, comment))) return;
     drawAction(true);
     const files = await Promise.all((copy?.files ?? []).map(download)).finally(() => drawAction(false));
     if (!dialog.open) return;

@@ -12,9 +12,11 @@ import { takeOutcome } from '../sso.js';
 import { codeField, isAboutCode } from './code.js';
 import { complaint, explain } from './complaint.js';
 import { commandHint, entrance, setupProgress } from './entrance.js';
+import { forgottenForm } from './mail/forgotten.js';
+import { confirmInvitedAddress } from './mail/links.js';
 import { beginConnecting, describeFailure, ssoLink } from './sso.js';
 
-/** `named` is an invitation for one name, which may have an account. @typedef {'login' | 'register' | 'invited' | 'named' | 'forgotten' | 'setup' | 'setupLogin'} Mode */
+/** `named` is an invitation for one name, which may have an account. @typedef {'login' | 'register' | 'invited' | 'named' | 'forgotten' | 'reset' | 'setup' | 'setupLogin'} Mode */
 /** @typedef {import('../session.js').Session} Session */
 
 /** The texts of the form in each mode. @type {Record<Mode, {title: string, action: string, hint?: string}>} */
@@ -24,6 +26,7 @@ const MODES = {
   invited: { title: t.login.invited, action: t.login.register, hint: t.login.invitedHint },
   named: { title: t.login.named, action: t.login.enter, hint: t.login.namedHint },
   forgotten: { title: t.login.forgotten, action: t.login.reset, hint: t.login.resetHint },
+  reset: { title: t.mail.forgotten.resetTitle, action: t.login.reset, hint: t.mail.forgotten.resetHint },
   setup: { title: t.setup.account.title, action: t.login.register, hint: t.setup.account.newHint },
   setupLogin: { title: t.setup.account.title, action: t.login.enter, hint: t.setup.account.loginHint },
 };
@@ -60,7 +63,7 @@ export class LoginForm extends HTMLElement {
   #code = codeIn(invitationOfAddress());
   #invitation = readInvitation(this.#code);
   /** Whether the invitation in the address is known or likely to be refused. */
-  #isSpent = this.#invitation.hasExpired;
+  #isSpent = this.#invitation.hasExpired || this.#invitation.isReset;
   /** How the visit to the provider that has led here has ended. */
   #outcome = takeOutcome();
   /** The title for an invited person, once the team's name is known. */
@@ -73,6 +76,7 @@ export class LoginForm extends HTMLElement {
     if (this.#code && !this.#invitation.isSetup) this.#greet();
     if (this.current && !this.#invitation.user && !this.#invitation.isAdmin) return this.#showCurrent(this.current);
     if (this.#invitation.isSetup) this.#show(this.isEmpty ? 'setup' : 'setupLogin');
+    else if (this.#invitation.isReset) this.#show('reset');
     else if (this.#code) this.#show(this.#invitedMode);
     else if (arePasswordsOff() && !this.#connects) this.#showSignOn();
     else this.#show(this.isEmpty ? 'register' : 'login');
@@ -99,7 +103,8 @@ export class LoginForm extends HTMLElement {
 
   /** Names the team, which only the holder of a working invitation is told. @returns {Promise<void>} */
   async #greet() {
-    const { team } = await askGreeting(this.#code);
+    const { team, ended } = await askGreeting(this.#code);
+    if (ended && this.#invitation.isReset) return this.#showMailForm(true);
     if (!team) return;
     this.#welcome = t.setup.join(isolate(team));
     this.querySelector('h1.invited')?.replaceChildren(this.#welcome);
@@ -122,6 +127,24 @@ export class LoginForm extends HTMLElement {
     proceed.focus();
   }
 
+  /** Offers a mail if the chat sends any, and else asks for an administrator's link. @returns {Promise<void>} */
+  async #showForgotten() {
+    const shown = this.firstElementChild;
+    const { resets } = await askGreeting('');
+    if (!shown?.isConnected) return;
+    if (resets) this.#showMailForm(false);
+    else this.#show('forgotten');
+  }
+
+  /** @param {boolean} hasExpired whether the reset link in the address no longer works */
+  #showMailForm(hasExpired) {
+    if (hasExpired) this.#code = '';
+    const others = this.#others('forgotten');
+    others.prepend(h('p', null, button(t.mail.forgotten.paste, () => this.#show('forgotten'), 'link')));
+    this.#frame(forgottenForm(this.user ?? '', hasExpired), others);
+    this.querySelector('input')?.focus();
+  }
+
   /** A password stays within reach, since one from an operator's invitation still works. */
   #showSignOn() {
     const { areOff, use } = t.logins.passwords;
@@ -142,7 +165,7 @@ export class LoginForm extends HTMLElement {
     invitation.hidden = isInvited && !this.#isSpent;
     const name = h('input', {
       name: 'user', value: this.user ?? '', required: true, maxLength: 200, autocomplete: 'username', autocapitalize: 'none', spellcheck: false,
-      oninput: () => (this.user = name.value),
+      readOnly: mode === 'reset', oninput: () => (this.user = name.value),
     });
     const password = h('input', {
       name: 'password', type: 'password', required: true, maxLength: 1000, autocomplete: isNew ? 'new-password' : 'current-password',
@@ -182,7 +205,7 @@ export class LoginForm extends HTMLElement {
     return h('div', { class: 'others' },
       mode === 'login' ? [
         h('p', null, t.login.toRegister, ' ', link(t.login.register, this.#code && !this.#isSpent ? this.#invitedMode : 'register')),
-        h('p', null, link(t.login.forgotten, 'forgotten')),
+        h('p', null, button(t.login.forgotten, () => this.#showForgotten(), 'link', { name: 'forgotten' })),
       ] : h('p', null, t.login.toLogin, ' ', link(t.login.enter, 'login')),
       mode === 'invited' && this.#isSpent && this.registration === 'open' && h('p', null, link(t.login.withoutInvitation, 'register')),
       current && h('p', null, button(t.login.continueAs(isolate(current.user)), () => this.#finish(current), 'link')));
@@ -194,7 +217,7 @@ export class LoginForm extends HTMLElement {
     const form = /** @type {HTMLFormElement} */ (event.target);
     const { user = '', password, invitation = '', code: factor } = /** @type {Record<string, string>} */ (Object.fromEntries(new FormData(form)));
     if (!user.trim() || !password) return this.#complain({ description: t.login.missing, reason: 'missing' });
-    const code = mode === 'setup' ? this.#code : codeIn(invitation);
+    const code = mode === 'setup' || mode === 'reset' ? this.#code : codeIn(invitation);
     // Without a code, a mistyped name would become a new account.
     if (mode === 'forgotten' && !code) return this.#complain({ description: t.login.resetHint, reason: 'missing' });
     const attempt = { user: user.trim(), password, register: !isLogin(mode), ...(code && { invitation: code }), ...(factor && { code: factor }) };
@@ -210,9 +233,11 @@ export class LoginForm extends HTMLElement {
       if (readInvitation(code).isSetup) return location.assign(addressOfInvitation(code));
       // The form for a new account also logs in to an existing one. If it has made the account, the link may be used up.
       await this.#addChannels(who, code || this.#code).catch((failure) => mode === 'login' && showFailure(failure));
+      if (mode === 'invited') await confirmInvitedAddress();
       this.#finish(who, mode === 'register' || mode === 'invited');
       if (mode === 'login' && this.#connects) beginConnecting().catch(showFailure);
     } catch (/** @type {any} */ error) {
+      if (mode === 'reset' && error.reason === 'invitation_used') return this.#showMailForm(true);
       // Being asked for a code is no mistake.
       if (error.reason === 'code_required' && factor === undefined) form.querySelector('[role=alert]')?.before(codeField());
       else this.#complain(mode === 'setup' && SETUP_REFUSALS[error.reason] ? complaint(SETUP_REFUSALS[error.reason]) : error);

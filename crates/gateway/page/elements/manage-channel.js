@@ -13,6 +13,7 @@ import { openAnnouncements } from './announcements.js';
 import { leavingText } from './closed.js';
 import { complaint } from './complaint.js';
 import { hasLevel, levelChoice } from './conversation-level.js';
+import { handleSection } from './handles/setting.js';
 import { hooksSection } from './hooks.js';
 import { openManagement } from './manage-person.js';
 import { retentionSection } from './retention.js';
@@ -53,6 +54,7 @@ export class ConversationSettings extends View {
       hasLevel(conversation) && keep('level', levelChoice(client, conversation)),
       conversation.isChannel ? leavingSection(client, conversation) : rowList(accountActions(client, conversation)),
       offer('rename'),
+      handleSection(client, conversation),
       offer('announcements'),
       offer('transfer'),
       may('default_channel') && this.#drawDefault(),

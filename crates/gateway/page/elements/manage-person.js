@@ -13,6 +13,7 @@ import { editEmail } from './email.js';
 import { editGuest, endText } from './guests.js';
 import { drawHandover } from './handover.js';
 import { whyNoInvitation } from './invitations-page.js';
+import { inviteAccount } from './mail/invitations.js';
 import { warning } from './page.js';
 import { sharedLink } from './sharing.js';
 import { botTag, guestTag } from './symbol.js';
@@ -53,6 +54,7 @@ export function openManagement(client, user) {
     ['email', 'mail', !bot && features.offers('email'), editEmail],
     ['reset', 'key', isMember && isActive && !isProtected && !unclaimed, showLink('reset')],
     ['claim', 'link', isMember && isActive && unclaimed, showLink('claim')],
+    ['mailInvitation', 'send', isMember && isActive && unclaimed && person.email && client.mail.state.enabled, inviteAccount],
     // Administrators may do this since the cluster version that brought `end_sessions`.
     ['resetFactor', 'lock', isMember && !isProtected && second_factor && features.offers('end_sessions'), resetFactor],
     ['endSessions', 'close', isActive && !unclaimed && features.offers('end_sessions'), endSessions],

@@ -76,7 +76,7 @@ export class MessageField {
     onclick: () => this.#complete(''),
   });
 
-  /** @param {import('./suggestions.js').Place & Handlers} owner @param {HTMLElement} [end] is shown after the text @param {HTMLElement[]} [start] and these before it */
+  /** @param {import('./suggestions.js').Place & Handlers} owner @param {HTMLElement[]} [end] are shown after the text @param {HTMLElement[]} [start] and these before it */
   constructor(owner, end, start) {
     this.#owner = owner;
     const smile = iconButton('smile', t.composer.emoji, () => pickEmoji(owner.client, t.composer.emoji, (emoji) => this.#insert(emoji), smile));
@@ -153,8 +153,8 @@ export class MessageField {
     this.#written(false);
   }
 
-  /** @returns {Promise<void>} */
-  async submit() {
+  /** @param {Handlers['submit']} [take] gets the text, unless the chat would refuse it @returns {Promise<void>} */
+  async submit(take = this.#owner.submit) {
     if (this.#attaching && !(await this.#attaching)) return;
     const text = tidy(this.textarea.value);
     if (text === this.#submitting) return;
@@ -167,7 +167,7 @@ export class MessageField {
     }
     this.#submitting = text;
     try {
-      await this.#owner.submit(text);
+      await take(text);
     } catch (/** @type {any} */ error) {
       this.#error.replaceChildren(t.errorText(error));
     } finally {

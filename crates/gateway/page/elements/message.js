@@ -6,6 +6,7 @@ import { gistOf, referencesOf } from '../logic/forwards.js';
 import { withoutDayPeriod } from '../logic/language.js';
 import { isolate } from '../logic/names.js';
 import { isMessage } from '../logic/pending.js';
+import { pollOf, withoutVotes } from '../logic/polls/poll.js';
 import { isMention } from '../logic/progress.js';
 import { isRoom } from '../logic/store.js';
 import { addressOfMessage, routeTo } from '../route.js';
@@ -18,6 +19,8 @@ import { drawLinked } from './formatted.js';
 import { drawLinkedMessage } from './linked-message.js';
 import { describeMessage } from './message-label.js';
 import { drawText } from './message-text.js';
+import { drawPollOptions } from './polls/options.js';
+import { drawLinkPreview } from './previews/card.js';
 import { drawReactions } from './reactions.js';
 import { drawSavedMark } from './saved-mark.js';
 import { avatar, botTag, drawSymbol, guestTag } from './symbol.js';
@@ -115,7 +118,7 @@ function drawMessage(row, client) {
   const isPending = !!write && !write.index && !failure;
   const mark = isPending ? state('clock', t.timeline.pending) : state(row.isLatestOwn ? 'check' : undefined, t.timeline.stored);
   const classes = ['message', first && 'first', failure && 'failed', isPending && 'pending', isFound && 'found', color && 'colored',
-    reacts && 'reacts', isMention(entry, client.user) && 'calls'];
+    reacts && 'reacts', isMention(entry, client) && 'calls'];
   const spoken = { 'aria-label': client.people.markedAuthor(entry), 'aria-description': describeMessage(row, client) };
   // A hook may have the name of a person.
   const picture = client.people.hasAccount(entry) ? client.people.pictureOf(from) : undefined;
@@ -126,6 +129,7 @@ function drawMessage(row, client) {
   const isSaving = !row.remindAt && waitingOn(entry, client).some(({ request }) => request.service === 'save');
   // The message's own text names its controls, for clients that do not draw them.
   const { words, forwarded, linked } = referencesOf(set?.message === undefined ? entry : { text: set.message, tree: set.tree });
+  const poll = set?.message === undefined ? pollOf(entry) : undefined;
   const face = first && (bot ? drawSymbol('bot', author, picture) : avatar(author, picture));
   if (face && hasCard) for (const [attribute, value] of Object.entries(opensCard)) face.setAttribute(attribute, value);
   const article = h('article', { class: classes.filter(Boolean).join(' '), tabIndex: -1, 'data-key': key, ...spoken },
@@ -133,24 +137,26 @@ function drawMessage(row, client) {
     h('div', { class: 'body' },
       first && h('div', { class: 'head' }, name, bot && botTag('bot'), guestTag(client.people.isByGuest(entry)), when),
       !!entry.reply_to && !isInThread && entry.listing?.isFirst !== false && drawReplyTo(row),
-      words.length ? drawText(words, entry, client, { isSought: isFound })
+      words.length ? drawText(poll?.question ?? words, entry, client, { isSought: isFound })
         : !hasContent(entry) && h('p', { class: 'deleted' }, text === '' ? t.timeline.fileRemoved : t.timeline.deleted),
       text && edited && h('span', { class: 'edited', title: moment.format(new Date(edited)) }, t.timeline.edited),
       failure && h('p', { class: 'failure' }, `${whyFailed(write, failure)} `,
         button(t.retry, null, 'link', { 'data-action': 'retry' }), ' ',
         button(t.timeline.discard, null, 'link', { 'data-action': 'discard' })),
       own && words.length > 0 && !failure && mark,
+      poll && drawPollOptions(poll, entry, client),
       forwarded && [h('p', { class: 'forwarded' }, icon('share'), t.forwarding.mark, own && !words.length && !failure && mark),
         drawLinkedMessage(client, forwarded, true)],
       write && isWaiting ? [drawHeldFiles(client, write), drawHeld(client.uploads.isStuck(write))] : drawAttachments(files, { canRemove }),
       own && !text && hasContent(entry) && !failure && !isWaiting && mark,
       set && drawControls(client, { key, bot: from, conversation: client.store.get(entry.id), thread, target: entry.index }, set.controls),
       linked.map((link) => drawLinkedMessage(client, link)),
+      drawLinkPreview(entry, client),
       pinned && drawPin(entry, client),
       !isSaving && drawSavedMark(row),
       isInThread && entry.also_to_channel
         && h('p', { class: 'also-sent' }, t.activity.threads[isRoom(client.store.get(entry.id)) ? 'alsoSent' : 'alsoSentToConversation']),
-      drawReactions(entry, client),
+      drawReactions(poll ? withoutVotes(entry, poll) : entry, client),
       drawWaiting(entry, client),
       (replies > 0 || hasDraft) && drawThreadSummary(row, client)),
   );

@@ -5,6 +5,7 @@ import { isListed, isRoom } from '../logic/store.js';
 import { badge, row } from '../parts/row.js';
 import { ACTIVITY, isTab, listOfAddress, PRIVATE, SAVED, SEARCH, THREADS } from '../route.js';
 import { t } from '../settings.js';
+import { scheduledRow } from './scheduled/list.js';
 import { View } from './view.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
@@ -45,7 +46,8 @@ export class PlaceRows extends View {
     const places = this.client.features.hasActivity ? [activity, threads, saved] : [threads];
     // The bare address shows Activity beside the sidebar.
     const shown = document.querySelector('papo-activity') ? ACTIVITY : listOfAddress();
-    return places.map((place) => row({ ...place, end: countOf(place), isCurrent: shown === place.href, isUnread: place.count > 0 }));
+    const rows = places.map((place) => row({ ...place, end: countOf(place), isCurrent: shown === place.href, isUnread: place.count > 0 }));
+    return [...rows, scheduledRow(this.client)];
   }
 }
 

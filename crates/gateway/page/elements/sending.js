@@ -16,6 +16,8 @@ import { choose, confirm } from '../parts/dialog.js';
 import { t } from '../settings.js';
 import { leavingText } from './closed.js';
 import { complaint } from './complaint.js';
+import { confirmHandles } from './handles/writing.js';
+import { confirmPollEdit, createPoll } from './polls/writing.js';
 import { openSearch } from './search-opening.js';
 import { openShortcuts } from './shortcuts.js';
 
@@ -26,6 +28,8 @@ import { openShortcuts } from './shortcuts.js';
  * @property {import('../logic/store.js').Conversation} conversation
  * @property {number} [thread]
  * @property {boolean} [alsoToChannel]
+ * @property {Date} [at]  When the chat is to send the text, if not at once.
+ * @property {boolean} [isWithoutPreview]
  * @property {import('../logic/feed.js').Feed} [feed]  The messages above the field, unless it answers one in a list.
  * @property {(summary: string) => void} sent
  * @property {() => void} [close]  Called on Escape.
@@ -37,6 +41,8 @@ import { openShortcuts } from './shortcuts.js';
 const LARGE = 10;
 /** How long a command waits for the list of people or of commands, in milliseconds. The connection may be dead without a sign. */
 const PATIENCE = 5000;
+/** The commands that only lead to a text, which can be scheduled. */
+const WRITING = ['say', 'me', 'shrug', 'poll', 'buried'];
 const SHRUG = '¯\\_(ツ)_/¯';
 
 /**
@@ -46,8 +52,9 @@ const SHRUG = '¯\\_(ツ)_/¯';
 export async function send(destination, text) {
   if (holdsToken(text) && !(await confirmToken())) return false;
   const typed = botCommandIn(text);
-  if (typed) return sendToBot(destination, typed, text);
   const command = commandIn(text);
+  if (destination.at && command && !WRITING.includes(command.kind)) throw complaint(t.scheduled.noCommand(command.word));
+  if (typed && !destination.at) return sendToBot(destination, typed, text);
   return command ? ACTIONS[command.kind](destination, command, text) : say(destination, text);
 }
 
@@ -79,13 +86,16 @@ export function confirmAsText({ conversation }, { kind, word }) {
 }
 
 /**
- * Asks before a text calls all members of a large channel.
- * @param {Pick<Destination, 'conversation'>} place @param {string} text @param {number} [thread] @returns {Promise<boolean>} whether it may be sent
+ * Asks before a text calls all members of a large channel, or many by a handle.
+ * @param {Pick<Destination, 'client' | 'conversation'>} place @param {string} text @param {number} [thread]
+ * @param {string} [before] the text that it replaces @returns {Promise<boolean>} whether it may be sent
  */
-export async function confirmCall({ conversation }, text, thread) {
+export async function confirmCall(place, text, thread, before = '') {
+  const { conversation } = place;
   const members = conversation.about?.users.length ?? 0;
-  const word = members > LARGE && isRoom(conversation) && !thread && callToAll(text);
-  return !word || confirm({ title: t.composer.callTitle, text: t.composer.callText(word, members), action: t.composer.send, isSafe: true });
+  const word = members > LARGE && isRoom(conversation) && !thread && !callToAll(before) && callToAll(text);
+  if (!word) return confirmHandles(place, text, before, LARGE);
+  return confirm({ title: t.composer.callTitle, text: t.composer.callText(word, members), action: t.composer.send, isSafe: true });
 }
 
 /** The files that go with the text. Throws unless all of them can. @param {Destination} destination @returns {import('../logic/files/uploads.js').Upload[]} */
@@ -96,15 +106,23 @@ function filesOf({ client: { uploads }, conversation, thread }) {
   return files;
 }
 
-/** @param {Destination} destination @param {string} text @returns {Promise<boolean>} */
-async function say(destination, text) {
-  const { client, conversation, thread, alsoToChannel } = destination;
+/** @param {Destination} destination @param {string} text @param {{hasFiles?: boolean}} [options] @returns {Promise<boolean>} */
+async function say(destination, text, { hasFiles = true } = {}) {
+  const { client, conversation, thread, alsoToChannel, at, isWithoutPreview } = destination;
   if (!(await confirmCall(destination, text, thread))) return false;
-  const files = filesOf(destination);
-  if (text || files.length) client.say(conversation.id, text, thread, files, alsoToChannel);
-  destination.sent(summaryOf(text, files));
+  const files = hasFiles ? filesOf(destination) : [];
+  /** @type {Parameters<typeof client.say>[5]} */
+  const extras = at ? { at: at.toISOString() } : isWithoutPreview ? { preview: false } : {};
+  if (text || files.length) client.say(conversation.id, text, thread, files, alsoToChannel, extras);
+  if (!at) destination.sent(summaryOf(text, files));
   return true;
 }
+
+/** Posts a poll, without the files of the draft. @param {Destination} destination @param {string} [typed] @returns {Promise<boolean>} */
+export const startPoll = (destination, typed = '') => createPoll(typed, async (text) => {
+  if (holdsToken(text) && !holdsToken(typed) && !(await confirmToken())) return false;
+  return say(destination, text, { hasFiles: false });
+});
 
 /** Posts a new room for a call, without the files of the draft. @param {Destination} destination @param {string} [topic] */
 export function startCall({ client, conversation, thread, alsoToChannel, sent }, topic = '') {
@@ -153,6 +171,7 @@ const ACTIONS = {
   stacked: (_, { word }) => Promise.reject(complaint(t.commands.stacked(word))),
   say: (destination, command, text) => (command.rest ? say(destination, command.rest) : asText(destination, command, text)),
   me: (destination, command, text) => (command.rest ? say(destination, emote(command.rest)) : asText(destination, command, text)),
+  poll: (destination, { rest }) => startPoll(destination, rest),
   shrug: (destination, { rest }) => say(destination, `${rest} ${SHRUG}`.trim()),
 
   async call(destination, { rest }) {
@@ -234,6 +253,7 @@ const ACTIONS = {
     const corrected = isLast && client.may(conversation, 'edit', entry) ? correct(text, entry.text ?? '') : '';
     if (!entry || !corrected.trim() || corrected === entry.text || flawOf(corrected)) return asText(destination, command, text);
     const choice = await choose({ title: t.commands.correctTitle, actions: [[t.commands.asText, ''], [t.commands.correctAction, 'primary']] }, excerpt(corrected));
+    if (choice === 1 && !(await confirmPollEdit(entry, corrected))) return false;
     if (choice === 1) client.edit(conversation.id, entry, corrected);
     return choice === 0 ? say(destination, text) : choice === 1;
   },

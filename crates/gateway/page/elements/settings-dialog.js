@@ -5,6 +5,7 @@ import { openDialog } from '../parts/dialog.js';
 import { segments } from '../parts/inputs.js';
 import { tabs } from '../parts/tabs.js';
 import { change, changeLanguage, language, settings, t } from '../settings.js';
+import { UnreadMailControl } from './mail/settings.js';
 import { DeviceStatus, PauseControl } from './notification-parts.js';
 import { profileSettings } from './profile.js';
 import { SecuritySettings } from './security-settings.js';
@@ -28,7 +29,7 @@ export function openSettings(client, tab) {
 
 /** @param {Client} client @returns {HTMLElement} */
 function notificationSettings(client) {
-  const views = [new DeviceStatus(), new PauseControl(), new WorkingHoursControl()];
+  const views = [new DeviceStatus(), new PauseControl(), new WorkingHoursControl(), new UnreadMailControl()];
   return h('div', { class: 'sections divided notifications' }, views.map((view) => Object.assign(view, { client })));
 }
 

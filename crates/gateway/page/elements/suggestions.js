@@ -7,6 +7,7 @@ import { findEmoji, inTone } from '../logic/emoji.js';
 import { t } from '../settings.js';
 import { statusText } from './away-note.js';
 import { allEmoji, loadEmoji, nameOf } from './emoji-picker.js';
+import { handleSuggestion } from './handles/writing.js';
 import { drawEmoji } from './picture.js';
 import { drawSymbol } from './symbol.js';
 
@@ -37,12 +38,13 @@ export function refreshSuggestions({ client, conversation, hasCommands }, sign) 
   if (sign === '#') client.directory.refresh();
   if (sign === ':') client.emoji.refresh();
   if (sign === ':') loadEmoji().then(() => client.changed());
+  if (sign === '@') client.handles.refresh();
   if (sign !== '@' || !conversation.isChannel) return;
   client.checkAbout(conversation.id);
   client.people.refresh();
 }
 
-/** The members, the words for all of them, and then the rest of the chat. @param {Place} place @param {string} begun @returns {Suggestion[]} */
+/** The members, the words for all of them, the handles, and then the rest of the chat. @param {Place} place @param {string} begun @returns {Suggestion[]} */
 function people({ client, conversation, thread }, begun) {
   const { isChannel, about, name } = conversation;
   const members = new Set(isChannel ? about?.users : [name]);
@@ -52,10 +54,13 @@ function people({ client, conversation, thread }, begun) {
   // The English words also work in other languages.
   if (callsAll && begun) for (const [n, word] of ['all', 'here'].entries()) words.set(word, Object.values(t.composer.everybody)[n]);
   const listed = [...members].filter((user) => begun || user !== client.user);
-  const names = [...new Set([...(begun ? listed : listed.slice(0, SUGGESTED)), ...words.keys(), ...others])];
+  const handles = client.handles.all.map(({ handle }) => handle);
+  const names = [...new Set([...(begun ? listed : listed.slice(0, SUGGESTED)), ...words.keys(), ...handles, ...others])];
   return complete(names, begun, (user) => [user, client.people.label(user)]).slice(0, SUGGESTED + 2).map((user) => {
     const text = `@${user} `;
     if (words.has(user) && !members.has(user)) return { text, label: `@${user}`, image: icon('people'), hint: words.get(user) };
+    const handle = client.handles.find(user);
+    if (handle) return handleSuggestion(handle);
     const label = client.people.label(user);
     const { bot, guest } = client.people.get(user) ?? {};
     const kind = bot ? 'bot' : 'person';

@@ -36,6 +36,7 @@ export const forgetUncalled = (conversation) => void latest.delete(conversation)
 
 /** @param {Client} client @param {Uncalled} uncalled @returns {string} */
 function sentence(client, { text, user, ambiguous }) {
+  if (user && client.handles.find(text.slice(1))) return t.handles.outside(isolate(client.people.label(user)), isolate(text));
   if (user) return t.uncalled.outside(isolate(client.people.label(user)));
   return t.uncalled[ambiguous ? 'ambiguous' : callToAll(text) === text ? 'everybody' : 'nobody'](isolate(text));
 }
@@ -72,7 +73,8 @@ export class UncalledNote {
   update(client, conversation, isShown, done) {
     const hasJoined = (/** @type {Uncalled} */ { user }) => !!user && !!conversation.about?.users.includes(user);
     const all = isShown ? latest.get(conversation) ?? [] : [];
-    const missed = all.filter((one) => !hasJoined(one) || client.features.offers('mention')).slice(0, SHOWN);
+    const missed = all.filter((one) => !hasJoined(one) || client.features.offers('mention'));
+    const more = missed.slice(SHOWN).some(({ user }) => user) && h('p', null, t.handles.more);
     const dismiss = () => {
       forgetUncalled(conversation);
       client.changed();
@@ -88,7 +90,7 @@ export class UncalledNote {
       const mayAdd = one.user && client.may(conversation, 'invite');
       return h('p', null, sentence(client, one), ' ', mayAdd && button(t.uncalled.add(name), accept, 'link'));
     };
-    redraw(this.element, missed.length > 0 && [icon('alert'), h('div', null, missed.map(line)), iconButton('close', t.close, dismiss)]);
+    redraw(this.element, missed.length > 0 && [icon('alert'), h('div', null, missed.slice(0, SHOWN).map(line), more), iconButton('close', t.close, dismiss)]);
   }
 }
 

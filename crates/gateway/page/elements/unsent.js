@@ -17,6 +17,7 @@ function countUnsent({ store, actions, uploads, connection }) {
   const failed = [
     ...elsewhere.filter((one) => one.hasFailed).map(({ write }) => write),
     ...outstanding.filter((write) => write.failure && !isMessage(write)),
+    ...actions.unanswered.filter((write) => !isMessage(write) && uploads.isStuck(write)),
   ];
   const waiting = [...new Set([...elsewhere.map(({ write }) => write), ...outstanding.filter(({ failure }) => !failure)])];
   const hasFailed = failed.length > 0;

@@ -41,6 +41,12 @@ export function kindOfWrite(write) {
       return kinds.delete;
     case 'detach':
       return kinds.detach;
+    case 'schedule':
+      return t.scheduled.schedule;
+    case 'unschedule':
+      return t.scheduled.withdraw;
+    case 'remove_preview':
+      return t.previews.remove;
     default:
       return service;
   }
@@ -80,7 +86,7 @@ export function editUnsent(client, write) {
   const submit = async (/** @type {string} */ typed) => {
     const text = complete(typed);
     if (!text && !write.uploads) throw complaint(t.editor.empty);
-    if (!(await confirmEdit(conversation, { text: before, reply_to }, text))) return;
+    if (!(await confirmEdit({ client, conversation }, { text: before, reply_to }, text))) return;
     if (!client.actions.correct(write, text)) throw complaint(t.writing.notCorrected);
     dialog.close();
   };

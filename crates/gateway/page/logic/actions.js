@@ -171,8 +171,8 @@ export class Actions {
   #hearStored(write, index) {
     const { store, uploads } = this.#client;
     if (!hasWaited(write)) this.#confirmations.get(write)?.();
-    if (!isPublished(write)) return;
     for (const upload of uploads.inWrite(write)) uploads.forget(upload);
+    if (!isPublished(write)) return;
     const conversation = this.conversationOf(write);
     // The event may arrive later. Until then, the write keeps its place on the screen.
     if (conversation.joined) this.#stored = [...this.#stored.filter((earlier) => this.#isAwaited(earlier)), { ...write, index }];
@@ -186,7 +186,7 @@ export class Actions {
     const { service, target } = write.request;
     const isShownOnMessage = isMessage(write) || (service === 'edit' && target && failure.reason !== 'no_such_message');
     if (isShownOnMessage) return;
-    const isKept = !!write.withdrawn || service === 'edit' || hasWaited(write);
+    const isKept = !!write.withdrawn || service === 'edit' || service === 'schedule' || hasWaited(write);
     if (!isKept) this.#outbox.remove(write);
     if (isKept && this.isListed) return;
     const isLate = hasWaited(write) && !write.withdrawn;
@@ -204,8 +204,8 @@ export class Actions {
 /** @param {Write} write @returns {boolean} */
 const hasWaited = (write) => !!write.hasWaited || Math.abs(Date.now() - write.written) > PROMPT;
 
-/** Whether an event brings the effect of a write. Marks are private, and have none. @param {Write} write @returns {boolean} */
-const isPublished = ({ request }) => !['save', 'follow', 'mark_unread', 'mark_read'].includes(request.service);
+/** Whether an event brings the effect of a write. Marks and scheduled messages are private, and have none. @param {Write} write @returns {boolean} */
+const isPublished = ({ request }) => !['save', 'follow', 'mark_unread', 'mark_read', 'schedule', 'unschedule'].includes(request.service);
 
 /**
  * Says why an action has failed.
@@ -213,7 +213,8 @@ const isPublished = ({ request }) => !['save', 'follow', 'mark_unread', 'mark_re
  */
 export function explain(t, write, failure) {
   const { reason = '' } = failure;
-  if (isMessage(write)) return reason === 'no_such_message' ? t.composer.closed : t.files.why(failure) ?? t.errorText(failure);
+  if (write.request.service === 'unschedule' && reason === 'no_such_message') return t.scheduled.gone;
+  if (isMessage(write) || write.request.service === 'schedule') return reason === 'no_such_message' ? t.composer.closed : t.files.why(failure) ?? t.errorText(failure);
   // The page offers no emoji that the chat refuses, except for the reactions of others whose emoji is gone.
   if (write.request.service === 'react' && reason === 'bad_request') return t.errorText({ reason: 'no_such_emoji' });
   return t.errorText(reason === 'no_such_message' && hasWaited(write) ? { reason: 'gone_meanwhile' } : failure);

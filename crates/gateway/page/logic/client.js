@@ -14,22 +14,26 @@ import { Features } from './features.js';
 import { HeldMessages } from './files/held.js';
 import { Uploads } from './files/uploads.js';
 import { watchFollowing } from './following.js';
+import { Handles } from './handles/handles.js';
 import { Health } from './health.js';
 import { inquire } from './inquiry.js';
 import { LinkedMessages } from './linked.js';
 import { lifetimeOf, spreadFor } from './long-lists.js';
+import { OwnMail } from './mail/own-mail.js';
 import { Markers } from './markers.js';
 import { DeviceCopy } from './offline/copy.js';
 import { People } from './people.js';
 import { Preferences } from './preferences.js';
 import { MOST_WATCHED, Presence } from './presence.js';
 import { Preview } from './preview.js';
+import { LinkPreviews } from './previews/previews.js';
 import { toggleReaction } from './reactions.js';
 import { Reading } from './reading.js';
 import { Replay } from './replay.js';
 import { Retention } from './retention.js';
 import { RoleWatcher } from './roles.js';
 import { SavedMessages } from './saved.js';
+import { ScheduledMessages } from './scheduled/messages.js';
 import { Search } from './search.js';
 import { draftKeys } from './sections.js';
 import { isWithDeleted, Store } from './store.js';
@@ -151,6 +155,14 @@ export class Client extends EventTarget {
     this.interactions = new Interactions(this);
     /** @type {Ephemerals} */
     this.ephemerals = new Ephemerals(this);
+    /** @type {Handles} */
+    this.handles = new Handles(this);
+    /** @type {ScheduledMessages} */
+    this.scheduled = new ScheduledMessages(this);
+    /** @type {LinkPreviews} */
+    this.linkPreviews = new LinkPreviews(this);
+    /** @type {OwnMail} */
+    this.mail = new OwnMail(this);
     /** @type {DeviceCopy} */
     this.copy = new DeviceCopy(this, device);
   }
@@ -206,6 +218,10 @@ export class Client extends EventTarget {
     this.controls.hear(event);
     this.interactions.hear(event);
     this.ephemerals.hear(event);
+    this.handles.hear(event);
+    this.scheduled.hear(event);
+    this.linkPreviews.hear(event);
+    this.mail.hear(event);
     const gone = this.#replay.hear(event);
     if (gone && (!gone.channel || store.get(`#${gone.channel}`).joined)) this.#hear({ event: 'restored', index: event.index });
     if (news) this.dispatchEvent(new CustomEvent('news', { detail: news }));
@@ -290,6 +306,9 @@ export class Client extends EventTarget {
     this.accountNews.refresh();
     this.team.refresh();
     this.health.refresh();
+    this.handles.refresh();
+    this.scheduled.refresh();
+    this.mail.refresh();
   }
 
   /** The rules of another cluster version may list other conversations, and give other rights. */
@@ -496,14 +515,15 @@ export class Client extends EventTarget {
   /**
    * @param {string} id @param {string} message @param {number} [thread] @param {import('./files/uploads.js').Upload[]} [uploads]
    * @param {boolean} [alsoToChannel] whether a reply also appears in its conversation
+   * @param {{at?: string, preview?: false}} [extras] with a time, the chat sends it then
    */
-  say(id, message, thread, uploads = [], alsoToChannel = false) {
+  say(id, message, thread, uploads = [], alsoToChannel = false, extras = {}) {
     const reply = thread && { reply_to: thread, ...(alsoToChannel && { also_to_channel: true }) };
     const conversation = this.store.get(id);
-    const service = conversation.isChannel ? 'publish' : 'message';
+    const service = extras.at ? 'schedule' : conversation.isChannel ? 'publish' : 'message';
     const link = thread ? this.store.feedsOf(conversation).flatMap(({ entries }) => entries).find(({ index }) => index === thread)?.link : undefined;
     const follows = conversation.feed.entries.findLast((entry) => !entry.service)?.timestamp;
-    this.actions.add(id, { service, message, ...reply }, { uploads: uploads.map(({ key }) => key), link, follows });
+    this.actions.add(id, { service, message, ...reply, ...extras }, { uploads: uploads.map(({ key }) => key), link, follows });
   }
 
   /** @param {string} id @param {Entry} entry @param {string} message */

@@ -12,6 +12,7 @@ import { holdsToken } from './tokens.js';
 export const WORDS = {
   message: 'msg m dm pm w whisper tell query privmsg message',
   call: 'call chamada',
+  poll: 'poll enquete',
   me: 'me eu',
   shrug: 'shrug',
   join: 'join j entrar',

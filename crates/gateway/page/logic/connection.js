@@ -22,9 +22,9 @@ export const UNDECIDED = new Set([...PASSING, 'invalid_session', 'second_factor_
 
 /** The operations that this page can show, and its events that cluster version 1 lacks. A gateway sends it no others. */
 export const UNDERSTANDS = {
-  operations: ['publish', 'message', 'delete', 'edit', 'react', 'pin', 'detach', 'upload', 'controls', ...HAPPENINGS],
+  operations: ['publish', 'message', 'delete', 'edit', 'react', 'pin', 'detach', 'upload', 'controls', 'add_preview', 'remove_preview', ...HAPPENINGS],
   events: ['restored', 'tree', 'read', 'typing', 'presence', 'member_joined', 'member_left', 'person', 'preferences_changed', 'expired', 'changed',
-    'marks_changed', 'emoji_changed', 'team_changed', 'interaction', 'ephemeral'],
+    'marks_changed', 'emoji_changed', 'team_changed', 'interaction', 'ephemeral', 'scheduled_changed'],
 };
 
 /** A request failed, for the reason given by the gateway. */

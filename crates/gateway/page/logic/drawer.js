@@ -19,6 +19,7 @@ const SHAPES = {
   draft: isText,
   emoji: (recent) => isList(recent, isText),
   folded: (keys) => isList(keys, isText),
+  handles: (names) => isList(names, isText),
   last: (route) => isText(route) && route.startsWith('#'),
   outbox: ({ request, written, uploads = [], files = [], marked = [], withdrawn }) => isText(request.service) && isText(request.request_id)
     && isText(request.channel ?? request.dst) && isList(marked, isRecord) && (!withdrawn || isText(withdrawn.request.service))

@@ -3,10 +3,11 @@ export const codeIn = (text) => /convite\.[\w.-]*[\w-]/.exec(text)?.[0] ?? text.
 
 /**
  * Reads what an invitation for one person says about itself, for the login form. Only the servidor can check it. Links for a team say nothing.
- * @param {string} code @returns {{hasExpired: boolean, isAdmin: boolean, isSetup: boolean, user: string}}
+ * @param {string} code @returns {{hasExpired: boolean, isAdmin: boolean, isSetup: boolean, isReset: boolean, user: string}}
  */
 export function readInvitation(code) {
-  const [, nanos, role, hex = ''] = /^convite\.[\da-f]+\.(\d+)\.(admin|user|setup)\.((?:[\da-f]{2})*)\./.exec(code) ?? [];
+  const [, nanos, role, hex = ''] = /^convite\.[\da-f]+\.(\d+)\.(admin|user|setup|reset)\.((?:[\da-f]{2})*)\./.exec(code) ?? [];
   const bytes = Uint8Array.from(hex.match(/../g) ?? [], (byte) => parseInt(byte, 16));
-  return { hasExpired: Number(nanos) / 1e6 < Date.now(), isAdmin: role === 'admin', isSetup: role === 'setup', user: new TextDecoder().decode(bytes) };
+  const user = new TextDecoder().decode(bytes);
+  return { hasExpired: Number(nanos) / 1e6 < Date.now(), isAdmin: role === 'admin', isSetup: role === 'setup', isReset: role === 'reset', user };
 }

@@ -126,7 +126,7 @@ export class Markers {
 
   /** @param {ChatEvent} counts */
   #adopt(counts) {
-    const { store, user } = this.#client;
+    const { store } = this.#client;
     store.adoptCounts(counts);
     this.#isCurrent ||= counts.event === 'unread' || counts.conversations.length > 0;
     if (counts.event === 'unread') [this.#index, this.#awaitsMarks, this.#reminders] = [counts.index, false, counts.reminders ?? []];
@@ -134,7 +134,7 @@ export class Markers {
     this.update();
     for (const conversation of store.conversations.values()) {
       // What has stopped a marker may be read or deleted by now.
-      for (const [root, { seen }] of countersOf(conversation)) if (seen.size) new Progress(user, conversation, root).advance();
+      for (const [root, { seen }] of countersOf(conversation)) if (seen.size) new Progress(this.#client, conversation, root).advance();
     }
   }
 
@@ -166,7 +166,7 @@ export class Markers {
     reading.lookAway();
     const { id, index: target, link } = entry;
     const details = detailsOfMark(store.get(id), threadOf(entry));
-    const marked = messagesFrom(store, entry);
+    const marked = messagesFrom(this.#client, entry);
     const lastRead = marked.findLast(({ index }) => index <= (details.before?.read ?? 0))?.index;
     const undo = lastRead ? { service: 'mark_read', target: lastRead, earlier: true } : undefined;
     const write = actions.add(id, { service: 'mark_unread', target }, { ...details, marked, link, undo });

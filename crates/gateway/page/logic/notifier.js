@@ -114,6 +114,7 @@ export class Notifier {
     const { store, preferences } = this.#client;
     const conversation = store.get(store.idOf(message) ?? '');
     const isUncounted = conversation.counted < message.index;
+    if (message.mentions?.length && this.#client.handles.isUnsure && !preferences.calls(conversation, message)) return true;
     if (message.missed) return isUncounted || !preferences.isCurrent;
     return isUncounted && !!message.reply_to && !preferences.isPaused && !preferences.calls(conversation, message);
   }

@@ -98,10 +98,10 @@ export class Preferences {
    * @param {Conversation} conversation @param {ChatEvent} message @returns {boolean}
    */
   calls(conversation, { index, from, mentions, mentions_all, reply_to, also_to_channel }) {
-    const { user, features } = this.#client;
+    const { user, features, handles } = this.#client;
     const level = this.levelOf(conversation);
     if (from === user || level === 'none' || this.isPaused || this.isOffHours) return false;
-    if (mentions?.includes(user)) return true;
+    if (handles.callsUser(mentions)) return true;
     // Before cluster version 3, the level makes nobody follow a thread.
     if ((!reply_to || also_to_channel || !features.hasActivity) && (level === 'all' || mentions_all)) return true;
     // A private conversation counts all replies, even if only its mentions notify.

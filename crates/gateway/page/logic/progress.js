@@ -5,19 +5,20 @@ import { counterOf, recount } from './unread.js';
 /** @typedef {import('./entry.js').Entry} Entry */
 /** @typedef {import('./feed.js').Feed} Feed */
 /** @typedef {import('./store.js').Conversation} Conversation */
+/** @typedef {Pick<import('./client.js').Client, 'user' | 'handles'>} Reader */
 
-/** Whether a message or an edit mentions the user. @param {Record<string, any>} keys @param {string} user @returns {boolean} */
-export const isMention = ({ from, mentions, mentions_all }, user) => from !== user && (!!mentions_all || !!mentions?.includes(user));
+/** Whether a message or an edit mentions the user. @param {Record<string, any>} keys @param {Reader} reader @returns {boolean} */
+export const isMention = ({ from, mentions, mentions_all }, { user, handles }) => from !== user && (!!mentions_all || handles.callsUser(mentions));
 
 /** The user's progress through a conversation, or through one of its threads. */
 export class Progress {
-  #user;
+  #reader;
   #conversation;
   #thread;
 
-  /** @param {string} user @param {Conversation} conversation @param {number} [thread] */
-  constructor(user, conversation, thread) {
-    this.#user = user;
+  /** @param {Reader} reader @param {Conversation} conversation @param {number} [thread] */
+  constructor(reader, conversation, thread) {
+    this.#reader = reader;
     this.#conversation = conversation;
     this.#thread = thread;
   }
@@ -55,7 +56,7 @@ export class Progress {
     const listed = newest.filter(({ index }) => index < top);
     const fetched = unlisted.unread ? feed.entries.filter((entry) => entry.index < top && this.isUnread(entry)) : [];
     const hasUnfetched = unlisted.unread > 0 && read + 1 < top && !feed.covers(read + 1);
-    const isCalled = unlisted.mentions > 0 && (hasUnfetched || fetched.some((entry) => isMention(entry, this.#user)));
+    const isCalled = unlisted.mentions > 0 && (hasUnfetched || fetched.some((entry) => isMention(entry, this.#reader)));
     if (isCalled || listed.some(({ mention }) => mention)) return 'mentions';
     return listed.length || fetched.length || hasUnfetched ? 'messages' : undefined;
   }
@@ -80,7 +81,7 @@ export class Progress {
   /** A marker that passes an edit clears the mention that it has added, and the counts may not reflect that edit yet. */
   #limit() {
     const { journal, counted } = this.#conversation;
-    const edits = journal.after(counted).filter((event) => event.service === 'edit' && isMention(event, this.#user));
+    const edits = journal.after(counted).filter((event) => event.service === 'edit' && isMention(event, this.#reader));
     return Math.min(...this.late.map(({ index, at }) => (index > this.counter.read ? index : at)), ...edits.map(({ index }) => index));
   }
 
@@ -95,7 +96,7 @@ export class Progress {
     if (!unlisted.mentions && unlisted.end <= skipped) return known[0]?.index === unlisted.end ? known : [{ index: unlisted.end }, ...known];
     if (!feed?.isCurrent || !feed.covers(read + 1)) return [];
     const fetched = feed.entries.filter((entry) => entry.index > read && entry.index <= unlisted.end && this.isUnread(entry))
-      .map((entry) => ({ index: entry.index, mention: isMention(entry, this.#user) }));
+      .map((entry) => ({ index: entry.index, mention: isMention(entry, this.#reader) }));
     return feed.covers(unlisted.end) ? [...fetched, ...known.filter(({ index }) => index > unlisted.end)] : fetched;
   }
 
@@ -103,8 +104,8 @@ export class Progress {
   #uncounted() {
     const { journal, counted, cleared } = this.#conversation;
     const events = journal.reaches(counted) ? journal.after(Math.max(counted, this.counter.read)) : [];
-    return events.filter(({ service, from, index }) => !service && from !== this.#user && !cleared.has(index))
+    return events.filter(({ service, from, index }) => !service && from !== this.#reader.user && !cleared.has(index))
       .filter(({ reply_to, also_to_channel }) => reply_to === this.#thread || (also_to_channel && !this.#thread))
-      .map((event) => ({ index: event.index, mention: isMention(event, this.#user) }));
+      .map((event) => ({ index: event.index, mention: isMention(event, this.#reader) }));
   }
 }

@@ -9,7 +9,7 @@ const DEFAULTS = ['👍', '✅', '👀'];
 const REMEMBERED = 60;
 
 /** @param {string} emoji */
-const bare = (emoji) => emoji.replace(/(?<=.)[\p{Emoji_Modifier}\ufe0f]/gu, '');
+export const bare = (emoji) => emoji.replace(/(?<=.)[\p{Emoji_Modifier}\ufe0f]/gu, '');
 
 /** Gives a skin tone to the emoji of one hand or one person, without the list of all emoji. @param {string} emoji @param {string} [tone] */
 export const withTone = (emoji, tone) =>
@@ -35,7 +35,8 @@ export const ownVariants = (entry, emoji, user) =>
 export function toggleReaction(entry, emoji, { user, drawer }) {
   const own = ownVariants(entry, emoji, user);
   if (own.length) return own.map((variant) => ({ target: entry.index, emoji: variant, remove: true }));
-  drawer.set('emoji:reactions', [emoji, ...drawer.get('emoji:reactions') ?? []].slice(0, REMEMBERED));
+  // Votes in polls would displace the quick reactions.
+  if (!/\u20e3|🔟/u.test(emoji)) drawer.set('emoji:reactions', [emoji, ...drawer.get('emoji:reactions') ?? []].slice(0, REMEMBERED));
   return [{ target: entry.index, emoji: withTone(emoji, drawer.get('tone')), remove: false }];
 }
 

@@ -1,4 +1,5 @@
 /** The people who replied last in each thread, for the faces beside its number of replies. */
+import { batching } from './batching.js';
 import { PASSING } from './connection.js';
 
 /** @typedef {import('./client.js').Client} Client */
@@ -9,8 +10,7 @@ import { PASSING } from './connection.js';
  */
 
 const MOST_USERS = 3;
-/** The most threads in one request, and in memory. */
-const BATCH = 50;
+/** The most threads in memory. */
 const MOST_KEPT = 5000;
 /** The time until a failed request is repeated, in milliseconds. */
 const RETRY = 3000;
@@ -20,8 +20,7 @@ class Repliers {
   #known = new Map();
   /** The states of threads that were asked for. A list may show an older state than the conversation. @type {Set<string>} */
   #asked = new Set();
-  /** @type {Map<string, Root>} */
-  #wanted = new Map();
+  #collect = batching((/** @type {Map<string, Root>} */ roots) => this.#fetch(roots));
   #client;
 
   /** @param {Client} client */
@@ -69,14 +68,7 @@ class Repliers {
   #want(root, state) {
     if (this.#asked.has(state) || !this.#client.features.offers('repliers')) return;
     this.#asked.add(state);
-    if (!this.#wanted.size) queueMicrotask(() => this.#fetchWanted());
-    this.#wanted.set(state, root);
-  }
-
-  #fetchWanted() {
-    const wanted = [...this.#wanted];
-    this.#wanted.clear();
-    while (wanted.length) this.#fetch(new Map(wanted.splice(0, BATCH)));
+    this.#collect(state, root);
   }
 
   /** @param {Map<string, Root>} roots by their states @returns {Promise<void>} */

@@ -70,9 +70,9 @@ export class ThreadList extends PagedList {
 
   /** @param {Entry} root @returns {Line[]} */
   #repliesTo({ id, index }) {
-    const { store, user } = this.client;
+    const { store } = this.client;
     const conversation = store.get(id);
-    const progress = conversation.threads.get(index)?.unread ? new Progress(user, conversation, index) : undefined;
+    const progress = conversation.threads.get(index)?.unread ? new Progress(this.client, conversation, index) : undefined;
     const replies = this.linesOf((this.#latest.get(index)?.indices ?? []).map((reply) => ({ index: reply, at: reply })));
     return replies.map(({ entry, listing }) => ({ entry, listing: { ...listing, unread: !!progress?.isUnread(entry) } }));
   }

@@ -15,6 +15,7 @@ const KEYS = ['service', 'target', 'emoji', 'file', 'message', 'remind_at', 'rem
 export function undoOf(write, index) {
   const { service, target, emoji, remove } = write.request;
   if (isMessage(write)) return { service: 'delete', target: index };
+  if (service === 'schedule') return { service: 'unschedule', target: index };
   return target && SWITCHES.includes(service) ? { service, target, emoji, remove: !remove } : write.undo;
 }
 

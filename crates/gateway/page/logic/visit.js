@@ -56,7 +56,7 @@ export class Visit {
     this.#conversation = conversation;
     this.#feed = feed;
     this.#isRevisit = isRevisit;
-    this.#progress = new Progress(client.user, conversation, feed.thread);
+    this.#progress = new Progress(client, conversation, feed.thread);
     const { place } = this.#progress.counter;
     if (feed.isOld && isRevisit && feed.entries.some(({ index }) => index === place?.index)) this.start = place;
   }
@@ -207,7 +207,7 @@ export class Visit {
     const { index, asOf, reply_to, also_to_channel } = entry;
     const { thread } = this.#feed;
     if ((!also_to_channel && index !== thread) || this.#conversation.late.some((call) => call.index === index && call.at > asOf)) return false;
-    const other = new Progress(this.#client.user, this.#conversation, thread ? undefined : reply_to);
+    const other = new Progress(this.#client, this.#conversation, thread ? undefined : reply_to);
     // What was marked as unread is read only in its own place.
     return other.isUnread(entry) ? index > other.counter.marked : this.#progress.isUnread(entry);
   }
@@ -217,6 +217,6 @@ export class Visit {
     const [progress, conversation, { index }] = [this.#progress, this.#conversation, entry];
     if (!progress.counter.seen.has(index) || !progress.isUnread(entry) || progress.late.some((call) => call.index === index)) return false;
     // Only the counts tell whether the user follows a thread.
-    return isMention(entry, this.#client.user) || !isRoom(conversation) || (!!this.#feed.thread && index <= conversation.counted);
+    return isMention(entry, this.#client) || !isRoom(conversation) || (!!this.#feed.thread && index <= conversation.counted);
   }
 }

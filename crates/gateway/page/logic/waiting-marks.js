@@ -30,13 +30,14 @@ export function detailsOfMark(conversation, thread) {
 
 /**
  * The messages that become unread with a mark, as far as the page has them.
- * @param {import('./store.js').Store} store @param {Entry} marked @returns {import('./unread.js').Item[]}
+ * @param {import('./client.js').Client} client @param {Entry} marked @returns {import('./unread.js').Item[]}
  */
-export function messagesFrom(store, marked) {
+export function messagesFrom(client, marked) {
+  const { store } = client;
   const thread = threadOf(marked);
   const feed = store.feedsOf(store.get(marked.id)).find((one) => one.thread === thread && !one.pinned);
   const later = (feed?.entries ?? []).filter((entry) => entry.index > marked.index && !entry.own && !entry.service && hasContent(entry));
-  return [marked, ...later.slice(-MOST)].map((entry) => ({ index: entry.index, thread, mention: isMention(entry, store.user) }));
+  return [marked, ...later.slice(-MOST)].map((entry) => ({ index: entry.index, thread, mention: isMention(entry, client) }));
 }
 
 /** Replaces the marks that a conversation's counts show. @param {Conversation} conversation @param {Write[]} old @param {Write[]} marks */

@@ -6,7 +6,7 @@ import { t } from '../settings.js';
  * @param {string} label @param {HTMLElement} control @param {string | HTMLElement} [hint]
  */
 export function field(label, control, hint) {
-  const input = control.matches('input, select') ? control : control.querySelector('input');
+  const input = control.matches('input, select, textarea') ? control : control.querySelector('input');
   const id = `field-${input?.getAttribute('name')}`;
   if (input) input.id = id;
   if (hint) input?.setAttribute('aria-describedby', `${id}-hint`);

@@ -5,10 +5,15 @@ import audit from './audit/en.js';
 import bots from './bots/en.js';
 import customEmoji from './emoji/en.js';
 import files from './files/en.js';
+import handles from './handles/en.js';
 import logins from './logins/en.js';
+import mail from './mail/en.js';
 import notifications from './notifications/en.js';
+import polls from './polls/en.js';
+import previews from './previews/en.js';
 import reading from './reading/en.js';
 import retention from './retention/en.js';
+import scheduled from './scheduled/en.js';
 import search from './search/en.js';
 import sso from './sso/en.js';
 import team from './team/en.js';
@@ -36,6 +41,9 @@ const keepsTrying = 'I keep trying; what you write will be sent afterwards.';
 const errors = {
   ...tokens.factor.refusals,
   ...bots.refusals,
+  ...handles.refusals,
+  ...mail.refusals,
+  ...scheduled.refusals,
   ...logins.refusals,
   ...setup.refusals,
   ...waiting.refusals,
@@ -100,6 +108,11 @@ export default {
   team,
   tokens,
   bots,
+  handles,
+  mail,
+  polls,
+  previews,
+  scheduled,
   files,
   notifications,
   sso,

@@ -5,10 +5,15 @@ import audit from './audit/pt-BR.js';
 import bots from './bots/pt-BR.js';
 import customEmoji from './emoji/pt-BR.js';
 import files from './files/pt-BR.js';
+import handles from './handles/pt-BR.js';
 import logins from './logins/pt-BR.js';
+import mail from './mail/pt-BR.js';
 import notifications from './notifications/pt-BR.js';
+import polls from './polls/pt-BR.js';
+import previews from './previews/pt-BR.js';
 import reading from './reading/pt-BR.js';
 import retention from './retention/pt-BR.js';
+import scheduled from './scheduled/pt-BR.js';
 import search from './search/pt-BR.js';
 import sso from './sso/pt-BR.js';
 import team from './team/pt-BR.js';
@@ -36,6 +41,9 @@ const keepsTrying = 'Continuo tentando; o que você escrever é enviado depois.'
 const errors = {
   ...tokens.factor.refusals,
   ...bots.refusals,
+  ...handles.refusals,
+  ...mail.refusals,
+  ...scheduled.refusals,
   ...logins.refusals,
   ...setup.refusals,
   ...waiting.refusals,
@@ -98,6 +106,11 @@ export default {
   team,
   tokens,
   bots,
+  handles,
+  mail,
+  polls,
+  previews,
+  scheduled,
   files,
   notifications,
   sso,

@@ -6,6 +6,7 @@ import { t } from '../../settings.js';
 import { complaint } from '../complaint.js';
 import { endText, GuestOptions } from '../guests.js';
 import { whyNoInvitation } from '../invitations-page.js';
+import { mailInvitationsLink } from '../mail/invitations.js';
 import { NamedInvitations } from '../named-invitations.js';
 import { momentText } from '../page.js';
 import { linkField, loopbackNotice } from '../sharing.js';
@@ -52,6 +53,7 @@ class Links extends View {
       notice && keep('notice', notice),
       section({ title: texts.linkTitle, hint: texts.linkHint },
         keep('link', this.#linkForm()),
+        mailInvitationsLink(client),
         section({ title: texts.open, level: 'h3' }, h('p', { class: 'hint', role: 'status' }, this.#note), h('ul', { class: 'links' }, links))),
       section({ title: texts.namedTitle, hint: texts.namedHint },
         keep('named', this.#namedForm()),

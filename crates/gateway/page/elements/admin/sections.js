@@ -3,6 +3,7 @@ import { badge } from '../../parts/row.js';
 import { AUDIT, CLUSTER, INVITATIONS } from '../../route.js';
 import { t } from '../../settings.js';
 import { auditSection } from '../audit-page.js';
+import { mailSection } from '../mail/admin.js';
 import { channelsSection } from './channels.js';
 import { healthSection } from './health.js';
 import { invitationsSection } from './invitations.js';
@@ -43,6 +44,7 @@ export const SECTIONS = [
   { path: 'equipe', title: titles.team, symbol: 'team', create: teamSection, needs: 'team' },
   { path: 'pessoas', title: titles.people, symbol: 'people', create: peopleSection, mark: waitingLogins },
   { path: 'convites', title: titles.invitations, symbol: 'personAdd', create: invitationsSection, formerly: INVITATIONS },
+  { path: 'email', title: t.mail.title, symbol: 'mail', create: mailSection, needs: 'mail_status' },
   { path: 'canais', title: titles.channels, symbol: 'hash', create: channelsSection },
   { path: 'programas', title: titles.programs, symbol: 'bot', create: programsSection, needs: 'tokens' },
   { path: 'seguranca', title: titles.security, symbol: 'key', create: securitySection },

@@ -1,3 +1,4 @@
+import { batching } from '../batching.js';
 import { PASSING } from '../connection.js';
 import { pause } from '../waits.js';
 
@@ -18,8 +19,7 @@ import { pause } from '../waits.js';
  * @property {boolean} [isAsked]
  */
 
-/** The most messages in one request, and in memory. */
-const BATCH = 50;
+/** The most messages in memory. */
 const MOST_KEPT = 2000;
 /** A bot updates a message with an edit and then new controls. The old ones stay this long, so that the row keeps its height. In milliseconds. */
 const BETWEEN = 600;
@@ -41,8 +41,7 @@ export function blocksOf(controls) {
 export class MessageControls {
   /** By the message's index, the most recently used last. @type {Map<number, Known>} */
   #known = new Map();
-  /** @type {Map<number, Known>} */
-  #wanted = new Map();
+  #collect = batching((/** @type {Map<number, Known>} */ batch) => this.#fetch(batch));
   #client;
 
   /** @param {import('../client.js').Client} client */
@@ -99,14 +98,7 @@ export class MessageControls {
   /** Collects the messages of one redraw. @param {number} index @param {Known} known */
   #want(index, known) {
     known.isAsked = true;
-    if (!this.#wanted.size) queueMicrotask(() => this.#fetchWanted());
-    this.#wanted.set(index, known);
-  }
-
-  #fetchWanted() {
-    const wanted = [...this.#wanted];
-    this.#wanted.clear();
-    while (wanted.length) this.#fetch(new Map(wanted.splice(0, BATCH)));
+    this.#collect(index, known);
   }
 
   /** What this leaves outdated, the next redraw asks for again. @param {Map<number, Known>} batch @returns {Promise<void>} */

@@ -171,7 +171,7 @@ export class DeviceCopy {
         else if (conversation && this.#mayErase(conversation, event)) this.#renew(conversation);
         break;
       case 'message':
-        if (conversation && this.#isWritable && (!isRoom(conversation) || event.mentions?.includes(user))) this.#recent.call(conversation);
+        if (conversation && this.#isWritable && (!isRoom(conversation) || this.#client.handles.callsUser(event.mentions))) this.#recent.call(conversation);
         break;
     }
     if (this.#isCaughtUp && connection.state === 'online') this.#heardAt = Date.now();

@@ -51,7 +51,7 @@ export default {
   hours: {
     title: 'Working hours',
     open: 'Set working hours',
-    hint: 'Outside these hours, only your reminders notify you. New messages are still marked. The hours may run past midnight.',
+    hint: 'Outside these hours, only your reminders notify you. New messages are still marked, and people who write to you see when your hours begin. The hours may run past midnight.',
     always: 'You are notified at any hour.',
     only: (hours) => `You are notified only during your working hours: ${hours}.`,
     days: 'Days',

@@ -58,7 +58,7 @@ export default {
   hours: {
     title: 'Horário de trabalho',
     open: 'Definir o horário de trabalho',
-    hint: 'Fora deste horário, só os seus lembretes notificam. As mensagens novas continuam marcadas. O horário pode passar da meia-noite.',
+    hint: 'Fora deste horário, só os seus lembretes notificam. As mensagens novas continuam marcadas, e quem escreve para você vê quando seu horário começa. O horário pode passar da meia-noite.',
     always: 'Você recebe notificações a qualquer hora.',
     /** @param {string} hours */
     only: (hours) => `Você só recebe notificações no seu horário de trabalho: ${hours}.`,

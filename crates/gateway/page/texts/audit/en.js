@@ -50,6 +50,8 @@ export default {
     remove_default: ['Default channel removed', ({ channel }) => `took ${channel} out of the default channels`],
     restrict_posting: ['Posting restricted', ({ channel }) => `chose who can post in ${channel}`],
     open_posting: ['Posting opened', ({ channel }) => `let everybody post in ${channel}`],
+    set_handle: ['Handle set', ({ channel }) => `set the handle of ${channel}`],
+    remove_handle: ['Handle removed', ({ channel }) => `removed the handle of ${channel}`],
     retention: ['Retention changed', ({ channel, days }) => `set the retention of ${channel || 'the chat'} to ${age(days)}`],
     create_bot: ['Bot created', ({ user }) => `created the bot ${user}`],
     create_token: ['Token created', ({ user }) => `created a token${user && ` for ${user}`}`],

@@ -58,6 +58,8 @@ export default {
     remove_default: ['Canal padrão retirado', ({ channel }) => `tirou ${channel} dos canais padrão`],
     restrict_posting: ['Publicação restrita', ({ channel }) => `escolheu quem pode publicar em ${channel}`],
     open_posting: ['Publicação liberada', ({ channel }) => `deixou todo mundo publicar em ${channel}`],
+    set_handle: ['Nome para menções definido', ({ channel }) => `definiu o nome para menções de ${channel}`],
+    remove_handle: ['Nome para menções removido', ({ channel }) => `removeu o nome para menções de ${channel}`],
     retention: ['Retenção alterada', ({ channel, days }) => `mudou a retenção de ${channel || 'todo o chat'}: ${age(days)}`],
     create_bot: ['Bot criado', ({ user }) => `criou o bot ${user}`],
     create_token: ['Token criado', ({ user }) => `criou um token${user && ` para ${user}`}`],

@@ -26,6 +26,7 @@ export default {
     disk_full: ({ servidor }) => `The disk of ${servidor} is full, so it stores nothing: make room or enlarge it.`,
     disk_fills_up: ({ servidor }) => `The disk of ${servidor} is nearly full: make room or enlarge it.`,
     rehearsal: () => 'This chat is the rehearsal of a restore, and sends no notifications: if it replaces the original, run `papo promote`.',
+    mail: ({ reason }) => `Mails are not getting out (“${reason}”): check the mail server, and send a test mail under E-mail.`,
     no_key: () => 'Without an operator’s key, the archive cannot be seen: run `papo status` with `--keys`.',
   },
   flaws: {

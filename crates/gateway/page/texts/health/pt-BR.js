@@ -20,6 +20,7 @@ const problems = {
   disk_full: ({ servidor }) => `O disco de ${servidor} está cheio e não grava mais nada: libere espaço ou aumente-o.`,
   disk_fills_up: ({ servidor }) => `O disco de ${servidor} está quase cheio: libere espaço ou aumente-o.`,
   rehearsal: () => 'Este chat é um ensaio de restauração e não envia notificações: se ele substitui o original, rode `papo promote`.',
+  mail: ({ reason }) => `Os e-mails não estão saindo (“${reason}”): verifique o servidor de e-mail e envie um teste em E-mail.`,
   no_key: () => 'Sem a chave de operador, o arquivamento não pode ser visto: rode `papo status` com `--keys`.',
 };
 

@@ -84,6 +84,7 @@ export default {
     endSessions: 'End all sessions',
     resetFactor: 'Reset the second factor',
     readmit: 'Reactivate',
+    mailInvitation: 'Invite by e-mail',
     claim: 'Link for the first login',
     makeGuest: 'Make guest',
     guestUntil: 'Change the end date',

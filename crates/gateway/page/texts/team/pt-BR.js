@@ -100,6 +100,7 @@ export default {
     endSessions: 'Encerrar todas as sessões',
     resetFactor: 'Redefinir a verificação em duas etapas',
     readmit: 'Reativar',
+    mailInvitation: 'Convidar por e-mail',
     claim: 'Link para o primeiro acesso',
     makeGuest: 'Tornar convidado',
     guestUntil: 'Alterar a data final',

@@ -36,6 +36,7 @@ export default {
   },
   commands: {
     call: ['/call', 'Start a call'],
+    poll: ['/poll', 'Create a poll'],
     message: ['/msg', 'Write to somebody in private'],
     search: ['/search', 'Search all messages'],
     join: ['/join', 'Join a channel'],

@@ -37,6 +37,7 @@ export default {
   },
   commands: {
     call: ['/chamada', 'Iniciar uma chamada'],
+    poll: ['/enquete', 'Criar uma enquete'],
     message: ['/msg', 'Escrever em particular'],
     search: ['/buscar', 'Buscar em todas as mensagens'],
     join: ['/entrar', 'Entrar em um canal'],

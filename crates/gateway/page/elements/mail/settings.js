@@ -1,0 +1,62 @@
+/** The user's own choices about e-mail. */
+import { button, h } from '../../dom.js';
+import { isolate } from '../../logic/names.js';
+import { ask } from '../../parts/ask.js';
+import { openDialog } from '../../parts/dialog.js';
+import { field, section } from '../../parts/forms.js';
+import { checkbox, passwordInput } from '../../parts/inputs.js';
+import { askSession } from '../../session.js';
+import { t } from '../../settings.js';
+import { withCode } from '../code.js';
+import { explain } from '../complaint.js';
+import { Saver } from '../notification-parts.js';
+import { View } from '../view.js';
+import { mailLanguage } from './language.js';
+
+const texts = t.mail.own;
+
+/** @returns {Promise<void>} */
+async function requestAddress() {
+  const email = h('input', { name: 'address', type: 'email', required: true, maxLength: 254, autocomplete: 'email', autofocus: true });
+  const password = passwordInput();
+  const request = () => withCode((code) => askSession('request_email', { email: email.value, password: password.value, language: mailLanguage, code }))
+    .catch(explain({ wrong_password: t.settings.wrongPassword, bad_request: t.mail.invalid }));
+  const fields = [field(t.accounts.email.label, email), field(t.settings.currentPassword, password)];
+  if (!(await ask({ title: t.accounts.email.label, text: texts.requestText, action: t.mail.forgotten.send }, fields, request).isDone)) return;
+  openDialog({ title: texts.requested, kind: 'small' }, h('p', null, texts.requestedText(isolate(email.value))));
+}
+
+/** The button with which users set their own address, if they may. @param {import('../../logic/client.js').Client} client @returns {HTMLElement | false} */
+export function addressButton({ mail: { state } }) {
+  return !!state.enabled && !!state.may_choose && button(state.email ? texts.change : texts.add, requestAddress, '', { name: 'request-email' });
+}
+
+/** Turns the mails about unread messages on and off. */
+export class UnreadMailControl extends View {
+  /** @type {Saver} */
+  #saver = new Saver(this);
+  /** What is being saved. */
+  #wanted = false;
+
+  build() {
+    this.client.mail.refresh();
+  }
+
+  render() {
+    const { client } = this;
+    const { enabled, email, unread, may_choose } = client.mail.state;
+    if (!enabled) return [];
+    const checked = this.#saver.isBusy ? this.#wanted : unread;
+    const onchange = () => {
+      this.#wanted = !checked;
+      this.#saver.save(client.mail.choose({ unread: !checked }));
+    };
+    const hint = email ? texts.goesTo(isolate(email)) : may_choose ? texts.noAddress : texts.askAdmin;
+    return [section({ title: t.mail.title, hint, level: 'h3' },
+      checkbox(h('input', { type: 'checkbox', name: 'unread-mail', checked, onchange }), texts.unread, texts.unreadHint),
+      !email && addressButton(client),
+      this.#saver.render())];
+  }
+}
+
+customElements.define('papo-unread-mail', UnreadMailControl);

@@ -1,0 +1,42 @@
+/** Creating and editing a poll. */
+import { button, h } from '../../dom.js';
+import { flawOf, withoutControls } from '../../logic/outgoing.js';
+import { optionsIn, readPollCommand } from '../../logic/polls/command.js';
+import { changesVotes, NUMBERS, pollText } from '../../logic/polls/poll.js';
+import { confirm, openDialog } from '../../parts/dialog.js';
+import { field, form } from '../../parts/forms.js';
+import { t } from '../../settings.js';
+import { complaint } from '../complaint.js';
+
+/** Sends a text, and returns whether it did. @typedef {(text: string) => Promise<boolean>} Post */
+
+const texts = t.polls;
+
+/** Throws what the user must correct. @param {string} question @param {string[]} options @returns {string} */
+function checkedText(question, options) {
+  if (!question) throw complaint(texts.needsQuestion);
+  if (options.length < 2 || options.length > NUMBERS.length) throw complaint(texts.needsOptions);
+  const text = withoutControls(pollText(question, options));
+  const flaw = flawOf(text);
+  if (flaw && 'excess' in flaw) throw complaint(t.writing.tooLong(flaw.excess));
+  return text;
+}
+
+/** Posts what follows `/poll`. A form asks for what is missing. @param {string} typed @param {Post} post @returns {Promise<boolean>} whether it was posted */
+export async function createPoll(typed, post) {
+  const { question, options, stray } = readPollCommand(typed);
+  if (stray) throw complaint(texts.stray(stray));
+  if (options.length > 1) return post(checkedText(question, options));
+
+  const asked = h('input', { name: 'question', value: question, required: true, dir: 'auto', autocomplete: 'off', autofocus: !question });
+  const offered = h('textarea', { name: 'options', class: 'lines-input', value: options.join('\n'), required: true, rows: 5, dir: 'auto', autofocus: !!question });
+  const submit = async () => {
+    if (await post(checkedText(asked.value.trim(), optionsIn(offered.value)))) dialog.close('done');
+  };
+  const dialog = openDialog({ title: texts.create, kind: 'small' }, form(submit, field(texts.question, asked), field(texts.options, offered, texts.hint),
+    h('div', { class: 'buttons' }, button(t.cancel, () => dialog.close()), h('button', { class: 'primary' }, t.composer.send))));
+  return new Promise((resolve) => dialog.addEventListener('close', () => resolve(dialog.returnValue === 'done')));
+}
+
+/** Asks before an edit gives votes another meaning. @param {import('../../logic/entry.js').Entry} entry @param {string} text @returns {Promise<boolean>} */
+export const confirmPollEdit = async (entry, text) => !changesVotes(entry, text) || confirm({ title: texts.editTitle, text: texts.editText, action: t.save });

@@ -1,0 +1,121 @@
+/** The list of the user's scheduled messages, and what leads to it from every screen. */
+import { button, h, icon, reconcile } from '../../dom.js';
+import { summaryOf } from '../../logic/files/display.js';
+import { isolate } from '../../logic/names.js';
+import { labelOf } from '../../logic/store.js';
+import { confirm, openDialog } from '../../parts/dialog.js';
+import { badge, row } from '../../parts/row.js';
+import { routeTo } from '../../route.js';
+import { t } from '../../settings.js';
+import { clockVersion } from '../../time.js';
+import { explain } from '../complaint.js';
+import { emptyState } from '../page.js';
+import { copySource } from '../source.js';
+import { View } from '../view.js';
+import { editScheduled, explainChange } from './editor.js';
+import { whenText } from './time-choice.js';
+
+/** @typedef {import('../../logic/client.js').Client} Client */
+/** @typedef {import('../../logic/scheduled/messages.js').Scheduled} Scheduled */
+
+const texts = t.scheduled;
+
+/** @param {string} reason @returns {string} */
+const whyReturned = (reason) => texts.reasons[reason] ?? t.errorText({ reason, description: texts.otherReason(reason) });
+
+/** @param {Scheduled} scheduled @returns {HTMLElement} */
+const excerptOf = ({ message, files }) => h('blockquote', { class: 'excerpt' }, h('p', { dir: 'auto' }, summaryOf(message, files)));
+
+/** Asks first, because the rows move under the pointer when one of them is sent. @param {Client} client @param {Scheduled} scheduled @returns {Promise<void>} */
+async function sendNow(client, scheduled) {
+  if (!(await confirm({ title: texts.nowTitle, action: texts.now, isSafe: true }, excerptOf(scheduled)))) return;
+  await client.scheduled.change(scheduled, { now: true }).catch(explainChange(scheduled));
+}
+
+/** @param {Client} client @param {Scheduled} scheduled @returns {Promise<void>} */
+async function withdraw(client, scheduled) {
+  if (!(await confirm({ title: texts.withdrawTitle, text: texts.withdrawText, action: texts.withdraw }, excerptOf(scheduled)))) return;
+  await client.scheduled.withdraw(scheduled).catch(explain({ no_such_message: texts.gone }));
+}
+
+/** @param {Client} client @param {Scheduled} scheduled @returns {HTMLElement} */
+function drawItem(client, scheduled) {
+  const { index, message, at, reply_to: thread, files = [], refused } = scheduled;
+  const conversation = client.scheduled.conversationOf(scheduled);
+  const place = thread ? t.waiting.inThread(labelOf(conversation)) : labelOf(conversation);
+  const id = `scheduled-${index}`;
+  /** @param {string} name @param {string} label @param {() => unknown} press */
+  const choice = (name, label, press) => button(label, press, '', { name, 'aria-describedby': id });
+  return h('li', { class: refused ? 'has-failed' : null },
+    icon(refused ? 'alert' : 'clock'),
+    h('div', { id },
+      h('p', { class: 'what' }, h('strong', null, whenText(at)), h('a', { class: 'name', href: routeTo(conversation.id, { thread }) }, place)),
+      message && h('p', { class: 'text-of', dir: 'auto' }, message),
+      files.length > 0 && h('p', { class: 'hint' }, summaryOf('', files)),
+      refused && h('p', { class: 'failure' }, whyReturned(refused))),
+    h('div', { class: 'waiting-choices' },
+      refused && message && choice('copy', t.content.copySource, () => copySource(client, { text: message })),
+      choice('change', texts.change, () => editScheduled(client, scheduled)),
+      choice('now', texts.now, () => client.attempt(sendNow(client, scheduled))),
+      choice('withdraw', texts.withdraw, () => client.attempt(withdraw(client, scheduled)))));
+}
+
+class ScheduledList extends View {
+  #list = h('ul', { class: 'waiting-list' });
+  #empty = emptyState('clock', texts.nothing);
+  #version = '';
+
+  build() {
+    this.tabIndex = -1;
+    this.replaceChildren(this.#list, this.#empty);
+    this.client.scheduled.refresh();
+  }
+
+  update() {
+    const { client } = this;
+    const { all } = client.scheduled;
+    const hadFocus = this.contains(document.activeElement);
+    const version = `${client.people.version} ${clockVersion()}`;
+    reconcile(this.#list, all, {
+      key: ({ index }) => String(index),
+      create: (one) => drawItem(client, one),
+      isSame: (one, before) => one === before && version === this.#version,
+    });
+    this.#version = version;
+    this.#empty.hidden = all.length > 0;
+    if (hadFocus && !this.contains(document.activeElement)) this.focus();
+  }
+}
+
+/** @param {Client} client */
+const openList = (client) => openDialog({ title: texts.title }, Object.assign(new ScheduledList(), { client }));
+
+/** @param {Client} client @returns {HTMLElement} */
+export const listButton = (client) => button(texts.show, () => openList(client), 'link', { name: 'show-scheduled', 'aria-haspopup': 'dialog' });
+
+/** The sidebar's row, while there are any. @param {Client} client @returns {HTMLElement | false} */
+export function scheduledRow(client) {
+  const { all, returned } = client.scheduled;
+  const end = badge(all.length, returned.length > 0, String(all.length));
+  return all.length > 0 && row({ symbol: 'clock', title: texts.place, end, press: () => openList(client) }, { name: 'scheduled', 'aria-haspopup': 'dialog' });
+}
+
+/** A bar that stays above every screen until the user has dealt with the returned messages. */
+export class ReturnedBar extends View {
+  build() {
+    this.setAttribute('role', 'status');
+  }
+
+  render() {
+    const { client } = this;
+    const { returned } = client.scheduled;
+    const [first] = returned;
+    if (!first?.refused) return [];
+    const place = isolate(labelOf(client.scheduled.conversationOf(first)));
+    const sentence = returned.length > 1 ? texts.returnedMany(returned.length) : `${texts.returned(place)} ${whyReturned(first.refused)}`;
+    return [icon('alert'), h('span', null, sentence, ' ', listButton(client))];
+  }
+}
+
+customElements.define('papo-scheduled', ScheduledList);
+customElements.define('papo-returned', ReturnedBar);

@@ -1,0 +1,26 @@
+export default {
+  title: 'Nome para menções',
+  none: 'Um nome como @designers, que chama os membros deste canal.',
+  /** @param {string} handle */
+  calls: (handle) => `${handle} chama os membros deste canal.`,
+  set: 'Definir',
+  change: 'Alterar',
+  text: 'Em qualquer conversa, ele avisa os membros deste canal que também estão nela.',
+  hint: 'Uma palavra, como designers.',
+  removeHint: 'Deixe vazio para remover o nome.',
+  visible: 'Este canal é privado, mas todos os colegas veem este nome e podem usá-lo. Eles não veem o canal nem os membros.',
+  invalid: 'Use uma só palavra, como designers. As que chamam todo mundo, como todos e aqui, já estão em uso.',
+  team: 'Os membros de um canal privado',
+  /** @param {number} n */
+  members: (n) => (n === 1 ? '1 membro' : `${n.toLocaleString('pt-BR')} membros`),
+  callTitle: 'Avisar tanta gente?',
+  /** @param {string} handles @param {number} n */
+  callText: (handles, n) => `Com ${handles}, esta mensagem chama até ${n.toLocaleString('pt-BR')} pessoas.`,
+  more: 'Outras pessoas também não receberam notificação.',
+  /** @param {string} name @param {string} handle */
+  outside: (name, handle) => `${name} faz parte de ${handle}, mas não está nesta conversa, e não recebeu notificação.`,
+  refusals: {
+    handle_taken: 'Uma conta ou outro canal já usa este nome.',
+    too_many_handles: 'Já há 1.000 canais com um nome para menções. Remova algum antes.',
+  },
+};

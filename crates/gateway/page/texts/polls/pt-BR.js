@@ -1,0 +1,17 @@
+export default {
+  create: 'Criar uma enquete',
+  question: 'Pergunta',
+  options: 'Opções, uma por linha',
+  hint: 'Todos veem quem votou, e podem escolher várias opções.',
+  needsQuestion: 'Uma enquete precisa de uma pergunta.',
+  needsOptions: 'Uma enquete tem de 2 a 10 opções.',
+  /** @param {string} words */
+  stray: (words) => `“${words}” está fora das aspas. Aqui as enquetes nunca são anônimas, e não têm limite de votos.`,
+  /** @param {number} n */
+  votes: (n) => (n === 1 ? '1 voto' : `${n.toLocaleString('pt-BR')} votos`),
+  /** @param {number} n */
+  voted: (n) => (n === 1 ? '1 pessoa votou' : `${n.toLocaleString('pt-BR')} pessoas votaram`),
+  noVotes: 'Ainda sem votos. Todos veem quem vota.',
+  editTitle: 'Alterar opções que já têm votos?',
+  editText: 'Cada voto fica com o seu número, e passa a valer para o que você escrever ali.',
+};

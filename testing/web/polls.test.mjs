@@ -1,0 +1,45 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { readPollCommand } from '../../crates/gateway/page/logic/polls/command.js';
+import { changesVotes, NUMBERS, pollOf, pollText, votersOf, withoutVotes } from '../../crates/gateway/page/logic/polls/poll.js';
+import { withReaction } from '../../crates/gateway/page/logic/reactions.js';
+import { randomTexts } from './random-texts.mjs';
+
+const text = pollText('Lunch?', ['Pizza', 'Sushi']);
+const labels = (message) => pollOf(message)?.options.map(({ words }) => words.join(''));
+
+test('the command takes quotes of any kind, or lines', () => {
+  for (const typed of ['"Lunch?" "Pizza" "Sushi"', '“Lunch?” ”Pizza", „Sushi“', '"Lunch?"\n"Pizza"\n"Sushi"', 'Lunch?\n- Pizza\n\n2. Sushi']) {
+    assert.deepEqual(readPollCommand(typed), { question: 'Lunch?', options: ['Pizza', 'Sushi'], stray: '' }, typed);
+  }
+  assert.equal(readPollCommand('"Lunch?" "Pizza" "Sushi" anonymous').stray, 'anonymous');
+  assert.equal(readPollCommand('"Dune" or not?\nYes\nNo').question, '"Dune" or not?');
+  assert.deepEqual(readPollCommand(''), { question: '', options: [], stray: '' });
+});
+
+test('a list is no poll without the mark, with a gap, or with a line after it', () => {
+  for (const other of [text.slice(3), '📊 Sales\n1. North\n2. South', text.replace('2', '3'), `${text}\nand more`, pollText('Lunch?', ['Pizza'])]) {
+    assert.equal(pollOf({ text: other }), undefined, other);
+  }
+  assert.deepEqual(labels({ text: text.replaceAll('\ufe0f', '').replace('\n', '\n\n') }), ['Pizza', 'Sushi']);
+});
+
+test('variants of a number are one vote, and only a change of a voted option is warned of', () => {
+  const given = [[NUMBERS[0], 'ana'], ['1\u20e3', 'ana'], ['1\u20e3', 'bia'], [NUMBERS[2], 'bia']];
+  const entry = given.reduce((before, [emoji, user]) => withReaction(before, emoji, user, true), { text });
+  assert.deepEqual(votersOf(entry, NUMBERS[0]), ['ana', 'bia']);
+  assert.deepEqual(withoutVotes(entry, pollOf(entry)).reaction_groups.map(({ emoji }) => emoji), [NUMBERS[2]]);
+  const edits = [pollText('Lunch?', ['Sushi', 'Pizza']), 'never mind', pollText('Lunch today?', ['Pizza', 'Soup'])];
+  assert.deepEqual(edits.map((edit) => changesVotes(entry, edit)), [true, true, false]);
+});
+
+test('whatever the command reads comes back from its text', () => {
+  let polls = 0;
+  for (const typed of randomTexts(['"', '” “', '\n', ' ', 'a', '- ', '*', '📊', NUMBERS[1], '\ud83d', ','])) {
+    const { question, options } = readPollCommand(typed);
+    const isPoll = options.length >= 2 && options.length <= 10;
+    assert.deepEqual(labels({ text: pollText(question, options) }), isPoll ? options : undefined, JSON.stringify(typed));
+    polls += isPoll;
+  }
+  assert.ok(polls > 100);
+});

@@ -1,0 +1,51 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { inspect, inspectInBothSizes } from '../inspect.mjs';
+import { Account } from '../live/account.mjs';
+import { go, join, PHONE, say } from '../people.mjs';
+import { comeBack, conclude, gone, meet, message, openDetails } from '../stage.mjs';
+
+test('a handle is set, completed and removed, and calls only the members of its channel', async (context) => {
+  const [lead, ...others] = await Promise.all(Array.from({ length: 11 }, (_, n) => Account.register(`Artista ${n}`)));
+  const channel = 'ateliê';
+  await lead.ask('channel', { channel, private: true });
+  for (const { user } of others) await lead.ask('invite', { channel, user });
+  const owner = await comeBack(context, lead.user, { locale: 'en' });
+  const member = await comeBack(context, others[0].user, PHONE);
+  await join(owner, channel);
+  await openDetails(owner, 'settings');
+  await owner.click('[name=edit-handle]');
+  await owner.fill('[name=handle]', 'all');
+  await owner.keyboard.press('Enter');
+  await owner.waitForSelector('dialog:has(.warning) .error:has-text("Use one word")');
+  await inspectInBothSizes(owner, 'handles-setting');
+  await owner.fill('[name=handle]', '@ilustra');
+  await conclude(owner);
+  await owner.waitForSelector('papo-conversation-settings :text("@ilustra calls")');
+  await owner.keyboard.press('Escape');
+  await say(owner, '@ilustra everybody');
+  await owner.click('dialog:has-text("up to 11 people") :text("Cancel")');
+  await gone(owner, 'dialog');
+
+  await meet('vernissage', owner, member);
+  await go(member, '#/');
+  await owner.type('textarea', '@ilus');
+  await owner.waitForSelector('.suggestions :text("11 members")');
+  await owner.keyboard.press('Tab');
+  await owner.keyboard.type('a poster?\n');
+  await owner.waitForSelector('.uncalled :text("belongs to @ilustra")');
+  await inspect(owner, 'handles-uncalled');
+  await member.tap('papo-sidebar a[title=vernissage]:has(.badge.calls)');
+  await member.waitForSelector(`${message('a poster?')}.calls mark:text("@ilustra"):not([data-person])`);
+  await inspect(member, 'handles-called');
+  await others[0].ask('leave', { channel });
+  await member.waitForSelector(`${message('a poster?')}:not(.calls) span.mention`);
+
+  await join(owner, channel);
+  await openDetails(owner, 'settings');
+  await owner.click('[name=edit-handle]');
+  await owner.fill('[name=handle]', '');
+  await conclude(owner);
+  await owner.waitForSelector('[name=edit-handle]:text("Set")');
+  assert.deepEqual((await lead.ask('handles')).handles, []);
+});
