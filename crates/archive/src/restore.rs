@@ -9,7 +9,7 @@ mod uploads;
 use std::collections::{BTreeMap, BTreeSet};
 
 use papo_core::chat::consequences::Ruling;
-use papo_core::chat::{ApplyResult, ChatState, FileId, HistoryDigest, Outcome};
+use papo_core::chat::{ApplyResult, ChatState, FileId, HistoryDigest, Operation, Outcome};
 use papo_core::clock::WallTime;
 use papo_core::log::{Blob, ClusterId, Entry, ErasableData, Index};
 
@@ -356,5 +356,8 @@ fn concerns_only_later(entry: &Entry, result: &ApplyResult, last: Index) -> bool
     let only_replaces =
         matches!(&effects.decisions[..], [only] if only.ruling == Ruling::Set && !effects.is_confidential);
     let oldest_erased = result.erasures().map(|erased| erased.index()).min().filter(|_| only_replaces);
-    oldest_erased.or(operation.handler().target_entry()).is_some_and(|index| index > last)
+    // A scheduled message is no target, because it is in no conversation.
+    let is_scheduled = matches!(operation, Operation::ScheduleMessage(_) | Operation::Unschedule(_));
+    let ended = effects.decisions.first().filter(|_| is_scheduled).and_then(|it| it.thing.entry);
+    oldest_erased.or(ended).or(operation.handler().target_entry()).is_some_and(|index| index > last)
 }

@@ -261,7 +261,15 @@ mod tests {
             let since = ["sync", "people_changes", "bot_events"].contains(service).then_some(0);
             let request = json!({ "service": service, "person": "ana", "channel": "geral", "upto": 1, "since": since, "file": file, "offset": 0, "query": "", "targets": [1], "of": "a", "interaction": 1, "socket": 1, "bot": "ana", "message": "oi" });
             let asked = ask(&request.to_string()).ok().map(|(_, ask)| ask.service().as_str());
-            let refused = ["sync", "save_markers", "download", "greeting", "setup_link"];
+            let refused = [
+                "sync",
+                "save_markers",
+                "download",
+                "greeting",
+                "setup_link",
+                "forgot_password",
+                "stop_mail",
+            ];
             assert_eq!(asked, (!refused.contains(service)).then_some(*service));
         }
     }

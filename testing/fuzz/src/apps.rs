@@ -69,14 +69,14 @@ pub(crate) fn act(
     }
 }
 
-fn checked(service: &str, keys: &Value) -> Operation {
+pub(crate) fn checked(service: &str, keys: &Value) -> Operation {
     let mut operation = Operation::read(service, keys).expect("its keys").expect("an operation");
     operation.handler_mut().check(false).expect("its keys are valid");
     operation
 }
 
 /// A refusal is a result like any other here.
-fn write(chat: &mut MemoryChat, author: &str, service: &str, keys: &Value) -> Option<Index> {
+pub(crate) fn write(chat: &mut MemoryChat, author: &str, service: &str, keys: &Value) -> Option<Index> {
     chat.user(author)?;
     chat.write(author, true, checked(service, keys)).ok()
 }

@@ -1,5 +1,6 @@
 //! A chat in memory: the real rules, views and queries, without a replica or a disk.
 
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use papo_core::chat::operation::{ConversationRef, Field, Login, Requester, StartUpload, UploadChunk};
@@ -44,6 +45,8 @@ pub struct MemoryChat {
     pub time: WallTime,
     /// The monotonic time of the next query.
     pub now: Instant,
+    /// The channels whose handles [`MemoryChat::act`] has mentioned.
+    pub called_channels: BTreeSet<Index>,
 }
 
 impl MemoryChat {
@@ -54,8 +57,9 @@ impl MemoryChat {
 
     /// Founds a chat of that cluster version.
     pub fn of_version(cluster_version: u32, time: WallTime) -> Self {
-        let (state, tables, accepted, marks, live) = Default::default();
-        let mut chat = Self { state, tables, accepted, marks, live, time, now: Instant::ZERO };
+        let (state, tables, accepted, marks, live, called_channels) = Default::default();
+        let mut chat =
+            Self { state, tables, accepted, marks, live, time, now: Instant::ZERO, called_channels };
         // The ids of files depend on it, and a restored chat must not give those of its original.
         let cluster = ClusterId(time.as_nanos().cast_unsigned());
         let bootstrap = Bootstrap { cluster, voters: Vec::new(), session_key: vec![1], cluster_version };
@@ -256,7 +260,10 @@ impl MemoryChat {
         let common = ["publish", "message", "read", "join", "react", "edit"].repeat(4);
         let mut services = Operation::WIRE_NAMES.to_vec();
         services.retain(|service| !WITHOUT_AUTHOR.contains(service));
-        self.act_among(&[&services[..], &common, &["login", "invite", "channel"]].concat(), random);
+        self.act_among(
+            &[&services[..], &common, &["login", "invite", "channel", "handle", "schedule"]].concat(),
+            random,
+        );
     }
 
     /// The same, but only what decides whether messages are unread.
@@ -264,7 +271,7 @@ impl MemoryChat {
         let common =
             ["publish", "publish", "message", "read", "edit", "mark_read", "mark_unread", "follow"].repeat(4);
         let rare = ["delete", "join", "join", "leave", "notify", "group", "markers", "mark_all_read", "save"];
-        self.act_among(&[&common[..], &rare, &["mention"; 3]].concat(), random);
+        self.act_among(&[&common[..], &rare, &["mention"; 3], &["handle"]].concat(), random);
     }
 
     fn act_among(&mut self, services: &[&'static str], random: &mut fastrand::Rng) {
@@ -322,6 +329,17 @@ impl MemoryChat {
                 }
                 _ => {}
             }
+        }
+        if matches!(service, "publish" | "message" | "edit")
+            && random.u8(..3) == 0
+            && let Some(handle) = crate::everyday::any_handle(self, author)
+        {
+            let mentions = keys.entry("mentions").or_insert_with(|| json!([]));
+            mentions.as_array_mut().expect("a list").push(handle.into());
+        }
+        // A backup has no members of a deleted channel, so its calls would be the one thing that a restore lacks.
+        if service == "delete_channel" && crate::everyday::was_called(self, &channel) {
+            return;
         }
         if service == "device_copies" {
             keys.insert("off".to_owned(), json!(random.bool()));
@@ -381,6 +399,9 @@ impl MemoryChat {
         }
         if crate::apps::SERVICES.contains(&service) {
             return crate::apps::act(self, service, author, &channel, random);
+        }
+        if crate::everyday::SERVICES.contains(&service) {
+            return crate::everyday::act(self, service, author, &channel, random);
         }
         if service == "time_zone" {
             let zone = random.choice([Some("Asia/Tokyo"), Some("UTC"), None]);
@@ -476,6 +497,10 @@ impl MemoryChat {
     }
 
     fn may_be_mentioned(&self, user: &str, of: ConversationRef<'_>) -> bool {
+        let id = self.state.id_of(NameKind::User, &name(user));
+        if id.and_then(|id| self.state.channel_of_handle(id)).is_some() {
+            return true;
+        }
         self.state.user(&name(user)).is_some()
             && match of {
                 ConversationRef::Channel(channel) => {

@@ -16,6 +16,7 @@ mod apps;
 mod bomb;
 pub mod chat;
 mod corruption;
+mod everyday;
 mod golden;
 mod identities;
 mod marks;

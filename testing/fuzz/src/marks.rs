@@ -172,7 +172,7 @@ impl Marks {
             let by_default = self.is_private(place.0) || chat.notify_level(user, of) == NotifyLevel::All;
             if place.1.is_none_or(|root| *self.follows.get(&(root, user)).unwrap_or(&by_default)) {
                 self.flag(user, place, index);
-            } else if also_to_channel {
+            } else if also_to_channel && !self.messages[&index].mentions.contains_key(&user) {
                 self.flag(user, (place.0, None), index);
             }
         }
@@ -183,6 +183,27 @@ impl Marks {
         let (place, author, before) = (message.place, message.author, std::mem::take(&mut message.mentions));
         let since = |user| *before.get(user).unwrap_or(&at);
         message.mentions = users.iter().map(|user| (*user, since(user))).collect();
+        // A handle calls only when it is added, and makes nobody follow a thread.
+        let mut by_handle = Vec::new();
+        for handle in users {
+            let Some(team) = chat.channel_of_handle(*handle) else { continue };
+            for user in
+                members(chat, place.0).into_iter().filter(|it| *it != author && chat.is_member(*it, team))
+            {
+                if let Some(earlier) = before.get(&user) {
+                    message.mentions.insert(user, *earlier);
+                } else if !before.contains_key(handle) {
+                    message.mentions.insert(user, at);
+                    by_handle.push(user);
+                }
+            }
+        }
+        for user in by_handle {
+            let flag = self.flag(user, place, index);
+            if place.1.is_some() {
+                flag.ticked = 0;
+            }
+        }
         let called = if users.contains(&EVERYBODY) { members(chat, place.0) } else { users.to_vec() };
         for user in called.into_iter().filter(|user| *user != author && !before.contains_key(user)) {
             let flag = self.flag(user, place, index);

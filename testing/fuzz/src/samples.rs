@@ -6,7 +6,7 @@ use papo_core::chat::operation::{Extensions, Field, SendToChannel, StartUpload, 
 use papo_core::chat::query::{Query, QueryReply};
 use papo_core::chat::{
     CLUSTER_VERSION, ChatState, Expiry, FileId, FileLimits, FileUpkeep, ForkStep, Media, NameResolver,
-    Operation, Reservation, RestoreStep, Signal, SweptAccount, SweptBlock, Timeline,
+    Operation, Refusal, Reservation, RestoreStep, Signal, SweptAccount, SweptBlock, Timeline,
 };
 use papo_core::clock::{Lamport, WallTime};
 use papo_core::log::{Bootstrap, ClusterId, Entry, Index, Name, NameRef, Payload, RequestId, Salt};
@@ -41,8 +41,8 @@ pub fn operation(service: &str, channel: &str, user: &str, text: &str) -> Operat
     operation_at(Operation::introduced_in(service), service, channel, user, text)
 }
 
-/// Returns the keys of an operation for bots. Several of them mean something else in other operations.
-fn keys_of_app(service: &str, bot: &str, text: &str) -> Value {
+/// Returns the keys that only this operation has, or that mean something else in others.
+fn own_keys(service: &str, bot: &str, text: &str) -> Value {
     match service {
         "read_token" => json!({"bot": bot, "digest": "09".repeat(32)}),
         "controls" => {
@@ -58,6 +58,15 @@ fn keys_of_app(service: &str, bot: &str, text: &str) -> Value {
         "acknowledge" => json!({"interaction": 2}),
         "expire_interactions" | "heard" => json!({"upto": 2}),
         "listen" => json!({"keep_position": true}),
+        "handle" => json!({"handle": "equipe"}),
+        "schedule" => json!({"dst": null, "at": "2025-11-10T12:00:00.000000Z", "files": [FILE]}),
+        "return_scheduled" => json!({"writer": 7, "refusal": Refusal::Archived}),
+        "add_preview" => {
+            json!({"address": "https://example.org/obra", "description": "A planta nova", "revision": 2})
+        }
+        "mail_invitation" => json!({"user": null, "link_id": 7, "language": "pt"}),
+        "test_mail" | "request_email" | "mail_choices" => json!({"unread": false, "language": "en"}),
+        "mail_note" => json!({"happening": "sent", "people": [7], "entry": 2, "language": "pt"}),
         _ => json!({}),
     }
 }
@@ -103,7 +112,7 @@ pub fn operation_at(version: u32, service: &str, channel: &str, user: &str, text
             "guarded": true, "off": false, "key": service, "replaces": 2, "place": "/mnt/papo",
         }),
     ];
-    let own = keys_of_app(service, user, text);
+    let own = own_keys(service, user, text);
     let fields: Value = added[..version as usize]
         .iter()
         .chain([&own])
@@ -134,6 +143,7 @@ pub fn query(service: &str, channel: Option<&str>, user: &str, index: Index) -> 
         "file": FILE, "offset": index, "query": "orçamento from:bia", "utc_offset": -180, "targets": [index],
         "at": (service == "message_at").then_some("2025-11-03T21:14:07.123456Z"), "of": "pedido-1",
         "bot": user, "interaction": index, "socket": index, "release": true, "interactions_only": true, "channels": ["geral"], "ids": [ID],
+        "account": (service == "forgot_password").then_some(user), "language": "pt",
         "to": user, "id": (service == "show_ephemeral").then_some(7), "message": "Só para você", "controls": json!([control()]).to_string(),
     });
     let read = Query::read(service, keys).unwrap_or_else(|error| panic!("{service}: {error}"));
@@ -252,7 +262,24 @@ pub fn query_reply(service: &str, channel: &str, user: &str, text: &str, index: 
         }]}),
         "login_rules" => json!({"guarded": true, "off": true, "without_sign_on": 2}),
         "team" => json!({"name": text, "picture": FILE, "has_admin": true, "device_copies_off": true}),
-        "greeting" => json!({"empty": true, "team": text, "ended": "setup_ended"}),
+        "greeting" => json!({"empty": true, "team": text, "ended": "setup_ended", "resets": true}),
+        "handles" => {
+            json!({"handles": [{"handle": "equipe", "channel": channel, "members": 3, "joined": true}]})
+        }
+        "scheduled" => json!({"next": index, "messages": [{
+            "index": index, "channel": channel, "dst": user, "message": text, "at": time, "reply_to": 2, "also_to_channel": true,
+            "files": [file], "refused": "restored",
+        }]}),
+        "previews" => {
+            json!({"previews": [{"index": index, "address": "https://example.org/obra", "title": text, "description": text}]})
+        }
+        "own_mail" => {
+            json!({"enabled": true, "email": "ana@example.org", "unconfirmed": true, "may_choose": true, "unread": true, "language": "pt"})
+        }
+        "mail_status" => json!({
+            "enabled": true, "waiting": 2, "problem": text, "last_sent": time, "uninvited": 3, "without_address": 1,
+            "attempts": [{"index": index, "timestamp": time, "email": "ana@example.org", "test": true, "error": text}],
+        }),
         "setup_link" => json!({"invitation": "convite.7.c2Fs", "page_url": "https://papo.example"}),
         "refused_logins" => json!({"logins": [{
             "identity": "07", "timestamp": time, "reason": "unverified", "account": user, "email": "ana@example.org", "verified": false,
@@ -286,7 +313,7 @@ pub fn query_reply(service: &str, channel: &str, user: &str, text: &str, index: 
         "bot_status" => {
             json!({"socket_mode": true, "connected": true, "behind": 3, "more": true, "behind_since": time})
         }
-        "local_time" => json!({"time_zone": "America/Sao_Paulo"}),
+        "local_time" => json!({"time_zone": "America/Sao_Paulo", "off_until": time}),
         "message_at" => json!({"found": index, "link": "29-642b73c0a8a00", "timestamp": time}),
         "doubles" => {
             json!({"doubles": [{"user": user, "other": text, "reason": "name", "confirmed": true}], "total": 1})
@@ -357,6 +384,7 @@ pub fn signals(
         Signal::TeamChanged,
         interaction,
         ephemeral,
+        Signal::ScheduledChanged,
     ]
 }
 
@@ -470,6 +498,30 @@ fn with_bot(first: Index) -> impl Iterator<Item = (Option<Name>, RequestId, Payl
         let id = if author.is_some() { RequestId::Client } else { RequestId::Operator };
         (author.map(name), id(service.to_owned()), operation.into())
     })
+}
+
+/// Returns the scheduled messages, previews and mails that take effect. The first of these requests becomes the entry `first`.
+fn everyday(first: Index) -> impl Iterator<Item = (Option<Name>, RequestId, Payload)> {
+    let of_dora = ["schedule", "unschedule", "add_preview", "request_email", "confirm_email"]
+        .map(|it| (Some("dora"), it));
+    of_dora.into_iter().chain([(None, "mail_invitation"), (None, "test_mail")]).map(
+        move |(author, service)| {
+            let mut operation = operation(service, "Geral", "dora", "amanhã");
+            match &mut operation {
+                Operation::ScheduleMessage(it) => {
+                    it.0.target = None;
+                    it.0.also_to_channel = false;
+                    it.0.files.clear();
+                }
+                Operation::Unschedule(it) => it.target = first,
+                Operation::AddPreview(it) => it.0.revision = None,
+                Operation::MailInvitation(it) => it.link_id = None,
+                _ => {}
+            }
+            let id = if author.is_some() { RequestId::Client } else { RequestId::Operator };
+            (author.map(name), id(service.to_owned()), operation.into())
+        },
+    )
 }
 
 /// Returns every possible request: from operators, from users, and for users imported from another system.
@@ -591,6 +643,7 @@ pub fn write_requests(version: u32) -> Vec<WriteRequest> {
     let (mut last, mut all): (Vec<_>, Vec<_>) = all.chain(restored).chain(upkeep).partition(is_last);
     if version >= 4 {
         all.extend(with_bot((system(version).len() + all.len() + 1) as Index));
+        all.extend(everyday((system(version).len() + all.len() + 1) as Index));
     }
     last.reverse();
     let write_request = |((author, request_id, payload), number): ((Option<Name>, _, _), u8)| WriteRequest {

@@ -90,6 +90,29 @@ fn a_restore_to_an_earlier_time_names_the_texts_files_owners_and_links_that_retu
 }
 
 #[test]
+fn a_restore_to_an_earlier_time_names_the_scheduled_messages_and_handles_that_return() {
+    let mut world = World::new();
+    let begin = |world: &mut World, handle: &str| {
+        world.chat.must("ana", "handle", json!({"channel": "geral", "handle": handle}));
+        world.chat.must("bia", "schedule", json!({"channel": "geral", "message": "logo", "now": true}))
+    };
+    let earlier = begin(&mut world, "equipe");
+    let until = world.chat.time;
+    world.settle();
+    for target in [earlier, begin(&mut world, "plantao"), begin(&mut world, "turma")] {
+        world.chat.must("bia", "unschedule", json!({"target": target}));
+    }
+    world.settle();
+
+    let named: Vec<_> =
+        world.check(Some(until)).unwrap().withdrawals.into_iter().map(|(_, what)| what).collect();
+    assert_eq!(
+        named,
+        ["the handle of #geral was replaced or removed", "a scheduled message of bia was withdrawn"]
+    );
+}
+
+#[test]
 fn a_restore_to_an_earlier_time_names_the_access_that_it_gives_back() {
     let mut world = World::new();
     world.chat.must("ana", "hook", json!({"channel": "geral", "name": "alertas"}));

@@ -80,6 +80,7 @@ fn queries_about_markers_presence_and_files_go_to_the_coordinator() {
             "show_ephemeral",
             "bot_socket",
             "bot_status",
+            "mail_status",
             "file",
             "storage",
             "cluster",

@@ -73,7 +73,7 @@ fn texts(chat: &MemoryChat, state: &ChatState) -> Vec<String> {
             format!("{:?}", (it.endpoint, it.p256dh, it.auth, it.language, it.page, it.signing_key))
         }));
         seen.push(format!("{:?}", state.also_known_as(&name("ana lima")).collect::<Vec<_>>()));
-        for service in ["directory", "people", "invitations", "tokens", "commands"] {
+        for service in ["directory", "people", "invitations", "tokens", "commands", "handles", "own_mail"] {
             seen.push(format!("{:?}", reader.ask(user, service, json!({}))));
         }
         seen.extend(
@@ -235,7 +235,7 @@ fn the_layout_changes_only_with_the_version() {
     let found = (snapshot_of(&log).state[0], &hasher.finalize().to_hex()[..16]);
     assert_eq!(
         found,
-        (11, "1bcdf2ff7e70eda9"),
+        (12, "f7ff4e850a258f7c"),
         "if the state's fields have changed since the last release, raise VERSION in replica/snapshot.rs"
     );
 }

@@ -17,6 +17,7 @@ pub(crate) struct User {
     pub(crate) is_claimed: bool,
     pub(crate) is_bot: bool,
     pub(crate) is_restored_bot: bool,
+    pub(crate) is_handle: bool,
     /// The entry with which a person has first come under this name.
     pub(crate) arrived_at: Option<Index>,
     pub(crate) has_been_admin: bool,
@@ -59,6 +60,7 @@ impl User {
         }
         self.is_protected |= matches!(origin, Origin::SignOn | Origin::Provision | Origin::Bot);
         self.is_bot |= origin == Origin::Bot;
+        self.is_handle |= origin == Origin::Handle && !is_deleted(&self.name);
         self.is_restored_bot |= origin == Origin::Bot && logged.provenance.restored;
     }
 

@@ -135,7 +135,8 @@ impl Run<'_> {
                     Some(Link { name, since, is_made: false })
                 }
                 (_, None) if !self.here.moved.marks.contains_key(&id) => {
-                    let namesake = self.here.user(&person.name).map(|user| &user.name);
+                    let namesake =
+                        self.here.user(&person.name).filter(|user| !user.is_handle).map(|user| &user.name);
                     let address = person.email.as_ref().map(|email| email.to_ascii_lowercase());
                     if let Some(other) = address.and_then(|it| by_address.get(&it).copied()).or(namesake) {
                         let what = "people who get a new account, although one here has their name or address \
@@ -167,6 +168,9 @@ impl Run<'_> {
             match self.here.users.get(&key) {
                 // The same table may come again, and the name may be somebody else's by now.
                 _ if self.here.moved.mapped.contains(&id) && !self.here.moved.links.contains_key(&id) => {}
+                Some(user) if user.is_handle => {
+                    errors.push(format!("{account:?} is the handle of a channel, and no account"))
+                }
                 Some(user) if user.is_protected => {
                     mapped.insert(*person, Name { display: user.name.clone(), key });
                 }

@@ -103,7 +103,8 @@ impl fmt::Display for Report {
         f.write_str(if self.is_check {
             "\nThis was a check: nothing was written."
         } else {
-            "\nPeople get their accounts by single sign-on, or with the invitations of `papo invite --all`."
+            "\nPeople get their accounts by single sign-on, or with the invitations of `papo invite --all`. \
+             If the chat sends e-mail, `papo invite --all --mail` sends them."
         })
     }
 }

@@ -125,14 +125,22 @@ impl Judge {
                 here.decisions.add(&thing, Ruling::End, Stamp { index: here.last + 1, ..stamp })?;
             }
         }
+        let is_scheduled = matches!(saved.old.operation, Operation::ScheduleMessage(_));
         if let Some(thing) = objection {
             self.tell(&thing, case, here)?;
+            if is_scheduled {
+                // Its later versions must stay out too.
+                self.copies.set(
+                    &saved.index.to_be_bytes(),
+                    Found { has_expired: true, ..Found::default() }.pack(),
+                )?;
+            }
             return Ok(Verdict { is_left_out: true, ..Verdict::default() });
         }
         if meaning.makes_a_channel() && self.first_shared.is_some() && !case.is_returning {
             self.report.add_channel(case);
         }
-        let Some(target) = saved.old.operation.handler().target_entry() else {
+        let Some(target) = saved.old.operation.handler().target_entry().filter(|_| !is_scheduled) else {
             return Ok(Verdict::default());
         };
         let names_a_thread = || saved.old.operation.clone().handler_mut().references_mut().len() > 1;

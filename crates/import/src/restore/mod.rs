@@ -5,6 +5,7 @@
 
 pub(crate) mod comeback;
 mod deleted;
+mod handles;
 mod judge;
 mod report;
 mod survey;
@@ -99,7 +100,9 @@ impl<'a> Restore<'a> {
         let (kinds, mut lines): (Vec<_>, Vec<_>) = survey.clashes(here).into_iter().unzip();
         if !lines.is_empty() {
             lines.push("Nothing was imported, because private data would go to the wrong people.".to_owned());
-            lines.extend(REMEDIES.iter().filter(|(kind, _)| kinds.contains(kind)).map(|it| it.1.to_owned()));
+            lines.extend(
+                REMEDIES.iter().filter(|(kind, _)| kinds.contains(&Some(*kind))).map(|it| it.1.to_owned()),
+            );
             lines.push("Or import into an empty chat.".to_owned());
             return Err(Failure::failed(lines.join("\n")));
         }
@@ -188,11 +191,13 @@ impl<'a> Restore<'a> {
     ) -> Result<(), Failure> {
         tallies[place.file].count(place, Ok(new > self.here.last));
         self.latest = self.latest.max(new);
+        self.survey.handles.arrived(old, new);
         self.survey.arrived(old, new)
     }
 
     /// A read marker may end at a record that is left out. It then ends at the last one that has arrived.
     fn skipped(&mut self, index: Index) -> Result<(), Failure> {
+        self.survey.scheduled.remove(&index);
         self.survey.arrived(index, self.latest.max(1))
     }
 
@@ -211,6 +216,7 @@ impl<'a> Restore<'a> {
             if let Some(id) = self.survey.takeovers.get(&waiting.original.index) {
                 reserve(chat, &self.survey.parties[id], Reservation::Locked)?;
             }
+            self.name_handles(chat, &mut waiting.import.operation)?;
             self.deleted.name_in(&mut waiting.import.operation, &self.survey, chat)?;
             if self.survey.resolve_references(&mut waiting.import.operation)? {
                 group.push(waiting);
@@ -230,7 +236,11 @@ impl<'a> Restore<'a> {
         let results = self
             .sender
             .send(chat, &mut self.here.records, &group, |it| request(&it.import, it.id, &it.original))?;
-        for (sent, Waiting { place, import, original, .. }) in results.into_iter().zip(group) {
+        for (sent, waiting) in results.into_iter().zip(group) {
+            let sent = sent.and_then(|sent| {
+                self.survey.handles.rename_if_taken(chat, self.sender, &mut self.here.records, &waiting, sent)
+            });
+            let Waiting { place, import, original, .. } = waiting;
             let sent = sent.map_err(|failure| stopped(place, &failure))?;
             self.has_retention |=
                 matches!(&import.operation, Operation::SetRetention(it) if it.days > 0 && !it.replaced);
@@ -255,6 +265,20 @@ impl<'a> Restore<'a> {
                     tallies[place.file].obsolete.update(|count| count + 1);
                 }
                 Err(refused) => tallies[place.file].count(place, Err(refused.to_string())),
+            }
+        }
+        Ok(())
+    }
+
+    /// Replaces the backup's ids of mentioned handles, and drops those that the chat lacks.
+    fn name_handles(&mut self, chat: &mut dyn Chat, operation: &mut Operation) -> Result<(), Failure> {
+        let Some((_, mentions, _)) = operation.handler_mut().mentions_mut() else { return Ok(()) };
+        for name in std::mem::take(&mut mentions.0) {
+            match name {
+                NameRef::ById(id) if self.survey.parties[&(NameKind::User, id)].is_handle => {
+                    mentions.0.extend(self.survey.handles.mention(chat, id)?);
+                }
+                name => mentions.0.push(name),
             }
         }
         Ok(())
@@ -322,6 +346,9 @@ impl<'a> Restore<'a> {
         if is_lifted || verdict.is_some_and(|it| it.is_left_out) || self.survey.is_void(&meaning) {
             return None;
         }
+        if !self.survey.fit_scheduled(&mut old.operation) {
+            return None;
+        }
         if let Some(verdict) = verdict {
             verdict.amend(&mut old.operation);
         }
@@ -331,6 +358,7 @@ impl<'a> Restore<'a> {
         {
             *name = match &parties[id] {
                 _ if is_gone(id) => NameRef::NONE,
+                party if party.is_handle && meaning.origin().is_none() => NameRef::ById(id.1),
                 party if party.is_gone_at(index) => NameRef::ById(id.1),
                 party => party.name.clone().into(),
             };
@@ -389,6 +417,7 @@ impl<'a> Restore<'a> {
     /// What the operator should know afterwards.
     pub(crate) fn notes(&self) -> Vec<String> {
         let mut notes: Vec<String> = self.files.iter().chain(self.survey.names.changed()).cloned().collect();
+        notes.extend(self.survey.handles.renamed.iter().cloned());
         notes.extend(self.survey.judge.report.lines());
         notes.extend(self.survey.parties.values().filter(|party| party.becomes_public).map(|party| {
             format!("The backup makes #{} public, including what was written in it here.", party.name.display)
@@ -449,6 +478,8 @@ const fn is_limit(reason: Reason) -> bool {
                 | Refusal::TooManyArranged
                 | Refusal::TooManyCommands
                 | Refusal::CommandTaken
+                | Refusal::TooManyHandles
+                | Refusal::HandleTaken
         )
     )
 }

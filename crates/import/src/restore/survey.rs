@@ -10,6 +10,7 @@ use papo_service::Failure;
 use papo_wire::names;
 
 use super::comeback::Comeback;
+use super::handles::Handles;
 use super::judge::{Case, Judge};
 use crate::backup::read::Saved;
 use crate::here::{Found, Here};
@@ -52,6 +53,10 @@ pub(super) struct Party {
     alias_of: Option<PartyId>,
     /// Whether the backup has a login of it that the chat lacks.
     has_new_login: bool,
+    /// Whether it is a handle. Such a party has nothing but its name.
+    pub(super) is_handle: bool,
+    /// Whether a record names it other than in a mention.
+    takes_part: bool,
 }
 
 impl Party {
@@ -136,6 +141,9 @@ pub(super) struct Survey {
     hooks: HashSet<PartyId>,
     /// The logins by which people took the names of ended hooks.
     pub(super) takeovers: HashMap<Index, PartyId>,
+    pub(super) handles: Handles,
+    /// The scheduled messages that the chat has or gets.
+    pub(super) scheduled: HashSet<Index>,
     pub(super) names: Names,
     pub(super) required_version: u32,
 }
@@ -149,6 +157,7 @@ impl Survey {
     ) -> Result<Self, Failure> {
         let mut survey = Self { has_ids, ..Self::default() };
         for mut saved in records {
+            survey.handles.note(&saved, has_ids);
             let found = here.records.find_saved(&saved)?;
             if found.is_none() && !comeback.amend(&mut saved)? {
                 continue;
@@ -157,14 +166,19 @@ impl Survey {
                 survey.referenced.set(&index.to_be_bytes(), 0)?;
             }
             let mut meaning = survey.identify(&saved);
+            survey.note_participants(&mut saved.old.operation, &meaning);
             survey.recognize(&meaning, found, here, comeback);
             if let Some(found) = found {
                 survey.judge.share(&saved, found, here)?;
             }
             if survey.is_void(&meaning)
                 || found.is_none() && !survey.admits(&saved, &mut meaning, here, comeback)?
+                || !survey.fit_scheduled(&mut saved.old.operation)
             {
                 continue;
+            }
+            if let Operation::ScheduleMessage(_) = saved.old.operation {
+                survey.scheduled.insert(saved.index);
             }
             if found.is_none() {
                 survey.required_version =
@@ -181,8 +195,43 @@ impl Survey {
         for id in std::mem::take(&mut survey.pending_in).into_values().flatten() {
             survey.party(id).is_pending = true;
         }
+        survey.set_handles_apart();
         survey.assign_names(here);
         Ok(survey)
+    }
+
+    fn note_participants(&mut self, operation: &mut Operation, meaning: &Meaning) {
+        // The mentions are the last names of an operation.
+        let mentioned = operation.handler_mut().mentions_mut().map_or(0, |(_, mentions, _)| mentions.0.len());
+        for named in &meaning.named[..meaning.named.len() - mentioned] {
+            self.parties.entry((named.kind, named.id)).and_modify(|party| party.takes_part = true);
+        }
+    }
+
+    /// A handle is neither reserved nor deleted. One that has ended has a placeholder until the record that ends it.
+    fn set_handles_apart(&mut self) {
+        let given: HashSet<_> = self.handles.all().collect();
+        for (&(kind, id), party) in &mut self.parties {
+            // Only mentions are left of the handle of a deleted channel.
+            let is_orphan = self.has_ids && party.is_deleted && !party.takes_part;
+            if kind == NameKind::User && (given.contains(&id) || is_orphan) {
+                let name = if party.is_deleted {
+                    format!("{} {id}", Name::DELETED_USER)
+                } else {
+                    party.name.display.clone()
+                };
+                *party =
+                    Party { name: Names::default().give(kind, &name), is_handle: true, ..Party::default() };
+            }
+        }
+    }
+
+    /// Drops a reference to a scheduled message that does not arrive. Returns false if nothing is left to do then.
+    pub(super) fn fit_scheduled(&self, operation: &mut Operation) -> bool {
+        if let Operation::ScheduleMessage(scheduled) = operation {
+            scheduled.0.target.take_if(|replaced| !self.scheduled.contains(replaced));
+        }
+        !matches!(operation, Operation::Unschedule(it) if !self.scheduled.contains(&it.target))
     }
 
     /// Notes the index that a record of the backup has here, if others refer to it.
@@ -217,7 +266,7 @@ impl Survey {
                 name: Name { display: name.to_owned(), key: String::new() },
                 ..Party::default()
             });
-            party.is_deleted |= kind == NameKind::User && name == Name::DELETED_USER;
+            party.is_deleted |= kind == NameKind::User && name == Name::DELETED_USER && !party.is_handle;
             id
         })
     }
@@ -390,7 +439,7 @@ impl Survey {
     /// A deleted account gets a name of its own until the restore deletes it again.
     fn assign_names(&mut self, here: &Here) {
         let taken: HashSet<String> = self.parties.values().map(|party| party.name.display.clone()).collect();
-        for (&(kind, id), party) in &mut self.parties {
+        for (&(kind, id), party) in self.parties.iter_mut().filter(|(_, party)| !party.is_handle) {
             let mut name = party.name.display.clone();
             if party.is_deleted {
                 name = format!("{} {id}", Name::DELETED_USER);
@@ -410,8 +459,8 @@ impl Survey {
         }
     }
 
-    /// The reasons why restoring would give somebody what is another's, one sentence each.
-    pub(super) fn clashes(&self, here: &Here) -> Vec<(NameKind, String)> {
+    /// The reasons why restoring would give somebody what is another's, one sentence each, with the kind of name that must be freed.
+    pub(super) fn clashes(&self, here: &Here) -> Vec<(Option<NameKind>, String)> {
         let mut logins: HashMap<String, Vec<_>> = HashMap::new();
         for (index, login) in &here.logins {
             logins.entry(names::key(&login.user.name)).or_default().push((index, login.is_invited));
@@ -438,7 +487,18 @@ impl Survey {
             }
         };
         let open = self.parties.iter().filter(|(_, party)| party.is_pending && !party.is_settled());
-        open.filter_map(|it| Some((it.0.0, clash(it)?))).collect()
+        let describe = |it @ (&(kind, _), party): (&PartyId, &Party)| {
+            let name = &party.name.display;
+            if kind == NameKind::User && here.user(name).is_some_and(|user| user.is_handle) {
+                let remedy = "change or remove it in its channel, and import again";
+                return Some((
+                    None,
+                    format!("this chat has the handle {name:?}, which is an account in the backup: {remedy}"),
+                ));
+            }
+            Some((Some(kind), clash(it)?))
+        };
+        open.filter_map(describe).collect()
     }
 }
 

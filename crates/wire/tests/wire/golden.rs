@@ -115,7 +115,8 @@ fn asked() -> Vec<(String, Request)> {
         Body::Import { operation, time: TIME, clock: CLOCK }
     };
     let writes = requestable().map(|(service, operation)| (service, Body::Write(taken(operation))));
-    let elsewhere = requestable().filter(|(_, operation)| operation.handler().target_entry().is_none());
+    let elsewhere =
+        requestable().filter(|(_, operation)| operation.clone().handler_mut().references_mut().is_empty());
     let imports = elsewhere.map(|(service, operation)| (format!("import-{service}"), import(operation)));
     let queries = later_queries().flat_map(|service| {
         [("", Some("geral")), ("-with", None)].map(|(suffix, channel)| {

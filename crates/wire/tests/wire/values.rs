@@ -132,7 +132,7 @@ fn body() -> impl Strategy<Value = Body> {
             Body::Restore(RestoreStep::Record { operation, time, clock, is_authenticated, is_tracked })
         }),
         8 => asked().prop_map(Body::Write),
-        4 => (asked().prop_filter("about something here", |it| it.handler().target_entry().is_none()), time(), clock())
+        4 => (asked().prop_filter("about something here", |it| it.clone().handler_mut().references_mut().is_empty()), time(), clock())
             .prop_map(|(operation, time, clock)| Body::Import { operation, time, clock }),
         2 => (conversation(), page(), limit.clone()).prop_map(|(conversation, page, limit)| Body::history(conversation, page, limit)),
         1 => (any::<u64>(), option::of(time()), limit.clone())

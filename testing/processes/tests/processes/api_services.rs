@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::net::TcpListener;
 
 use papo_kit::cluster::{ApiAnswer, Cluster, Gateway, Shape, local};
+use papo_kit::mail::MailServer;
 use serde_json::{Value, json};
 
 use crate::doubles::sign_on;
@@ -16,10 +17,17 @@ const P256DH: &str =
     "BCVxsr7N_eNgVRqvHtD0zTZsEc6-VV-JvLexhqUzORcxaOzi6-AYWXvTBHm4bjyPjs7Vd8pZGH6SRpkNtoIAiw4";
 const AUTH: &str = "BTBZMqHH6r4Tts7J_aSIgg";
 
-fn start(flag: &str) -> Cluster {
+/// Starts a small chat that sends its mail to this server.
+pub(crate) fn start_with_mail(mail: &MailServer, flags: &[String]) -> Cluster {
+    let url = format!("--smtp-url=smtp://{}", mail.address());
+    let own = [&url, "--mail-from=papo@example.org", "--page-url=http://localhost/"].map(str::to_owned);
+    start(&[&own, flags].concat())
+}
+
+fn start(flags: &[String]) -> Cluster {
     let shape = Shape { servidores: 1, brokers: 1, proxies: 1, ..Shape::default() };
     let mut cluster = Cluster::lay_out(shape, &std::env::temp_dir(), &|_, _, port| local(port));
-    cluster.process("servidor-1").add_arguments(&[flag.to_owned()]);
+    cluster.process("servidor-1").add_arguments(flags);
     cluster.start_all();
     cluster.wait_until_whole();
     cluster
@@ -79,7 +87,9 @@ impl Coverage<'_> {
 fn every_operation_of_the_openapi_document_succeeds() {
     let push_service = TcpListener::bind(local(0)).expect("there is a port");
     let push_address = push_service.local_addr().expect("it is bound");
-    let cluster = start(&format!("--push-allow={push_address}"));
+    let mail = MailServer::start("plain", &[]);
+    let cluster =
+        start_with_mail(&mail, &[format!("--push-allow={push_address}"), "--mail-after=1s".to_owned()]);
     let gateway = Gateway::start(&cluster, "gateway", &["--call-url=https://meet.example"]);
     let mut api = Coverage { gateway: &gateway, succeeded: BTreeSet::new() };
     let [ana, bia, caio] = ["ana", "bia", "caio"].map(|user| gateway.session(user));
@@ -92,6 +102,10 @@ fn every_operation_of_the_openapi_document_succeeds() {
     assert_eq!(api.call(&bia, "team", &json!({}))["picture"], logo);
     api.call(&ana, "device_copies", &json!({ "off": true }));
     assert_eq!(api.call(&bia, "team", &json!({}))["device_copies_off"], true);
+
+    api.call(&bia, "request_email", &json!({ "email": "bia@example.org", "password": PASSWORD }));
+    api.call(&bia, "confirm_email", &json!({ "invitation": mail.receive().code("#email=") }));
+    api.call(&ana, "message", &json!({ "dst": "bia", "message": "leia" }));
 
     let geral = json!({ "channel": "geral" });
     api.call(&ana, "channel", &geral);
@@ -126,6 +140,8 @@ fn every_operation_of_the_openapi_document_succeeds() {
 
     api.call(&ana, "invitation_link", &json!({ "uses": 1 }));
     let link = api.call(&ana, "invitations", &json!({}))["invitations"][0]["id"].take();
+    let later = json!({ "channel": "geral", "message": "depois", "at": "2100-01-04T09:00:00-03:00" });
+    let scheduled = api.call(&ana, "schedule", &later)["index"].take();
     let endpoint = format!("http://{push_address}/ana");
     let subscription = json!({
         "endpoint": endpoint, "p256dh": P256DH, "auth": AUTH, "language": "en", "page": "http://localhost/",
@@ -160,6 +176,12 @@ fn every_operation_of_the_openapi_document_succeeds() {
         ("repliers", json!({ "targets": [target] })),
         ("message_at", json!({ "channel": "geral", "at": "2025-03-01T00:00:00-03:00" })),
         ("react", json!({ "target": target, "emoji": "👍" })),
+        ("handle", json!({ "channel": "geral", "handle": "equipe" })),
+        ("unschedule", json!({ "target": scheduled })),
+        ("link_preview", json!({ "text": "" })),
+        ("previews", json!({ "targets": [target] })),
+        ("remove_preview", json!({ "target": target })),
+        ("mail_choices", json!({ "language": "en" })),
         ("pin", json!({ "target": target })),
         ("read", json!({ "channel": "geral", "upto": target })),
         ("join", json!({ "channel": "geral" })),
@@ -217,6 +239,10 @@ fn every_operation_of_the_openapi_document_succeeds() {
         "dismiss_notices",
         "doubles",
         "login_rules",
+        "handles",
+        "scheduled",
+        "own_mail",
+        "mail_status",
         "named_invitations",
         "notices",
         "refused_logins",
@@ -241,6 +267,11 @@ fn every_operation_of_the_openapi_document_succeeds() {
     }
     use_a_bot(&mut api, &ana);
     decide_about_people(&mut api, &cluster, &ana);
+    api.call("none", "stop_mail", &json!({ "link": mail.receive().code("#parar=") }));
+    api.call("none", "forgot_password", &json!({ "account": "bia" }));
+    for service in ["mail_invitation", "test_mail"] {
+        api.call(&ana, service, &json!({ "email": "nova@example.org" }));
+    }
     api.call(&bia, "delete_channel", &json!({ "channel": "sala" }));
     api.call(&bia, "password", &json!({ "new": "outro segredo" }));
     api.call(&caio, "forget", &json!({}));
@@ -304,7 +335,7 @@ fn administrators_invite_unless_registration_is_closed() {
     let kinds =
         [("invitation", json!({})), ("invitation_link", json!({})), ("invitation", json!({ "for": "bia" }))];
     for registration in ["open", "invite", "closed"] {
-        let cluster = start(&format!("--registration={registration}"));
+        let cluster = start(&[format!("--registration={registration}")]);
         let gateway = Gateway::start(&cluster, "gateway", &["--registration=invite"]);
         let ana = administrator(&cluster, &gateway);
         enter(&gateway, "dora", operate(&cluster, &["invite"]).expect("an operator may").trim()).ok();

@@ -11,11 +11,16 @@ use crate::small_chat::{Chat, text};
 
 const ISSUER: &str = "https://login.example.org";
 
-/// Signs on as a gateway does. Returns the account, or else the refused identity.
-pub(crate) fn sign_on(cluster: &Cluster, subject: &str, user: &str) -> Result<String, String> {
+/// A client with the key of the gateways.
+pub(crate) fn as_gateway(cluster: &Cluster) -> PlainClient {
     let keys = keys::read(&cluster.reach().keys.with_file_name(keys::GATEWAYS)).expect("keys");
     let context = ZmqContext::with_keys(keys).expect("libzmq has CURVE");
-    let mut gateway = PlainClient::with(&context, cluster.port("broker-1"));
+    PlainClient::with(&context, cluster.port("broker-1"))
+}
+
+/// Signs on as a gateway does. Returns the account, or else the refused identity.
+pub(crate) fn sign_on(cluster: &Cluster, subject: &str, user: &str) -> Result<String, String> {
+    let mut gateway = as_gateway(cluster);
     let identity = SingleSignOn::identity_of(ISSUER, subject);
     let claims = json!({"user": user, "identity": identity, "user_name": subject});
     if !gateway.settle("sso_claims", &claims).is_ok() {

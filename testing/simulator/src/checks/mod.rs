@@ -6,6 +6,7 @@
 
 pub mod agreement;
 pub mod files;
+pub mod mail;
 pub mod p10_refusal;
 pub mod p11_growth;
 pub mod p12_erased;
@@ -23,6 +24,7 @@ pub mod p9_clock;
 #[cfg(test)]
 mod properties;
 pub mod retention;
+pub mod scheduled;
 
 use std::fmt;
 

@@ -36,6 +36,12 @@ impl Names {
         {
             return Ok(());
         }
+        // A handle can be given again, and its name is freed as silently as that of a hook.
+        if let Operation::SetHandle(set) = &record.operation
+            && set.handle.as_ref().is_some_and(|handle| !self.of_hooks.insert(names::key(handle.display())))
+        {
+            return Ok(());
+        }
         let mut operation = record.operation.clone();
         let user = matches!(operation, Operation::Login(_)).then_some((NameKind::User, &*record.from));
         let taken = operation.fields_mut().into_iter().filter_map(|part| match part {

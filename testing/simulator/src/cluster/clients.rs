@@ -138,6 +138,8 @@ impl Client {
         } else {
             (author.name, author.draw(rng, log, &message))
         };
+        // Few runs have an administrator, so an operator invites.
+        let name = if matches!(operation, Operation::MailInvitation(_)) { "" } else { name };
         let mut write = write_request(name, &format!("r{}", self.counter), operation);
         if !authorize(&mut write, log, salt(self.counter)) {
             return self.write(rng, log);

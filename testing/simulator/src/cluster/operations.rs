@@ -1,13 +1,17 @@
 //! Draws the operations that clients request.
 
+use std::time::Duration;
+
 use papo_core::chat::{ChatState, ConversationName, Operation, Record};
 use papo_core::clock::timestamp;
 use papo_core::log::NameKind;
 use papo_wire::names;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::reference_log::ReferenceLog;
 use super::uploads;
+
+const HANDLE: &str = "equipe";
 
 /// Who draws an operation, and from which names.
 pub(super) struct Author<'a> {
@@ -24,12 +28,25 @@ impl<'a> Author<'a> {
         if self.has_files && rng.bool() {
             return self.draw_for_file(rng, log, text);
         }
-        let service = match rng.u8(..12) {
+        let service = match rng.u8(..14) {
             0..3 => *rng.choice(&["publish", "publish", "message"]).expect("there are some"),
             3 => *rng.choice(&["edit", "edit", "delete", "react"]).expect("there are some"),
             4 => *rng.choice(&["channel", "join", "login", "rename"]).expect("there are some"),
             5 => *rng
                 .choice(&["mark_unread", "mark_read", "follow", "save", "message"])
+                .expect("there are some"),
+            6 | 7 => *rng
+                .choice(&[
+                    "schedule",
+                    "schedule",
+                    "schedule",
+                    "unschedule",
+                    "handle",
+                    "handle",
+                    "mail_invitation",
+                    "mail_invitation",
+                    "add_preview",
+                ])
                 .expect("there are some"),
             _ => {
                 let others = Operation::WIRE_NAMES.iter().filter(|name| !uploads::OPERATIONS.contains(name));
@@ -37,14 +54,17 @@ impl<'a> Author<'a> {
                 others[rng.usize(..others.len())]
             }
         };
-        if Operation::requester_of(service).is_some() {
+        if Operation::requester_of(service).is_some() && service != "add_preview" {
             return self.draw(rng, log, text);
         }
         let mut pick = |names: &[&str]| names[rng.usize(..names.len())].to_owned();
         let [user, other, third] = [(); 3].map(|()| pick(self.users));
         let [channel, title] = [(); 2].map(|()| pick(self.channels));
         let own = self.owned_channel(&log.chat).filter(|_| rng.bool() && service != "channel");
-        let text = if rng.u8(..4) == 0 { format!("@{user} {text}") } else { text.to_owned() };
+        let has_handle = names::refer(HANDLE).is_ok_and(|handle| log.chat.has_account(&handle));
+        let called = if has_handle && rng.bool() { HANDLE } else { &user };
+        let text =
+            if rng.u8(..4) == 0 || called == HANDLE { format!("@{called} {text}") } else { text.to_owned() };
         let mut keys = json!({
             "channel": own.unwrap_or(&channel), "dst": user, "user": user, "users": [user, other, third],
             "message": text, "subject": text, "hash": "$argon2id$", "private": rng.u8(..4) == 0,
@@ -79,9 +99,10 @@ impl<'a> Author<'a> {
             keys["color"] = [None, Some("good"), Some("")][log.last() as usize % 3].into();
         }
         if text.starts_with('@') {
-            keys["mentions"] = json!([user]);
+            keys["mentions"] = json!([called]);
         }
-        let is_own = matches!(service, "edit" | "delete" | "mention") && rng.u8(..8) > 0;
+        let is_own = matches!(service, "edit" | "delete" | "mention" | "add_preview" | "remove_preview")
+            && rng.u8(..8) > 0;
         if let Some(target) = self.recent_message(rng, log, is_own) {
             keys["target"] = target.index.into();
             let named = target.text().and_then(|text| text.strip_prefix('@')?.split(' ').next());
@@ -97,7 +118,34 @@ impl<'a> Author<'a> {
                 }
             }
         }
+        self.add_own_keys(rng, log, service, &mut keys);
         Operation::read(service, keys).expect("its keys are among these").expect("it is in the list")
+    }
+
+    /// Adds the keys of handles, scheduled messages, previews and mail.
+    fn add_own_keys(&self, rng: &mut fastrand::Rng, log: &ReferenceLog, service: &str, keys: &mut Value) {
+        let waiting =
+            || log.scheduled.last_of(log.chat.id_of(NameKind::User, &names::refer(self.name).ok()?)?);
+        match service {
+            "handle" if keys["remove"] == false => keys["handle"] = HANDLE.into(),
+            "schedule" => {
+                keys[if rng.bool() { "dst" } else { "channel" }].take();
+                // Everybody can write to themselves, so that few of these are refused.
+                if keys["dst"].is_string() && rng.bool() {
+                    keys["dst"] = self.name.into();
+                }
+                keys["also_to_channel"] = false.into();
+                keys["target"] = waiting().filter(|_| rng.u8(..4) == 0).into();
+                keys["at"] =
+                    timestamp::format(log.chat.time().plus(Duration::from_millis(rng.u64(..1500)))).into();
+            }
+            "unschedule" => keys["target"] = waiting().unwrap_or(1).into(),
+            "add_preview" => keys["address"] = "https://example.org/".into(),
+            "mail_invitation" | "test_mail" | "request_email" | "confirm_email" | "mail_choices" => {
+                *keys = json!({"email": format!("{}@example.org", rng.u64(..)), "unread": rng.bool()});
+            }
+            _ => {}
+        }
     }
 
     /// Returns an operation that makes somebody go, or gives them something to leave behind. Its author is this one, or an

@@ -16,6 +16,7 @@ use papo_wire::names;
 
 use crate::checks::agreement::Agreement;
 use crate::checks::files::Files;
+use crate::checks::mail::MailServer;
 use crate::checks::p1_durable::Durable;
 use crate::checks::p2_once::Once;
 use crate::checks::p3_convergence::{Convergence, at};
@@ -26,6 +27,7 @@ use crate::checks::p10_refusal::Refusals;
 use crate::checks::p12_erased::Erased;
 use crate::checks::p14_noticed::Noticed;
 use crate::checks::retention::Ages;
+use crate::checks::scheduled::Scheduled;
 use crate::checks::{broken, p9_clock, p11_growth, p13_private, require};
 
 /// The one log, and the checkers of the promises about it.
@@ -47,6 +49,10 @@ pub struct ReferenceLog {
     locked_out: HashSet<Index>,
     /// What must be marked as unread.
     pub noticed: Noticed,
+    /// The messages that are to be sent later.
+    pub scheduled: Scheduled,
+    /// The mails that are to be sent.
+    pub mail_server: MailServer,
     /// The files, and what became of them.
     pub files: Files,
     /// The order of what pages have shown.
@@ -96,6 +102,8 @@ impl ReferenceLog {
         if applied.retry_of.is_none() && applied.outcome == Outcome::Done {
             require(self.ages.accepted(entry, self.log.entries()));
             self.check_orphans(entry);
+            require(self.scheduled.accepted(entry));
+            self.mail_server.accepted(entry);
         }
         self.note_files(entry, applied.retry_of.is_none() && applied.outcome == Outcome::Done);
         if applied.view_update.is_some()
@@ -137,6 +145,11 @@ impl ReferenceLog {
     pub(super) fn was_locked_out(&self, name: &str) -> bool {
         let user = names::refer(name).ok().and_then(|name| self.chat.id_of(NameKind::User, &name));
         user.is_some_and(|user| self.locked_out.contains(&user) || self.chat.needs_second_factor(user))
+    }
+
+    pub(super) fn mentions_a_handle(&self, message: &Operation) -> bool {
+        let mut mentions = message.extensions().into_iter().flat_map(|it| &it.mentions.0);
+        mentions.any(|name| matches!(name, NameRef::ById(id) if self.chat.channel_of_handle(*id).is_some()))
     }
 
     fn check_orphans(&mut self, entry: &Entry) {
@@ -243,6 +256,10 @@ impl ReferenceLog {
 
     /// Whether this is the text that the entry `index` was written with.
     pub fn was_written(&self, index: Index, text: &str) -> bool {
+        // A scheduled message shares its text with the erased copy that waited, and with refused attempts to send it.
+        if self.scheduled.has_text(text) && self.messages().all(|said| said.record.index != index) {
+            return false;
+        }
         let mut operation = self.entries()[at(index)].payload.operation().cloned();
         let mut fields = operation.iter_mut().flat_map(Operation::fields_mut);
         fields.any(|field| matches!(field, Field::Text(_, written) if written.as_str() == Some(text)))

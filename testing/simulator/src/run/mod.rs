@@ -98,6 +98,7 @@ impl Run {
         let what = "every client has its answer, and all servidores have applied the same log";
         self.cluster.until(what, RECOVERY, |cluster| cluster.clients_are_done() && cluster.is_settled());
         if self.plan.services.is_some() {
+            self.everything_is_sent();
             let what = "the texts of all deleted channels, and those between deleted accounts, are erased";
             self.cluster.until(what, RECOVERY, |cluster| {
                 let chat = &cluster.reference_log.chat;
@@ -153,6 +154,16 @@ impl Run {
             }
         }
         self.pass_until(us(self.plan.chaos));
+    }
+
+    /// Waits for the mails, and for the scheduled messages that are due by every clock.
+    fn everything_is_sent(&mut self) {
+        let now = self.cluster.now;
+        let time = self.cluster.nodes.iter().map(|node| node.clocks.read(now).wall).min().unwrap_or_default();
+        let what = "every scheduled message that is due is sent or returned";
+        self.cluster.until(what, RECOVERY, |cluster| !cluster.reference_log.scheduled.is_overdue(time));
+        self.cluster
+            .until("no mail is lost", RECOVERY, |cluster| cluster.reference_log.mail_server.has_all());
     }
 
     /// Checks P8: in the end, every follower was shown everything.

@@ -140,7 +140,17 @@ fn compare_rights(chat: &mut MemoryChat, user: &str, place: &Value) -> usize {
     let Ok(page) = chat.ask(user, "messages", place.clone()) else { return 0 };
     let post = if place["with"].is_null() { "publish" } else { "message" };
     let is_archived = list(&page["may"]["here"]).contains(&json!("unarchive"));
-    let here = ["post", "subject", "invite", "remove", "rename", "transfer", "delete_channel", "retention"];
+    let here = [
+        "post",
+        "subject",
+        "invite",
+        "remove",
+        "rename",
+        "transfer",
+        "delete_channel",
+        "retention",
+        "handle",
+    ];
     // Archiving twice changes nothing, and is not offered.
     let here = here.into_iter().chain([if is_archived { "unarchive" } else { "archive" }]);
     let mut tried: Vec<_> = here.map(|right| ("here", right, Value::Null)).collect();
@@ -156,7 +166,7 @@ fn compare_rights(chat: &mut MemoryChat, user: &str, place: &Value) -> usize {
     for (whose, right, target) in &tried {
         let keys = json!({
             "channel": place["channel"].as_str().unwrap_or("nenhum"), "dst": place["with"], "user": "zeca",
-            "message": "oi", "title": "livre", "emoji": "👍", "target": target, "reply_to": target, "days": 0,
+            "message": "oi", "title": "livre", "emoji": "👍", "target": target, "reply_to": target, "days": 0, "handle": "livre",
         });
         let service = if matches!(*right, "post" | "reply") { post } else { right };
         let outcome =

@@ -36,6 +36,10 @@ fn every_operation_that_erases_something_says_so() {
     for service in ["acknowledge", "expire_interactions", "skip_backlog"] {
         silent.remove(service);
     }
+    // These erase the waiting copy of what they have sent: a scheduled message, or the address of a letter.
+    for service in ["publish", "message", "mail_note"] {
+        silent.remove(service);
+    }
     assert_eq!(silent, harmless.into_iter().chain(upkeep).collect());
     assert!(named.len() >= 15, "{named:?}");
 }

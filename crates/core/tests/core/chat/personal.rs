@@ -178,10 +178,11 @@ fn others_see_only_the_time_zone_that_was_set_for_them_and_an_earlier_one_is_era
         "working_hours",
         json!({"time_zone": "UTC", "days": [1], "start": "09:00", "end": "18:00"}),
     );
-    assert_eq!(zone(&mut chat), json!({}));
+    let monday = "2025-11-10T09:00:00.000000Z";
+    assert_eq!(zone(&mut chat), json!({"off_until": monday}));
     for name in ["Asia/Tokyo", "Europe/Lisbon"] {
         chat.must("caio", "time_zone", json!({"time_zone": name}));
-        assert_eq!(zone(&mut chat), json!({"time_zone": name}));
+        assert_eq!(zone(&mut chat), json!({"time_zone": name, "off_until": monday}));
     }
     assert!(!is_stored(&chat, "Tokyo") && is_stored(&chat, "Lisbon"));
     chat.must("caio", "forget", json!({}));

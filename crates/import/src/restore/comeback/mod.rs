@@ -95,6 +95,10 @@ impl Comeback {
         let meaning = saved.meaning(self.has_ids);
         let channel = meaning.channel().map(|it| it.id).filter(|id| self.channels.by_id.contains_key(id));
         let Some(channel) = channel else { return Ok(!self.is_selective) };
+        // The deletion has ended it, and no remnant tells whether it was sent or withdrawn before.
+        if matches!(saved.old.operation, Operation::ScheduleMessage(_)) {
+            return Ok(!self.is_selective && !self.was_here(saved)?);
+        }
         // The read markers went with the channel, so everybody would find its whole history unread.
         saved.provenance.iter_mut().for_each(|provenance| provenance.tracked = false);
         let operation = &mut saved.old.operation;
@@ -118,8 +122,9 @@ impl Comeback {
         if let Some(extensions) = operation.extensions_mut() {
             extensions.files.retain(|file| !self.sequel.detached.contains(&Matter::File.of_key(&file.id)));
         }
-        // The controls of a message repeat its text.
-        if let Some(message) = meaning.decision(Matter::Controls).and_then(|it| it.thing.entry)
+        // The controls and the preview of a message repeat parts of its text.
+        let extra = meaning.decision(Matter::Controls).or_else(|| meaning.decision(Matter::Preview));
+        if let Some(message) = extra.and_then(|it| it.thing.entry)
             && self.sequel.withdrawn(message)?.is_some()
         {
             replace_texts(operation, &Text::Erased([0; 16]));

@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, HashMap, HashSet};
 
 use papo_core::chat::consequences::{Matter, Origin, Ruling, Thing};
-use papo_core::chat::operation::{DeleteMessage, EditMessage, Field, Join, TransferChannel};
+use papo_core::chat::operation::{DeleteMessage, EditMessage, Field, Join, SetHandle, TransferChannel};
 use papo_core::chat::{FileId, Operation, Provenance};
 use papo_core::clock::{Lamport, WallTime};
 use papo_core::log::{Index, NameKind};
@@ -243,8 +243,14 @@ impl Reader {
         meaning: &Meaning,
         channel: Index,
     ) -> Result<bool, Failure> {
+        // The later handle was erased with the channel, and the earlier one must not return in its place.
+        if let Operation::SetHandle(set) = operation {
+            *set = SetHandle::new(set.channel.clone(), None);
+            return Ok(true);
+        }
         // Messages and names were erased with the channel.
         if operation.text().is_some()
+            || matches!(operation, Operation::ScheduleMessage(_))
             || meaning.origin().is_some()
             || meaning.decision(Matter::Title).is_some()
         {
@@ -274,6 +280,9 @@ impl Reader {
     ) -> Result<bool, Failure> {
         if self.sequel.withdrawn(target)?.is_some_and(|how| how != Withdrawn::Caption) {
             return Ok(false);
+        }
+        if meaning.decision(Matter::Preview).is_some() {
+            self.sequel.replaced.insert(Matter::Preview.of_entry(target), self.next_index());
         }
         self.sequel.detached.extend(meaning.ended(Matter::File).cloned());
         if meaning.ended(Matter::Existence).is_some() {

@@ -172,10 +172,12 @@ impl MemoryChat {
                 }
                 // These depend on when it is asked.
                 keys.retain(|key, _| key != "off_hours" && key != "hours_change_at");
-                if let Some(with) =
-                    keys.get_mut("with").filter(|with| with.as_str().and_then(Name::id_in_handle).is_some())
+                // A restore returns every scheduled message to its author.
+                keys.remove("refused");
+                for partner in
+                    keys.values_mut().filter(|it| it.as_str().and_then(Name::id_in_handle).is_some())
                 {
-                    *with = Name::DELETED_USER.into();
+                    *partner = Name::DELETED_USER.into();
                 }
                 let is_section = keys.keys().eq(["id", "name"]);
                 for (key, value) in keys {
@@ -227,10 +229,14 @@ impl MemoryChat {
             "custom_emoji",
             "commands",
             "read_tokens",
+            "handles",
+            "scheduled",
+            "own_mail",
         ] {
             ask(service, json!({}));
         }
         ask("message_controls", json!({"targets": self.messages()}));
+        ask("previews", json!({"targets": self.messages()}));
         ask("ids", json!({"channels": CHANNELS}));
         let channels = self.state.channels().chain(CHANNELS).map(|channel| ("channel", channel));
         for (key, place) in channels.chain(USERS.map(|other| ("with", other))) {
@@ -289,7 +295,9 @@ impl MemoryChat {
         let messages = self.messages();
         for service in Operation::WIRE_NAMES.iter().filter(|service| **service != "login") {
             let mut operation = sample(service, "geral", "ana");
-            if operation.handler().requester() == Requester::Servidor {
+            // These need the rights of `publish`, `edit` and `delete`, and trying each on every message is slow.
+            let repeats_a_right = ["schedule", "add_preview", "remove_preview"].contains(service);
+            if repeats_a_right || operation.handler().requester() == Requester::Servidor {
                 continue;
             }
             if operation.handler().target_entry().is_some() {

@@ -94,8 +94,9 @@ impl Facts {
             );
         }
         let mut ask = |service| chat.ask(user, service, json!({})).expect(service);
-        let [factor, preferences, sidebar, saved] =
-            ["second_factor", "preferences", "sidebar", "saved"].map(&mut ask);
+        let [factor, preferences, sidebar, saved, mail, scheduled, handles] =
+            ["second_factor", "preferences", "sidebar", "saved", "own_mail", "scheduled", "handles"]
+                .map(&mut ask);
         let zone = chat.ask(user, "local_time", json!({"person": user})).unwrap_or_default();
         self.copy(subject, &zone, "time_zone");
         self.copy(subject, &factor, "enabled");
@@ -106,6 +107,17 @@ impl Facts {
             Some(channel) => format!("#{channel}"),
             None => format!("@{}", it["with"].as_str().expect("a name")),
         };
+        self.copy(subject, &mail, "unread language");
+        for message in items(&scheduled["messages"]) {
+            self.set(
+                subject,
+                &format!("scheduled {:?}", link(&message["index"])),
+                message["message"].clone(),
+            );
+        }
+        for handle in items(&handles["handles"]).iter().filter(|it| it["channel"].is_string()) {
+            self.set(&place(handle), "handle", handle["handle"].clone());
+        }
         for chosen in items(&preferences["conversations"]) {
             self.set(subject, &format!("level {}", place(chosen)), chosen["level"].clone());
         }
@@ -151,6 +163,8 @@ impl Facts {
         let controls =
             chat.ask(&record.from, "message_controls", json!({"targets": [index]})).unwrap_or_default();
         self.set(subject, "controls", controls["messages"][0]["message"].clone());
+        let previews = chat.ask(&record.from, "previews", json!({"targets": [index]})).unwrap_or_default();
+        self.set(subject, "preview", previews["previews"][0]["title"].clone());
         for file in record.files() {
             self.set(subject, &format!("file {}", file.id), json!(true));
         }

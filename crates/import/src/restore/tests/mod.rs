@@ -2,6 +2,7 @@ mod apps;
 mod chat;
 mod comeback;
 mod departures;
+mod everyday;
 mod facts;
 mod files;
 mod meanwhile;

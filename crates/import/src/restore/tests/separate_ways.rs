@@ -10,7 +10,7 @@ use papo_core::log::NameKind;
 use super::facts::{Facts, stored_texts};
 use super::*;
 
-const OPPOSITES: [(&str, &str); 13] = [
+const OPPOSITES: [(&str, &str); 15] = [
     ("invite", "remove"),
     ("transfer", "remove"),
     ("join", "leave"),
@@ -24,10 +24,12 @@ const OPPOSITES: [(&str, &str); 13] = [
     ("enable_second_factor", "disable_second_factor"),
     ("subscribe", "unsubscribe"),
     ("publish", "delete_messages"),
+    ("schedule", "unschedule"),
+    ("add_preview", "remove_preview"),
 ];
 
 /// What nothing but a decision about itself changes, so that the backup's newer one must always arrive.
-const PLAIN_PROPERTIES: &str = "subject private archived default announcements title status display_name working_hours time_zone pinned text";
+const PLAIN_PROPERTIES: &str = "subject private archived default announcements title status display_name working_hours time_zone pinned text unread language";
 
 /// In half of the later seeds, an operator makes the private channels of one side public.
 const SEEDS_WITHOUT_OPERATOR: u64 = 60;
@@ -101,7 +103,7 @@ impl Side {
         keys["start"] = json!(format!("0{}:00", random.u8(..9)));
         keys["grant"] = Value::Null;
         keys["mentions"] = json!([]);
-        for key in ["remove", "admin", "favourite"] {
+        for key in ["remove", "admin", "favourite", "unread"] {
             keys[key] = json!(random.bool());
         }
         if keys["user"].is_null() || random.u8(..4) == 0 {
@@ -231,7 +233,7 @@ fn follows_another_thing(subject: &str, property: &str, before: &Facts, after: &
         "status" | "time_zone" => has_changed(subject, "removed"),
         // Deleted channels come back, and nobody can describe an empty private one.
         _ if subject.starts_with('#') && appears_or_goes(subject) => true,
-        "pinned" | "reaction" | "file" | "controls" | "command" => appears_or_goes(subject),
+        "pinned" | "reaction" | "file" | "controls" | "preview" | "command" => appears_or_goes(subject),
         // These are shown only while their conversation is.
         "level" | "favourite" | "sorted" => {
             appears_or_goes(rest)
@@ -260,7 +262,10 @@ fn decided_by(record: &Record, before: &Facts, after: &Facts) -> BTreeSet<(Strin
         "saved" => service == "save",
         "status" => service == "set_status",
         "time_zone" => service == "time_zone",
-        "member" => true,
+        "unread" | "language" => service == "mail_choices",
+        "preview" => service.ends_with("_preview") || service == "edit",
+        // A link admits nobody who is banned, so its use overrules no older removal.
+        "member" => service != "accept_invitation",
         "orphaned" => false,
         _ => before.get(subject, "channel") == after.get(subject, "channel"),
     });

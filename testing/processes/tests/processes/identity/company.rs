@@ -108,10 +108,14 @@ impl Company {
 
     /// Replaces the chat by a new one that has its backup.
     pub(super) fn restored(self) -> Self {
+        self.restored_into(small_cluster)
+    }
+
+    pub(super) fn restored_into(self, start: impl FnOnce() -> Cluster) -> Self {
         let backup = self.backup();
         let token = self.token.clone();
         drop(self);
-        let cluster = small_cluster();
+        let cluster = start();
         let company = Self { gateway: start_gateway(&cluster, &[]), cluster, token };
         company.transfer(&["import"], &backup).expect("it is restored");
         company

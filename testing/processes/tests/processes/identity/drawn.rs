@@ -2,6 +2,7 @@
 //!
 //! * nobody whom Papo could recognise has two active accounts;
 //! * no credential of a leaver works, and a guest is still a guest;
+//! * a reset of a password gets around neither single sign-on nor a deactivation;
 //! * nobody reads another's private messages;
 //! * nothing written is lost, unless a person has deleted the account;
 //! * everybody who has not left gets in, if need be after one decision of an administrator.
@@ -11,6 +12,7 @@
 mod checks;
 mod decisions;
 mod life;
+mod mail;
 mod story;
 mod ways_in;
 

@@ -200,6 +200,8 @@ impl Person {
             Operation::SetPassword(_) => Ask::SetPassword(format!("senha{}", self.counter).into()),
             // These end all sessions. Afterwards the person would have to log in again, which is not simulated.
             Operation::Logout(_) | Operation::DeleteAccount(_) => Ask::Users,
+            // Only a gateway may request it.
+            Operation::AddPreview(_) => Ask::Channels,
             asked => asked.into(),
         }
     }

@@ -3,6 +3,7 @@
 use std::ops::RangeInclusive;
 use std::sync::OnceLock;
 use std::sync::mpsc;
+use std::time::Duration;
 
 use papo_core::chat::ViewUpdate;
 use papo_core::chat::views::{self, List, Order, Row, Rows, Tables};
@@ -51,7 +52,11 @@ impl AllRequests {
                 next += 1;
                 salt(next)
             };
-            ClientRequests::new(About::default(), Registration::Open, Box::new(salts), metrics())
+            // Only a servidor that serves sends mail.
+            let about = About { is_serving: true, ..About::default() };
+            let mut requests = ClientRequests::new(about, Registration::Open, Box::new(salts), metrics());
+            requests.turn_on_mail(Duration::from_secs(5));
+            requests
         })
     }
 }
@@ -106,6 +111,12 @@ impl Cluster {
         let (now, requests, replica) = self.process(node);
         for answer in requests.keep_up(now, replica) {
             self.send_answer(node, Some(answer));
+        }
+        if let Some(mail) = self.process(node).1.take_mail() {
+            self.coverage.count(Happening::Mailed);
+            let result = self.reference_log.mail_server.take(&mail, self.rng.u8(..3) == 0);
+            let (now, requests, replica) = self.process(node);
+            requests.mail_finished(now, replica, result);
         }
     }
 

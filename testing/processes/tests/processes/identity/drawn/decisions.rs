@@ -66,7 +66,7 @@ impl Story {
         Some(())
     }
 
-    fn working_session(&self, who: usize) -> Option<String> {
+    pub(super) fn working_session(&self, who: usize) -> Option<String> {
         self.lives[who].credentials.last().filter(|it| self.company.works(it)).cloned()
     }
 

@@ -52,6 +52,8 @@ pub(super) struct Life {
     pub(super) connected: Option<String>,
     /// The account for which they have last chosen a password.
     pub(super) password: Option<String>,
+    /// An account of theirs, and a reset link for it that they have not used.
+    pub(super) reset_link: Option<(String, String)>,
     /// Every session and token that they ever had.
     pub(super) credentials: Vec<String>,
     /// The texts of their private conversation with the administrator.
@@ -77,6 +79,7 @@ impl Life {
             has_erased_address: false,
             connected: None,
             password: None,
+            reset_link: None,
             credentials: Vec::new(),
             written: Vec::new(),
         }
@@ -88,6 +91,10 @@ impl Life {
 
     pub(super) fn owns(&self, account: &str) -> bool {
         self.accounts.iter().any(|it| it.name == account)
+    }
+
+    pub(super) fn may_reset(&self, account: &String) -> bool {
+        self.active().contains(account) && self.connected.as_ref() != Some(account)
     }
 
     /// How each of their private messages begins.

@@ -1,10 +1,12 @@
 //! Chooses who does what next.
 
 use fastrand::Rng;
+use papo_kit::mail::MailServer;
 use serde_json::{Value, json};
 use tempfile::TempPath;
 
 use super::life::Life;
+use crate::api_services::start_with_mail;
 use crate::identity::company::{Company, entry_of, items};
 
 /// The channel that guests share with the administrator.
@@ -26,6 +28,8 @@ const STEPS: &[(usize, Step)] = &[
     (1, Story::verify_address),
     (1, Story::borrow_address),
     (2, Story::erase_address),
+    (3, Story::confirm_address),
+    (2, Story::forget_password),
     (1, Story::receive_message),
     (2, Story::make_guest),
     (5, Story::leave),
@@ -38,6 +42,7 @@ const STEPS: &[(usize, Step)] = &[
 
 pub(super) struct Story {
     pub(super) company: Company,
+    pub(super) mail: MailServer,
     pub(super) random: Rng,
     pub(super) lives: Vec<Life>,
     pub(super) has_end_dates: bool,
@@ -46,11 +51,13 @@ pub(super) struct Story {
 
 impl Story {
     pub(super) fn begin(seed: u64) -> Self {
-        let company = Company::start();
+        let mail = MailServer::start("plain", &[]);
+        let company = Company::at(start_with_mail(&mail, &[]));
         company.must("channel", &json!({"channel": SHARED}));
         company.must("join", &json!({"channel": SHARED}));
         let mut story = Self {
             company,
+            mail,
             random: Rng::with_seed(seed),
             lives: Vec::new(),
             has_end_dates: false,
@@ -77,6 +84,7 @@ impl Story {
             let step = steps[self.random.usize(..steps.len())];
             if step(self, who).is_some() {
                 self.observe(who, &[]);
+                self.check_reset_link(who);
                 self.check(who);
                 return;
             }
@@ -85,7 +93,7 @@ impl Story {
 
     pub(super) fn restored(mut self) -> Self {
         println!("everybody: is restored into a new chat");
-        self.company = self.company.restored();
+        self.company = self.company.restored_into(|| start_with_mail(&self.mail, &[]));
         self.check_everybody();
         self
     }

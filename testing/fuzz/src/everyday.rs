@@ -1,0 +1,152 @@
+//! Random writes about handles, scheduled messages, previews and mail. Most need a preparation that chance alone would not make.
+
+use std::time::Duration;
+
+use papo_core::chat::Refusal;
+use papo_core::clock::timestamp;
+use papo_core::log::{NameKind, Salt};
+use serde_json::json;
+
+use crate::MemoryChat;
+use crate::apps::{checked, write};
+use crate::chat::USERS;
+use crate::samples::name;
+
+pub(crate) const SERVICES: [&str; 12] = [
+    "handle",
+    "schedule",
+    "unschedule",
+    "return_scheduled",
+    "add_preview",
+    "remove_preview",
+    "mail_invitation",
+    "test_mail",
+    "request_email",
+    "confirm_email",
+    "mail_choices",
+    "mail_note",
+];
+
+const HANDLES: [&str; 2] = ["equipe", "plantao"];
+
+pub(crate) fn act(
+    chat: &mut MemoryChat,
+    service: &str,
+    person: &str,
+    channel: &str,
+    random: &mut fastrand::Rng,
+) {
+    if chat.state.cluster_version() < 4 {
+        return;
+    }
+    let text = format!("texto {}", random.u32(1 << 16..));
+    match service {
+        "handle" => {
+            let keys =
+                json!({"channel": channel, "handle": random.choice(HANDLES), "remove": random.u8(..4) == 0});
+            write_as_anybody(chat, service, &keys);
+        }
+        "schedule" | "unschedule" | "return_scheduled" => {
+            schedule(chat, service, person, channel, &text, random)
+        }
+        "add_preview" | "remove_preview" => {
+            let Some(message) = chat.records().rfind(|it| it.text().is_some()) else { return };
+            let keys = json!({"target": message.index, "address": "https://example.org/", "title": text});
+            write(chat, &message.from, "add_preview", &keys);
+            if service == "remove_preview" {
+                write(chat, &message.from, service, &keys);
+            }
+        }
+        _ => mail(chat, service, person, random),
+    }
+}
+
+/// A handle that the author may mention.
+pub(crate) fn any_handle(chat: &mut MemoryChat, author: &str) -> Option<&'static str> {
+    let author = chat.user(author)?;
+    let (word, handle) =
+        HANDLES.into_iter().find_map(|it| Some((it, chat.state.find_handle(author, &name(it))?)))?;
+    chat.called_channels.extend(chat.state.channel_of_handle(handle));
+    Some(word)
+}
+
+/// Whether the handle of this channel may have called somebody.
+pub(crate) fn was_called(chat: &MemoryChat, channel: &str) -> bool {
+    chat.state.id_of(NameKind::Channel, &name(channel)).is_some_and(|it| chat.called_channels.contains(&it))
+}
+
+fn write_as_anybody(chat: &mut MemoryChat, service: &str, keys: &serde_json::Value) -> Option<u64> {
+    USERS.into_iter().find_map(|author| write(chat, author, service, keys))
+}
+
+fn schedule(
+    chat: &mut MemoryChat,
+    service: &str,
+    person: &str,
+    channel: &str,
+    text: &str,
+    random: &mut fastrand::Rng,
+) {
+    let listed = chat.ask(person, "scheduled", json!({})).unwrap_or_default();
+    let earlier = &listed["messages"][0];
+    let mut keys = if earlier.is_object() && random.u8(..4) > 0 {
+        json!({
+            "target": earlier["index"], "channel": earlier["channel"], "dst": earlier["dst"], "reply_to": earlier["reply_to"],
+            "files": Vec::from_iter(earlier["files"][0].get("id")),
+        })
+    } else {
+        let has_file = chat.user(person).is_some() && random.u8(..3) == 0;
+        let file = has_file.then(|| chat.upload(person, "foto.gif", b"GIF", true).ok()).flatten();
+        let mut keys = json!({"files": Vec::from_iter(file)});
+        match (random.u8(..3), chat.records().rfind(|it| it.operation.wire_name() == "publish")) {
+            (0, Some(root)) => {
+                keys["channel"] = json!(root.operation.fields())["channel"].take();
+                keys["reply_to"] = root.index.into();
+            }
+            (1, _) => keys["channel"] = channel.into(),
+            _ => keys["dst"] = random.choice(USERS).into(),
+        }
+        keys
+    };
+    keys["message"] = text.into();
+    keys["at"] = timestamp::format(chat.time.plus(Duration::from_hours(24))).into();
+    keys["now"] = (service == "return_scheduled").into();
+    let kept = keys["target"].as_u64().filter(|_| service == "unschedule");
+    let Some(target) = kept.or_else(|| write(chat, person, "schedule", &keys)) else { return };
+    match service {
+        "unschedule" => _ = write(chat, person, service, &json!({"target": target})),
+        "return_scheduled" => send_or_return(chat, random),
+        _ => {}
+    }
+}
+
+/// Does what a coordinator does with the messages that are due, as if some of them were refused.
+fn send_or_return(chat: &mut MemoryChat, random: &mut fastrand::Rng) {
+    let Some(read) = chat.state.due_messages(chat.time) else { return };
+    for due in read.run(&chat.tables) {
+        let author = chat.state.account_name(due.author());
+        let id = due.request_id(Salt(random.u128(..).to_le_bytes()));
+        let message = if random.bool() { due.message(&chat.state) } else { Err(Refusal::Archived) };
+        if let Err(refusal) = message.and_then(|it| chat.append(Some(&author), true, Some(id), it.into())) {
+            chat.append(None, false, None, due.returned(refusal).into()).expect("it is never refused");
+        }
+    }
+}
+
+fn mail(chat: &mut MemoryChat, service: &str, person: &str, random: &mut fastrand::Rng) {
+    let keys = json!({
+        "email": format!("{}@example.org", random.u32(..)), "language": random.choice([None, Some("pt"), Some("en")]),
+        "unread": random.choice([None, Some(false), Some(true)]),
+    });
+    match service {
+        "mail_invitation" | "test_mail" => _ = write_as_anybody(chat, service, &keys),
+        "mail_note" => {
+            let note = json!({
+                "happening": random.choice(["forgot", "unread", "back", "sent", "discarded"]),
+                "people": Vec::from_iter(chat.user(person)), "entry": write(chat, person, "request_email", &keys).unwrap_or(0),
+            });
+            chat.append(None, false, None, checked(service, &note).into()).expect("it is never refused");
+        }
+        _ => _ = write(chat, person, service, &keys),
+    }
+}
