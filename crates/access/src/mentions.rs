@@ -148,6 +148,10 @@ pub(crate) fn require_named(
         Readers::of(chat, Some(author), &mut target.operation.clone()).ok_or(Refusal::Denied)?;
     let (meant, _) = papo_markup::all_mentions(&text, |spelling| readers.find(spelling));
     let user = mention.user.name().and_then(|name| chat.id_of(NameKind::User, name));
+    // For a name beyond the limit, the effect of a `mention` would show whether a handle has called that person.
+    if meant.len() > MAX_MENTIONS && meant.iter().any(|meant| matches!(meant, Meant::Handle(_))) {
+        return Err(Refusal::Denied);
+    }
     let names = |meant: &Meant, user| match *meant {
         Meant::User(named) => named == user,
         // The answer must not tell who is in a channel that the author cannot read.

@@ -88,7 +88,9 @@ impl<'a> Names<'a> {
         let found = names.iter().rev().find_map(|name| Some(((self.find)(name)?, sign.end + name.len())));
         // `@10:30` is not meant as a mention, but `@"Ana Lima"` and `@**Ana Lima**` of other chats are.
         let marked = rest.strip_prefix(['"', '“', '*']).map(|rest| rest.trim_start_matches('*'));
-        let word = marked.map_or(names.first().copied(), |rest| candidates(rest).first().copied());
+        let names = marked.map_or(names, candidates);
+        // The shortest candidate of `@front-end` ends in its hyphen.
+        let word = names.iter().find(|name| !name.ends_with('-')).or(names.first()).copied();
         if let Some(word) = word.filter(|word| found.is_none() && word.starts_with(char::is_alphabetic)) {
             self.unknown.push(word.to_owned());
         }

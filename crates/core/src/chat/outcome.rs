@@ -315,6 +315,9 @@ refusals! {
     /// The account needs no invitation.
     AccountInUse = 92, "account_in_use", "Esta conta já está em uso, e não precisa de convite.",
         "This account is in use already, and needs no invitation.";
+    /// A scheduled message is held back, because a thief may have written it. No request gets this answer.
+    SessionsEnded = 93, "sessions_ended", "Um administrador encerrou todas as suas sessões. Agende esta mensagem de novo, se ela for sua.",
+        "An administrator has ended all your sessions. Schedule this message again if it is yours.";
 }
 
 /// An outcome as one byte. It is part of the state's digest.

@@ -32,6 +32,7 @@ fn the_longest_known_name_wins_and_ends_at_a_word_boundary() {
 fn the_habits_of_other_chats_are_reported_and_a_quote_calls_no_crowd() {
     let (_, unknown) = all_mentions("@\"Ana Lima\" e @**Rui Lima** às @10", find);
     assert_eq!(unknown, ["Ana", "Rui"]);
+    assert_eq!(all_mentions("@front-end-web, oi", find).1, ["front-end-web"]);
     assert_eq!(all_mentions("> @all\n\n@here", Crowd::of), (vec![Crowd::Here], Vec::new()));
 }
 

@@ -43,8 +43,8 @@ pub(super) struct Directory {
     pub(super) entries: BTreeMap<Index, [ErasableText; 3]>,
     /// An erased address stays as an empty text, so that the next single sign-on does not bring it back.
     emails: BTreeMap<Index, ErasableText>,
-    /// See [`ChatState::has_unconfirmed_address`].
-    pub(super) unconfirmed: BTreeSet<Index>,
+    /// Who has set an address with `email`, if its account was in use by then.
+    pub(super) email_setters: BTreeMap<Index, Index>,
     pub(super) provisioned: BTreeSet<Index>,
     /// The imported people who have come with a password. Their logins write nothing, so nobody knows whether there were any.
     with_password: BTreeSet<Index>,
@@ -116,10 +116,10 @@ impl ChatState {
     }
 
     pub(super) fn remove_from_directory(&mut self, user: Index) {
+        self.accounts.directory.email_setters.remove(&user);
         self.erase_directory_texts(user);
-        let Directory { provisioned, with_password, unlisted, shielded, unconfirmed, .. } =
-            &mut self.accounts.directory;
-        for set in [provisioned, with_password, unlisted, shielded, unconfirmed] {
+        let Directory { provisioned, with_password, unlisted, shielded, .. } = &mut self.accounts.directory;
+        for set in [provisioned, with_password, unlisted, shielded] {
             set.remove(&user);
         }
     }
@@ -183,7 +183,7 @@ impl ChatState {
     }
 
     pub(in crate::chat) fn set_email(&mut self, user: Index, index: Index, email: Option<&Text>) {
-        self.accounts.directory.unconfirmed.remove(&user);
+        self.accounts.directory.email_setters.remove(&user);
         let replaced = self.accounts.directory.emails.insert(user, stored(index, email));
         self.erasures.extend(replaced.map(|email| ErasableData::Text(email.set)));
         self.note(Change::Account { user });
@@ -195,9 +195,11 @@ impl ChatState {
         self.set_email(user, index, email);
     }
 
-    /// Whether an administrator has set their own address. That needs no password, so the thief of a session or a token could have.
+    /// Whether the address was set by somebody who could not invite this person today. That includes an administrator's own address:
+    /// setting it needs no password, so the thief of a session or a token could have.
     pub(in crate::chat) fn has_unconfirmed_address(&self, user: Index) -> bool {
-        self.accounts.directory.unconfirmed.contains(&user)
+        let setter = self.accounts.directory.email_setters.get(&user);
+        setter.is_some_and(|setter| *setter == user || !self.may_give_away(*setter, user))
     }
 
     /// Whether the account was provisioned, and nobody has claimed it.

@@ -76,7 +76,7 @@ impl ChatState {
                 self.fork_session_key(index, history);
                 self.files.forget_storage();
                 self.skip_all_backlogs(index);
-                self.discard_letters(|_| true);
+                self.discard_letters(|_, _| true);
             }
             ForkStep::MoveToDisks(operation) => {
                 let Operation::UploadChunk(chunk) = &**operation else { return Err(Refusal::Denied) };

@@ -70,7 +70,7 @@ impl ChatState {
         if !self.is_remembered(user) {
             self.logins.identities.forget_former(user);
         }
-        self.erase_invitation_notes(|_, note| note.user == Some(user));
+        self.end_invitations_for(user);
         self.remove_refused_logins(|refusal| refusal.account == Some(user));
         self.logins.passwords.exempt.remove(&user);
     }
@@ -78,6 +78,10 @@ impl ChatState {
     pub(super) fn end_invitations_by(&mut self, author: Index) {
         self.revoke_invitation_links(|_, link| link.author == author);
         self.erase_invitation_notes(|_, note| note.author == author);
+    }
+
+    pub(super) fn end_invitations_for(&mut self, user: Index) {
+        self.erase_invitation_notes(|_, note| note.user == Some(user));
     }
 
     /// Erases the names of people who were invited or refused long ago.

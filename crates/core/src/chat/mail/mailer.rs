@@ -26,6 +26,8 @@ const MARKER_TRANSFER: Duration = Duration::from_secs(2);
 /// The longest pause after a failure of the server, and after one that concerns a single letter.
 const SERVER_PAUSE: Duration = Duration::from_secs(30);
 const LETTER_PAUSE: Duration = Duration::from_mins(30);
+/// If this many letters in a row are put off, the server is throttling or refusing the chat, and not their recipients.
+const DEFERRED_IN_A_ROW: usize = 5;
 /// How many people one read looks at, and how many writes one look at the letters makes.
 const BATCH: usize = 50;
 
@@ -121,6 +123,8 @@ pub struct Mailer {
     noting: BTreeMap<LetterId, Instant>,
     delayed: BTreeMap<LetterId, Backoff>,
     server: Backoff,
+    /// How many letters were put off at their first attempt since the last success.
+    deferred: usize,
 }
 
 impl Mailer {
@@ -147,8 +151,15 @@ impl Mailer {
         self.noting.retain(|_, deadline| instant < *deadline);
         self.reading.take_if(|(_, deadline)| *deadline <= instant);
         let mut steps: Vec<_> = self.search(chat, live, instant, now).into_iter().collect();
-        // The newest first, so that a forgotten password does not wait behind the invitations of a whole company.
-        for (&id, letter) in chat.mails.letters.iter().rev() {
+        // A forgotten password must not wait behind the invitations of a whole company.
+        let newest = |are_claims| {
+            chat.mails
+                .letters
+                .iter()
+                .rev()
+                .filter(move |(_, it)| (it.kind == LetterKind::Claim) == are_claims)
+        };
+        for (&id, letter) in newest(false).chain(newest(true)) {
             if self.sending.is_some() || self.reading.is_some() || steps.len() >= BATCH {
                 break;
             }
@@ -291,6 +302,7 @@ impl Mailer {
         let error = match result {
             Ok(()) => {
                 self.server = Backoff::default();
+                self.deferred = 0;
                 None
             }
             Err(MailFailure::Server(error)) => {
@@ -300,10 +312,18 @@ impl Mailer {
                 live.mail.problem = Some(error.clone());
                 Some(error)
             }
-            Err(MailFailure::Deferred(error) | MailFailure::Rejected(error)) => {
-                self.delayed.entry(id).or_default().extend(instant, LETTER_PAUSE);
+            Err(MailFailure::Deferred(error)) => {
+                let delay = self.delayed.entry(id).or_default();
+                let is_first = delay.last.is_zero();
+                delay.extend(instant, LETTER_PAUSE);
+                self.deferred += usize::from(is_first);
+                if is_first && self.deferred >= DEFERRED_IN_A_ROW {
+                    self.server.extend(instant, SERVER_PAUSE);
+                    live.mail.problem = Some(error.clone());
+                }
                 Some(error)
             }
+            Err(MailFailure::Rejected(error)) => Some(error),
         };
         live.mail.note(MailAttempt { timestamp: timestamp::format(now), error, ..attempt });
         if !is_final {

@@ -170,9 +170,10 @@ impl ChatState {
         }
     }
 
-    /// Discards the letters for the accounts that `is_meant` selects.
-    pub(super) fn discard_letters(&mut self, is_meant: impl Fn(Index) -> bool) {
-        let meant: Vec<_> = self.mails.letters.keys().copied().filter(|id| is_meant(id.user)).collect();
+    /// Discards the letters that `is_meant` selects by their accounts and their authors.
+    pub(super) fn discard_letters(&mut self, is_meant: impl Fn(Index, Index) -> bool) {
+        let meant = self.mails.letters.iter().filter(|(id, letter)| is_meant(id.user, letter.author));
+        let meant: Vec<_> = meant.map(|(id, _)| *id).collect();
         for id in meant {
             self.discard_letter(id);
         }
@@ -191,9 +192,25 @@ impl ChatState {
         }
     }
 
+    /// The mails so far may have gone to a stranger, or to nobody.
+    fn note_new_address(&mut self, user: Index, index: Index) {
+        self.note_return(user, index);
+        if self.mails.people.get_mut(&user).and_then(|it| it.invited_at.take()).is_some() {
+            self.discard_letters(|recipient, _| recipient == user);
+            self.end_invitations_for(user);
+        }
+    }
+
     /// Call it for every accepted entry.
     pub(super) fn note_in_mail(&mut self, entry: &Entry, context: ApplyContext) {
-        let Some(operation) = entry.payload.operation().filter(|_| !context.is_imported) else { return };
+        let Some(operation) = entry.payload.operation() else { return };
+        if let Operation::SetEmail(change) = operation {
+            let user = change.user.as_ref().map_or(context.author, |user| user.id(context.index));
+            self.note_new_address(user, context.index);
+        }
+        if context.is_imported {
+            return;
+        }
         if let Operation::Login(login) = operation
             && let Some(grant) = login.grant.filter(|grant| !grant.is_named())
         {
@@ -216,7 +233,7 @@ impl ChatState {
     }
 
     pub(super) fn forget_user_in_mail(&mut self, user: Index) {
-        self.discard_letters(|other| other == user);
+        self.discard_letters(|recipient, _| recipient == user);
         self.mails.people.remove(&user);
     }
 

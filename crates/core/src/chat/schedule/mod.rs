@@ -71,6 +71,13 @@ impl ChatState {
         self.note(Change::Scheduled { user: author });
     }
 
+    pub(super) fn return_messages_of(&mut self, author: Index, refusal: Refusal) {
+        let entries: Vec<_> = self.schedule.of(author).map(|(entry, _)| entry).collect();
+        for entry in entries {
+            self.return_scheduled(author, entry, refusal);
+        }
+    }
+
     /// Call it when a rehearsal ends. Its original may have sent what was due until now.
     pub(super) fn return_overdue_messages(&mut self) {
         while let Some(&(_, entry, author)) =

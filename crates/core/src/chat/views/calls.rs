@@ -143,6 +143,14 @@ impl Conversation<'_> {
             }
         }
         self.add_mentions(message, &added, handles, at);
+        // A name makes a follower also of somebody whom a handle had called. Otherwise the followers would reveal its members.
+        let Some(root) = message.thread else { return };
+        for &user in users.iter().filter(|name| handles.iter().all(|call| call.handle != **name)) {
+            if user != message.author && self.rows.get(List::Followers(root), user).is_none() {
+                self.take_part(root, user, at);
+                self.list_thread(root, user);
+            }
+        }
     }
 
     /// An unread reply stays unread, but no longer counts as a mention.

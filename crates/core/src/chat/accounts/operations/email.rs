@@ -72,8 +72,8 @@ impl OperationHandler for SetEmail {
             chat.tell_owner(context, user, NoticeKind::AddressChanged);
         }
         chat.set_email(user, context.index, self.email.as_ref());
-        if user == context.author {
-            chat.accounts.directory.unconfirmed.insert(user);
+        if !chat.is_claimable(user) {
+            chat.accounts.directory.email_setters.insert(user, context.author);
         }
         Ok(())
     }

@@ -10,7 +10,8 @@ use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
 
 /// Ends all sessions, tokens and pushes of a person, who keeps their account and their ways to log in. The author is an administrator
-/// or an operator. Their links and their invitations for one name end too, because a thief may have made them.
+/// or an operator. Their links and their invitations for one name end too, because a thief may have made them. For the same reason, their
+/// scheduled messages are returned to them.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[non_exhaustive]
 pub struct EndSessions {
@@ -50,6 +51,8 @@ impl OperationHandler for EndSessions {
         chat.end_sessions_of(user, context.index);
         chat.revoke_tokens_of(user);
         chat.end_invitations_by(user);
+        chat.discard_letters(|_, author| author == user);
+        chat.return_messages_of(user, Refusal::SessionsEnded);
         chat.tell_owner(context, user, NoticeKind::SessionsEnded);
         Ok(())
     }

@@ -18,7 +18,7 @@ pub struct OwnMail {
     /// Their address.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
-    /// Whether they have set it with `email`. It then gets no reset links until they have proved it with `request_email`.
+    /// Whether it gets no reset links until they have proved it with `request_email`.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub unconfirmed: bool,
     /// Whether they can choose one with `request_email`. Otherwise their provider or an administrator does.

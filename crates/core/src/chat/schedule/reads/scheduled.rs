@@ -58,7 +58,7 @@ pub struct ScheduledMessage {
     /// Its files.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub files: Vec<FileInfo>,
-    /// Why it is not sent unless it is scheduled again: the `reason` of a refusal, or `restored`.
+    /// Why it is not sent unless it is scheduled again: the `reason` of a refusal, `restored` or `sessions_ended`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub refused: Option<String>,
 }
