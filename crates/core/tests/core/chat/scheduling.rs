@@ -1,0 +1,147 @@
+//! A scheduled message appears once, or stays with its author.
+
+use std::time::Duration;
+
+use papo_core::chat::{DueMessage, ForkStep, Operation, Refusal};
+use papo_core::clock::timestamp;
+use papo_core::log::{ClusterId, Payload, Salt};
+
+use super::*;
+
+const HOUR: Duration = Duration::from_hours(1);
+
+/// Bia schedules a message for an hour from now.
+fn schedule(chat: &mut MemoryChat, mut keys: Value) -> Result<Index, Refusal> {
+    keys["at"] = timestamp::format(chat.time.plus(HOUR)).into();
+    keys["message"] = keys["message"].as_str().unwrap_or("surpresa").into();
+    chat.tries("bia", "schedule", keys)
+}
+
+fn due(chat: &MemoryChat) -> Vec<DueMessage> {
+    chat.state.due_messages(chat.time).map(|read| read.run(&chat.tables)).unwrap_or_default()
+}
+
+fn due_in_an_hour(chat: &mut MemoryChat) -> DueMessage {
+    assert!(due(chat).is_empty());
+    chat.time = chat.time.plus(HOUR);
+    due(chat).pop().expect("it is due")
+}
+
+fn send(chat: &mut MemoryChat, due: &DueMessage, message: &Operation) -> Result<Index, Refusal> {
+    let id = due.request_id(Salt(u128::from(chat.state.last_applied()).to_le_bytes()));
+    chat.append(Some(&chat.state.account_name(due.author())), true, Some(id), message.clone().into())
+}
+
+#[test]
+fn two_coordinators_send_it_once_and_leave_one_copy() {
+    let chat = &mut team();
+    let target = schedule(chat, json!({"channel": "geral"})).unwrap();
+    assert_eq!(listed(chat, "scheduled"), [target]);
+    for service in ["scheduled", "messages", "lookup", "search"] {
+        let seen =
+            chat.ask("ana", service, json!({"channel": "geral", "targets": [target], "query": "surpresa"}));
+        assert_eq!(seen.unwrap()["messages"], json!([]), "{service}");
+    }
+    assert_eq!(chat.tries("ana", "unschedule", json!({ "target": target })), Err(Refusal::NotScheduled));
+
+    let due = due_in_an_hour(chat);
+    let message = due.message(&chat.state).unwrap();
+    let sent = send(chat, &due, &message).unwrap();
+    assert_eq!(send(chat, &due, &message), Err(Refusal::NotScheduled));
+    assert_eq!(indices(&page(chat, json!({}))["messages"]), [sent]);
+    assert_eq!(schedule(chat, json!({"channel": "geral", "target": target})), Err(Refusal::NotScheduled));
+    chat.must("bia", "delete", json!({ "target": sent }));
+    assert!(!is_stored(chat, "surpresa"));
+}
+
+#[test]
+fn whatever_ends_it_while_it_is_on_its_way_wins_and_erases_it() {
+    for service in ["unschedule", "schedule", "delete_channel", "delete_messages", "forget"] {
+        let chat = &mut team();
+        chat.invite("ana", true);
+        let target = schedule(chat, json!({"channel": "geral"})).unwrap();
+        let due = due_in_an_hour(chat);
+        let message = due.message(&chat.state).unwrap();
+        let author = if service.ends_with("schedule") { "bia" } else { "ana" };
+        chat.must(
+            author,
+            service,
+            json!({"target": target, "channel": "geral", "user": "bia", "message": "outra", "now": true}),
+        );
+        assert!(send(chat, &due, &message).is_err(), "{service}");
+        assert!(!is_stored(chat, "surpresa"), "{service}");
+    }
+}
+
+#[test]
+fn an_author_who_may_no_longer_post_gets_the_text_back() {
+    for (service, expected) in [
+        ("remove", Refusal::NoSuchChannel),
+        ("archive", Refusal::Archived),
+        ("announcements", Refusal::AnnouncementsOnly),
+        ("deactivate", Refusal::AccountDeactivated),
+        ("delete", Refusal::NoSuchMessage),
+    ] {
+        let chat = &mut team();
+        chat.invite("ana", true);
+        let root = say(chat, "ana", "cofre", "raiz");
+        let target =
+            schedule(chat, json!({"channel": "cofre", "reply_to": root, "also_to_channel": true})).unwrap();
+        chat.must("ana", service, json!({"channel": "cofre", "user": "bia", "target": root}));
+        let waiting = due_in_an_hour(chat);
+        assert_eq!(
+            waiting.message(&chat.state).and_then(|message| send(chat, &waiting, &message)),
+            Err(expected)
+        );
+
+        chat.append(None, false, None, waiting.returned(expected).into()).unwrap();
+        let returned = &own(chat, "scheduled", json!({}))["messages"][0];
+        assert_eq!([&returned["message"], &returned["refused"]], ["surpresa", expected.as_str()]);
+        assert!(due(chat).is_empty());
+        chat.must("bia", "unschedule", json!({ "target": target }));
+        assert!(!is_stored(chat, "surpresa"), "{service}");
+    }
+}
+
+#[test]
+fn a_rehearsal_sends_nothing_and_its_end_returns_what_was_due() {
+    let chat = &mut team();
+    schedule(chat, json!({"dst": "ana"})).unwrap();
+    let begin = ForkStep::Begin { history: ClusterId(7), until: chat.time };
+    chat.append(None, false, None, Payload::Fork(begin)).unwrap();
+    chat.time = chat.time.plus(HOUR);
+    assert!(due(chat).is_empty());
+    schedule(chat, json!({"dst": "ana", "message": "depois"})).unwrap();
+    chat.append(None, false, None, Payload::Fork(ForkStep::Promote)).unwrap();
+    assert_eq!(own(chat, "scheduled", json!({}))["messages"][0]["refused"], "restored");
+    let later = due_in_an_hour(chat).message(&chat.state).unwrap();
+    assert_eq!(later.text().and_then(|text| text.as_str()), Some("depois"));
+}
+
+#[test]
+fn a_thousand_long_ones_are_listed_in_pages_and_the_next_is_refused() {
+    let chat = &mut team();
+    let keys = json!({"dst": "ana", "message": "a".repeat(3000)});
+    let all: Vec<_> = (0..1000).map(|_| schedule(chat, keys.clone()).unwrap()).collect();
+    assert_eq!(schedule(chat, keys), Err(Refusal::TooManyScheduled));
+    let mut found = Vec::new();
+    let mut after = json!(0);
+    while !after.is_null() {
+        let mut page = own(chat, "scheduled", json!({"after": after, "limit": 200}));
+        assert!(page.to_string().len() < papo_core::chat::query::PAGE_BYTES);
+        found.extend(indices(&page["messages"]));
+        after = page["next"].take();
+    }
+    assert_eq!(found, all);
+}
+
+#[test]
+fn nothing_that_a_stolen_session_has_scheduled_is_sent() {
+    let chat = &mut team();
+    chat.invite("ana", true);
+    schedule(chat, json!({"channel": "geral"})).unwrap();
+    chat.must("ana", "end_sessions", json!({"user": "bia"}));
+    chat.time = chat.time.plus(HOUR);
+    assert!(due(chat).is_empty());
+    assert_eq!(own(chat, "scheduled", json!({}))["messages"][0]["refused"], "sessions_ended");
+}
