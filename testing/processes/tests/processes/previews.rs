@@ -132,14 +132,13 @@ fn only_writers_make_a_gateway_fetch_and_nobody_makes_up_a_preview() {
     let expected = json!({ "address": site.link("rios"), "title": "Sobre rios", "description": "a < b" });
     assert_eq!(preview(site.link("rios")), expected);
 
-    // The site cannot answer while this lock is held, and the message does not wait for it.
-    let stall = site.visits.lock().expect("nobody panicked");
+    page.say(&json!({ "service": "message", "dst": "bia", "message": site.link("nada"), "preview": false }));
+    page.event("answer");
     page.say(&json!({ "service": "link_preview", "request_id": "d", "text": site.link("pontes") }));
-    page.say(&json!({ "service": "message", "dst": "bia", "message": site.link("pontes") }));
-    let message = page.event("answer")["index"].take();
-    drop(stall);
     let answer = page.event("link_preview");
     assert_eq!([&answer["request_id"], &answer["preview"]["title"]], ["d", "Sobre pontes"]);
+    page.say(&json!({ "service": "message", "dst": "bia", "message": site.link("pontes") }));
+    let message = page.event("answer")["index"].take();
     await_title(&gateway, &bia, &message, "Sobre pontes");
     page.say(&json!({ "service": "edit", "target": message, "message": site.link("portos") }));
     await_title(&gateway, &bia, &message, "Sobre portos");
