@@ -6,8 +6,9 @@ use papo_core::chat::{Mail, MailContent, MailFailure, Operation};
 use papo_core::log::{Entry, Text};
 
 /// After these, the author of a waiting mail may have lost the right to it.
-const WITHDRAWALS: [&str; 8] = [
+const WITHDRAWALS: [&str; 9] = [
     "forget",
+    "end_sessions",
     "remove",
     "deactivate",
     "role",

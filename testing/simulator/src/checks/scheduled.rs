@@ -48,6 +48,7 @@ impl Scheduled {
                 self.waiting.retain(|_, it| it.channel.as_ref() != Some(&gone.channel))
             }
             Operation::DeleteMessages(gone) => self.waiting.retain(|_, it| it.author != gone.user),
+            Operation::EndSessions(ended) => self.waiting.retain(|_, it| it.author != ended.user),
             Operation::DeleteAccount(gone) => {
                 self.waiting.retain(|_, it| it.author != *gone.user.as_ref().unwrap_or(&entry.author))
             }

@@ -2,9 +2,9 @@
 //! send too many requests, or malformed ones, directly or through a broker.
 
 use papo_client::operation::Join;
-use papo_core::chat::Record;
 use papo_core::chat::operation::Field;
 use papo_core::chat::query::{Channels, QueryReply, Users};
+use papo_core::chat::{Operation, Record};
 use papo_core::clock::{Lamport, WallTime};
 use papo_core::log::{ErasableData, Name};
 use papo_transport::Frames;
@@ -161,11 +161,18 @@ impl Cluster {
                 ErasableData::Text(index) => record.operation.clone().fields_mut().iter().any(|field| {
                     // An edited message has the text of its last edit.
                     let Field::Text(_, text) = field else { return false };
-                    text.as_str().is_some_and(|text| self.reference_log.was_written(index, text))
+                    let is_scheduled = matches!(record.operation, Operation::ScheduleMessage(_));
+                    text.as_str()
+                        .is_some_and(|text| is_scheduled || self.reference_log.was_written(index, text))
                 }),
                 ErasableData::Name(_) => record.from != Name::DELETED_USER,
-                // No record of a deleted channel is shown.
-                ErasableData::ChannelName(_) => true,
+                // No record of a deleted channel is shown. That of an ended handle is, without its name.
+                ErasableData::ChannelName(_) => match &record.operation {
+                    Operation::SetHandle(set) => {
+                        set.handle.iter().any(|it| it.display() != Name::DELETED_USER)
+                    }
+                    _ => true,
+                },
             })
         });
     }
