@@ -45,7 +45,8 @@ export class OwnEmail extends View {
       if (await confirm({ title: texts.eraseTitle, text: choose ? t.mail.own.eraseText : texts.eraseText, action: texts.erase })) await save(client, {});
     };
     const action = email && button(texts.erase, () => client.attempt(erase()), '', { name: 'erase-email' });
-    return [section({ title: texts.label, hint: texts.own, action, level: 'h3' }, email && h('p', null, isolate(email)), choose)];
+    const unconfirmed = choose && client.mail.state.unconfirmed && h('p', { class: 'hint' }, t.mail.own.unconfirmed);
+    return [section({ title: texts.label, hint: texts.own, action, level: 'h3' }, email && h('p', null, isolate(email)), unconfirmed, choose)];
   }
 }
 

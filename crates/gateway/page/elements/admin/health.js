@@ -13,7 +13,7 @@ import { durationText, secondText, problemSentence, withCommands } from './healt
 const texts = t.health;
 const SHOWN_ELECTIONS = 5;
 /** The kinds of problem with which a chat that has a coordinator still takes messages. */
-const BEARABLE = ['missing', 'not_ready', 'cut_off', 'disk_fills_up', 'archive', 'rehearsal', 'no_key'];
+const BEARABLE = ['missing', 'not_ready', 'cut_off', 'disk_fills_up', 'archive', 'rehearsal', 'no_key', 'mail'];
 
 class HealthView extends View {
   #watch = () => this.client.health.watch(this.isConnected && document.visibilityState === 'visible');

@@ -15,9 +15,9 @@ import { mailLanguage } from './language.js';
 
 const texts = t.mail.own;
 
-/** @returns {Promise<void>} */
-async function requestAddress() {
-  const email = h('input', { name: 'address', type: 'email', required: true, maxLength: 254, autocomplete: 'email', autofocus: true });
+/** @param {string} [value] what the form begins with @returns {Promise<void>} */
+async function requestAddress(value) {
+  const email = h('input', { name: 'address', type: 'email', value, required: true, maxLength: 254, autocomplete: 'email', autofocus: true });
   const password = passwordInput();
   const request = () => withCode((code) => askSession('request_email', { email: email.value, password: password.value, language: mailLanguage, code }))
     .catch(explain({ wrong_password: t.settings.wrongPassword, bad_request: t.mail.invalid }));
@@ -26,9 +26,11 @@ async function requestAddress() {
   openDialog({ title: texts.requested, kind: 'small' }, h('p', null, texts.requestedText(isolate(email.value))));
 }
 
-/** The button with which users set their own address, if they may. @param {import('../../logic/client.js').Client} client @returns {HTMLElement | false} */
+/** The button with which users set or confirm their own address, if they may. @param {import('../../logic/client.js').Client} client @returns {HTMLElement | false} */
 export function addressButton({ mail: { state } }) {
-  return !!state.enabled && !!state.may_choose && button(state.email ? texts.change : texts.add, requestAddress, '', { name: 'request-email' });
+  const label = state.unconfirmed ? t.mail.links.confirm : state.email ? texts.change : texts.add;
+  const request = () => requestAddress(state.unconfirmed ? state.email : '');
+  return !!state.enabled && !!state.may_choose && button(label, request, '', { name: 'request-email' });
 }
 
 /** Turns the mails about unread messages on and off. */

@@ -2,7 +2,10 @@ import { refresher } from '../refresher.js';
 
 /** Whether the chat sends e-mail, and what the user has chosen about that. */
 export class OwnMail {
-  /** As the service `own_mail` reports it. @type {{enabled?: boolean, email?: string, may_choose?: boolean, unread?: boolean, language?: string}} */
+  /**
+   * As the service `own_mail` reports it.
+   * @type {{enabled?: boolean, email?: string, unconfirmed?: boolean, may_choose?: boolean, unread?: boolean, language?: string}}
+   */
   state = {};
   /** The language of the page, until the chat has it or keeps another. @type {string | undefined} */
   language;
@@ -30,8 +33,8 @@ export class OwnMail {
   /** @returns {Promise<void>} */
   async #fetch() {
     const { connection, drawer } = this.#client;
-    const { enabled, email, may_choose, unread, language: stored } = await connection.ask('own_mail');
-    this.state = { enabled, email, may_choose, unread, language: stored };
+    const { enabled, email, unconfirmed, may_choose, unread, language: stored } = await connection.ask('own_mail');
+    this.state = { enabled, email, unconfirmed, may_choose, unread, language: stored };
     const { language } = this;
     if (!enabled || !language) return;
     // Only a change on this device counts, and once for each page. Otherwise devices and tabs in two languages would take turns.

@@ -6,7 +6,7 @@ export default {
     hint: 'You get a mail with a link to choose a new one. Your messages stay.',
     account: 'Name or e-mail address',
     send: 'Send the link',
-    sent: 'If this account exists and has an e-mail address, a link is on its way, and works for an hour. Accounts with single sign-on get none. If nothing arrives, look in your spam folder, or ask an administrator.',
+    sent: 'If this account exists and has a confirmed address, a link is on its way, and works for an hour. Accounts with single sign-on get none. If nothing arrives, look in your spam folder, or ask an administrator.',
     paste: 'I have a link from an administrator',
     expired: 'This link no longer works',
     expiredHint: 'A link works once, and for an hour. Ask for another one.',
@@ -32,6 +32,7 @@ export default {
   own: {
     add: 'Add an address',
     change: 'Change the address',
+    unconfirmed: 'Confirm this address, so that it can reset your password.',
     eraseText: 'You then get no mails, not even for a forgotten password.',
     requestText: 'A link goes to this address, to confirm that it is yours. It can then be used to reset your password.',
     requested: 'Check your mail',
