@@ -190,10 +190,14 @@ impl OldChat {
     pub(crate) fn assert_answers(&mut self, reads: impl IntoIterator<Item = RecordedRead>) {
         let mut found = Vec::new();
         for RecordedRead { user, service, data, answer } in reads {
-            let today = match service.as_str() {
+            let mut today = match service.as_str() {
                 "search" => self.search(&user, data.clone()),
                 _ => self.ask(&user, &service, &data).data,
             };
+            // These releases had no handles, and so no right to set one.
+            if let Some(Value::Array(rights)) = today.pointer_mut("/may/here") {
+                rights.retain(|right| right != "handle");
+            }
             found.extend(differences(&format!("{user} asks for {service} {data}: "), &answer, Some(&today)));
         }
         assert!(found.is_empty(), "{}", found.join("\n"));

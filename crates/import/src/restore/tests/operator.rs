@@ -48,6 +48,9 @@ fn operated_team() -> MemoryChat {
     for service in ["read_token", "command", "skip_backlog"] {
         operate(&mut chat, service, json!({"name": "deploy", "bot": "robo"}));
     }
+    for service in ["mail_invitation", "test_mail"] {
+        operate(&mut chat, service, json!({"email": "nova@example.org"}));
+    }
     operate(&mut chat, "retention", json!({"days": 90, "whole_chat": true}));
     operate(&mut chat, "retention", json!({"days": 30, "channel": "cofre"}));
     operate(&mut chat, "make_public", json!({"channel": "cofre"}));
