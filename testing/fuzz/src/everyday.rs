@@ -47,7 +47,7 @@ pub(crate) fn act(
             write_as_anybody(chat, service, &keys);
         }
         "schedule" | "unschedule" | "return_scheduled" => {
-            schedule(chat, service, person, channel, &text, random)
+            schedule(chat, service, person, channel, &text, random);
         }
         "add_preview" | "remove_preview" => {
             let Some(message) = chat.records().rfind(|it| it.text().is_some()) else { return };

@@ -169,7 +169,7 @@ impl Run<'_> {
                 // The same table may come again, and the name may be somebody else's by now.
                 _ if self.here.moved.mapped.contains(&id) && !self.here.moved.links.contains_key(&id) => {}
                 Some(user) if user.is_handle => {
-                    errors.push(format!("{account:?} is the handle of a channel, and no account"))
+                    errors.push(format!("{account:?} is the handle of a channel, and no account"));
                 }
                 Some(user) if user.is_protected => {
                     mapped.insert(*person, Name { display: user.name.clone(), key });

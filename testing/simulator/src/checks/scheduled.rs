@@ -45,12 +45,12 @@ impl Scheduled {
             Operation::Unschedule(it) => _ = self.waiting.remove(&it.target),
             Operation::ReturnScheduled(it) => _ = self.waiting.remove(&it.target),
             Operation::DeleteChannel(gone) => {
-                self.waiting.retain(|_, it| it.channel.as_ref() != Some(&gone.channel))
+                self.waiting.retain(|_, it| it.channel.as_ref() != Some(&gone.channel));
             }
             Operation::DeleteMessages(gone) => self.waiting.retain(|_, it| it.author != gone.user),
             Operation::EndSessions(ended) => self.waiting.retain(|_, it| it.author != ended.user),
             Operation::DeleteAccount(gone) => {
-                self.waiting.retain(|_, it| it.author != *gone.user.as_ref().unwrap_or(&entry.author))
+                self.waiting.retain(|_, it| it.author != *gone.user.as_ref().unwrap_or(&entry.author));
             }
             _ => {}
         }

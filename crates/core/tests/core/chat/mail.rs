@@ -43,7 +43,7 @@ impl Office {
                 let MemoryChat { state, tables, live, now, time, .. } = &mut self.chat;
                 match step {
                     MailStep::Read(read) => {
-                        steps.extend(self.mailer.resume(read.run(tables), state, live, *now))
+                        steps.extend(self.mailer.resume(read.run(tables), state, live, *now));
                     }
                     MailStep::Write(author, operation) => self.log(author, operation),
                     MailStep::Send(mail) => {
