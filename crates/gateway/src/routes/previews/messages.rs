@@ -21,7 +21,7 @@ pub(in crate::routes) const KEY: &str = "preview";
 pub(in crate::routes) const SERVICES: [&str; 3] = ["publish", "message", "edit"];
 
 /// How long an edit waits for the read of what it erases. If the edit overtakes that read, it gets no preview.
-const HEAD_START: Duration = Duration::from_millis(250);
+const HEAD_START: Duration = Duration::from_secs(2);
 
 /// A preview that waits for its write. Dropping this cancels it.
 pub(in crate::routes) struct Pending {
