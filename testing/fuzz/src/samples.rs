@@ -314,7 +314,7 @@ pub fn query_reply(service: &str, channel: &str, user: &str, text: &str, index: 
             json!({"socket_mode": true, "connected": true, "behind": 3, "more": true, "behind_since": time})
         }
         "local_time" => json!({"time_zone": "America/Sao_Paulo", "off_until": time}),
-        "message_at" => json!({"found": index, "link": "29-642b73c0a8a00", "timestamp": time}),
+        "message_at" => json!({"found": index, "link": "29-642b73c0a8a00", "written": time}),
         "doubles" => {
             json!({"doubles": [{"user": user, "other": text, "reason": "name", "confirmed": true}], "total": 1})
         }

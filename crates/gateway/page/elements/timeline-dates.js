@@ -35,7 +35,7 @@ async function goToTime(client, conversation, time) {
   // The user may have gone elsewhere meanwhile.
   if (store.shown !== conversation.id) return;
   if (!found?.link) return client.notice(() => texts.empty);
-  if (time && Date.parse(found.timestamp) < time.getTime()) client.notice(() => texts.nothingSince);
+  if (time && Date.parse(found.written) < time.getTime()) client.notice(() => texts.nothingSince);
   goTo(addressOfMessage(found.link, listOfAddress()));
 }
 

@@ -365,3 +365,14 @@ fn size_of(answer: Answer) -> usize {
     let clock = papo_core::clock::Lamport::new(u64::MAX);
     Reply { time, clock, index: u64::MAX, answer: Ok(answer) }.encode().len()
 }
+
+/// Their keys share one map, and the random replies above need not draw every read.
+#[test]
+fn no_read_has_a_key_that_every_reply_has() {
+    for service in Query::WIRE_NAMES {
+        let keys = serde_json::json!(samples::query_reply(service, "geral", "ana", "oi", 7));
+        for common in ["status", "timestamp", "clock", "index"] {
+            assert!(keys.get(common).is_none(), "{service} has `{common}`");
+        }
+    }
+}

@@ -28,12 +28,21 @@ fn samples() -> impl Iterator<Item = Operation> {
         "controls": TEXTS[3], "caption": TEXTS[3], "blocks": TEXTS[3], "description": TEXTS[3], "action_id": TEXTS[3],
         "block_id": TEXTS[3], "option": TEXTS[3], "control": TEXTS[3], "interaction": 1, "upto": 1,
     });
-    let fields: Value =
-        [fields, more, of_apps].iter().filter_map(|it| it.as_object()).flat_map(Clone::clone).collect();
+    let everyday = json!({
+        "handle": TEXTS[2], "address": TEXTS[3], "writer": 1, "refusal": "Denied", "happening": "sent", "people": [1],
+    });
+    let fields: Value = [fields, more, of_apps, everyday]
+        .iter()
+        .filter_map(|it| it.as_object())
+        .flat_map(Clone::clone)
+        .collect();
     Operation::WIRE_NAMES.iter().map(move |wire_name| {
         let mut fields = fields.clone();
         if *wire_name == "upload" {
             fields["id"].take();
+        }
+        if wire_name.contains("mail") {
+            fields["language"] = json!("en");
         }
         if *wire_name == "working_hours" {
             fields["days"] = json!([1]);
@@ -127,9 +136,10 @@ fn this_build_supports_the_version_of_each_of_its_operations() {
 }
 
 #[test]
-fn the_texts_of_controls_commands_and_presses_count_towards_the_size_of_a_batch() {
-    for mut operation in samples().filter(|it| ["controls", "run_command", "press"].contains(&it.wire_name()))
-    {
+fn long_texts_besides_those_of_messages_count_towards_the_size_of_a_batch() {
+    for mut operation in samples().filter(|it| {
+        ["controls", "run_command", "press", "schedule", "add_preview"].contains(&it.wire_name())
+    }) {
         let bytes: usize = operation.texts().into_iter().map(|text| text.len()).sum();
         assert_eq!(operation.text_bytes(), bytes, "{operation:?}");
     }

@@ -37,9 +37,9 @@ pub struct FoundMessage {
     /// Its link.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub link: Option<String>,
-    /// When it was written.
+    /// When it was written. The `timestamp` of a reply is the time of that reply.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub timestamp: Option<String>,
+    pub written: Option<String>,
 }
 
 impl QueryHandler for MessageAt {
@@ -73,7 +73,7 @@ impl QueryHandler for MessageAt {
             let reply = FoundMessage {
                 found: found.map(|message| message.index),
                 link: found.map(|message| Record::link_at(message.time, message.clock)),
-                timestamp: found.map(|message| timestamp::format(message.time)),
+                written: found.map(|message| timestamp::format(message.time)),
             };
             Ok(QueryReply::MessageAt(Box::new(reply)))
         }))
