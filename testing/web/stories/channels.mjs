@@ -17,7 +17,7 @@ test('a channel is renamed, archived, handed over and deleted', async (context) 
     await page.waitForSelector('[name=leave]');
   }
   // The rights come in another answer than the channel's details.
-  const expected = [['leave', 'rename', 'announcements', 'transfer', 'archive', 'delete_channel'], ['leave']];
+  const expected = [['leave', 'rename', 'edit-handle', 'announcements', 'transfer', 'archive', 'delete_channel'], ['leave']];
   await eventually(async () => assert.deepEqual([await offers(teo), await offers(una)], expected));
   await una.keyboard.press('Escape');
 
