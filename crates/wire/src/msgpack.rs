@@ -65,6 +65,8 @@ impl<'a> Reader<'a> {
     }
 
     /// Reads a scalar, or the head of a container.
+    #[inline(always)]
+    #[allow(clippy::inline_always, reason = "a caller that skips values then builds no tokens")]
     pub(crate) fn token(&mut self) -> Result<Token<'a>, Malformed> {
         Ok(match Marker::from_u8(self.u8()?) {
             Marker::Null => Token::Nil,

@@ -1,4 +1,6 @@
+use std::collections::HashMap;
 use std::fmt;
+use std::sync::LazyLock;
 
 use papo_core::chat::Operation;
 use papo_core::chat::operation::{Requester, UploadChunk};
@@ -7,6 +9,10 @@ use papo_core::chat::query::{DescribeFile, Download, Query, QueryReply, Storage}
 /// A service that clients can request, by its name on the wire: an [operation](Operation) of the chat, a read, or an import.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Service(&'static str);
+
+/// The cluster version of each service. Every request is looked up several times on its way, and `features` looks up all services.
+static VERSIONS: LazyLock<HashMap<&'static str, u32>> =
+    LazyLock::new(|| Service::all().map(|service| (service.0, service.find_version())).collect());
 
 impl Service {
     /// Lists the users.
@@ -59,11 +65,16 @@ impl Service {
 
     /// Returns the service with that name, if there is one.
     pub fn parse(name: &str) -> Option<Self> {
-        Self::all().find(|service| service.0 == name)
+        VERSIONS.get_key_value(name).map(|(name, _)| Self(name))
     }
 
     /// The cluster version from which on every servidor offers it.
     pub fn since_version(self) -> u32 {
+        // The table lacks the operations that only servidores request.
+        VERSIONS.get(self.0).copied().unwrap_or_else(|| self.find_version())
+    }
+
+    fn find_version(self) -> u32 {
         match self {
             Self::STATUS | Self::EXPORT | Self::IMPORT | Self::INVITATION => 1,
             Self::FEATURES => 2,
