@@ -77,22 +77,31 @@ fn render(event: &Event, found: &Found, style: Style) -> Utf8Bytes {
     object.to_string().into()
 }
 
-/// Encodes the answers that grow with the company, as [`json::answer`] would. They have no messages to format, and making a `Value` of
+/// Encodes the answers that are long lists, as [`json::answer`] would. They have no messages to format, and making a `Value` of
 /// them first would cost more than everything else.
 fn long_list(event: &Event) -> Option<String> {
+    let Event::Answered(answered) = event else { return None };
+    let RequestOutcome::Stored(answer) = &answered.outcome else { return None };
+    match answer {
+        Answer::Read(QueryReply::People(people)) => encode(answered, people),
+        Answer::Read(QueryReply::Directory(channels)) => encode(answered, channels),
+        Answer::Read(QueryReply::Unread(counts)) => encode(answered, counts),
+        Answer::About(channel) => encode(answered, channel),
+        Answer::Features(features) => encode(answered, features),
+        _ => None,
+    }
+}
+
+fn encode(answered: &Answered, reply: &impl Serialize) -> Option<String> {
     #[derive(Serialize)]
-    struct List<'a> {
+    struct List<'a, T> {
         event: &'a str,
         request_id: &'a str,
         index: u64,
         #[serde(flatten)]
-        reply: &'a QueryReply,
+        reply: &'a T,
     }
-    let Event::Answered(Answered { request, service, index, outcome, .. }) = event else { return None };
-    let RequestOutcome::Stored(Answer::Read(reply)) = outcome else { return None };
-    if !matches!(reply, QueryReply::People(_) | QueryReply::Directory(_)) {
-        return None;
-    }
+    let Answered { request, service, index, .. } = answered;
     let list = List { event: service.as_str(), request_id: request.as_str(), index: *index, reply };
     serde_json::to_string(&list).ok()
 }
@@ -100,9 +109,12 @@ fn long_list(event: &Event) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use papo_client::operation::SendToChannel;
-    use papo_client::query::{ChannelDirectory, ChannelEntry, PeoplePage, Person};
+    use papo_client::query::{
+        ChannelDirectory, ChannelEntry, PeoplePage, Person, UnreadConversation, UnreadCounts,
+    };
     use papo_client::{ConversationName, Service, Shown};
     use papo_core::clock::{Lamport, WallTime};
+    use papo_wire::reply::Features;
     use serde_json::Value;
 
     use super::*;
@@ -127,9 +139,17 @@ mod tests {
         let person = Person { user: "Zé \"1\"".to_owned(), ..Person::default() };
         let people = PeoplePage { people: vec![person], next: Some(3) };
         let channels = ChannelDirectory { channels: vec![ChannelEntry::default()], abandoned: Vec::new() };
-        for reply in [QueryReply::People(Box::new(people)), QueryReply::Directory(Box::new(channels))] {
-            let service = Service::parse(reply.wire_name()).expect("it exists");
-            let outcome = RequestOutcome::Stored(Answer::Read(reply));
+        let counts = UnreadCounts { conversations: vec![UnreadConversation::default()], reminders: vec![5] };
+        let answers = [
+            ("people", Answer::Read(QueryReply::People(Box::new(people)))),
+            ("directory", Answer::Read(QueryReply::Directory(Box::new(channels)))),
+            ("unread", Answer::Read(QueryReply::Unread(Box::new(counts)))),
+            ("about", Answer::About(Box::default())),
+            ("features", Answer::Features(Features::default())),
+        ];
+        for (name, answer) in answers {
+            let service = Service::parse(name).expect("it exists");
+            let outcome = RequestOutcome::Stored(answer);
             let event =
                 Event::Answered(Answered { request: "r1".into(), service, seen: 0, index: 7, outcome });
             let text = long_list(&event).expect("it is a long list");
