@@ -58,11 +58,23 @@ impl Program {
         Ok(stream)
     }
 
+    /// Repeats a request that the chat had no time for, as directories and bots do. The report counts it.
+    async fn answer(&self, request: &str, body: &Value) -> Outcome<String> {
+        loop {
+            let mut answer = String::new();
+            self.send(request, body).await?.read_to_string(&mut answer).await?;
+            if !answer.starts_with("HTTP/1.0 503") {
+                return Ok(answer);
+            }
+            self.play.tally.borrow_mut().failed += 1;
+            sleep(Duration::from_secs(1)).await;
+        }
+    }
+
     /// Returns the body of a successful answer.
     pub(super) async fn call(&self, work: Work, request: &str, body: &Value) -> Outcome<Value> {
         let began = Instant::now();
-        let mut answer = String::new();
-        self.send(request, body).await?.read_to_string(&mut answer).await?;
+        let answer = self.answer(request, body).await?;
         let Some((_, body)) = answer.split_once("\r\n\r\n").filter(|_| answer.starts_with("HTTP/1.0 2"))
         else {
             return Err(format!("`{request}` has failed: {answer}").into());
