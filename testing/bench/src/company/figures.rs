@@ -17,6 +17,8 @@ pub(crate) struct Companies {
     /// That time in all rounds.
     pub(super) back_s: Spread,
     pub(super) previous: Option<Previous>,
+    /// Why rounds of the previous release have no figures.
+    pub(super) previous_failures: Vec<String>,
 }
 
 /// The whole company with the previous release.
@@ -145,6 +147,9 @@ impl fmt::Display for Companies {
             row(&format!("{name}: % of a core, peak MiB"), &cell)
         })?;
         writeln!(f, "seconds until the pages are back, in all rounds: {:.2}", self.back_s)?;
+        for failure in &self.previous_failures {
+            writeln!(f, "  a round of the previous release failed: {failure}")?;
+        }
         self.previous.iter().try_for_each(|Previous { back_s, back_ratio, .. }| {
             writeln!(
                 f,

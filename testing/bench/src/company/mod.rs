@@ -58,17 +58,29 @@ pub(crate) fn measure(bench: &Bench) -> Result<Companies, Failure> {
     };
     let accounts = bench.settings.accounts as usize;
     let tenth = measure(accounts / 10, None)?;
-    let (current, previous) = rounds::compare(bench, |programs| measure(accounts, programs))?;
+    let mut previous_failures = Vec::new();
+    let (current, previous) = rounds::compare(bench, |programs| match measure(accounts, programs) {
+        // On a slow machine the load can be too much for an earlier release, which is a result too.
+        Err(failure) if programs.is_some() => {
+            previous_failures.push(failure.to_string());
+            bench.go_on().map(|()| None)
+        }
+        figures => figures.map(Some),
+    })?;
+    let pairs = current.iter().cloned().zip(previous).filter_map(|(ours, theirs)| ours.zip(theirs));
+    let (paired, previous): (Vec<Figures>, Vec<Figures>) = pairs.unzip();
+    let current: Vec<Figures> = current.into_iter().flatten().collect();
     let back_s = |figures: &Figures| figures.back_s;
     Ok(Companies {
         tenth,
         whole: rounds::middle(&current, back_s).clone(),
         back_s: Spread::of(current.iter().map(back_s)),
-        previous: Spread::of_ratios(&current, &previous, back_s).map(|back_ratio| Previous {
+        previous: Spread::of_ratios(&paired, &previous, back_s).map(|back_ratio| Previous {
             whole: rounds::middle(&previous, back_s).clone(),
             back_s: Spread::of(previous.iter().map(back_s)),
             back_ratio,
         }),
+        previous_failures,
     })
 }
 
@@ -102,6 +114,10 @@ impl<'a> Company<'a> {
         old_chat::prepare(&mut system, bench, founded)?;
         old_chat::start_copies(&mut system, bench, founded)?;
         system.wait_until_whole();
+        // Copying a disk discards the views of an earlier release, which must not rebuild anything during the play.
+        for servidor in system.servidores() {
+            old_chat::wait_for_index(&mut system, bench, &servidor, founded)?;
+        }
 
         let connections = format!("--connections={}", online.len() * 5 / 4 + AT_A_TIME);
         let gateways = ["gateway-1", "gateway-2"].map(|name| {

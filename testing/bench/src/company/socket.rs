@@ -42,12 +42,12 @@ async fn converse(page: &mut Page, cookie: &str) -> Option<()> {
             socket.send(Message::text(request)).await.ok()?;
         }
         tokio::select! {
-                    frame = socket.next() => if let Message::Text(text) = frame?.ok()? {
-        page.count(text.len());
-                        page.hear(&text);
-                    },
-                    () = sleep_until(page.next_timer()) => page.elapsed(),
-                }
+            frame = socket.next() => if let Message::Text(text) = frame?.ok()? {
+                page.count(text.len());
+                page.hear(&text);
+            },
+            () = sleep_until(page.next_timer()) => page.elapsed(),
+        }
     }
     socket.close(None).await.ok()
 }
