@@ -132,26 +132,23 @@ fn a_stopping_broker_answers_open_and_late_requests() {
 
 #[test]
 fn a_stopping_broker_that_stays_busy_refuses_new_requests() {
-    let mut broker = RunningBroker::start(&settings(&["--grace=2s", "--deadline=1h"]));
+    let mut broker = RunningBroker::start(&settings(&["--grace=4s", "--deadline=1h"]));
     let um = FakeServidor::mute(broker.servidores, "um");
-    let mut clients = Vec::new();
-    let mut ask = || {
-        let mut client = Client::connect(Kind::Request, broker.clients);
-        client.send(&[&publish("oi")]);
-        clients.push(client);
-    };
-    ask();
+    let mut early = Client::connect(Kind::Request, broker.clients);
+    // One socket sends all late requests. A socket for each would need more than the usual limit of 1024 open files.
+    let mut late = Client::connect(Kind::Dealer, broker.clients);
+    early.send(&[&publish("oi")]);
     wait_until("it is in flight", || um.taken() >= 1);
     broker.service.shutdown.request();
     wait_until("what is new is refused", || {
-        ask();
+        late.send(&[b"", &publish("late")]);
         !broker.service.shows(r#"papo_broker_requests_total{outcome="stopping"} 0"#)
     });
+    // A DEALER drops its unread answers when the connection ends, so it reads while the broker still runs.
+    assert_eq!(failure(&late.receive()[1]).reason, Reason::NotOrdered);
     broker.service.wait_until_stopped();
-    let mut reasons = clients.iter_mut().map(|client| failure(&client.receive()[0]).reason);
-    assert_eq!(reasons.next(), Some(Reason::Unknown), "it was with a servidor when the grace was over");
-    // The last request may have come too late for an answer.
-    assert!(reasons.any(|reason| reason == Reason::NotOrdered));
+    let unanswered = failure(&early.receive()[0]);
+    assert_eq!(unanswered.reason, Reason::Unknown, "it was with a servidor when the grace was over");
 }
 
 #[test]
