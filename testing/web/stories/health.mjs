@@ -8,6 +8,7 @@ import { arrive, arriveAsAdmin, gone, meet, SCREENS } from '../stage.mjs';
 
 const HEALTH = '#/servidores';
 const MARK = 'papo-health-mark a';
+const { problems, flaws } = LANGUAGES.en.health;
 
 test('the picture shows a failover, the catching up and a lost majority, and the mark follows an administrator', async (context) => {
   context.after(revive);
@@ -55,7 +56,6 @@ test('the picture shows a failover, the catching up and a lost majority, and the
 function troubled(report) {
   const model = report.servidores.find(({ name }) => name === report.coordinator);
   const follower = (rank, keys) => ({ ...model, name: `far-${rank}`, rank, role: 'follower', ...keys });
-  const { problems, flaws } = LANGUAGES.en.health;
   const place = 's3://a-bucket-with-a-rather-long-name/of/the/chat';
   return {
     ...report,
@@ -73,7 +73,7 @@ function troubled(report) {
       { place: '/mnt/other-disk/papo', behind_ms: 400, verified: new Date().toISOString() },
     ],
     needs_operator: [
-      ...Object.keys(problems).map((kind) => ({ kind, servidor: 'far-7', other: 'far-4' })),
+      ...Object.keys(problems).map((kind) => ({ kind, servidor: 'far-7', other: 'far-4', reason: 'connection refused' })),
       ...Object.keys(flaws).map((flaw) => ({ kind: 'archive', flaw, place, reason: 'access denied.', silent_ms: 90_000, behind_ms: 90_000 })),
       { kind: 'of_a_later_release', text: 'Something new is wrong: read the manual.' },
     ],
@@ -91,7 +91,8 @@ for (const screen of SCREENS) {
     await page.reload();
     await page.waitForSelector('[data-servidor=far-5][data-condition=catching-up] progress');
     const sentences = await page.locator('.health-problems li').allTextContents();
-    assert.equal(new Set(sentences).size, 19);
+    const known = Object.keys(problems).length + Object.keys(flaws).length;
+    assert.equal(new Set(sentences).size, known + 1, 'each known problem has its own sentence, and so has that of a later release');
     assert.deepEqual(sentences.filter((sentence) => !/^[^`]+: [^`]+\.$/.test(sentence) || sentence.includes('undefined')), []);
     assert.equal(await page.locator('.health-node').count(), 7);
     await inspect(page, `health-troubled-${screen.locale}`);

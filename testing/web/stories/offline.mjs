@@ -104,7 +104,7 @@ test('a session that has ended takes the copy along, but leaves the drafts to th
 test('somebody who takes the name of a deleted account gets nothing that it has left in the browser', async (context) => {
   const { net, page } = await travel(context, 'Orlando');
   const admin = await arriveAsAdmin(context, 'Otília');
-  await meet('portaria', admin, page);
+  await meet('guarita', admin, page);
   net.cut();
   await say(page, 'Do primeiro Orlando');
   await page.fill('textarea', 'Um segredo');
@@ -174,7 +174,7 @@ test('messages that expire while the page is closed leave the copy, without a vi
 test('an administrator turns the copies off', async (context) => {
   const { net, page } = await travel(context, 'Oscar');
   const admin = await arriveAsAdmin(context, 'Ofélia');
-  await meet('cofre', page);
+  await meet('caixa-forte', page);
   await say(page, 'A combinação');
   await holds(page, '"text":"A combinação"');
   try {
