@@ -28,9 +28,10 @@ from terminal import Terminal  # noqa: E402
 
 CHART = "helm/papo"
 IMAGE, NEXT = "papo:e2e", "papo:e2e-next"
-RATE, USERS = (100, 10) if SHORT else (1000, 40)
+RATE, USERS = (100, 10) if SHORT or PREBUILT else (1000, 40)
 """Requests a second while a release is replaced, and of how many users: each waits for an answer before it asks again. What was reached is
-only printed: one machine, which may have other work, plays the whole cluster, and speed is what `papo bench` measures."""
+only printed: one machine, which may have other work, plays the whole cluster, and speed is what `papo bench` measures.
+Unoptimised bots would fall so far behind under the full load that they could not finish their check."""
 COMPONENTS = {"broker": 2, "proxy": 2, "gateway": 2, "referencia": 1, "servidor": 3, "cliente": 1, "repair": 1}
 BROKEN = "--set=image.tag=nosuch"
 """An image that cannot be had."""
@@ -310,6 +311,10 @@ def few_drills(check, scene):
 
 def drills(check, scene):
     release = scene.release
+    if PREBUILT:
+        # majority-kill is over before a broker with the longer deadline has refused anything.
+        upgrade_to(release, "--set=broker.settings.deadline=5s")
+        until("the old brokers are gone", lambda: len(release.objects("pods", "broker")) == COMPONENTS["broker"])
     until("all is well", lambda: release.status()["healthy"])
     before = identities(release)
     shown = subprocess.run(
