@@ -235,7 +235,7 @@ fn the_layout_changes_only_with_the_version() {
     let found = (snapshot_of(&log).state[0], &hasher.finalize().to_hex()[..16]);
     assert_eq!(
         found,
-        (13, "d48c32a8b986feb7"),
+        (14, "793c379040c8b583"),
         "if the state's fields have changed since the last release, raise VERSION in replica/snapshot.rs"
     );
 }

@@ -62,6 +62,8 @@ pub(super) struct ChannelAccess {
     pub(super) owner: Index,
     /// Only members see it.
     pub(super) is_private: bool,
+    /// It was made public. It has had an owner then, even if the last one left no heir and `owner` is 0.
+    pub(super) was_private: bool,
     /// Users who may neither join nor send messages until they are invited again.
     pub(super) banned: BTreeSet<Index>,
     /// Nobody can write in it.

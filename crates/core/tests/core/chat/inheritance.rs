@@ -3,6 +3,7 @@
 use papo_core::chat::{CLUSTER_VERSION, ConversationId, Operation, Refusal};
 use papo_core::log::{Name, Payload};
 use papo_fuzz::Orphans;
+use papo_fuzz::chat::CHANNELS;
 use papo_fuzz::samples::name;
 
 use super::*;
@@ -35,6 +36,12 @@ fn tell(chat: &mut MemoryChat, user: &str, dst: &str, message: &str) -> Index {
 
 fn abandoned(chat: &mut MemoryChat, user: &str) -> Value {
     chat.ask(user, "directory", json!({})).expect("anybody may ask")["abandoned"].take()
+}
+
+fn operate(chat: &mut MemoryChat, service: &str, keys: Value) -> Result<Index, Refusal> {
+    let operation = Operation::read(service, keys).expect("its keys").expect("an operation");
+    let payload = chat.authorize("", operation).expect("it refers to no message");
+    chat.append(None, false, None, payload)
 }
 
 fn finish_upgrade(chat: &mut MemoryChat) {
@@ -92,6 +99,26 @@ fn a_public_channel_passes_to_a_member_only_while_there_is_no_administrator() {
     assert_eq!(chat.tries("bia", "archive", json!({"channel": "geral"})), Err(Refusal::Denied));
     // Her ban would leave the channel to nobody.
     chat.must("eva", "archive", json!({"channel": "geral"}));
+}
+
+#[test]
+fn an_abandoned_channel_that_is_made_public_passes_on_like_any_public_channel() {
+    let mut chat = team();
+    forget(&mut chat, "ana");
+    forget(&mut chat, "bia");
+    let cofre = json!({"channel": "cofre"});
+    operate(&mut chat, "make_public", cofre.clone()).expect("it is private");
+    assert_eq!(owner(&mut chat, "caio", "cofre"), Value::Null);
+
+    chat.must("caio", "join", cofre.clone());
+    assert_eq!(owner(&mut chat, "caio", "cofre"), "caio");
+
+    chat.invite("eva", true);
+    assert_eq!(owner(&mut chat, "caio", "cofre"), Value::Null);
+    assert_eq!(chat.tries("caio", "archive", cofre.clone()), Err(Refusal::Denied));
+
+    operate(&mut chat, "role", json!({"user": "eva", "admin": false})).expect("an operator may");
+    chat.must("caio", "archive", cofre);
 }
 
 #[test]
@@ -353,10 +380,10 @@ fn orphan_after_a_step(
         0 | 1 => chat.invite(user, random.u8(..3) == 0),
         2 | 3 => _ = chat.tries(author, "remove", json!({"user": user})),
         4 => _ = chat.tries(author, "forget", json!({})),
-        5 => {
-            let dismissal = Operation::read("role", json!({"user": user, "admin": false}));
-            let payload = chat.authorize("", dismissal.expect("its keys").expect("an operation"));
-            _ = chat.append(None, false, None, payload.expect("it refers to no message"));
+        5 => _ = operate(chat, "role", json!({"user": user, "admin": false})),
+        6 if chat.state.cluster_version() >= 4 && random.u8(..3) == 0 => {
+            let channel = CHANNELS[random.usize(..CHANNELS.len())];
+            _ = operate(chat, "make_public", json!({"channel": channel}));
         }
         _ => chat.act(random),
     }

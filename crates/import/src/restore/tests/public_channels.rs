@@ -69,6 +69,22 @@ fn a_backup_never_opens_another_private_channel_of_that_name() {
 }
 
 #[test]
+fn a_channel_that_was_abandoned_before_it_was_opened_keeps_its_heir() {
+    let mut original = MemoryChat::new();
+    original.invite("ana", false);
+    original.invite("bia", false);
+    original.must("ana", "channel", json!({"channel": "cofre", "private": true}));
+    original.must("ana", "forget", json!({}));
+    make_public(&mut original);
+    original.must("bia", "join", json!({"channel": "cofre"}));
+
+    let mut restored = MemoryChat::new();
+    import(&mut restored, &stream(exported(&mut original))).expect("it is restored");
+    let about = restored.state.channel_info(None, &samples::name("cofre")).expect("it is public");
+    assert_eq!(about.owner.as_deref(), Some("bia"));
+}
+
+#[test]
 fn whatever_happens_before_and_afterwards_is_restored() {
     for seed in 0..6 {
         let mut original = team();

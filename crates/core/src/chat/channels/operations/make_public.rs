@@ -68,6 +68,7 @@ impl OperationHandler for MakePublic {
             return if context.is_restored { Ok(()) } else { Err(Refusal::AlreadyPublic) };
         };
         access.is_private = false;
+        access.was_private = true;
         chat.channels.private_topics.open_channel(channel, context.index);
         Ok(())
     }
