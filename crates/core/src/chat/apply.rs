@@ -164,7 +164,8 @@ impl ChatState {
                 Field::ExistingName(NameKind::User, _, NameRef::ById(user))
                     if self.is_deleted_partner(*user) => {}
                 // A servidor's own write may hold any id, but the hash of its entry is made of the name.
-                Field::ExistingName(_, _, NameRef::ById(1..)) => names_may_differ = true,
+                // An entry holds 0 for a name that nobody had, and takes effect anyway if it does not need that name.
+                Field::ExistingName(_, _, NameRef::ById(_)) => names_may_differ = true,
                 Field::Text(_, text) if text.as_str().is_none() => return ContentHash::UNKNOWN,
                 _ => {}
             }

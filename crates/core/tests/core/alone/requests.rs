@@ -4,6 +4,7 @@ use papo_core::chat::operation::{CreateChannel, SendToChannel};
 use papo_core::chat::{CLUSTER_VERSION, Operation, Outcome};
 use papo_core::log::{Name, RequestId};
 use papo_core::replica::Answer;
+use papo_fuzz::samples;
 
 use crate::alone::{Alone, voter};
 
@@ -38,6 +39,20 @@ fn a_retry_gets_the_first_answer_and_a_reused_id_is_rejected() {
     assert_eq!(ask(&mut alone, "1", publish(name("obras", "obras"), "oi")), said);
     assert_eq!(ask(&mut alone, "1", publish(name("Obras", "obras"), "tchau")), Answer::IdReused);
     assert_eq!(alone.status().last, index);
+}
+
+/// An account may be deleted while a note about it is on its way to the coordinator.
+#[test]
+fn a_write_that_takes_effect_despite_an_unknown_name_is_confirmed() {
+    let mut alone = chat();
+    let id = || RequestId::Operator("1".to_owned());
+    let note = samples::operation("audit_note", "", "nobody", "");
+    let done = Answer::Written { outcome: Outcome::Done, index: alone.status().last + 1 };
+    assert_eq!(alone.ask(None, id(), note.clone()), done);
+    assert_eq!(alone.ask(None, id(), note), done);
+
+    let other = Operation::from(publish(name("Obras", "obras"), "oi"));
+    assert_eq!(alone.ask(None, id(), other), Answer::IdReused);
 }
 
 /// This servidor derives other keys for these names than the one that introduced them, because its Unicode
