@@ -710,7 +710,7 @@ upgrade:
   finish: false
   # -- Seconds that this Job waits until every servidor runs the new release
   timeoutSeconds: 240
-  # -- Upgrade although a servidor is down and the chat will pause for lack of a majority
+  # -- Upgrade although a servidor is down and the chat will pause for lack of a majority, or although the installed chart is too old to roll from
   force: false
 
 # The continuous, encrypted copy of the chat and its files (docs/operating/archive.md).

@@ -15,7 +15,7 @@ use papo_core::chat::operation::SendToChannel;
 use papo_core::log::Index;
 use papo_service::{Boot, Failure, LocalChat, Settings};
 pub(crate) use papo_status::place_name;
-use papo_status::{Place, Problem, Servidor};
+use papo_status::{OLDEST_PEER_VERSION, Place, Problem, Servidor};
 use papo_transport::{HostPort, KEYS_REMEDY, ZmqContext};
 use papo_wire::names;
 use papo_wire::reply::{Answer, Reason, Role, Status, StatusDetails};
@@ -91,7 +91,7 @@ struct Overview {
     servidores: Vec<Row>,
     #[serde(flatten)]
     archiving: Archiving,
-    /// The requests that failed and why, and the keys that are refused.
+    /// The requests that failed and why, the keys that are refused, and a release that is too old.
     problems: Vec<String>,
     /// What makes `--check` fail.
     needs_operator: Vec<Finding>,
@@ -310,6 +310,9 @@ impl StatusSearch {
         let builds = self.answered.values().map(|status| (status.supported_version, status.release.clone()));
         let (supported_version, release) = builds.max().unwrap_or_default();
         let refusals = self.refusals();
+        let is_too_old = |status: &&Status| (1..OLDEST_PEER_VERSION).contains(&status.supported_version);
+        let too_old =
+            self.answered.values().find(is_too_old).map(|status| papo_status::too_old(&status.name));
         let answers: Vec<_> =
             self.answered.iter().map(|(name, it)| Servidor::new(it, self.details.get(name))).collect();
         let missing: Vec<_> =
@@ -340,7 +343,7 @@ impl StatusSearch {
             archiving,
             needs_operator,
             are_keys_refused: !refusals.is_empty(),
-            problems: [self.problems, refusals].concat(),
+            problems: self.problems.into_iter().chain(refusals).chain(too_old).collect(),
         }
     }
 }

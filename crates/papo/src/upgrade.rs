@@ -80,7 +80,7 @@ pub(crate) fn notice(in_force: u32, supported: u32, finish: &str) -> Option<Stri
         format!(
             "The upgrade is not finished: the cluster has version {in_force}, and the features of version {supported} are off.\n\
              To finish it for good, once every servidor runs the new release: {finish}\n\
-             To roll back, start the earlier release on the same disks (docs/operating/upgrading.md; 3e71388 needs its originals back first)."
+             To roll back, start the release before this one on the same disks (docs/operating/upgrading.md)."
         )
     })
 }

@@ -8,6 +8,7 @@
 //! | `recover`, `indexing` | opening a data directory, replaying its log, and feeding the store's views |
 //! | `server` | the event loop; its module `outputs` carries out what the core requests |
 //! | `links`, `codec` | connections to other servidores, and the format of their messages |
+//! | `old_peers` | ignoring servidores whose release is too old |
 //! | `brokers`, `requests` | connections to brokers, and the requests that they forward |
 //! | `proxies` | publishing to subscribers |
 //! | `pushes`, `mails` | notifications for closed pages, and e-mail |
@@ -29,6 +30,7 @@ mod links;
 mod mails;
 pub mod metrics;
 mod notices;
+mod old_peers;
 mod probes;
 mod proxies;
 mod pushes;

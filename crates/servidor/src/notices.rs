@@ -116,6 +116,12 @@ impl Notices {
         }
     }
 
+    pub(crate) fn tell_too_old(&mut self, servidor: &str) {
+        if self.is_due("too old") {
+            tracing::error!("{}", papo_status::too_old(servidor));
+        }
+    }
+
     fn is_due(&mut self, what: &'static str) -> bool {
         let now = Instant::now();
         let due = self.last.get(what).is_none_or(|last| now.duration_since(*last) >= REPEAT);

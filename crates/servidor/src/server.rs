@@ -33,6 +33,7 @@ use crate::links::Links;
 use crate::mails::Mails;
 use crate::metrics::{Metrics, int};
 use crate::notices::Notices;
+use crate::old_peers::PeerVersions;
 use crate::probes::Probes;
 use crate::proxies::Proxies;
 use crate::pushes::Pushes;
@@ -62,6 +63,7 @@ pub(crate) struct Server<N> {
     writer: Writer,
     rewrites: Rewrites,
     links: Links,
+    peer_versions: PeerVersions,
     brokers: Brokers,
     proxies: Proxies,
     pushes: Option<Pushes>,
@@ -174,6 +176,7 @@ impl<N: Net> Server<N> {
             writer,
             rewrites: Rewrites::new(&boot.metrics),
             links,
+            peer_versions: PeerVersions::default(),
             brokers,
             proxies,
             pushes,

@@ -7,6 +7,7 @@ mod elections;
 mod members;
 mod places;
 mod problems;
+mod releases;
 mod report;
 mod sentences;
 
@@ -16,6 +17,7 @@ pub use elections::merge_elections;
 pub use members::{expected_names, known_peers};
 pub use places::{Flaw, Place, is_live, places, worst};
 pub use problems::{Problem, judge};
+pub use releases::{OLDEST_PEER_VERSION, too_old};
 pub use report::report;
 pub use sentences::{place_name, sentence};
 
@@ -25,7 +27,7 @@ pub use sentences::{place_name, sentence};
 pub struct Servidor<'a> {
     /// Its status.
     pub status: &'a Status,
-    /// `None` from release 0.3.0, and without a key.
+    /// `None` without a key.
     pub details: Option<&'a StatusDetails>,
 }
 

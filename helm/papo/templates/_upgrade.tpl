@@ -6,11 +6,24 @@ and a rollback, which renders nothing, never meets it. Takes a dict of root, and
 {{- $root := .root -}}
 {{- $live := lookup "apps/v1" "StatefulSet" $root.Release.Namespace (include "papo.name" (dict "root" $root "component" "servidor")) -}}
 {{- if and (dig "spec" "replicas" 0 $live) (include "papo.hasKeys" $live) (not $root.Values.upgrade.force) -}}
+{{- include "papo.checkRelease" $live -}}
 {{- $sameValues := eq .checksum (dig "metadata" "annotations" "papo/pod-checksum" "" $live) -}}
 {{- $sameImage := eq .image (first $live.spec.template.spec.containers).image -}}
 {{- if not (and $sameValues $sameImage) -}}
 {{- include "papo.checkMajority" (dict "root" $root "live" $live) -}}
 {{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{- /*
+Refuses a roll from a release that is too old, which would stop at its first servidor (crates/status/src/releases.rs). An image's tag says
+nothing of its release, so this goes by the chart that made the live StatefulSet, which it takes.
+*/ -}}
+{{- define "papo.checkRelease" -}}
+{{- $oldest := "0.4.0" -}}
+{{- $running := dig "metadata" "labels" "helm.sh/chart" "" . | regexFind "[0-9]+[.][0-9]+[.][0-9]+" -}}
+{{- if and $running (semverCompare (print "<" $oldest) $running) -}}
+{{- fail (printf "The chat runs release %s, and a rolling upgrade works only from %s. Either upgrade to %s first, or stop the chat and repeat this command (docs/operating/earlier-releases.md). If only the chart is that old, and not the image, use --set upgrade.force=true." $running $oldest $oldest) -}}
 {{- end -}}
 {{- end -}}
 

@@ -1,7 +1,9 @@
 """Which upgrades the chart refuses, and that it renders with the values of earlier releases."""
 
+import copy
 import json
 import pathlib
+import re
 import secrets
 import shutil
 import tempfile
@@ -49,6 +51,33 @@ class ClusterVersion(unittest.TestCase):
         pod = rendered().one("Pod", "papo-test-status")
         self.assertEqual(container(pod)["args"][:2], ["status", "--write"])
         self.assertEqual(environment(pod)["PAPO_MIN_CLUSTER_VERSION"], "2")
+
+
+class OldReleases(unittest.TestCase):
+    def refusal(self, chart_label, replicas=3, setting="image.tag=new"):
+        """What the chart says to an upgrade. A file stands in for the cluster's StatefulSet."""
+        live = copy.deepcopy(rendered().one("StatefulSet", "papo-servidor"))
+        live["metadata"]["labels"]["helm.sh/chart"] = chart_label
+        live["spec"]["replicas"] = replicas
+        with tempfile.TemporaryDirectory() as directory:
+            chart = shutil.copytree(CHART, pathlib.Path(directory, "papo"))
+            (chart / "live.json").write_text(json.dumps(live))
+            template = chart / "templates" / "_upgrade.tpl"
+            template.write_text(re.sub(r'lookup "apps/v1" .*\)', '$root.Files.Get "live.json" | fromJson', template.read_text()))
+            ended = run("helm", "template", "papo", chart, "--kube-version=1.34", "--set", setting)
+        return ended.stderr if ended.returncode else ""
+
+    def test_a_roll_from_before_the_last_release_is_refused_with_both_ways(self):
+        for release in ("0.1.0", "0.2.0", "0.3.0", "0.3.0_abc"):
+            self.assertRegex(self.refusal(f"papo-{release}"), f"runs release {release[:5]}.*upgrade to 0.4.0 first, or stop the chat")
+
+    def test_a_later_or_unknown_release_rolls(self):
+        for label in ("papo-0.4.0", "papo-0.5.0-rc.1", "papo-0.10.0", ""):
+            self.assertEqual(self.refusal(label), "")
+
+    def test_a_stopped_chat_and_a_forced_upgrade_pass(self):
+        self.assertEqual(self.refusal("papo-0.3.0", replicas=0), "")
+        self.assertEqual(self.refusal("papo-0.3.0", setting="upgrade.force=true"), "")
 
 
 @unittest.skipUnless(cluster_answers(), "no cluster answers")

@@ -153,6 +153,19 @@ fn only_an_unfinished_upgrade_is_mentioned() {
 }
 
 #[test]
+fn a_release_that_is_too_old_to_roll_from_is_named() {
+    for (supported_version, is_named) in [(OLDEST_PEER_VERSION - 1, true), (OLDEST_PEER_VERSION, false)] {
+        let old = Status {
+            cluster_version: 3,
+            supported_version,
+            ..status("servidor-1", Role::Follower, 9, 9, &[])
+        };
+        let text = table::render(&found(vec![old]).overview(), SystemTime::UNIX_EPOCH);
+        assert_eq!(text.contains("servidor-1 runs a release before"), is_named, "{text}");
+    }
+}
+
+#[test]
 fn a_servidor_that_catches_up_shows_its_progress() {
     let learner = status("servidor-1", Role::Learner, 250_000, 250_000, &[]);
     let learner = Status { catch_up_to: Some(1_000_000), catch_up_rate: Some(5000), ..learner };

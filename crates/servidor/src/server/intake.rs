@@ -9,6 +9,7 @@ use papo_wire::envelope::ToServidor;
 use super::Server;
 use crate::bucket::Bucket;
 use crate::codec;
+use crate::old_peers::Verdict;
 use crate::registration::RegistrationReply;
 use crate::requests::{Job, JobDone};
 
@@ -81,6 +82,12 @@ impl<N: Net> Server<N> {
         }
         let ours = !self.replica.voter_history().is_foreign(self.replica.me(), &sender.id, sender.cluster);
         if ours && sender.id.name != self.replica.me().name {
+            let in_force = self.replica.chat().cluster_version();
+            match self.peer_versions.judge(&sender.id, &received.message, in_force) {
+                Verdict::Take => {}
+                Verdict::AwaitGreeting => return,
+                Verdict::TooOld => return self.notices.tell_too_old(&sender.id.name),
+            }
             let incarnation = match &received.message {
                 Message::Hello(hello) => Some(hello.incarnation),
                 _ => None,

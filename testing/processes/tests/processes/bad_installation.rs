@@ -1,12 +1,17 @@
 //! Errors when a servidor starts. It prints a clear error, ends with the right exit code, and does not disturb the others.
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::os::unix::fs::FileExt;
 use std::path::Path;
 use std::time::Duration;
 
-use papo_kit::cluster::{Cluster, Process, ProcessExit, Shape, free_port};
+use papo_core::log::Position;
+use papo_core::replica::Hello;
+use papo_core::voters::{DiskId, ServerId};
+use papo_kit::cluster::{Cluster, Process, ProcessExit, Shape, free_port, local};
 use papo_kit::{PlainClient, until};
+use papo_transport::{Kind, Net, SocketOptions, ZmqNet};
 use papo_wire::reply::Role;
 use serde_json::json;
 
@@ -103,6 +108,32 @@ fn a_servidor_with_data_of_another_cluster_is_ignored() {
     let answer = until("users are listed", LIMIT, || asker.ask("users", &json!({}), LIMIT));
     assert_eq!(answer.data["users"], json!([]), "nothing of the other cluster is here");
     stranger.kill9();
+    cluster.assert_alike();
+}
+
+#[test]
+fn a_servidor_of_a_release_that_is_too_old_is_named_and_does_no_harm() {
+    let mut cluster = Cluster::start();
+    let coordinator = cluster.coordinator();
+    let id = ServerId { name: "esquecido".to_owned(), disk: DiskId(7) };
+    let header = [vec![1], rmp_serde::to_vec(&(id, (), ())).expect("it can be encoded")].concat();
+    let wall = papo_service::wall_time();
+    let hello =
+        Hello { rank: 9, last: Position::default(), epoch: 0, cluster_version: 3, incarnation: 1, wall };
+    let greeting = rmp_serde::to_vec(&BTreeMap::from([("Hello", hello)])).expect("it can be encoded");
+
+    let mut net = ZmqNet::new(&cluster.reach().context).expect("there are sockets left");
+    let socket = net.open(Kind::Dealer, &SocketOptions::default()).expect("there are sockets left");
+    net.connect(socket, local(cluster.port(&coordinator))).expect("the address is well formed");
+    until("the coordinator names the old servidor", LIMIT, || {
+        net.send(socket, vec![header.clone(), greeting.clone()]).ok()?;
+        net.flush(socket);
+        cluster.log_tail(&coordinator, 50).contains("esquecido runs a release before 0.4.0").then_some(())
+    });
+
+    let status = until("the coordinator answers", LIMIT, || cluster.status(&coordinator));
+    assert!(status.peers.iter().all(|peer| peer.name != "esquecido"), "{:?}", status.peers);
+    assert!(PlainClient::new(cluster.port("broker-1")).settle("login", &json!({"user": "ana"})).is_ok());
     cluster.assert_alike();
 }
 
