@@ -1,8 +1,9 @@
-"""Threads with an edit and a file, written and read over the HTTP API while releases come and go."""
+"""Threads with an edit and a file, and scheduled messages, written and read over the HTTP API while releases come and go."""
 
 import http.client
 import json
 import secrets
+import time
 
 from stack import until
 
@@ -15,6 +16,7 @@ class Threads:
         self.session = None
         self.written = {}
         """By the index of each root: its text, and the content of its reply's file."""
+        self.scheduled = []
 
     def open(self, user, password):
         self.session = self.call("login", user=user, password=password)["session"]
@@ -27,6 +29,12 @@ class Threads:
         file = json.loads(self.request("POST", "files?name=anexo.txt", attached))["file"]
         self.call("publish", channel=CHANNEL, message="segue", reply_to=root, files=[file])
         self.written[root] = (text, [attached])
+        self.scheduled.append(f"plano {when}")
+        tomorrow = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(time.time() + 86_400))
+        self.call("schedule", channel=CHANNEL, message=self.scheduled[-1], at=tomorrow)
+
+    def read_scheduled(self):
+        return sorted(waiting["message"] for waiting in self.call("scheduled")["messages"])
 
     def read(self):
         """What the chat has now, in the form of `written`."""

@@ -24,8 +24,8 @@ from kubernetes.page import Page  # noqa: E402
 from kubernetes.threads import Threads  # noqa: E402
 from stack import until  # noqa: E402
 
-PREVIOUS = "2a59ace"
-PREVIOUS_RELEASE, PREVIOUS_CLUSTER_VERSION = "0.3.0", 3
+PREVIOUS = "f5c4fc9"
+PREVIOUS_RELEASE, PREVIOUS_CLUSTER_VERSION = "0.4.0", 4
 OLD, NEW = "papo:e2e-previous", story.IMAGE
 CHANNEL = "cozinha"
 
@@ -77,6 +77,8 @@ def continue_threads(check, scene, when):
     scene.threads.write(when)
     found = scene.threads.read()
     check.that(f"{when}: all {len(found)} threads have their edit and their file", found == scene.threads.written, found)
+    waiting = scene.threads.read_scheduled()
+    check.that(f"{when}: all {len(waiting)} scheduled messages wait", waiting == sorted(scene.threads.scheduled), waiting)
 
 
 def install(check, scene):

@@ -6,17 +6,19 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::net::TcpStream;
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
 use papo_core::chat::CLUSTER_VERSION;
+use papo_core::clock::timestamp;
 use papo_kit::cluster::{Cluster, Gateway, PATIENCE, Process, ProcessExit, Shape, beside, local};
 use papo_kit::until;
 use papo_processes::Load;
+use papo_service::wall_time;
 use serde_json::{Value, json};
 
 use crate::archives::Archive;
 use crate::deleting::telling;
-use crate::release_6275897;
-use crate::releases::{cluster_versions, finish_upgrade, sha256};
+use crate::releases::{Release, cluster_versions, finish_upgrade, sha256};
 use people::{CHANNEL, People};
 
 const GATEWAY: &str = "gateway";
@@ -26,6 +28,8 @@ const MORE: u64 = 20;
 const MORE_FILES: u64 = 1;
 /// Writes and deletes the threads.
 const AUTHOR: &str = "caio";
+/// The channel that gets the handles and the scheduled messages.
+const TEAM: &str = "obras";
 
 #[test]
 #[ignore = "needs Chromium and the previous release: make upgrade-test ARGS=processes"]
@@ -84,7 +88,12 @@ fn an_upgrade_a_rollback_and_a_finished_upgrade_lose_nothing() {
 #[test]
 #[ignore = "needs the previous release: make upgrade-test ARGS=processes"]
 fn a_chat_whose_last_upgrade_was_never_finished_rolls_too() {
-    let release = release_6275897::RELEASE;
+    roll_unfinished(Release("6275897"), 2, ["lia", "mauro"]);
+    roll_unfinished(Release("2a59ace"), 3, ["paula", "paula"]);
+}
+
+/// Starts the previous release on the disks of an older one, which have that cluster version, and upgrades it.
+fn roll_unfinished(release: Release, version: u32, [author, dst]: [&str; 2]) {
     let mut chat = release.start_with(Some(&previous_programs()));
     for name in chat.cluster.names() {
         let process = chat.cluster.process(&name);
@@ -93,10 +102,10 @@ fn a_chat_whose_last_upgrade_was_never_finished_rolls_too() {
         process.start();
         chat.cluster.wait_until_whole();
         // No recorded answer includes this conversation.
-        chat.must("lia", "message", &json!({ "dst": "mauro", "message": name }));
+        chat.must(author, "message", &json!({ "dst": dst, "message": name }));
         chat.assert_answers(release.reads());
     }
-    assert_eq!(cluster_versions(&chat.cluster), [2; 3], "the upgrade finished by itself");
+    assert_eq!(cluster_versions(&chat.cluster), [version; 3], "the upgrade finished by itself");
     finish_upgrade(&chat.cluster);
     chat.assert_answers(release.reads());
     chat.assert_equal_digests();
@@ -126,7 +135,16 @@ struct Story {
     session: String,
 }
 
-/// An edited message with a reaction, and a reply with a file. One release writes it, and another reads and erases it.
+/// What one release writes, and another reads and erases.
+struct Written {
+    thread: Thread,
+    /// The handle of a channel.
+    handle: String,
+    /// The index and the text of a message for tomorrow.
+    scheduled: (Value, String),
+}
+
+/// An edited message with a reaction, and a reply with a file.
 struct Thread {
     root: u64,
     reply: u64,
@@ -152,6 +170,7 @@ impl Story {
 
         let session = gateway.session(AUTHOR);
         gateway.call(&session, "channel", &json!({ "channel": CHANNEL })).ok();
+        gateway.call(&session, "channel", &json!({ "channel": TEAM })).ok();
         let people = People::enter(&cluster, &gateway, previous);
         let mut archive = Archive::lay_out(&cluster, None);
         archive.papo(&["archive-key", &cluster.folder().join("key").display().to_string()]);
@@ -205,7 +224,28 @@ impl Story {
         self.gateway.call(&self.session, service, data).ok()
     }
 
-    fn write(&mut self, when: &str) -> Thread {
+    fn write(&mut self, when: &str) -> Written {
+        let handle = when.replace(' ', "-");
+        self.call("handle", &json!({ "channel": TEAM, "handle": handle }));
+        let text = format!("um plano {when}");
+        let at = timestamp::format(wall_time().plus(Duration::from_hours(24)));
+        let index =
+            self.call("schedule", &json!({ "channel": TEAM, "message": text, "at": at }))["index"].take();
+        self.wait_for_disks(&text, true);
+        Written { thread: self.write_thread(when), handle, scheduled: (index, text) }
+    }
+
+    fn read_and_delete(&mut self, Written { thread, handle, scheduled: (index, text) }: &Written) {
+        self.read_and_delete_thread(thread);
+        assert_eq!(self.call("handles", &json!({}))["handles"][0]["handle"], *handle);
+        assert_eq!(self.call("scheduled", &json!({}))["messages"][0]["message"], *text);
+        self.call("handle", &json!({ "channel": TEAM, "remove": true }));
+        self.call("unschedule", &json!({ "target": index }));
+        self.wait_for_disks(handle, false);
+        self.wait_for_disks(text, false);
+    }
+
+    fn write_thread(&mut self, when: &str) -> Thread {
         let [draft, text, attached] =
             ["um rascunho", "um segredo", "um anexo"].map(|what| format!("{what} {when}"));
         let index = |answer: Value| answer["index"].as_u64().expect("an index");
@@ -227,7 +267,7 @@ impl Story {
         Thread { root, reply, text, file, attached }
     }
 
-    fn read_and_delete(&mut self, Thread { root, reply, text, file, attached }: &Thread) {
+    fn read_and_delete_thread(&mut self, Thread { root, reply, text, file, attached }: &Thread) {
         let page = self.call("messages", &json!({ "channel": CHANNEL, "thread": root }));
         assert_eq!(page["root"]["message"], *text);
         assert_eq!(page["root"]["reactions"], json!({ "🎉": [AUTHOR] }));
