@@ -22,7 +22,6 @@ export class Session {
    */
   static async open(shelf, fileTools) {
     const session = new Session(shelf, fileTools);
-    session.gateway.tell({ event: 'counts', conversations: [] });
     session.gateway.tell({ event: 'login', user: 'ana' }, { event: 'joined', channel: 'geral' }, { event: 'caught_up', index: 100 });
     await settle();
     return session;

@@ -268,7 +268,6 @@ impl Archiver {
             self.note_outage();
         }
         self.applied = page.applied;
-        self.writer.follow(page);
         if page.is_known_place {
             self.witness = Some(Witness::Chat);
         } else if self.index() > 0 {
@@ -287,8 +286,7 @@ impl Archiver {
         }
         self.head.pieces.push(named);
         self.head.last = end;
-        // An earlier release reads only what the head names, and must come upon the entry that it cannot read.
-        self.writer.note_change(if fetched.sets_version { Need::Soon } else { Need::Sometime }, self.now);
+        self.writer.note_change(Need::Sometime, self.now);
         Ok(())
     }
 

@@ -46,7 +46,7 @@ export async function loadCopy(asking) {
 }
 
 /**
- * Whether two sessions may be of one account. A name can pass to another person. Gateways of release 2a59ace tell no number, and a chat
+ * Whether two sessions may be of one account. A name can pass to another person. Pages of release 2a59ace stored no number, and a chat
  * that was filled from a backup has other numbers.
  * @param {Partial<Session>} one @param {Partial<Session>} other @returns {boolean}
  */

@@ -7,7 +7,7 @@ import { tabShelf } from './storage.js';
 const IDLE = 10_000;
 /** Stands for the version of gateways that tell none. */
 const UNVERSIONED = 'none';
-/** How long the worker may take to refresh the page on the device, in milliseconds. One of release 0.3.0 never answers. */
+/** How long the worker may take to refresh the page on the device, in milliseconds. */
 const PATIENCE = 30_000;
 /** The list of emoji is put on the device so many milliseconds after the start. */
 const EMOJI_DELAY = 10_000;

@@ -39,7 +39,7 @@ pub enum Flaw {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct Place {
-    /// Empty for an archiver of release 0.3.0.
+    /// Its name.
     #[serde(rename = "place")]
     pub name: String,
     /// Whether the log has it.
@@ -80,7 +80,8 @@ pub fn places(servidores: &[Servidor<'_>]) -> Vec<Place> {
     let nothing = StatusDetails::default();
     let log = furthest.details.unwrap_or(&nothing);
     let reports = merged_reports(servidores);
-    let heard = reports.iter().filter(|report| is_live(report) || is_missed(report, &reports, log));
+    // A silent archiver whose place never held anything was mistyped.
+    let heard = reports.iter().filter(|report| is_live(report) || report.has_held_entries);
     let names: BTreeSet<_> = heard.map(|report| &report.place).chain(&log.places).collect();
     let uptime_ms = servidores.iter().map(|it| it.status.uptime_ms).min().unwrap_or(0);
     let place = |name: &String| {
@@ -102,42 +103,16 @@ pub fn places(servidores: &[Servidor<'_>]) -> Vec<Place> {
 /// One report for each archiver.
 fn merged_reports(servidores: &[Servidor<'_>]) -> Vec<ArchiverReport> {
     let mut merged = BTreeMap::new();
-    for report in servidores.iter().flat_map(reports_of) {
+    for report in servidores.iter().filter_map(|it| it.details).flat_map(|details| &details.archivers) {
         let known = merged.entry((report.place.clone(), report.archiver)).or_insert_with(|| report.clone());
         known.known_ms = known.known_ms.max(report.known_ms);
         known.has_caught_up |= report.has_caught_up;
         known.has_held_entries |= report.has_held_entries;
         if report.archive.silent_ms < known.archive.silent_ms {
-            known.archive = report.archive;
+            known.archive.clone_from(&report.archive);
         }
     }
     merged.into_values().collect()
-}
-
-fn reports_of(servidor: &Servidor<'_>) -> Vec<ArchiverReport> {
-    if let Some(details) = servidor.details {
-        return details.archivers.clone();
-    }
-    // A servidor of release 0.3.0 keeps one report, without a name.
-    let nameless = |archive: &ArchiveStatus| {
-        let mut report = ArchiverReport::default();
-        report.known_ms = archive.silent_ms;
-        report.has_caught_up = archive.index > 0;
-        report.has_held_entries = archive.index > 0;
-        report.archive = archive.clone();
-        report
-    };
-    servidor.status.archive.iter().map(nameless).collect()
-}
-
-/// Whether a silent archiver still counts. One whose place never held anything was mistyped, and a nameless one may have been upgraded.
-fn is_missed(report: &ArchiverReport, all: &[ArchiverReport], log: &StatusDetails) -> bool {
-    let is_successor = |other: &ArchiverReport| {
-        let began_later = other.known_ms < report.archive.silent_ms.saturating_add(SILENCE_MS);
-        !other.place.is_empty() && other.has_held_entries && began_later
-    };
-    let was_upgraded = report.place.is_empty() && (!log.places.is_empty() || all.iter().any(is_successor));
-    report.has_held_entries && !was_upgraded
 }
 
 /// The flaw of a place, and the report that shows it; `None` if there is no report.
@@ -148,7 +123,7 @@ fn assess(name: &str, all: &[ArchiverReport]) -> Option<(Option<Flaw>, ArchiveSt
     let running: Vec<_> = reports().filter(|report| is_live(report) && !is_replaced(report)).collect();
     let worst = running.iter().copied().max_by_key(|report| (flaw_of(report), report.archive.behind_ms));
     let report = worst.or_else(|| reports().min_by_key(|report| report.archive.silent_ms))?;
-    let is_shared = running.len() > 1 && !name.is_empty();
+    let is_shared = running.len() > 1;
     Some((flaw_of(report).max(is_shared.then_some(Flaw::SharedName)), report.archive.clone()))
 }
 

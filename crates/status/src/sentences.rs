@@ -7,9 +7,9 @@ use papo_service::span;
 
 use crate::{Flaw, Problem};
 
-/// The name of a place for people. An archiver of release 0.3.0 gives none.
+/// The name of a place for people.
 pub fn place_name(name: &str) -> String {
-    if name.is_empty() { "unnamed".to_owned() } else { one_line(name) }
+    one_line(name)
 }
 
 fn one_line(text: &str) -> String {

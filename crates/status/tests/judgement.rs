@@ -152,26 +152,6 @@ fn a_mistyped_place_is_not_missed() {
 }
 
 #[test]
-fn a_nameless_archiver_is_missed_until_a_named_one_follows_it() {
-    let mut chat = Chat::remembering(&[]);
-    chat.hear("", 9 * MINUTE, 2 * MINUTE);
-    chat.hear("/earlier", 5 * MINUTE, 0);
-    assert_eq!(chat.flaws(), [Some(Flaw::Silent), None]);
-    chat.change_coordinator();
-    chat.hear("/upgraded", MINUTE, 0);
-    assert_eq!(chat.flaws(), [None, None]);
-}
-
-#[test]
-fn the_one_report_of_a_servidor_of_the_release_before_is_judged() {
-    let mut chat = Chat::remembering(&[]);
-    let archive = Some(chat.hear("", MINUTE, MINUTE).archive.clone());
-    let status = Status { archive, supported_version: 3, ..chat.statuses[0].clone() };
-    let problems = judge(&[Servidor::new(&status, None)], &[]);
-    assert!(matches!(problems[..], [Problem::Archive { flaw: Flaw::Silent, .. }]), "{problems:?}");
-}
-
-#[test]
 fn a_rehearsal_misses_only_its_own_places() {
     let mut chat = Chat::remembering(&["/original", "/own"]);
     chat.details.iter_mut().for_each(|it| it.inherited_places.push("/original".into()));

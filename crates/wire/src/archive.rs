@@ -20,11 +20,9 @@ pub struct LogRequest {
     pub from: Index,
     /// How the archive is doing. The servidor repeats it in its status.
     pub archive: ArchiveStatus,
-    /// The name of its place, of at most [`PLACE_BYTES`]; empty from release 0.3.0.
-    #[serde(default)]
+    /// The name of its place, of at most [`PLACE_BYTES`].
     pub place: String,
-    /// Random for each process; 0 from release 0.3.0.
-    #[serde(default)]
+    /// Random for each process.
     pub archiver: u64,
 }
 
@@ -45,11 +43,9 @@ pub struct LogPage {
     pub is_rehearsal: bool,
     /// The agreed time.
     pub time: WallTime,
-    /// The cluster version in force; 0 from release 0.3.0.
-    #[serde(default)]
+    /// The cluster version in force. Archivers of release 0.4.0 need it.
     pub cluster_version: u32,
     /// Whether the chat has recorded the request's place since its last restore, and has not retired it.
-    #[serde(default)]
     pub is_known_place: bool,
 }
 

@@ -16,8 +16,6 @@ pub(crate) struct Fetched {
     /// `None` if the piece is empty.
     pub(crate) end: Option<LastEntry>,
     pub(crate) chunks: Vec<ChunkRef>,
-    /// Whether one of the entries sets the cluster version.
-    pub(crate) sets_version: bool,
 }
 
 /// Reads the entries that follow `after`, up to `upto` or until they take `bytes`.
@@ -39,7 +37,6 @@ pub(crate) fn fetch(
             } else {
                 fetched.piece.entries.extend_from_slice(&unread[..unread.len() - rest.len()]);
                 fetched.chunks.extend(ChunkRef::of(&entry));
-                fetched.sets_version |= entry.payload.sets_version().is_some();
                 last = Some(entry);
             }
             (next, unread) = (next + 1, rest);

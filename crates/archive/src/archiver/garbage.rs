@@ -145,7 +145,7 @@ impl Archiver {
 
     /// Whether replaced pieces must go before a new head can come. A restore then finds their successors by listing.
     fn may_outrun_head(&self) -> bool {
-        self.is_stuck && self.seems_full() && self.writer.failure.is_some() && !self.writer.must_name_all
+        self.is_stuck && self.seems_full() && self.writer.failure.is_some()
     }
 
     pub(super) fn removed(&mut self, results: Removed) {

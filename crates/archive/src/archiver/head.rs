@@ -7,7 +7,6 @@ use std::time::Duration;
 
 use papo_core::clock::WallTime;
 use papo_core::log::Index;
-use papo_wire::archive::LogPage;
 
 use super::{Archiver, Knowledge};
 use crate::chain::Contents;
@@ -44,8 +43,6 @@ pub(super) struct HeadWriter {
     pub(super) stored: Option<Head>,
     /// How far any piece reached when the place was read.
     furthest_listed: Index,
-    /// Whether the chat may still be rolled back to a release that finds only the pieces which the head names.
-    pub(super) must_name_all: bool,
     pub(super) need: Need,
     changed_at: WallTime,
     tried_at: WallTime,
@@ -69,10 +66,6 @@ impl HeadWriter {
         self.failure = None;
     }
 
-    pub(super) const fn follow(&mut self, page: &LogPage) {
-        self.must_name_all = page.cluster_version < 4;
-    }
-
     pub(super) fn note_change(&mut self, need: Need, now: WallTime) {
         self.need = self.need.max(need);
         self.changed_at = now;
@@ -89,7 +82,7 @@ impl HeadWriter {
         let is_old = now >= self.tried_at.plus(INTERVAL);
         let is_affordable = self.paid_until <= now.plus(INTERVAL * BURST);
         let is_wanted = is_urgent || is_old || is_quiet && is_affordable;
-        self.must_name_all || is_wanted && now >= self.tried_at.plus(PAUSE)
+        is_wanted && now >= self.tried_at.plus(PAUSE)
     }
 }
 
@@ -176,10 +169,7 @@ impl Archiver {
     }
 
     fn save(&mut self) -> Result<(), Error> {
-        // Where every turn writes a head, that head alone shows whether the place has come back older.
-        if !self.writer.must_name_all || self.lacks_head() {
-            self.note_unlisted(&self.archive.list_pieces()?);
-        }
+        self.note_unlisted(&self.archive.list_pieces()?);
         self.check_head()?;
         if !self.chores.bad_pieces.is_empty() {
             return Ok(());

@@ -3,10 +3,8 @@
 use std::time::Duration;
 
 use papo_archive::{Error, Plan};
-use papo_core::log::Payload;
-use papo_fuzz::MemoryChat;
 
-use crate::harness::{Objects, START, World, team};
+use crate::harness::World;
 
 fn heads(world: &World) -> usize {
     world.place.lock().written.iter().filter(|name| *name == "head.age").count()
@@ -36,16 +34,6 @@ fn a_busy_chat_and_one_with_pauses_write_a_head_in_five_minutes() {
         world.go_on(30);
     }
     assert_eq!(heads(&world), 1 + 4 + 6, "the first, the burst, and half an hour");
-}
-
-#[test]
-fn the_head_names_every_piece_up_to_the_end_of_the_upgrade() {
-    let mut world = World::with(team(MemoryChat::of_version(3, START)), Objects::new());
-    talk(&mut world, 10);
-    assert_eq!(heads(&world), 10);
-    world.chat.append(None, false, None, Payload::RaiseClusterVersion(4)).unwrap();
-    talk(&mut world, 10);
-    assert_eq!(heads(&world), 11);
 }
 
 #[test]

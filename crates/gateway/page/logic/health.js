@@ -42,8 +42,8 @@ export class Health {
   /** The last answer. It describes the present only in the state `live`. @type {Report | undefined} */
   report;
   /**
-   * `silent`: no servidor answers. `offline`: the page cannot ask. `unsupported`: the servidores run an earlier release.
-   * @type {'asking' | 'live' | 'silent' | 'offline' | 'unsupported'}
+   * `silent`: no servidor answers. `offline`: the page cannot ask.
+   * @type {'asking' | 'live' | 'silent' | 'offline'}
    */
   state = 'asking';
   /** By the names of the servidores. @type {Map<string, Sighting>} */
@@ -96,8 +96,8 @@ export class Health {
     clearTimeout(this.#timer);
     const { admin, features } = this.#client;
     if (!admin) return this.#enter('asking');
-    // Servidores answer this as soon as they run a release that knows it.
-    if (!features.offers('cluster') && !features.isUpgrading) return this.#enter(features.offers('features') ? 'unsupported' : 'asking');
+    // Servidores answer this at every cluster version.
+    if (!features.offers('cluster') && !features.isUpgrading) return this.#enter('asking');
     this.#isAsking = true;
     await this.#ask();
     this.#isAsking = false;
@@ -116,8 +116,6 @@ export class Health {
       const { reason } = /** @type {import('./connection.js').RequestError} */ (error);
       if (reason === 'offline') this.#enter('offline');
       else if (reason === 'unavailable') this.#enter('silent');
-      // A gateway of an earlier release gives no reason.
-      else if (reason === 'unknown_service' || reason === 'other') this.#enter('unsupported');
       else this.#enter('asking');
     }
     clearTimeout(silence);

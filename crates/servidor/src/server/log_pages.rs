@@ -1,7 +1,5 @@
 //! Gives the committed log to `papo archive`. Another thread reads and encodes it, so the chat does not wait.
 
-use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
-
 use papo_core::log::Blob;
 use papo_transport::{Frames, Net};
 use papo_wire::archive::{LogPage, LogRequest, encode_entry};
@@ -13,13 +11,9 @@ use crate::requests::Outgoing;
 const PAGE_BYTES: usize = 256 << 10;
 
 impl<N: Net> Server<N> {
-    pub(super) fn send_log_page(&mut self, envelope: Frames, mut request: LogRequest) {
+    pub(super) fn send_log_page(&mut self, envelope: Frames, request: LogRequest) {
         let now = self.clocks.now();
         let from = request.from;
-        if request.archiver == 0 {
-            // Only their connections tell archivers of release 0.3.0 apart.
-            request.archiver = BuildHasherDefault::<DefaultHasher>::new().hash_one(envelope.first());
-        }
         let is_known_place = self.requests.hear_archiver(now, &mut self.replica, request);
         let chat = self.replica.chat();
         let page = LogPage {

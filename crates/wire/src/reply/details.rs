@@ -36,7 +36,7 @@ pub struct StatusDetails {
 #[serde(default)]
 #[non_exhaustive]
 pub struct ArchiverReport {
-    /// Its place; empty from release 0.3.0.
+    /// Its place.
     pub place: String,
     /// Tells the process from others.
     pub archiver: u64,

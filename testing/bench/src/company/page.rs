@@ -115,7 +115,7 @@ impl Page {
     }
 
     pub(super) fn connected(&mut self) {
-        let resume = self.play.release.resume(self.positions.as_deref());
+        let resume = super::release::resume(self.positions.as_deref());
         self.parts.clear();
         self.unsent = [&resume].into_iter().chain(self.asked.values()).map(Value::to_string).collect();
         self.screen.reconnected();
@@ -155,9 +155,7 @@ impl Page {
             "caught_up" => self.catch_up(),
             "unread" => {
                 self.has_counts = true;
-                if !self.play.release.has_old_page() {
-                    self.fetch(&["saved"]);
-                }
+                self.fetch(&["saved"]);
             }
             "message" | "happened" => self.hear_record(&event),
             "person" if event.user == person(self.person) => self.fetch(&["people", "notices"]),
@@ -183,7 +181,7 @@ impl Page {
 
     /// Whether the page leaves out the reads that `caught_up` would repeat, as with `isReturning` in `connection.js`.
     fn awaits_catching_up(&self) -> bool {
-        self.caught_up.is_none() && !self.is_fresh && self.play.release.offers("people_updates")
+        self.caught_up.is_none() && !self.is_fresh
     }
 
     fn catch_up(&mut self) {
@@ -191,7 +189,7 @@ impl Page {
         self.attempts = 0;
         self.fetch(&["preferences", "sidebar", "retention_policy", "notices", "handles", "scheduled"]);
         self.check_members();
-        if std::mem::take(&mut self.is_fresh) && self.play.release.offers("device_copies") {
+        if std::mem::take(&mut self.is_fresh) {
             self.after_spread(Timer::Copy);
         }
     }
@@ -236,7 +234,7 @@ impl Page {
                 self.fetch(waiting);
             }
             ("retention_policy", _) => self.after(60 * SECOND, Timer::Retention),
-            ("people" | "people_changes" | "people_updates" | "users", _) => return self.hear_people(event),
+            ("people" | "people_updates" | "users", _) => return self.hear_people(event),
             ("messages", _) if request["limit"] != 1 && self.is_about_shown(&request) => {
                 self.newest.insert(self.shown, event.messages.last().map_or(0, |last| last.index));
                 self.mark_unread(self.shown);
@@ -390,11 +388,9 @@ impl Page {
     }
 
     fn ask_for_people(&mut self) {
-        let has_updates = self.play.release.offers("people_updates");
-        let follows = self.known_people > SHORT_LIST || has_updates && is_guest(self.person);
+        let follows = self.known_people > SHORT_LIST || is_guest(self.person);
         match self.people.take().filter(|_| follows) {
-            Some(since) if has_updates => self.ask("people_updates", json!({ "since": since })),
-            Some(since) => self.ask("people_changes", json!({ "since": since })),
+            Some(since) => self.ask("people_updates", json!({ "since": since })),
             None => self.ask("people", json!({})),
         }
     }

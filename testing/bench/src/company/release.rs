@@ -31,55 +31,52 @@ impl Release {
     pub(super) fn offers(&self, service: &str) -> bool {
         self.services.iter().any(|offered| offered == service)
     }
+}
 
-    /// Whether it has the page of release 2a59ace.
-    pub(super) const fn has_old_page(&self) -> bool {
-        self.cluster_version < 4
-    }
-
-    /// The first request of a connection.
-    pub(super) fn resume(&self, positions: Option<&str>) -> Value {
-        let mut operations = vec![
-            "publish",
-            "message",
-            "delete",
-            "edit",
-            "react",
-            "pin",
-            "detach",
-            "upload",
-            "subject",
-            "invite",
-            "remove",
-            "rename",
-            "archive",
-            "unarchive",
-            "transfer",
-            "retention",
-            "announcements",
-        ];
-        let mut events = vec![
-            "restored",
-            "tree",
-            "read",
-            "typing",
-            "presence",
-            "member_joined",
-            "member_left",
-            "person",
-            "preferences_changed",
-            "expired",
-            "changed",
-            "marks_changed",
-            "emoji_changed",
-        ];
-        let mut resume = json!({ "service": "resume", "positions": positions });
-        if !self.has_old_page() {
-            operations.extend(["controls", "add_preview", "remove_preview", "make_public"]);
-            events.extend(["team_changed", "interaction", "ephemeral", "scheduled_changed"]);
-            resume["parts_above"] = 65_536.into();
-        }
-        resume["understands"] = json!({ "operations": operations, "events": events });
-        resume
-    }
+/// The first request of a connection.
+pub(super) fn resume(positions: Option<&str>) -> Value {
+    let operations = [
+        "publish",
+        "message",
+        "delete",
+        "edit",
+        "react",
+        "pin",
+        "detach",
+        "upload",
+        "subject",
+        "invite",
+        "remove",
+        "rename",
+        "archive",
+        "unarchive",
+        "transfer",
+        "retention",
+        "announcements",
+        "controls",
+        "add_preview",
+        "remove_preview",
+        "make_public",
+    ];
+    let events = [
+        "restored",
+        "tree",
+        "read",
+        "typing",
+        "presence",
+        "member_joined",
+        "member_left",
+        "person",
+        "preferences_changed",
+        "expired",
+        "changed",
+        "marks_changed",
+        "emoji_changed",
+        "team_changed",
+        "interaction",
+        "ephemeral",
+        "scheduled_changed",
+    ];
+    let understands = json!({ "operations": operations, "events": events });
+    json!({ "service": "resume", "positions": positions, "parts_above": 65_536, "understands": understands })
 }

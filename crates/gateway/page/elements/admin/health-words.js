@@ -20,7 +20,7 @@ export function problemSentence(problem) {
   return sentences[name]({
     servidor: problem.servidor ?? '',
     other: problem.other ?? '',
-    place: problem.place || texts.unnamed,
+    place: problem.place ?? '',
     reason: (problem.reason ?? '').replace(/\.$/, ''),
     silence: durationText(problem.silent_ms ?? 0),
     behind: durationText(problem.behind_ms ?? 0),

@@ -52,7 +52,7 @@ function verdict(health) {
 /** @param {Health} health @returns {{tone: 'good' | 'warning' | 'bad' | 'unknown', title: string, detail?: string}} */
 function summarize({ state, report, presentProblems }) {
   if (state === 'silent') return { tone: 'bad', title: texts.down };
-  if (state === 'offline' || state === 'unsupported') return { tone: 'unknown', ...texts[state] };
+  if (state === 'offline') return { tone: 'unknown', ...texts[state] };
   if (state === 'asking' || !report) return { tone: 'unknown', title: texts.asking };
   const answering = texts.answering(report.servidores.filter(({ answered }) => answered).length, report.servidores.length);
   if (!report.coordinator) return { tone: 'bad', title: texts.cannotWrite, detail: answering };
@@ -106,7 +106,7 @@ function placeItem({ place, flaw, of_original, behind_ms, verified }) {
   const tone = flaw ? 'bad' : of_original ? 'unknown' : 'good';
   return h('li', { 'data-health': tone },
     h('span', { class: 'health-symbol' }, icon('archive')),
-    h('div', null, h('p', null, h('bdi', null, place || texts.unnamed)), h('p', { class: 'hint' }, detail)));
+    h('div', null, h('p', null, h('bdi', null, place)), h('p', { class: 'hint' }, detail)));
 }
 
 customElements.define('papo-cluster', HealthView);

@@ -11,7 +11,6 @@ export default {
   cannotWrite: 'Nothing can be written right now',
   down: 'The chat is down',
   offline: { title: 'This page has no connection', detail: 'Until it is back, use `papo status` to see the servers.' },
-  unsupported: { title: 'The chat runs an earlier release', detail: 'Until it is upgraded, use `papo status` to see the servers.' },
   answering: (n, all) => (all === 1 ? 'The server is online' : `${n} of ${all} servers online`),
   coordinates: (name) => `${name} coordinates`,
   problemsLabel: 'Problems',
@@ -77,7 +76,6 @@ export default {
   archiveUnknown: 'It is shown when a majority of the servers answers.',
   notArchived: 'No archive protects this chat yet.',
   howToArchive: 'To survive the loss of all disks, make a key with `papo archive-key`, and keep `papo archive` running.',
-  unnamed: 'unnamed',
   placeIsWell: (behind, time) => `Complete until ${behind} ago · verified ${time}`,
   placeIsOriginals: 'It belongs to the original chat. A rehearsal writes nothing there.',
   flawNames: {

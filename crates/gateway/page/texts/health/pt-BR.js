@@ -45,7 +45,6 @@ export default {
   cannotWrite: 'Nada pode ser gravado agora',
   down: 'O chat está fora do ar',
   offline: { title: 'Esta página está sem conexão', detail: 'Até que ela volte, use `papo status` para ver os servidores.' },
-  unsupported: { title: 'O chat roda uma versão anterior', detail: 'Até que seja atualizado, use `papo status` para ver os servidores.' },
   /** @param {number} n @param {number} all */
   answering: (n, all) => (all === 1 ? 'O servidor está no ar' : `${n} de ${all} servidores no ar`),
   /** @param {string} name */
@@ -110,7 +109,6 @@ export default {
   archiveUnknown: 'Disponível quando a maioria dos servidores responder.',
   notArchived: 'Este chat não é arquivado em outro lugar.',
   howToArchive: 'Para sobreviver à perda de todos os discos, crie uma chave com `papo archive-key` e deixe `papo archive` rodando.',
-  unnamed: 'sem nome',
   /** @param {string} behind @param {string} time */
   placeIsWell: (behind, time) => `Completo até ${behind} atrás · conferido: ${time}`,
   placeIsOriginals: 'É do chat original. Um ensaio não grava nada lá.',

@@ -108,7 +108,7 @@ impl LogReader {
         Some((items.collect(), complete))
     }
 
-    /// Brokers of earlier releases take an unknown read for a write, so it would wait whenever writes do.
+    /// A bot cannot begin to listen before the upgrade that brings commands is finished.
     async fn chat_has_commands(&self) -> Option<bool> {
         match self.call(Body::Features).await.answer {
             Err(failure) if failure.reason.is_worth_a_retry() => None,

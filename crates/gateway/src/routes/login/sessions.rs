@@ -157,7 +157,7 @@ pub(super) async fn change(
     Ok(welcome(&web, visitor, &own, &proof, &done))
 }
 
-/// Checks a password by logging in, since servidores of 0.3.0 ignore one that comes with a session.
+/// Checks a password by logging in, since the request `password` ignores it if the account has none.
 async fn check_password(web: &Web, user: &str, password: &Secret) -> Result<(), Refused> {
     let password = Some(password.clone());
     let ask = Ask::Login { user: user.to_owned(), saved: None, password, invitation: None, register: false };

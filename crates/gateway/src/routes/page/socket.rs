@@ -9,7 +9,6 @@
 //! * Each record comes with its [`Changes`](crate::feed::Changes), and without its own text and files.
 //! * The gateway asks for `unread` itself, and the page gets the answer. After that, `counts` has the conversations whose counts
 //!   have changed, each with its `index`. If the page asks for `unread`, a new answer follows, but not under the page's request id.
-//! * An empty `counts` comes first. Without it, a page of release 2a59ace asks for `unread` after every record.
 //!
 //! A page replaces a connection that is silent for two seconds after it has sent something. So the gateway pings while it reads no requests.
 //! A browser shows a page nothing of a message until all of it has arrived, so `resume` may have `parts_above`. An event of more bytes then
@@ -245,7 +244,8 @@ impl Page {
             return Err(LOG_IN_AGAIN);
         }
         let has_changes = resume.understands.changes();
-        let first = has_changes.then(|| Utf8Bytes::from_static(r#"{"event":"counts","conversations":[]}"#));
+        // On a slow network, the first regular ping would come too late for a page that waits for its login.
+        let first = has_changes.then(|| Utf8Bytes::from_static(PING_EVENT));
         let person = web.people.join_within(lease, true);
         let login = RequestId::random();
         person.backlog.await_answer(login.clone(), (text.len() * COPIES).saturating_sub(USUAL_STATE), None);

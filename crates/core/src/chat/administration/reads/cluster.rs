@@ -101,7 +101,7 @@ pub struct Election {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[non_exhaustive]
 pub struct PlaceHealth {
-    /// Its name. It is empty for an archiver of release 0.3.0.
+    /// Its name.
     pub place: String,
     /// Whether this chat is a rehearsal, and the place is its original's.
     pub of_original: bool,
