@@ -300,7 +300,8 @@ referencia:
   # -- CPU and memory requests and limits
   resources:
     requests: { cpu: 10m, memory: 8Mi }
-    limits: { memory: 16Mi }
+    # It needs far less, but some releases of runc take over 20 MB while they start a container.
+    limits: { memory: 64Mi }
   # -- Overrides `image.repository`, `image.tag` or `image.pullPolicy` for this component
   image: {}
   # -- Extra command-line arguments

@@ -2007,7 +2007,7 @@ spec:
             failureThreshold: 3
           resources:
             limits:
-              memory: 16Mi
+              memory: 64Mi
             requests:
               cpu: 10m
               memory: 8Mi

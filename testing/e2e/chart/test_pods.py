@@ -39,6 +39,7 @@ class EveryPod(unittest.TestCase):
             resources = container(pod)["resources"]
             self.assertIn("cpu", resources["requests"])
             self.assertLessEqual(mebibytes(resources["requests"]["memory"]), mebibytes(resources["limits"]["memory"]))
+            self.assertGreaterEqual(mebibytes(resources["limits"]["memory"]), 32, "runc may need 23 MB to start a container")
             self.assertNotIn("cpu", resources["limits"], "a throttled servidor looks like a dead one")
 
     def test_leaves_a_lost_node_soon(self):

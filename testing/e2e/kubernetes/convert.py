@@ -82,6 +82,9 @@ def install(check, scene):
     release.run("tar", "-xf", f"{source}.tar", "-C", scene.folder)
     provide_image(OLD, source, os.environ.get("E2E_FIRST_IMAGE"))
     values = story.values(scene, **{"image.tag": OLD.split(":")[1], "drillHooks.enabled": "false"})
+    if story.PREBUILT:
+        # An unoptimised referencia maps more code than the limit of that chart could cache.
+        values = [*values, "--set=referencia.resources.limits.memory=64Mi"]
     release.helm("install", release.name, f"{source}/{story.CHART}", *values, "--wait", "--timeout=5m", timeout=400)
     scene.wait_for(OLD)
     scene.talk()

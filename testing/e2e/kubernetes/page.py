@@ -48,7 +48,8 @@ class Page:
 
     def forward(self):
         """Stands in for an Ingress. `kubectl port-forward` ends with the pod that it chose, so it is started again."""
-        command = ["kubectl", "--namespace", self.release.namespace, "port-forward", "svc/papo-gateway", f"{self.port}:80"]
+        command = ["kubectl", "--namespace", self.release.namespace, "port-forward", "--address=127.0.0.1"]
+        command += ["svc/papo-gateway", f"{self.port}:80"]
         while not self.closing.is_set():
             with subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as kubectl:
                 while not self.closing.wait(0.2) and kubectl.poll() is None:

@@ -35,8 +35,8 @@ Unoptimised bots would fall so far behind under the full load that they could no
 COMPONENTS = {"broker": 2, "proxy": 2, "gateway": 2, "referencia": 1, "servidor": 3, "cliente": 1, "repair": 1}
 BROKEN = "--set=image.tag=nosuch"
 """An image that cannot be had."""
-UNOPTIMISED = {"broker.settings.deadline": f"{SLOW_DEADLINE_S}s", "referencia.resources.limits.memory": "64Mi"} if PREBUILT else {}
-"""Values for an image that may be unoptimised. Its referencia maps more code than the default memory limit could cache."""
+UNOPTIMISED = {"broker.settings.deadline": f"{SLOW_DEADLINE_S}s"} if PREBUILT else {}
+"""Values for an image that may be unoptimised."""
 
 
 class Scene:

@@ -93,6 +93,9 @@ def install(check, scene):
         images = release.run("docker", "image", "inspect", "--format={{.Id}}", OLD, NEW).split()
         check.that("the two releases have different images", len(set(images)) == 2, images)
         values = story.values(scene, **{"image.tag": OLD.split(":")[1], "gateway.settings.registration": "open"})
+        if story.PREBUILT:
+            # An unoptimised referencia maps more code than the 16 MiB of that chart could cache.
+            values = [*values, "--set=referencia.resources.limits.memory=64Mi"]
         release.helm("install", release.name, f"{source}/{story.CHART}", *values, "--wait", "--timeout=5m", timeout=400)
     until("somebody coordinates", lambda: release.status()["healthy"])
     version = scene.papo("--version")
