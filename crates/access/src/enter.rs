@@ -46,6 +46,12 @@ impl Received {
             // If a user deletes their account, their other devices must not create it again on their own.
             return Err(Reason::InvalidSession);
         }
+        // Only somebody who was invited under this name learns that it is no person's.
+        if let Some((invitation, author)) = self.invitation.as_ref().zip(self.author.as_ref())
+            && chat.is_invitation_for(invitation.reveal(), author, at.now)
+        {
+            chat.require_invitable(author)?;
+        }
         let made = self.hash().and_then(|hash| hash.clone());
         // The invitation comes before the session, because it may make a logged-in user an administrator.
         if let Some(grant) = self.invitation_grant(chat, at.now) {

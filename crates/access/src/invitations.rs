@@ -56,6 +56,9 @@ impl Received {
         user: Option<&Name>,
         is_admin: bool,
     ) -> Result<Step, Reason> {
+        if let Some(name) = user {
+            chat.require_invitable(name)?;
+        }
         let author = self.authenticated_user;
         let (id, until) = match user.filter(|_| chat.cluster_version() >= 4) {
             Some(name) if self.has_had_prelude => {

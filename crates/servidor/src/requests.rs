@@ -117,8 +117,10 @@ struct Pending<B> {
     deadline: Instant,
     /// The result of checking its passwords.
     checked: Option<Checked>,
-    /// The write is in the log, and the answer waits for the password check.
-    took_effect: bool,
+    /// What the log has decided about a login whose answer waits for the password check.
+    outcome: Option<Outcome>,
+    /// How often it was checked against the state.
+    steps: u32,
     /// The last applied entry when its read from the disk was planned.
     planned_at: Index,
     /// While its prelude is on its way: whether it goes on afterwards.
@@ -138,7 +140,8 @@ impl<B> Pending<B> {
             fallback,
             deadline,
             checked: None,
-            took_effect: false,
+            outcome: None,
+            steps: 0,
             planned_at: 0,
             after_prelude: None,
         }
@@ -317,7 +320,7 @@ impl<B> ClientRequests<B> {
         if let Verdict::Written { outcome, .. } = verdict {
             let pending = self.pending.get_mut(&token)?;
             if pending.request.is_to_be_checked(replica.chat()) {
-                pending.took_effect = outcome == Outcome::Done;
+                pending.outcome = Some(outcome);
                 return self.readable(now, replica, token);
             }
         }

@@ -1,6 +1,7 @@
 //! Tests what a servidor decides about a request from the state of the chat.
 
 mod guests;
+mod invitations;
 mod links;
 mod media;
 mod mentions;

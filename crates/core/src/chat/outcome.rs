@@ -318,6 +318,9 @@ refusals! {
     /// A scheduled message is held back, because a thief may have written it. No request gets this answer.
     SessionsEnded = 93, "sessions_ended", "Um administrador encerrou todas as suas sessões. Agende esta mensagem de novo, se ela for sua.",
         "An administrator has ended all your sessions. Schedule this message again if it is yours.";
+    /// An invitation is for the name of a bot, a hook or a handle. Only a servidor says so, never the log.
+    NotAPerson = 94, "not_a_person", "Este nome é de um bot, de um webhook ou das menções de um canal. Uma pessoa precisa de um convite para outro nome.",
+        "This name belongs to a bot, a webhook or the handle of a channel. A person needs an invitation for another name.";
 }
 
 /// An outcome as one byte. It is part of the state's digest.

@@ -25,6 +25,10 @@ pub(super) const WAITING: usize = 1024;
 /// Searches have a queue of their own, so that slow ones hold up no other read.
 pub(super) const SEARCHES_AT_A_TIME: usize = 2;
 pub(super) const SEARCHES_WAITING: usize = 256;
+/// How often one request may be checked against the state. Most need fewer than ten steps, and a deactivation one more for each twin.
+///
+/// A deadline is not enough: the core answers a repeated write at once, so a request could go round while no time passes.
+pub(super) const MOST_STEPS: u32 = 256;
 
 /// A job that another thread does for a request.
 #[derive(Debug)]
@@ -52,10 +56,16 @@ impl<B> ClientRequests<B> {
         replica: &mut Replica,
         token: RequestToken,
     ) -> Option<Outgoing<B>> {
+        let pending = self.pending.get_mut(&token)?;
+        pending.steps += 1;
+        if pending.steps > MOST_STEPS {
+            tracing::warn!(service = %pending.request.service(), "a request was given up after too many steps");
+            return self.answer(now, replica, token, Err(Reason::Unavailable));
+        }
+        let (checked, outcome) = (pending.checked, pending.outcome);
         if let Err(reason) = self.check_mail(replica.chat(), &self.pending.get(&token)?.request) {
             return self.answer(now, replica, token, Err(reason));
         }
-        let checked = self.pending.get(&token)?.checked;
         let moment = self.moment(now, replica, checked);
         let request = &mut self.pending.get_mut(&token)?.request;
         if request.lacks_key(replica.chat()) {
@@ -67,7 +77,8 @@ impl<B> ClientRequests<B> {
                 return self.tell_health_alone(now, replica, token);
             }
             if request.takes_proof(replica.chat()) {
-                let Pending { origin, request, took_effect, .. } = self.pending.remove(&token)?;
+                let Pending { origin, request, .. } = self.pending.remove(&token)?;
+                let took_effect = outcome == Some(Outcome::Done);
                 return self.elsewhere(now, replica, origin, request.service(), took_effect);
             }
             // Without a trusted time, nobody knows whether a session has expired, so it proves nothing.
@@ -75,7 +86,13 @@ impl<B> ClientRequests<B> {
         }
         let exchanged = papo_legacy::sessions::exchange(replica.chat(), request);
         let answer = match request.step(replica.chat(), &moment) {
-            Ok(Step::Order) => return self.admit(now, replica, token),
+            // A write is ordered once, because the log would only repeat its decision.
+            Ok(Step::Order) => match outcome {
+                None => return self.admit(now, replica, token),
+                Some(Outcome::Refused(refusal)) => Err(refusal.into()),
+                // No password has proven the account as it is now, so the login gets no session.
+                Some(Outcome::Done) => Err(Reason::Unknown),
+            },
             Ok(Step::Prelude(prelude)) => {
                 self.log_prelude(now, replica, token, token, *prelude);
                 return None;
@@ -415,9 +432,9 @@ impl<B> ClientRequests<B> {
         token: RequestToken,
         answer: Result<Answer, Reason>,
     ) -> Option<Outgoing<B>> {
-        let Pending { origin, request, took_effect, .. } = self.pending.remove(&token)?;
+        let Pending { origin, request, outcome, .. } = self.pending.remove(&token)?;
         let answer = answer.map_err(|reason| {
-            let says_nothing = took_effect && reason.is_worth_a_retry();
+            let says_nothing = outcome == Some(Outcome::Done) && reason.is_worth_a_retry();
             let failure =
                 Failure::new(request.service(), if says_nothing { Reason::Unknown } else { reason });
             let locked = request.author.as_ref().filter(|_| reason == Refusal::TooManyCodes.into());

@@ -1,4 +1,5 @@
 mod lost_access;
+mod rounds;
 
 use std::sync::mpsc;
 

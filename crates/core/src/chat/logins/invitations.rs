@@ -10,8 +10,8 @@ use serde::{Deserialize, Serialize};
 
 use super::reset_links::is_reset_link;
 use super::setup_links::is_setup_link;
-use crate::chat::Invitation;
 use crate::chat::state::ChatState;
+use crate::chat::{Invitation, Refusal};
 use crate::clock::WallTime;
 use crate::log::{Index, Name};
 
@@ -85,6 +85,18 @@ impl ChatState {
     pub(super) fn account_version(&self, key: &str) -> Index {
         let name = Name { display: key.to_owned(), key: key.to_owned() };
         self.user_names().find(&name).and_then(|user| self.accounts.valid_from(user)).unwrap_or(0)
+    }
+
+    /// Refuses a name that no invitation opens, because a bot, a hook or a handle has it. Hooks that have ended have no account.
+    pub fn require_invitable(&self, name: &Name) -> Result<(), Refusal> {
+        let account = self.user_names().find(name).filter(|user| self.accounts.has(*user));
+        if account.is_some_and(|user| self.is_bot(user)) { Err(Refusal::NotAPerson) } else { Ok(()) }
+    }
+
+    /// Whether the invitation was signed for this name, and has not expired. It may have ended in another way.
+    pub fn is_invitation_for(&self, invitation: &str, name: &Name, now: WallTime) -> bool {
+        let read = self.session_key().and_then(|key| key.read_invitation(invitation));
+        read.is_some_and(|(signed, ..)| signed.until > now && signed.user.as_ref() == Some(&name.key))
     }
 
     /// Whether an operator has signed that invitation.

@@ -115,6 +115,7 @@ class Links extends View {
       const user = personIn(name.value);
       await people.fetch();
       const person = people.get(user);
+      if (person?.bot) throw complaint(t.logins.refusals.not_a_person);
       // Whoever got the link could take over that account.
       if (person && (!person.unclaimed || person.removed)) throw complaint(texts.hasAccount(people.inFull(user)));
       const { invitation } = await this.#create('invitation', { for: user });

@@ -7,6 +7,7 @@ export default {
     passwords_off: 'As senhas estão desativadas neste chat. A entrada é pelo login único, e só o operador pode convidar alguém sem ele.',
     no_sign_on: 'Conecte antes a sua própria conta ao login único, senão você não conseguiria entrar de novo.',
     account_deactivated: 'Essa conta está desativada. Reative-a antes, se a pessoa puder voltar.',
+    not_a_person: 'Este nome é de um bot, de um webhook ou das menções de um canal. Uma pessoa precisa de um convite para outro nome.',
     no_such_login: 'Esse login não está mais esperando. Peça à pessoa que tente entrar de novo.',
   },
   onlyOperator: 'Só o operador pode fazer isso com outro administrador, ou enquanto o cadastro está fechado.',

@@ -16,10 +16,10 @@ use serde_json::{Value, json};
 
 use super::*;
 
-const NOW: Now = Now { instant: Instant::from_nanos(20_000_000_000), wall: TIME };
+pub(super) const NOW: Now = Now { instant: Instant::from_nanos(20_000_000_000), wall: TIME };
 
 /// The only voter of a cluster with this log, once it coordinates.
-fn coordinator(chat: &MemoryChat) -> Replica {
+pub(super) fn coordinator(chat: &MemoryChat) -> Replica {
     let id = ServerId { name: "a".to_owned(), disk: DiskId(1) };
     let (timing, limits) = Default::default();
     let settings = Settings {

@@ -78,6 +78,9 @@ impl OperationHandler for MailInvitation {
         {
             return Err(Refusal::AddressTaken);
         }
+        if let Some(name) = self.user.as_ref().and_then(NameRef::name) {
+            chat.require_invitable(name)?;
+        }
         match &self.user {
             Some(user) if chat.email(chat.named_user(user)?).is_none() => Err(Refusal::NoAddress),
             Some(_) | None => Ok(()),

@@ -1,0 +1,55 @@
+//! No request goes round for ever, whatever the log decides.
+
+use papo_core::chat::operation::Login;
+use papo_core::chat::{INVITATION_LIFETIME, Invitation, Refusal};
+use papo_fuzz::MemoryChat;
+use papo_fuzz::samples::{TIME, name};
+
+use super::lost_access::{NOW, coordinator};
+use super::*;
+
+const TOKEN: RequestToken = 1;
+
+/// A login waits whose invitation replaces Ana's password. The state has nothing against it.
+fn waiting_login() -> (ClientRequests<()>, Replica) {
+    let mut chat = MemoryChat::new(TIME);
+    chat.invite("ana", false);
+    let (until, user) = (TIME.plus(INVITATION_LIFETIME), Some("ana".to_owned()));
+    let invitation = chat.state.sign_invitation(&Invitation { id: 777, until, is_admin: false, user });
+    let login = Received(Request {
+        author: Some(name("ana")),
+        password: Some("um bom segredo".to_owned().into()),
+        invitation: invitation.map(Into::into),
+        ..Request::new(Body::Write(Login::default().into()))
+    });
+    let (origin, id) = (Origin::Direct { envelope: Vec::new() }, RequestId::Client("1".to_owned()));
+    let mut pending = Pending::new(origin, login, id, NOW.instant + direct::PATIENCE);
+    pending.request.hashed("$argon2id$nova");
+    let metrics = Metrics::new(&Registry::new("servidor", "0"));
+    let mut requests = ClientRequests::new(About::default(), Registration::Open, salts(), metrics);
+    requests.pending.insert(TOKEN, pending);
+    (requests, coordinator(&chat))
+}
+
+#[test]
+fn a_login_that_the_log_has_decided_is_not_ordered_again() {
+    for (outcome, reason) in [
+        (Outcome::Refused(Refusal::UserExists), Refusal::UserExists.into()),
+        (Outcome::Refused(Refusal::InvitationUsed), Refusal::InvitationUsed.into()),
+        (Outcome::Done, Reason::Unknown),
+    ] {
+        let (mut requests, mut replica) = waiting_login();
+        let answer = requests.decided(NOW, &mut replica, TOKEN, Verdict::Written { outcome, index: 3 });
+        assert_eq!(answer.and_then(failure), Some(reason));
+        assert!(requests.pending.is_empty());
+    }
+}
+
+#[test]
+fn a_request_that_keeps_coming_back_is_given_up_although_no_time_passes() {
+    let (mut requests, mut replica) = waiting_login();
+    let mut come_back = || requests.decided(NOW, &mut replica, TOKEN, Verdict::Readable);
+    assert!((0..reads::MOST_STEPS).all(|_| come_back().is_none()));
+    assert_eq!(come_back().and_then(failure), Some(Reason::Unavailable));
+    assert!(requests.pending.is_empty());
+}
