@@ -2,8 +2,9 @@
 
 use std::str::FromStr;
 
-use openidconnect::CsrfToken;
-use openidconnect::url::Url;
+use url::Url;
+
+use crate::random::random;
 
 const ROOM: &str = "{room}";
 const MAX_BYTES: usize = 2000;
@@ -26,8 +27,7 @@ impl CallUrl {
 
     /// Returns the address of a room whose name has 128 random bits. They are hexadecimal, because Jitsi ignores case.
     pub(crate) fn new_room(&self) -> String {
-        let random = blake3::hash(CsrfToken::new_random_len(32).secret().as_bytes());
-        self.0.replace(ROOM, &random.to_hex()[..32])
+        self.0.replace(ROOM, &format!("{:032x}", u128::from_le_bytes(random())))
     }
 }
 

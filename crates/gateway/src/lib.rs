@@ -14,6 +14,7 @@ mod admission;
 mod call_url;
 mod feed;
 mod memory;
+mod random;
 mod routes;
 mod settings;
 
@@ -21,8 +22,7 @@ use std::net::SocketAddr;
 use std::process::ExitCode;
 use std::sync::Arc;
 
-use openidconnect::ClientSecret;
-use papo_client::ClientSettings;
+use papo_client::{ClientSettings, Secret};
 use papo_service::{Boot, Failure};
 use papo_transport::listening_address;
 
@@ -45,7 +45,7 @@ pub fn main() -> ExitCode {
 
 fn serve(boot: Boot<GatewaySettings>) -> Result<(), Failure> {
     let Boot { mut settings, shutdown, health, metrics, context, .. } = boot;
-    settings.oidc.gateway_key = context.own_secret().map(ClientSecret::new);
+    settings.oidc.gateway_key = context.own_secret().map(Secret::from);
     let chat = ClientSettings::new(&settings.broker, &settings.proxy);
     let runtime = admission::runtime()?;
     let people = People::start(&context, &chat, &metrics, runtime.handle())?;

@@ -1,8 +1,8 @@
 //! Which people a request asks for, and which of their attributes.
 
-use openidconnect::url::form_urlencoded;
 use papo_client::query::{Accounts, Limit, PAGE_ITEMS};
 use serde_json::Value;
+use url::form_urlencoded;
 
 use super::error::Error;
 use super::{filter, items, member};

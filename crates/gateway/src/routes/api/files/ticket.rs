@@ -10,10 +10,10 @@ use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use papo_client::Refusal;
 use papo_core::chat::FileId;
 use ring::aead::{Aad, CHACHA20_POLY1305, LessSafeKey, NONCE_LEN, Nonce, UnboundKey};
-use ring::rand::{SecureRandom, SystemRandom};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
+use crate::random::random;
 use crate::routes::refused::Refused;
 
 const LIFETIME: Duration = Duration::from_hours(1);
@@ -77,12 +77,6 @@ impl TicketKey {
         let (ticket, end): (T, SystemTime) = serde_json::from_slice(json).ok()?;
         (now < end).then_some(ticket)
     }
-}
-
-fn random<const N: usize>() -> [u8; N] {
-    let mut bytes = [0; N];
-    SystemRandom::new().fill(&mut bytes).expect("the system has random numbers");
-    bytes
 }
 
 #[cfg(test)]

@@ -11,10 +11,11 @@ use axum::http::{HeaderMap, HeaderValue};
 use axum_extra::extract::cookie::{Cookie, SameSite};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
-use openidconnect::{CsrfToken, Nonce, PkceCodeVerifier};
+use ring::digest::{SHA256, digest};
 use serde::{Deserialize, Serialize};
 
 use super::page::Page;
+use crate::random::random_text;
 
 /// The beginning of a cookie's name. The state follows.
 const PREFIX: &str = "papo_login_";
@@ -35,12 +36,7 @@ pub(super) struct Attempt {
 
 impl Attempt {
     pub(super) fn new(page: Page) -> Self {
-        Self {
-            secret: CsrfToken::new_random_len(32).into_secret(),
-            page,
-            connects: None,
-            has_shared_cookie: false,
-        }
+        Self { secret: random_text(), page, connects: None, has_shared_cookie: false }
     }
 
     /// Finds the attempt that a state belongs to among a request's cookies.
@@ -55,12 +51,17 @@ impl Attempt {
         self.derive("papo oidc state")[..32].to_owned()
     }
 
-    pub(super) fn nonce(&self) -> Nonce {
-        Nonce::new(self.derive("papo oidc nonce"))
+    pub(super) fn nonce(&self) -> String {
+        self.derive("papo oidc nonce")
     }
 
-    pub(super) fn verifier(&self) -> PkceCodeVerifier {
-        PkceCodeVerifier::new(self.derive("papo oidc verifier"))
+    pub(super) fn verifier(&self) -> String {
+        self.derive("papo oidc verifier")
+    }
+
+    /// The challenge of PKCE, by the method S256 of RFC 7636.
+    pub(super) fn challenge(&self) -> String {
+        BASE64_URL_SAFE_NO_PAD.encode(digest(&SHA256, self.verifier().as_bytes()))
     }
 
     /// Returns the headers that store this attempt, and delete the oldest of those that the request has.
@@ -115,9 +116,9 @@ pub(super) fn headers(cookies: impl IntoIterator<Item = Cookie<'static>>) -> Hea
 
 #[cfg(test)]
 mod tests {
-    use openidconnect::url::Url;
     use proptest::prelude::*;
     use proptest::test_runner::RngSeed;
+    use url::Url;
 
     use super::*;
 

@@ -13,7 +13,6 @@ use axum::{Extension, Json};
 use axum_extra::extract::cookie::{Cookie, SameSite};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
-use openidconnect::CsrfToken;
 use papo_client::{Secret, json};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -25,6 +24,7 @@ use super::claims::Identity;
 use super::failure::{Cause, Failure};
 use super::provider::Provider;
 use crate::admission::visit::Visitor;
+use crate::random::random_text;
 use crate::routes::{Web, status};
 
 const COOKIE: &str = "papo_connecting";
@@ -58,7 +58,7 @@ pub(super) fn ask(
     secure: bool,
 ) -> Result<HeaderMap, Failure> {
     let pending = Pending {
-        id: CsrfToken::new_random().into_secret(),
+        id: random_text(),
         names: identity.description().iter().map(|name| name.chars().take(SHOWN).collect()).collect(),
         person: Admitted::new(provider, identity)?,
         session: session.to_owned(),
@@ -113,10 +113,10 @@ pub(super) async fn cancel() -> Response {
 
 /// Gateways that share no secret at all can finish only what they have begun themselves.
 fn key(provider: &Provider) -> [u8; 32] {
-    static OWN: LazyLock<CsrfToken> = LazyLock::new(|| CsrfToken::new_random_len(32));
+    static OWN: LazyLock<String> = LazyLock::new(random_text);
     let shared = provider.settings.gateway_key.clone().or_else(|| provider.settings.secret().ok()?);
-    let secret = shared.as_ref().map_or(OWN.secret(), openidconnect::ClientSecret::secret);
-    blake3::derive_key("papo oidc confirmation", format!("{} {secret}", *provider.issuer).as_bytes())
+    let secret = shared.as_ref().map_or(OWN.as_str(), Secret::reveal);
+    blake3::derive_key("papo oidc confirmation", format!("{} {secret}", provider.issuer).as_bytes())
 }
 
 impl Pending {

@@ -1,7 +1,7 @@
 //! The provider's discovery document. A member is looked at only when it is needed, so no other can fail a login.
 
-use openidconnect::url::Url;
 use serde_json::Value;
+use url::Url;
 
 use super::failure::{Cause, Failure};
 use super::json;

@@ -6,10 +6,10 @@ use std::time::Duration;
 use axum::body::{Body, Bytes, to_bytes};
 use axum::http::header::{ACCEPT, CONTENT_TYPE, LOCATION, USER_AGENT, WWW_AUTHENTICATE};
 use axum::http::{HeaderName, Request, request, response};
-use openidconnect::url::Url;
 use papo_https::{Client, Options, Roots, certificate_advice};
 use serde_json::Value;
 use tokio::time::timeout;
+use url::Url;
 
 use super::failure::{Cause, Failure};
 use super::json;

@@ -15,6 +15,7 @@ mod keys;
 mod page;
 mod provider;
 mod settings;
+mod signature;
 mod token;
 
 use std::sync::Arc;
@@ -25,10 +26,10 @@ use axum::http::{HeaderMap, Uri};
 use axum::response::{IntoResponse, Redirect, Response};
 use axum::routing::{get, post};
 use axum::{Extension, Json, Router};
-use openidconnect::url::{Url, form_urlencoded};
 use serde::Deserialize;
 use serde_json::{Value, json};
 use tokio::time::{Instant, timeout_at};
+use url::{Url, form_urlencoded};
 
 use self::attempt::Attempt;
 use self::failure::{Cause, Failure};

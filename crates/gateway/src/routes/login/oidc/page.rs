@@ -4,9 +4,8 @@
 
 use axum::http::header::ORIGIN;
 use axum::http::{HeaderMap, HeaderValue, Uri};
-use openidconnect::RedirectUrl;
-use openidconnect::url::Url;
 use serde::{Deserialize, Serialize};
+use url::Url;
 
 use super::failure::{Cause, Failure};
 use crate::admission::visit::{Exposure, Visit};
@@ -61,8 +60,8 @@ impl Page {
     }
 
     /// The address to which the provider sends the browser back.
-    pub(super) fn callback(&self) -> RedirectUrl {
-        RedirectUrl::from_url(self.0.join("oidc/callback").expect("an http address can be a base"))
+    pub(super) fn callback(&self) -> Url {
+        self.0.join("oidc/callback").expect("an http address can be a base")
     }
 
     /// The path that browsers give to the cookies of `/session`.
@@ -139,7 +138,7 @@ mod tests {
             if let Some(page) = page("", Some(&format!("https://chat.example/{rest}"))) {
                 let back = way_back(Some(&page), None);
                 prop_assert!(HeaderValue::try_from(&back).is_ok() && HeaderValue::try_from(page.cookie_path()).is_ok());
-                let reached = page.callback().url().join(&back).unwrap();
+                let reached = page.callback().join(&back).unwrap();
                 prop_assert_eq!(reached.host_str(), Some("chat.example"));
             }
         }

@@ -7,29 +7,24 @@ use axum::http::Request;
 use axum::http::header::{AUTHORIZATION, CONTENT_TYPE};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
-use openidconnect::core::{
-    CoreAuthPrompt, CoreAuthenticationFlow, CoreClient, CoreJsonWebKey, CoreJsonWebKeySet,
-};
-use openidconnect::url::{Url, form_urlencoded};
-use openidconnect::{
-    AuthUrl, ClientId, ClientSecret, CsrfToken, IssuerUrl, JsonWebKey, PkceCodeChallenge, Scope,
-};
 use serde_json::Value;
+use url::{Url, form_urlencoded};
 
 use super::attempt::Attempt;
 use super::claims::{Claims, Identity};
 use super::discovery::{DISCOVERY, Discovery};
 use super::failure::{Cause, Failure};
 use super::http::HttpClient;
+use super::json;
+use super::keys::{self, Key};
 use super::settings::OidcSettings;
 use super::token::{self, Token, uses_secret};
-use super::{json, keys};
 
 /// An OpenID Connect provider.
 pub(in crate::routes) struct Provider {
     pub(super) settings: OidcSettings,
-    pub(super) issuer: IssuerUrl,
-    client_id: ClientId,
+    pub(super) issuer: String,
+    client_id: String,
     http: HttpClient,
 }
 
@@ -46,7 +41,7 @@ impl Provider {
         };
         settings.secret()?;
         let http = HttpClient::new(settings.ca.as_deref())?;
-        Ok(Some(Self { settings: settings.clone(), issuer, client_id: ClientId::new(client_id), http }))
+        Ok(Some(Self { settings: settings.clone(), issuer, client_id, http }))
     }
 
     /// Fails if it is clear already that no login can succeed.
@@ -72,21 +67,22 @@ impl Provider {
     /// Returns the address at which the person logs in.
     pub(super) async fn login_address(&self, attempt: &Attempt) -> Result<Url, Failure> {
         let discovery = self.check().await?;
-        let scopes = self.scopes(&discovery);
-        let client =
-            CoreClient::new(self.client_id.clone(), self.issuer.clone(), CoreJsonWebKeySet::default())
-                .set_auth_uri(AuthUrl::from_url(discovery.address("authorization_endpoint")?))
-                .set_redirect_uri(attempt.page.callback());
-        let (state, nonce) = (CsrfToken::new(attempt.state()), attempt.nonce());
-        let mut request = client
-            .authorize_url(CoreAuthenticationFlow::AuthorizationCode, move || state, move || nonce)
-            .set_pkce_challenge(PkceCodeChallenge::from_code_verifier_sha256(&attempt.verifier()))
-            .add_scopes(scopes);
+        let mut address = discovery.address("authorization_endpoint")?;
+        address
+            .query_pairs_mut()
+            .append_pair("response_type", "code")
+            .append_pair("client_id", &self.client_id)
+            .append_pair("state", &attempt.state())
+            .append_pair("code_challenge", &attempt.challenge())
+            .append_pair("code_challenge_method", "S256")
+            .append_pair("redirect_uri", attempt.page.callback().as_str())
+            .append_pair("scope", &self.scopes(&discovery))
+            .append_pair("nonce", &attempt.nonce());
         if attempt.connects.is_some() {
             // The provider may still remember somebody else, and not every one obeys: see `confirmation`.
-            request = request.add_prompt(CoreAuthPrompt::Login);
+            address.query_pairs_mut().append_pair("prompt", "login");
         }
-        Ok(request.url().0)
+        Ok(address)
     }
 
     /// Redeems the code that the browser has brought back.
@@ -118,12 +114,12 @@ impl Provider {
     }
 
     async fn discover(&self) -> Result<Discovery, Failure> {
-        let base = self.issuer.url().as_str();
-        let address = format!("{}/.well-known/openid-configuration", base.strip_suffix('/').unwrap_or(base));
+        let base = String::from(Url::parse(&self.issuer).expect("the settings have checked it"));
+        let address = format!("{}/.well-known/openid-configuration", base.strip_suffix('/').unwrap_or(&base));
         Discovery::new(self.http.get(&address).await.map_err(|why| why.at(DISCOVERY))?, &self.issuer)
     }
 
-    /// Returns the answer of the token endpoint. The library's request would refuse it over members such as `expires_in`.
+    /// Returns the answer of the token endpoint.
     async fn redeem(&self, discovery: &Discovery, attempt: &Attempt, code: &str) -> Result<Value, Failure> {
         let methods = discovery.words("token_endpoint_auth_methods_supported");
         let needs_body = methods.contains(&"client_secret_post") && !methods.contains(&"client_secret_basic");
@@ -133,7 +129,7 @@ impl Provider {
         let mut form = vec![
             ("grant_type", "authorization_code"),
             ("code", code),
-            ("code_verifier", verifier.secret().as_str()),
+            ("code_verifier", verifier.as_str()),
             ("redirect_uri", callback.as_str()),
         ];
         match secret.as_deref() {
@@ -196,14 +192,14 @@ impl Provider {
         token.verify(&keys, &self.issuer, &self.client_id)
     }
 
-    async fn public_keys(&self, discovery: &Discovery) -> Result<Vec<CoreJsonWebKey>, Failure> {
+    async fn public_keys(&self, discovery: &Discovery) -> Result<Vec<Key>, Failure> {
         let set = self.http.get(discovery.address("jwks_uri")?.as_str()).await;
         set.and_then(|set| keys::read(&set).map_err(|detail| Cause::Misconfigured.because(detail)))
             .map_err(|why| why.at("the key set (jwks_uri)"))
     }
 
-    fn secret_key(&self) -> Result<CoreJsonWebKey, Failure> {
-        self.secret()?.map(|secret| CoreJsonWebKey::new_symmetric(secret.into_bytes())).ok_or_else(|| {
+    fn secret_key(&self) -> Result<Key, Failure> {
+        self.secret()?.as_deref().and_then(Key::of_secret).ok_or_else(|| {
             Cause::Misconfigured.because(
                 "the provider uses no signing key but the client secret, and the gateway has none: set PAPO_OIDC_CLIENT_SECRET, or give this client a key there (in Authentik: Signing Key)",
             )
@@ -212,11 +208,11 @@ impl Provider {
 
     fn secret(&self) -> Result<Option<String>, Failure> {
         let secret = self.settings.secret().map_err(|detail| Cause::Misconfigured.because(detail))?;
-        Ok(secret.map(ClientSecret::into_secret))
+        Ok(secret.map(|secret| secret.reveal().to_owned()))
     }
 
     /// Some providers name groups only under the scope `groups`, and others refuse that scope.
-    fn scopes(&self, discovery: &Discovery) -> Vec<Scope> {
+    fn scopes(&self, discovery: &Discovery) -> String {
         let mut names: Vec<_> =
             self.settings.scopes.iter().flat_map(|list| list.split_whitespace()).collect();
         if names.is_empty() {
@@ -224,6 +220,8 @@ impl Provider {
             names.extend(["profile", "email"]);
             names.extend((has_groups && self.settings.needs_groups()).then_some("groups"));
         }
-        names.into_iter().filter(|name| *name != "openid").map(|name| Scope::new(name.to_owned())).collect()
+        names.retain(|name| *name != "openid");
+        names.insert(0, "openid");
+        names.join(" ")
     }
 }

@@ -3,9 +3,9 @@
 use std::path::PathBuf;
 use std::time::Duration;
 
-use openidconnect::url::{Host, Url};
-use openidconnect::{ClientSecret, IssuerUrl};
+use papo_client::Secret;
 use papo_service::Mistake;
+use url::{Host, Url};
 
 /// The secret has no flag, because everybody on a machine can read a program's arguments.
 const SECRET_VARIABLE: &str = "PAPO_OIDC_CLIENT_SECRET";
@@ -18,7 +18,7 @@ pub(super) const EVERYBODY: &str = "*";
 pub(crate) struct OidcSettings {
     /// Single sign-on: the issuer of an OpenID Connect provider. Register PAGE/oidc/callback there as the redirect URI
     #[arg(long = "oidc-issuer", value_name = "URL", value_parser = issuer)]
-    pub(super) issuer: Option<IssuerUrl>,
+    pub(super) issuer: Option<String>,
     /// The chat's client id at the provider
     #[arg(long = "oidc-client-id", value_name = "ID")]
     pub(super) client_id: Option<String>,
@@ -51,7 +51,7 @@ pub(crate) struct OidcSettings {
     pub(super) trust_email: bool,
     /// The secret key in `--keys`, which all gateways share.
     #[arg(skip)]
-    pub(crate) gateway_key: Option<ClientSecret>,
+    pub(crate) gateway_key: Option<Secret>,
 }
 
 impl OidcSettings {
@@ -81,12 +81,12 @@ impl OidcSettings {
     }
 
     /// Returns the client secret as it is now, so that a new one needs no restart.
-    pub(super) fn secret(&self) -> Result<Option<ClientSecret>, String> {
-        let Some(path) = &self.secret_file else { return Ok(secret_of_environment().map(ClientSecret::new)) };
+    pub(super) fn secret(&self) -> Result<Option<Secret>, String> {
+        let Some(path) = &self.secret_file else { return Ok(secret_of_environment().map(Secret::from)) };
         let complaint = |cause: String| format!("oidc-client-secret-file: {}: {cause}", path.display());
         match std::fs::read_to_string(path).map_err(|error| complaint(error.to_string()))?.trim() {
             "" => Err(complaint("the file is empty".to_owned())),
-            secret => Ok(Some(ClientSecret::new(secret.to_owned()))),
+            secret => Ok(Some(Secret::from(secret.to_owned()))),
         }
     }
 
@@ -114,18 +114,17 @@ pub(super) fn is_protected(address: &Url) -> bool {
     }
 }
 
-fn issuer(text: &str) -> Result<IssuerUrl, &'static str> {
-    let issuer =
-        IssuerUrl::new(text.to_owned()).map_err(|_| "a whole address, as in https://login.example.org")?;
-    let url = issuer.url();
-    if !is_protected(url) {
+/// Returns the text as it is, because tokens must name exactly that. A `Url` would add a slash.
+fn issuer(text: &str) -> Result<String, &'static str> {
+    let url = Url::parse(text).map_err(|_| "a whole address, as in https://login.example.org")?;
+    if !is_protected(&url) {
         Err("it must begin with https://, unless the provider is on this machine")
     } else if url.query().or(url.fragment()).or(url.password()).is_some() || !url.username().is_empty() {
         Err("an issuer has only a host and a path")
     } else if url.path().contains("/.well-known/") {
         Err("leave out /.well-known/openid-configuration")
     } else {
-        Ok(issuer)
+        Ok(text.to_owned())
     }
 }
 

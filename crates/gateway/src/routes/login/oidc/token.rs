@@ -1,26 +1,22 @@
 //! The checks of a signed token.
 //!
-//! `openidconnect` does the cryptography. Its own type of token is of no use here: it refuses a token in which any standard claim has
-//! an unexpected form.
+//! `jsonwebtoken` checks only the signature. Its `decode` refuses a token in which a standard member has an unexpected form.
 
 use base64::Engine;
-use base64::alphabet::URL_SAFE;
-use base64::engine::general_purpose::{GeneralPurpose, NO_PAD};
 use jiff::Timestamp;
-use openidconnect::core::{CoreJsonWebKey, CoreJwsSigningAlgorithm};
-use openidconnect::{JsonWebKey, Nonce};
+use jsonwebtoken::Algorithm;
 use serde_json::Value;
 
 use super::failure::{Cause, Failure};
 use super::json;
+use super::keys::{BASE64, Key};
 
 /// How many seconds this machine's clock may be outside the lifetime of an ID token.
 const LEEWAY: i64 = 60;
-const BASE64: GeneralPurpose = GeneralPurpose::new(&URL_SAFE, NO_PAD.with_decode_allow_trailing_bits(true));
 
 /// A token that has not been verified. Only `verify` gives its claims away.
 pub(super) struct Token<'a> {
-    algorithm: CoreJwsSigningAlgorithm,
+    algorithm: Algorithm,
     /// Whether its key is the client secret.
     pub(super) needs_secret: bool,
     key_id: Option<String>,
@@ -43,9 +39,9 @@ impl<'a> Token<'a> {
         let (header, signature) = (object("header", header)?, decode("signature", signature)?);
         check_header(&header)?;
         let (alg, name) = (&header["alg"], header["alg"].as_str().unwrap_or_default());
-        let algorithm = match serde_json::from_value(alg.clone()) {
-            Ok(CoreJwsSigningAlgorithm::None) => return Err(wrong("it has no signature (alg is none)")),
-            Ok(CoreJwsSigningAlgorithm::EcdsaP521Sha512) | Err(_) => {
+        let algorithm = match name.parse() {
+            _ if name == "none" => return Err(wrong("it has no signature (alg is none)")),
+            Err(_) => {
                 return Err(wrong(format!(
                     "the algorithm of its signature (alg) is {alg}, which is not supported: choose RS256"
                 )));
@@ -58,21 +54,12 @@ impl<'a> Token<'a> {
             }
         };
         let needs_secret = uses_secret(name);
-        // The library would panic.
-        if needs_secret && name != format!("HS{}", signature.len() * 8) {
-            return Err(wrong(format!("its signature has the wrong length for {name}")));
-        }
         let key_id = json::id(&header["kid"]).filter(|id| !id.is_empty());
         Ok(Self { algorithm, needs_secret, key_id, signed, signature, claims: object("payload", payload)? })
     }
 
     /// Checks the signature, the issuer and the audience, and returns the claims.
-    pub(super) fn verify(
-        self,
-        keys: &[CoreJsonWebKey],
-        issuer: &str,
-        client: &str,
-    ) -> Result<Value, Failure> {
+    pub(super) fn verify(self, keys: &[Key], issuer: &str, client: &str) -> Result<Value, Failure> {
         self.check_signature(keys)?;
         let (iss, aud) = (&self.claims["iss"], &self.claims["aud"]);
         if iss != issuer {
@@ -84,16 +71,16 @@ impl<'a> Token<'a> {
         Ok(self.claims)
     }
 
-    /// Keys may share an id or have none, so several are tried. The library refuses one of another type, use or algorithm.
-    fn check_signature(&self, keys: &[CoreJsonWebKey]) -> Result<(), Failure> {
+    /// Keys may share an id or have none, so several are tried.
+    fn check_signature(&self, keys: &[Key]) -> Result<(), Failure> {
         let mut errors = Vec::new();
         let wanted = self.key_id.as_deref();
         for key in
-            keys.iter().filter(|key| key.key_id().zip(wanted).is_none_or(|(id, wanted)| **id == wanted))
+            keys.iter().filter(|key| key.id.as_deref().zip(wanted).is_none_or(|(id, wanted)| id == wanted))
         {
-            match key.verify_signature(&self.algorithm, self.signed.as_bytes(), &self.signature) {
+            match key.verify(self.algorithm, self.signed.as_bytes(), &self.signature) {
                 Ok(()) => return Ok(()),
-                Err(error) => errors.push(error.to_string()),
+                Err(error) => errors.push(error),
             }
         }
         Err(wrong(if self.needs_secret {
@@ -111,7 +98,7 @@ pub(super) fn uses_secret(algorithm: &str) -> bool {
 }
 
 /// Checks that verified claims are fresh and belong to this login, and returns their subject.
-pub(super) fn subject(claims: &Value, client: &str, nonce: &Nonce) -> Result<String, Failure> {
+pub(super) fn subject(claims: &Value, client: &str, nonce: &str) -> Result<String, Failure> {
     let [aud, azp, exp, sub] = ["aud", "azp", "exp", "sub"].map(|name| &claims[name]);
     // Some providers add audiences. The token must then say that it was issued to this client.
     let is_only_ours = azp.is_null() && json::list(aud).iter().all(|audience| audience == client);
@@ -137,7 +124,7 @@ pub(super) fn subject(claims: &Value, client: &str, nonce: &Nonce) -> Result<Str
     }
     let found = claims["nonce"].as_str().ok_or_else(|| wrong("it has no nonce"))?;
     // Hashes are compared in constant time.
-    if blake3::hash(found.as_bytes()) != blake3::hash(nonce.secret().as_bytes()) {
+    if blake3::hash(found.as_bytes()) != blake3::hash(nonce.as_bytes()) {
         return Err(wrong("its nonce belongs to another login"));
     }
     json::id(sub)
@@ -178,10 +165,9 @@ fn wrong(detail: impl Into<String>) -> Failure {
 
 #[cfg(test)]
 mod tests {
-    use openidconnect::PrivateSigningKey;
-    use openidconnect::core::CoreHmacKey;
     use papo_fuzz::{cases, corrupted, corruptions};
     use proptest::prelude::*;
+    use ring::hmac;
     use serde_json::json;
 
     use super::*;
@@ -195,8 +181,8 @@ mod tests {
         claims.as_object_mut().unwrap().extend(changes.as_object().unwrap().clone());
         let [header, payload] = [json!({ "alg": "HS256" }), claims].map(|part| part.to_string().into_bytes());
         let signed = [&header, &payload].map(|part| BASE64.encode(part)).join(".");
-        let signature = CoreHmacKey::new(key).sign(&CoreJwsSigningAlgorithm::HmacSha256, signed.as_bytes());
-        [header, payload, signature.unwrap()]
+        let signature = hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, key.as_bytes()), signed.as_bytes());
+        [header, payload, signature.as_ref().to_vec()]
     }
 
     fn join(parts: &[Vec<u8>; 3]) -> String {
@@ -205,10 +191,8 @@ mod tests {
 
     fn check(text: &str) -> Result<(), Cause> {
         Token::parse(text, &["HS256", "HS384", "RS256"])
-            .and_then(|token| {
-                token.verify(&[CoreJsonWebKey::new_symmetric(b"secret".into())], ISSUER, "papo")
-            })
-            .and_then(|claims| subject(&claims, "papo", &Nonce::new("n".to_owned())))
+            .and_then(|token| token.verify(&[Key::of_secret("secret").unwrap()], ISSUER, "papo"))
+            .and_then(|claims| subject(&claims, "papo", "n"))
             .map(drop)
             .map_err(|failure| failure.cause)
     }
