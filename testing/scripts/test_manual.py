@@ -13,6 +13,9 @@ DOCS = ROOT / "docs"
 
 PRINTED_PAGES = """
     archive backups calls files how-to kubernetes kubernetes-recovery metrics performance proxies security single-sign-on upgrading
+    choosing/performance choosing/security managing/single-sign-on operating/archive operating/backups operating/calls operating/everyday
+    operating/files operating/https operating/kubernetes operating/mail operating/metrics operating/previews operating/proxies
+    operating/restore operating/upgrading
 """.split()
 """The pages that released programs, charts and Compose files name. Installed copies go on naming them, so this list only grows."""
 
@@ -20,7 +23,7 @@ RELEASED_ALERTS = """
     PapoArchiveBehind PapoArchiveNotVerified PapoBackupOld PapoBrokerOverloaded PapoCoordinatorChanges PapoDiskFillsUp PapoDiskFull
     PapoDiskStuck PapoDrillHooksEnabled PapoFilesFillUp PapoNoBroker PapoNoCoordinator PapoNoProxy PapoNoReferencia PapoNoServidorToSpare
     PapoProcessRestarts PapoPromiseBroken PapoRehearsal PapoRequestsFail PapoRequestsSlow PapoRivalCoordinators PapoServidorBehind
-    PapoServidorCutOff PapoServidorLearns
+    PapoServidorCutOff PapoServidorLearns PapoArchivePlaceFails
 """.split()
 """The alerts of all releases. Each one links to its runbook."""
 
@@ -88,7 +91,8 @@ class Manual(unittest.TestCase):
         pages = PRINTED_PAGES + [f"runbooks/{alert}" for alert in RELEASED_ALERTS]
         self.assertEqual([page for page in pages if not (DOCS / f"{page}.md").exists()], [])
         # Released Compose files name this section.
-        self.assertIn("Run a second chat", prose_of(DOCS / "how-to.md"))
+        for page in ("how-to.md", "operating/everyday.md"):
+            self.assertIn("Run a second chat", prose_of(DOCS / page))
 
     def test_the_index_lists_every_page(self) -> None:
         index = DOCS / "README.md"

@@ -1,26 +1,15 @@
 /** Today's page opens what the page of release 2a59ace stored in Chromium. `testing/releases/2a59ace/README.md` describes it. */
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { UnfinishedEdits } from '../../crates/gateway/page/logic/edits.js';
 import { draftOf } from '../../crates/gateway/page/logic/files/held.js';
 import { mostUsed, toggleReaction } from '../../crates/gateway/page/logic/reactions.js';
 import { titleOf } from '../../crates/gateway/page/logic/store.js';
 import { Session } from './session.mjs';
-import { Shelf } from './stand-ins.mjs';
+import { installBrowser, storedBrowser, USER } from './stored-browser.mjs';
 
-const BROWSER = JSON.parse(readFileSync(new URL('../releases/2a59ace/browser.json', import.meta.url), 'utf8'));
-const USER = 'paula';
+const { browser: BROWSER, stored, storage } = storedBrowser('2a59ace');
 const HOUR = 3600_000;
-
-/** The user's stored values whose keys begin with a word. @param {string} word */
-const stored = (word) => Object.entries(BROWSER.localStorage).filter(([key]) => key.startsWith(`papo:${USER}:${word}`)).map(([, text]) => JSON.parse(text));
-
-function storage() {
-  const shelf = new Shelf();
-  for (const [key, text] of Object.entries(BROWSER.localStorage)) shelf.setItem(key, text);
-  return shelf;
-}
 
 /** Opens the page some time after the release's page was closed. @param {number} [later] in milliseconds */
 async function open(later = HOUR) {
@@ -74,9 +63,7 @@ test('the sidebar, the level of notifications and the emoji of 2a59ace are kept'
 });
 
 test('the theme of 2a59ace is kept', async () => {
-  const browser = { window: { localStorage: storage() }, location: new URL('http://localhost/'), navigator: { languages: [] }, addEventListener() {} };
-  // Newer versions of Node have a `navigator` that cannot be assigned to.
-  for (const [name, value] of Object.entries(browser)) Object.defineProperty(globalThis, name, { value });
+  installBrowser(storage());
   const { settings } = await import('../../crates/gateway/page/settings.js');
   assert.equal(settings.theme, 'dark');
 });

@@ -64,6 +64,7 @@ mod push;
 mod release_2a59ace;
 mod release_2ec15c8;
 mod release_6275897;
+mod release_f5c4fc9;
 mod releases;
 mod restarts;
 mod restoring;

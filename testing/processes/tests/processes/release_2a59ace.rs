@@ -2,14 +2,14 @@
 
 use papo_kit::cluster::{Gateway, PATIENCE};
 use papo_kit::until;
-use serde_json::{Value, json};
+use serde_json::json;
 
-use crate::archives::Archive;
 use crate::operators::operate;
 use crate::releases::{
-    OldChat, Release, assert_as_left, assert_restored, cluster_versions, finish_upgrade, text,
+    OldChat, Release, assert_archive_continues, assert_archive_gives_the_digest, assert_as_left,
+    assert_browser_continues, assert_code_of_app, assert_recovery_codes_and_guests, assert_restored,
+    cluster_versions, finish_upgrade, text,
 };
-use crate::second_factor::code;
 
 const RELEASE: Release = Release("2a59ace");
 
@@ -78,55 +78,19 @@ fn the_backup_directory_is_restored() {
 #[test]
 fn the_archive_is_restored_and_continued() {
     let mut chat = RELEASE.restore_archive();
-    let restored = until("the restore is reported", PATIENCE, || chat.cluster.status("servidor-1")?.restored);
-    assert_eq!(json!({ "applied": restored.index, "digest": restored.digest }), RELEASE.json("digest.json"));
+    assert_archive_gives_the_digest(&chat);
     assert_as_left(&mut chat);
     assert_second_factor_and_guests(&mut chat);
-
-    std::fs::copy(RELEASE.path("archive.key"), chat.cluster.folder().join("key")).expect("there is room");
-    let mut archive = Archive::lay_out(&chat.cluster, None);
-    archive.papo(&["promote"]);
-    archive.process.start();
-    archive.catch_up(&mut chat.cluster);
-    let before_finish = archive.check_with(None).expect("it is whole");
-    finish_upgrade(&chat.cluster);
-    archive.catch_up(&mut chat.cluster);
-    assert!(restored.index < before_finish && before_finish < archive.check_with(None).expect("it is whole"));
+    assert_archive_continues(&mut chat);
 }
 
 /// `testing/web/releases.test.mjs` checks what the page itself makes of its storage.
 #[test]
 fn a_gateway_takes_the_cookie_and_the_positions_of_the_browser() {
-    let mut chat = RELEASE.start();
-    let gateway = Gateway::start(&chat.cluster, "gateway", &[]);
-    let browser = RELEASE.json("browser.json");
-    let state: Value =
-        serde_json::from_str(text(&browser["localStorage"]["papo:paula:state"])).expect("JSON");
-    for cookie in browser["cookies"].as_array().expect("a list") {
-        // The stored session lasts only 30 days, so the cookie gets a new one.
-        let (_, user) = text(&cookie["value"]).split_once("%20").expect("a session and a name");
-        let cookie = format!("{}={}%20{user}", text(&cookie["name"]), chat.session(user));
-        let mut page = gateway.open(&cookie, &state["positions"]);
-        assert_eq!(page.event("message")["text"], "enquanto tito estava fora", "the first missed message");
-    }
+    assert_browser_continues(&mut RELEASE.start(), "enquanto tito estava fora");
 }
 
 fn assert_second_factor_and_guests(chat: &mut OldChat) {
-    let factor = RELEASE.json("second-factor.json");
-    let mut log_in = |code: &Value| {
-        chat.client
-            .settle("login", &json!({ "user": factor["user"], "password": factor["password"], "code": code }))
-    };
-    assert_eq!(log_in(&Value::Null).reason(), "code_required");
-    // The code of the next step stays valid for longest.
-    for code in [code(text(&factor["secret"]), 1).into(), factor["recovery_code"].clone()] {
-        let reply = log_in(&code);
-        assert!(reply.is_ok(), "{code}: {reply:?}");
-    }
-    assert_eq!(log_in(&factor["used_recovery_code"]).reason(), "code_used");
-
-    let invitation = RELEASE.json("tokens.json")["guest_invitation"].take();
-    let login = json!({ "user": "convidada", "password": "um bom segredo", "invitation": invitation });
-    let reply = chat.client.settle("login", &login);
-    assert_eq!(reply.data["guest"], true, "{reply:?}");
+    assert_code_of_app(chat);
+    assert_recovery_codes_and_guests(chat);
 }

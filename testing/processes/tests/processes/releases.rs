@@ -12,6 +12,9 @@ use papo_service::keys;
 use papo_transport::ZmqContext;
 use serde_json::{Value, json};
 
+use crate::archives::Archive;
+use crate::second_factor::code;
+
 /// The files of a release, by its commit.
 #[derive(Clone, Copy)]
 pub(crate) struct Release(pub(crate) &'static str);
@@ -67,8 +70,13 @@ impl Release {
 
     /// Like [`Release::start`], with the programs in a folder instead of today's.
     pub(crate) fn start_with(self, programs: Option<&Path>) -> OldChat {
+        self.start_after(|process| process.comes_from(programs))
+    }
+
+    /// Like [`Release::start`], after a change to each process.
+    pub(crate) fn start_after(self, prepare: impl FnMut(&mut Process)) -> OldChat {
         let mut cluster = self.lay_out();
-        cluster.processes().for_each(|process| process.comes_from(programs));
+        cluster.processes().for_each(prepare);
         cluster.start_all();
         cluster.wait_until_whole();
         OldChat::new(self, cluster)
@@ -114,6 +122,11 @@ impl Release {
     }
 
     pub(crate) fn assert_each_disk_gives_the_digest(self) {
+        self.assert_each_disk_gives_the_digest_and(|_, _| {});
+    }
+
+    /// `check` gets each servidor while it has exactly the state that the release left, in which nothing has expired.
+    pub(crate) fn assert_each_disk_gives_the_digest_and(self, check: impl Fn(&Cluster, &str)) {
         let expected = self.json("digest.json");
         let mut cluster = self.lay_out();
         // One at a time: without a majority, nothing is added to the log.
@@ -123,6 +136,7 @@ impl Release {
                 cluster.status(&servidor).filter(|status| expected["applied"] == status.applied)
             });
             assert_eq!(status.digest, expected["digest"], "of {servidor}");
+            check(&cluster, &servidor);
             cluster.process(&servidor).kill9();
         }
     }
@@ -195,7 +209,9 @@ impl OldChat {
                 _ => self.ask(&user, &service, &data).data,
             };
             // These releases had no handles, and so no right to set one.
-            if let Some(Value::Array(rights)) = today.pointer_mut("/may/here") {
+            if ["2ec15c8", "6275897", "2a59ace"].contains(&self.release.0)
+                && let Some(Value::Array(rights)) = today.pointer_mut("/may/here")
+            {
                 rights.retain(|right| right != "handle");
             }
             found.extend(differences(&format!("{user} asks for {service} {data}: "), &answer, Some(&today)));
@@ -269,12 +285,20 @@ pub(crate) fn assert_restored(chat: &mut OldChat) {
     // Sessions end with a restore, and `gil` has no password.
     reads.retain(|read| read.user != "gil" && read.data["thread"].is_null() && read.data["around"].is_null());
     // A backup lacks parts of the audit trail, such as the acts in deleted channels.
-    reads.retain(|read| read.service != "audit");
+    reads.retain(|read| !["audit", "audit_trail"].contains(&read.service.as_str()));
+    // Targets are indices, which have changed.
+    reads.retain(|read| read.data["targets"].is_null());
     for read in &mut reads {
         remove_indices(&mut read.answer);
         // The id of a section is an index too, unlike the ids of tokens and invitations.
         for section in read.answer.get_mut("sections").and_then(Value::as_array_mut).into_iter().flatten() {
             section.as_object_mut().expect("a map").remove("id");
+        }
+        // The original chat may have sent a scheduled message, so a restore returns them all.
+        if read.service == "scheduled" {
+            for message in read.answer["messages"].as_array_mut().expect("a list") {
+                message["refused"] = "restored".into();
+            }
         }
     }
     chat.assert_answers(reads);
@@ -325,6 +349,72 @@ fn assert_files_and_credentials(chat: &mut OldChat) {
         let answer = chat.client.settle("login", &json!({ "user": user, "password": password }));
         assert_eq!(answer.reason(), "wrong_password", "{user}: {answer:?}");
     }
+}
+
+pub(crate) fn assert_archive_gives_the_digest(chat: &OldChat) {
+    let restored = until("the restore is reported", PATIENCE, || chat.cluster.status("servidor-1")?.restored);
+    assert_eq!(
+        json!({ "applied": restored.index, "digest": restored.digest }),
+        chat.release.json("digest.json")
+    );
+}
+
+/// Promotes a chat that was restored from its archive, and finishes its upgrade while today's archiver writes there.
+pub(crate) fn assert_archive_continues(chat: &mut OldChat) {
+    let restored = chat.release.json("digest.json")["applied"].as_u64().expect("an index");
+    fs::copy(chat.release.path("archive.key"), chat.cluster.folder().join("key")).expect("there is room");
+    let mut archive = Archive::lay_out(&chat.cluster, None);
+    archive.papo(&["promote"]);
+    // From f5c4fc9 on, the chat remembers its archive under this name, and would miss it.
+    archive.process.set_variable("PAPO_PLACE_NAME", "principal");
+    archive.process.start();
+    archive.catch_up(&mut chat.cluster);
+    let before_finish = archive.check_with(None).expect("it is whole");
+    finish_upgrade(&chat.cluster);
+    archive.catch_up(&mut chat.cluster);
+    assert!(restored < before_finish && before_finish < archive.check_with(None).expect("it is whole"));
+}
+
+/// Checks that a gateway takes the cookies and the positions in `browser.json`.
+pub(crate) fn assert_browser_continues(chat: &mut OldChat, first_missed: &str) {
+    let gateway = Gateway::start(&chat.cluster, "gateway", &[]);
+    let browser = chat.release.json("browser.json");
+    let state: Value =
+        serde_json::from_str(text(&browser["localStorage"]["papo:paula:state"])).expect("JSON");
+    for cookie in browser["cookies"].as_array().expect("a list") {
+        // The stored session lasts only 30 days, so the cookie gets a new one.
+        let (_, user) = text(&cookie["value"]).split_once("%20").expect("a session and a name");
+        let cookie = format!("{}={}%20{user}", text(&cookie["name"]), chat.session(user));
+        let mut page = gateway.open(&cookie, &state["positions"]);
+        assert_eq!(page.event("message")["text"], first_missed);
+    }
+}
+
+fn log_in_with_code(chat: &mut OldChat, code: &Value) -> PlainReply {
+    let factor = chat.release.json("second-factor.json");
+    chat.client
+        .settle("login", &json!({ "user": factor["user"], "password": factor["password"], "code": code }))
+}
+
+/// Needs `oathtool`, which stands in for the app with the second factor.
+pub(crate) fn assert_code_of_app(chat: &mut OldChat) {
+    let factor = chat.release.json("second-factor.json");
+    // The code of the next step stays valid for longest.
+    let reply = log_in_with_code(chat, &code(text(&factor["secret"]), 1).into());
+    assert!(reply.is_ok(), "{reply:?}");
+}
+
+pub(crate) fn assert_recovery_codes_and_guests(chat: &mut OldChat) {
+    let factor = chat.release.json("second-factor.json");
+    assert_eq!(log_in_with_code(chat, &Value::Null).reason(), "code_required");
+    let reply = log_in_with_code(chat, &factor["recovery_code"]);
+    assert!(reply.is_ok(), "{reply:?}");
+    assert_eq!(log_in_with_code(chat, &factor["used_recovery_code"]).reason(), "code_used");
+
+    let invitation = chat.release.json("tokens.json")["guest_invitation"].take();
+    let login = json!({ "user": "convidada", "password": "um bom segredo", "invitation": invitation });
+    let reply = chat.client.settle("login", &login);
+    assert_eq!(reply.data["guest"], true, "{reply:?}");
 }
 
 #[track_caller]
