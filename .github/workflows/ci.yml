@@ -18,21 +18,19 @@ jobs:
     uses: ./.github/workflows/tests.yml
 
   test-image:
-    # On a newer Ubuntu, the program would need a newer C library than the image's Debian 12 has.
-    runs-on: ubuntu-22.04
-    timeout-minutes: 60
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
-      - uses: ./.github/actions/rust
-      - uses: ./.github/actions/tools
-      - run: make test-image
+      # The Dockerfile compiles the program. One that was built on the runner would need a newer C library than the image has.
+      - run: docker build --tag papo:test .
       - name: Collect the image and the drill
         run: |
           mkdir built
           docker save --output built/image.tar papo:test
-          strip -o built/drill target/debug/drill
+          docker run --rm papo:test cat /usr/local/bin/drill >built/drill
       - uses: actions/upload-artifact@v6
         with:
           name: test-image
