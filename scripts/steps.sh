@@ -3,7 +3,7 @@
 
 # The results are in files, so that steps can run in the background.
 results=$(mktemp -d)
-touch "$results/steps" "$results/skipped" "$results/failures"
+touch "$results/steps" "$results/skipped" "$results/failures" "$results/left" "$results/required" "$results/played"
 
 duration() {
   printf '%3d min %02d s' $(($1 / 60)) $(($1 % 60))
@@ -23,6 +23,21 @@ lack() {
   fi
 }
 
+# Notes that the command $1 covers $2, which this run does not.
+leave() {
+  echo "Left to $1: $2." >>"$results/left"
+}
+
+# Makes the summary fail unless each of these names is in $results/played by then.
+require() {
+  printf '%s\n' "$@" >>"$results/required"
+}
+
+# Runs a step that `require` knows as $1.
+play() {
+  step "${@:2}" && echo "$1" >>"$results/played"
+}
+
 # Runs a command, notes its time and result, and returns its exit code. The code 69 means that a tool is missing.
 step() {
   local began=$SECONDS code=0 log verdict=passed
@@ -37,7 +52,7 @@ step() {
   elif ((code != 0)); then
     verdict=FAILED
     echo "'$*' failed with exit code $code." >>"$results/failures"
-    scripts/show-failures <"$log" | grep . >>"$results/failures" || tail -n 12 "$log" >>"$results/failures"
+    scripts/show-failures <"$log" 2>/dev/null | grep . >>"$results/failures" || tail -n 12 "$log" >>"$results/failures"
   fi
   printf '%s  %-7s  %s\n' "$(duration $((SECONDS - began)))" "$verdict" "$*" >>"$results/steps"
   return "$code"
@@ -65,6 +80,9 @@ summary() {
   printf '\n== Summary\n'
   cat "$results/steps"
   echo "$(duration $SECONDS)  in all"
+  cat "$results/left"
+  sort -u "$results/required" | comm -23 - <(sort -u "$results/played") |
+    sed 's/.*/FAILED: & is required, and has not passed./' >>"$results/failures"
   grep . "$results/skipped" || [[ -s $results/failures ]] || echo "Nothing was skipped."
   if grep . "$results/failures"; then
     return 1

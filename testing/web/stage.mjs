@@ -36,7 +36,7 @@ export async function arrive(context, user, options, at = address) {
 export const arriveAsAdmin = (context, user, options) => arrive(context, user, options, `${address}/#convite=${chat.inviteAdmin()}`);
 
 /** The options of a test that a short run skips. */
-export const LONG = { skip: !['', '0'].includes(process.env.E2E_SHORT ?? '') };
+export const LONG = { skip: !['', '0'].includes(process.env.E2E_SHORT ?? '') && 'It is long, and E2E_SHORT is set.' };
 
 /** The browsers in which a story is told. A short run takes only the first. */
 export const SCREENS = [{ ...WIDE, locale: 'pt-BR' }, { ...PHONE, locale: 'en' }].slice(0, LONG.skip ? 1 : 2);
