@@ -32,8 +32,12 @@ dist: ## Make an archive, a Debian package and the packaged chart in dist/, and 
 	scripts/try-dist $(ARGS)
 
 .PHONY: test
-test: setup ## Run all tests that need no container or cluster
-	@scripts/test
+test: setup ## Run the crates' tests, and each promise on real processes (ALL_SEEDS=1 draws as many cases as test-all)
+	@scripts/test short
+
+.PHONY: test-all
+test-all: setup ## Run all tests that need no browser, container or cluster (ONLY_LONG=1 leaves out those of make test)
+	@scripts/test $(if $(ONLY_LONG),long,all)
 
 .PHONY: programs
 programs: setup ## Build all programs as the tests use them

@@ -20,6 +20,10 @@ jobs:
       - run: make lint
 
   test:
+    strategy:
+      fail-fast: false
+      matrix:
+        target: [test, test-all]
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
@@ -30,7 +34,7 @@ jobs:
       - uses: ./.github/actions/tools
       - name: Allow user namespaces, in which tests mount small disks
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-      - run: make test
+      - run: make ${{ matrix.target }}
 
   browser:
     strategy:

@@ -78,6 +78,16 @@ fn main() -> ExitCode {
         ),
         ("a_page_port_in_use_ends_with_78", a_page_port_in_use_ends_with_78),
     ];
+    let has_flag = |flag| std::env::args().any(|argument| argument == flag);
+    if has_flag("--ignored") {
+        return ExitCode::SUCCESS;
+    }
+    if has_flag("--list") {
+        for (name, _) in checks {
+            println!("{name}: test");
+        }
+        return ExitCode::SUCCESS;
+    }
     let wanted: Vec<String> =
         std::env::args().skip(1).filter(|argument| !argument.starts_with('-')).collect();
     for (name, check) in checks {

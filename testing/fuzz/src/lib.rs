@@ -22,6 +22,7 @@ mod identities;
 mod marks;
 mod orphans;
 pub mod samples;
+mod seeds;
 mod tables;
 pub mod values;
 
@@ -32,15 +33,17 @@ pub use corruption::{Corruption, corrupted, corruptions};
 pub use golden::golden;
 pub use marks::{Marks, Place, Unseen};
 pub use orphans::Orphans;
+pub use seeds::{has_few_seeds, seed_count};
 pub use tables::{MemoryRows, MemoryTables};
 
 use proptest::test_runner::{Config, FileFailurePersistence};
 
-/// Returns a configuration with this number of cases, unless `PROPTEST_CASES` is set. Failures are saved in
+/// Returns a configuration with the [`seed_count`] of `cases`, unless `PROPTEST_CASES` is set. Failures are saved in
 /// `proptest-regressions` next to the test's source, and are tried first from then on.
 pub fn cases(cases: u32) -> Config {
     let asked = Config::default();
-    let cases = if std::env::var_os("PROPTEST_CASES").is_some() { asked.cases } else { cases };
+    let drawn = u32::try_from(seed_count(cases.into())).unwrap_or(cases);
+    let cases = if std::env::var_os("PROPTEST_CASES").is_some() { asked.cases } else { drawn };
     Config {
         cases,
         failure_persistence: Some(Box::new(FileFailurePersistence::WithSource("proptest-regressions"))),

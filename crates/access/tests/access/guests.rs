@@ -90,7 +90,7 @@ fn events(chat: &mut MemoryChat, since: Index) -> Value {
 
 #[test]
 fn nothing_that_a_guest_receives_depends_on_what_they_may_not_see() {
-    for seed in 0..12 {
+    for seed in 0..papo_fuzz::seed_count(12) {
         let ((chat, values), random) = (team(), fastrand::Rng::with_seed(seed));
         let (hidden_messages, hidden_files) = Default::default();
         let mut worlds =

@@ -206,7 +206,8 @@ impl Story {
 #[test]
 fn whenever_the_status_is_good_a_restore_succeeds() {
     let number = |name| std::env::var(name).ok().map(|it| it.parse::<u64>().unwrap());
-    let seeds = number("PAPO_SEED").map_or(1..=number("PAPO_SEEDS").unwrap_or(6), |seed| seed..=seed);
+    let seeds = number("PAPO_SEED")
+        .map_or(1..=number("PAPO_SEEDS").unwrap_or(papo_fuzz::seed_count(6)), |seed| seed..=seed);
     let mut restores = 0;
     for seed in seeds.clone() {
         println!("seed {seed}");

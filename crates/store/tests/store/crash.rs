@@ -99,12 +99,12 @@ fn reported_entries_survive_a_kill_and_none_is_incomplete() {
     let dir = tempfile::tempdir().unwrap();
     let mut state = State::default();
     let mut longest = 0;
-    for round in 0..15 {
+    for round in 0..papo_fuzz::seed_count(15) {
         let reported = write_until_killed(dir.path(), state.writes, 1 + Random(round).below(60));
         state = State::after(found(dir.path(), reported));
         longest = longest.max(state.entries.len());
     }
-    assert!(longest > 1_000, "the rounds got somewhere");
+    assert!(papo_fuzz::has_few_seeds() || longest > 1_000, "the rounds got somewhere");
 }
 
 /// Lets a process continue after `from` writes, kills it once it has reported `patience` times, and returns the last write reported.

@@ -1,7 +1,7 @@
 //! A disk that is full, read-only, or fails.
 //!
 //! Full and read-only disks are small file systems in memory. Only root may mount them, or any user in a separate namespace: `unshare
-//! --map-root-user --mount`, as `make test` does.
+//! --map-root-user --mount`, as `make test-all` does.
 
 use std::fs;
 use std::io::{BufRead, BufReader, Write as _};

@@ -290,6 +290,8 @@ pub(crate) fn admin_reply() -> impl Strategy<Value = (&'static str, admin::Admin
 }
 
 proptest! {
+    #![proptest_config(papo_fuzz::cases(256))]
+
     #[test]
     fn requests(request in request()) {
         let bytes = request.encode();

@@ -161,7 +161,7 @@ fn invitations_wait_for_the_right_password_and_let_people_in() {
     assert!(scene.as_ana("mail_status", &json!({}))["problem"].is_null());
 }
 
-/// `scripts/test` leaves out modules of this name on a machine without `oathtool`.
+/// `testing/sizes.txt` names this module, because it needs `oathtool`.
 mod second_factor {
     use super::*;
 

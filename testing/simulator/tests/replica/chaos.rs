@@ -105,6 +105,7 @@ fn holds_often(wanted: &[Happening], plan: impl Fn(u64) -> Plan) {
 }
 
 fn seeds(usually: u64) -> u64 {
+    let usually = papo_fuzz::seed_count(usually);
     std::env::var("PAPO_SEEDS").map_or(usually, |seeds| seeds.parse().expect("PAPO_SEEDS is a number"))
 }
 

@@ -134,7 +134,7 @@ fn without_a_majority_the_outcome_of_a_forwarded_write_is_unknown_until_a_retry(
 
 #[test]
 fn messages_are_published_once_and_in_order_despite_crashes() {
-    for seed in 0..20 {
+    for seed in 0..papo_fuzz::seed_count(20) {
         let mut cluster = Cluster::founded(3, seed);
         cluster.add_clients(6, 200, MS..10 * MS);
         for _ in 0..2 {

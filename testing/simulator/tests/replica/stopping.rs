@@ -85,7 +85,7 @@ fn a_stopping_follower_finishes_its_requests() {
 
 #[test]
 fn a_returning_higher_rank_takes_over_without_a_failed_request() {
-    for seed in 0..5 {
+    for seed in 0..papo_fuzz::seed_count(5) {
         let mut cluster = Cluster::founded(3, seed);
         cluster.crash(2);
         cluster.settle_under(1);

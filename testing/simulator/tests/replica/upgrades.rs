@@ -63,7 +63,7 @@ fn a_finish_that_was_never_committed_allows_a_rollback() {
 
 #[test]
 fn upgrades_rollbacks_and_an_interrupted_finish_keep_all_promises() {
-    for seed in 0..20 {
+    for seed in 0..papo_fuzz::seed_count(20) {
         println!("seed {seed}");
         let mut rng = fastrand::Rng::with_seed(seed);
         let count = [3, 5][rng.usize(..2)];

@@ -85,6 +85,8 @@ fn messages(
 }
 
 proptest! {
+    #![proptest_config(papo_fuzz::cases(256))]
+
     #[test]
     fn following_previous_from_the_tip_visits_exactly_the_messages_there(log in any_log()) {
         // Imported messages are not delivered, and so carry no `previous`.

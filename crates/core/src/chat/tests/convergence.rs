@@ -28,6 +28,8 @@ fn the_cluster_version_is_never_lowered() {
 }
 
 proptest! {
+    #![proptest_config(papo_fuzz::cases(256))]
+
     #[test]
     fn two_replicas_that_applied_the_same_log_are_equal(log in any_log_with_deleted_accounts(), restart in any::<prop::sample::Index>()) {
         let (state, applied) = replay(&log);

@@ -27,6 +27,8 @@ fn names_stay_where_the_text_beside_them_is_erased() {
 }
 
 proptest! {
+    #![proptest_config(papo_fuzz::cases(256))]
+
     #[test]
     fn a_servidor_that_was_away_comes_to_the_same_state_without_what_was_erased(log in any_log_with_deleted_accounts()) {
         let (live, applied) = replay(&log);

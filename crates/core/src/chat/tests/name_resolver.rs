@@ -39,6 +39,8 @@ fn a_new_author_does_not_share_an_id_with_the_bot_that_they_ask_for() {
 }
 
 proptest! {
+    #![proptest_config(papo_fuzz::cases(256))]
+
     /// The new coordinator learns names that are not applied yet from the entries that introduce them.
     #[test]
     fn a_new_coordinator_gives_the_same_ids_as_one_that_has_applied_everything(

@@ -116,6 +116,8 @@ fn what_one_joined_is_listed_in_the_order_in_which_it_was_created() {
 }
 
 proptest! {
+    #![proptest_config(papo_fuzz::cases(256))]
+
     #[test]
     fn no_two_names_have_one_key_and_none_is_lost(log in any_log()) {
         let (state, applied) = replay(&log);

@@ -125,6 +125,8 @@ fn visible(state: &ChatState) -> Visible {
 }
 
 proptest! {
+    #![proptest_config(papo_fuzz::cases(256))]
+
     #[test]
     fn whatever_happens_a_request_takes_effect_once_within_24_hours(log in any_log_with_deleted_accounts()) {
         let (_, all) = replay(&log);

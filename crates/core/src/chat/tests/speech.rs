@@ -95,6 +95,8 @@ fn an_imported_name_that_is_taken_is_refused_like_any_other() {
 }
 
 proptest! {
+    #![proptest_config(papo_fuzz::cases(256))]
+
     #[test]
     fn only_what_is_accepted_is_told_and_what_is_told_can_be_read_from_the_log_again(log in any_log()) {
         let (state, applied) = replay(&log);

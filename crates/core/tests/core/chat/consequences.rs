@@ -11,7 +11,7 @@ use papo_fuzz::samples::TIME;
 fn every_operation_that_erases_something_says_so() {
     let mut named = BTreeSet::new();
     let mut silent = BTreeSet::new();
-    for seed in 0..30 {
+    for seed in 0..papo_fuzz::seed_count(30) {
         let mut random = fastrand::Rng::with_seed(seed);
         let mut chat = MemoryChat::new(TIME);
         USERS.into_iter().for_each(|user| chat.invite(user, user == "ana"));
@@ -40,6 +40,10 @@ fn every_operation_that_erases_something_says_so() {
     for service in ["publish", "message", "mail_note"] {
         silent.remove(service);
     }
-    assert_eq!(silent, harmless.into_iter().chain(upkeep).collect());
-    assert!(named.len() >= 15, "{named:?}");
+    let excused = harmless.into_iter().chain(upkeep).collect();
+    assert!(silent.is_subset(&excused), "{silent:?}");
+    if !papo_fuzz::has_few_seeds() {
+        assert_eq!(silent, excused);
+        assert!(named.len() >= 15, "{named:?}");
+    }
 }

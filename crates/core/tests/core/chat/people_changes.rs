@@ -11,7 +11,7 @@ fn by_name(reply: &Value) -> BTreeMap<String, Value> {
 #[test]
 fn the_changes_of_any_operation_lead_to_the_new_list() {
     let mut changes = 0;
-    for seed in 0..40 {
+    for seed in 0..papo_fuzz::seed_count(40) {
         let (mut chat, mut random) = (team(), fastrand::Rng::with_seed(seed));
         chat.invite("chefe", true);
         for _ in 0..200 {
@@ -37,7 +37,7 @@ fn the_changes_of_any_operation_lead_to_the_new_list() {
             }
         }
     }
-    assert!(changes > 300, "only {changes} changes were tried");
+    assert!(papo_fuzz::has_few_seeds() || changes > 300, "only {changes} changes were tried");
 }
 
 #[test]

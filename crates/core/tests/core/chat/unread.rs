@@ -47,7 +47,7 @@ fn compare(chat: &mut MemoryChat, user: &str, counts: &UnreadConversation, case:
 #[test]
 fn counts_and_activity_equal_those_of_a_naive_model_before_and_after_markers_are_logged() {
     let mut totals = [0; 5];
-    for seed in 0..70 {
+    for seed in 0..papo_fuzz::seed_count(70) {
         let (mut chat, mut random) =
             (busy_team(seed, if seed < 25 { 300 } else { 0 }), fastrand::Rng::with_seed(seed));
         (0..seed * 5).for_each(|_| chat.act_as_reader(&mut random));
@@ -88,7 +88,10 @@ fn counts_and_activity_equal_those_of_a_naive_model_before_and_after_markers_are
             }
         }
     }
-    assert!(totals.iter().all(|total| *total >= 10), "too little was compared: {totals:?}");
+    assert!(
+        papo_fuzz::has_few_seeds() || totals.iter().all(|total| *total >= 10),
+        "too little was compared: {totals:?}"
+    );
 }
 
 fn in_geral(chat: &mut MemoryChat, user: &str) -> Value {

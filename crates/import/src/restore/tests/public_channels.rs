@@ -86,7 +86,7 @@ fn a_channel_that_was_abandoned_before_it_was_opened_keeps_its_heir() {
 
 #[test]
 fn whatever_happens_before_and_afterwards_is_restored() {
-    for seed in 0..6 {
+    for seed in 0..papo_fuzz::seed_count(6) {
         let mut original = team();
         let mut random = fastrand::Rng::with_seed(seed);
         (0..60).for_each(|_| act(&mut original, &mut random));
