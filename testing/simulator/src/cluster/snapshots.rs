@@ -11,6 +11,8 @@ use crate::coverage::Happening;
 
 /// A snapshot is taken after this many entries.
 const EVERY: Index = 24;
+/// From this entry on, snapshots become rarer. Each encodes the whole state, so a long run would otherwise do little else.
+const LONG_LOG: Index = 2000;
 
 impl SnapshotSource for Content {
     fn entry(&self, index: Index) -> Option<Entry> {
@@ -41,7 +43,9 @@ impl Cluster {
             return;
         };
         let (applied, disk) = (replica.chat().last_applied(), &mut process.disk);
-        if applied >= disk.content.snapshot.as_ref().map_or(0, |last| last.index) + EVERY && !disk.has_work()
+        let interval = if applied < LONG_LOG { EVERY } else { applied / 10 };
+        if applied >= disk.content.snapshot.as_ref().map_or(0, |last| last.index) + interval
+            && !disk.has_work()
         {
             disk.content.snapshot = replica.snapshot();
             // The real store learns this from its views.
