@@ -37,7 +37,7 @@ test: setup ## Run the crates' tests, and each promise on real processes (ALL_SE
 
 .PHONY: test-all
 test-all: setup ## Run all tests that need no browser, container or cluster (ONLY_LONG=1 leaves out those of make test)
-	@scripts/test $(if $(ONLY_LONG),long,all)
+	@scripts/test $(if $(filter-out 0,$(ONLY_LONG)),long,all)
 
 .PHONY: programs
 programs: setup ## Build all programs as the tests use them

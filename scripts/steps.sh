@@ -83,7 +83,7 @@ summary() {
   cat "$results/left"
   sort -u "$results/required" | comm -23 - <(sort -u "$results/played") |
     sed 's/.*/FAILED: & is required, and has not passed./' >>"$results/failures"
-  grep . "$results/skipped" || [[ -s $results/failures ]] || echo "Nothing was skipped."
+  awk '!seen[$0]++' "$results/skipped" | grep . || [[ -s $results/failures ]] || echo "Nothing was skipped."
   if grep . "$results/failures"; then
     return 1
   fi

@@ -23,7 +23,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        target: [test, test-all]
+        target: [test ALL_SEEDS=1, test-all ONLY_LONG=1]
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:

@@ -77,13 +77,12 @@ class Plan(unittest.TestCase):
         self.assertLessEqual({"absence", "tunnel"}, set(plan["features"]))
 
     def test_each_deployment_has_its_story(self):
-        self.assertEqual(plan_for("helm/papo/values.yaml", turn=1)["deployment"], ["kubernetes"])
-        plan = plan_for("docker-compose.yml")
-        self.assertEqual((plan["deployment"], plan["left"]), (["compose"], ["https"]))
+        self.assertEqual(plan_for("helm/papo/values.yaml", turn=1)["deployments"], ["kubernetes"])
+        self.assertEqual(plan_for("docker-compose.yml")["deployments"], ["compose", "https"])
 
     def test_a_page_whose_recipes_are_run_concerns_their_story(self):
-        self.assertEqual(plan_for("docs/operating/https.md")["deployment"], ["https"])
-        self.assertEqual(plan_for("docs/operating/proxies.md")["deployment"], ["proxies"])
+        self.assertEqual(plan_for("docs/operating/https.md")["deployments"], ["https"])
+        self.assertEqual(plan_for("docs/operating/proxies.md")["deployments"], ["proxies"])
 
     def test_a_format_or_the_servidor_requires_the_upgrade_and_the_page_does_not(self):
         for path in ["core/src/chat/messages/operations/pin.rs", "store/src/meta.rs", "archive/src/format.rs", "servidor/src/lib.rs"]:

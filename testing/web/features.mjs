@@ -1,4 +1,4 @@
-/** The stories of single features, which a short run leaves out. `testing/web/run features` starts them. */
+/** The stories of single features, of which CI plays a few at a time. `testing/web/run features` starts them. */
 import './stories/links.mjs';
 import './stories/channels.mjs';
 import './stories/views.mjs';

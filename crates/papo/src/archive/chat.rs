@@ -97,9 +97,8 @@ impl Chat {
         let reply = client.exchange(request.encode(), PATIENCE * (1 << self.timeouts.min(3)))?;
         self.timeouts = if reply.is_some() { 0 } else { self.timeouts + 1 };
         let reply = reply.ok_or_else(|| Failure::failed(format!("no answer from {}", self.known[0])))?;
-        let page = LogPage::decode(&reply).map_err(|_| {
-            Failure::failed(format!("{} runs a release without archives: upgrade it", self.known[0]))
-        })?;
+        let page = LogPage::decode(&reply)
+            .map_err(|_| Failure::failed(papo_status::too_old(&self.known[0].to_string())))?;
         // A servidor that has more to give is worth keeping, too.
         self.coordinator = (page.is_current || page.applied > from).then_some(client);
         Ok(page)

@@ -31,7 +31,7 @@ pub(crate) fn code(secret: &str, steps: u64) -> String {
     let time = SystemTime::UNIX_EPOCH.elapsed().expect("it is later").as_secs() + 30 * steps;
     let output =
         Command::new("oathtool").args(["--totp", "--base32", &format!("--now=@{time}"), secret]).output();
-    let output = output.expect("`make setup` has installed oathtool");
+    let output = output.expect("`make test-all` has installed oathtool");
     assert!(output.status.success(), "{output:?}");
     String::from_utf8_lossy(&output.stdout).trim().to_owned()
 }
