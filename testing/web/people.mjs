@@ -24,7 +24,19 @@ export async function eventually(check) {
   }
 }
 
-export const launch = () => chromium.launch({ executablePath: CHROMIUM, args: ['--disable-background-networking'] });
+const DISABLED_FEATURES = [
+  // Chromium draws the address bar's popup for each window, even unseen, which takes over a second of processor time.
+  'WebUIOmniboxAimPopup', 'WebUIOmniboxPopup',
+  // Playwright needs these turned off, and this list replaces its own.
+  'AvoidUnnecessaryBeforeUnloadCheckSync', 'BoundaryEventDispatchTracksNodeRemoval', 'DestroyProfileOnBrowserClose',
+  'DialMediaRouteProvider', 'GlobalMediaControls', 'HttpsUpgrades', 'LensOverlay', 'MediaRouter', 'OptimizationHints', 'PaintHolding',
+  'RenderDocument', 'ThirdPartyStoragePartitioning', 'Translate',
+];
+
+export function launch() {
+  const args = ['--disable-background-networking', `--disable-features=${DISABLED_FEATURES.join(',')}`];
+  return chromium.launch({ executablePath: CHROMIUM, args });
+}
 
 /** Opens a browser of its own at an address of the chat. An error of the page's fails the test. */
 export async function open(browser, address, options) {
