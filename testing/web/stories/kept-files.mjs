@@ -1,6 +1,8 @@
 /** Files that wait on the device for a network, and what other apps share to Papo. */
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { test } from 'node:test';
 import { PART } from '../../../crates/gateway/page/logic/files/transfer.js';
@@ -101,15 +103,20 @@ test('kept files: an upload goes on after a change of networks, and in another t
   const offsets = [];
   second.on('request', (request) => request.method() === 'PUT' && offsets.push(Number(request.url().split('=')[1])));
   let hasChanged = false;
-  const reached = new Promise((resolve) => first.route(/\?offset=/, (route) => {
+  // A request that the route only held back could still reach the chat when its tab closes.
+  const silent = createServer((socket) => socket.on('error', () => {}).unref().resume()).listen(0, '127.0.0.1');
+  context.after(() => silent.close());
+  await once(silent, 'listening');
+  const reached = once(silent, 'connection');
+  await first.route(/\?offset=/, (route) => {
     const part = Number(route.request().url().split('=')[1]) / PART;
-    if (part === 2) return resolve();
+    if (part === 2) return route.continue({ url: `http://127.0.0.1:${silent.address().port}/` });
     if (part === 1 && !hasChanged) {
       hasChanged = true;
       net.change();
     }
     return route.continue();
-  }));
+  });
   const large = noise(3 * PART + 1);
   await pick(first, { 'large.bin': large });
   await say(first, 'The export');
