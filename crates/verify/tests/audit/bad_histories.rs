@@ -427,6 +427,16 @@ fn a_history_with_one_channel_twice_is_found() {
     assert_only_broken(&run.audit(), Promise::Names, &["one name twice", "channel geral", "channel Geral"]);
 }
 
+#[test]
+fn two_erased_names_are_not_one_name() {
+    let mut run = talk();
+    for id in ["first", "second"] {
+        run.order(id, &login(papo_core::log::Name::DELETED_USER));
+    }
+    let report = run.audit().to_string();
+    assert!(!report.contains("one name twice"), "{report}");
+}
+
 // P8
 
 #[test]

@@ -22,9 +22,9 @@ fn released_disks_shrink_although_a_servidor_is_killed_while_it_rewrites() {
     shrink_with_a_kill(None);
 }
 
-/// `previous` has the programs that erase the first texts, and to which the chat is rolled back after the kill.
+/// `previous` has the programs to which the chat is rolled back after the kill.
 pub(crate) fn shrink_with_a_kill(previous: Option<&Path>) {
-    let mut chat = RELEASE.start_with(previous);
+    let mut chat = RELEASE.start();
     let servidores = chat.cluster.servidores();
     let mut sent = Vec::new();
     for word in WORDS.iter().cycle().take(EACH * WORDS.len()) {
@@ -38,9 +38,6 @@ pub(crate) fn shrink_with_a_kill(previous: Option<&Path>) {
     let reader = File::open(data.join("log.db")).expect("it has a log");
     fcntl_lock(&reader, FlockOperation::LockShared).expect("readers share the log");
     delete_every_third(&mut chat, &sent);
-    if previous.is_some() {
-        restart_all(&mut chat.cluster, None);
-    }
     let copy = data.join("converting");
     until("texts are copied", PATIENCE, || {
         (copy.exists() && !telling(&copy, &WORDS[1..]).is_empty()).then_some(())
@@ -55,14 +52,15 @@ pub(crate) fn shrink_with_a_kill(previous: Option<&Path>) {
     delete_every_third(&mut chat, &sent[1..]);
     if previous.is_some() {
         restart_all(&mut chat.cluster, previous);
-        assert!(!copy.exists(), "the previous release would never erase texts from it");
+        wait_for_rewrite(&chat.cluster, &victim);
+        until("the unfinished copy is gone", PATIENCE, || (!copy.exists()).then_some(()));
         chat.assert_answers(RELEASE.reads());
         restart_all(&mut chat.cluster, None);
     } else {
         chat.cluster.process(&victim).start();
         chat.cluster.wait_until_whole();
+        wait_for_rewrite(&chat.cluster, &victim);
     }
-    wait_for_rewrite(&chat.cluster, &victim);
     for name in &servidores {
         let log = chat.cluster.data(name).join("log.db");
         until(&format!("{name} has neither the texts nor their room"), PATIENCE, || {

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use papo_core::chat::Operation;
 use papo_core::chat::operation::Field;
-use papo_core::log::NameKind;
+use papo_core::log::{Name, NameKind};
 
 use super::{Promise, Violation};
 use crate::audit::act::Act;
@@ -29,7 +29,9 @@ fn claims(act: &Act) -> Vec<Claim> {
         Field::NewName(kind, _, name) => Some((kind, key(name.display()))),
         Field::ExistingName(..) | Field::Text(..) | Field::Hash(_) | Field::InvitationGrant(_) => None,
     });
-    own.into_iter().chain(taken).collect()
+    // Erased names are all shown alike, although they were different.
+    let erased = key(Name::DELETED_USER);
+    own.into_iter().chain(taken).filter(|(_, name)| *name != erased).collect()
 }
 
 fn two_winners(facts: &Facts<'_>) -> Vec<Violation> {
