@@ -50,6 +50,7 @@ mod channels;
 mod cluster;
 pub mod consequences;
 pub(crate) mod digest;
+mod disguise;
 mod erasable_text;
 mod files;
 mod handles;
@@ -98,6 +99,7 @@ pub use channels::topic::{BadTopic, ConversationTopic};
 pub use cluster::desired_members::DesiredMembers;
 pub use cluster::fork::{Fork, ForkStep};
 pub use consequences::{AuditAction, LaterAction};
+pub use disguise::{Disguise, IdOf, PAGE_LOGIN};
 pub use files::{
     AVATAR_BYTES, Attachment, BadFileId, CHUNK_BYTES, ChunkAddress, FileId, FileInfo, FileLimits, FileUpkeep,
     FileUsage, MAX_FILES, MAX_UNSENT, Media, with_links,
@@ -106,7 +108,7 @@ pub use handles::HandleCall;
 pub use logins::invitations::{INVITATION_LIFETIME, InvitationGrant};
 pub use logins::passwords::check_new_password;
 pub use logins::reset_links::{RESET_LINK_LIFETIME, is_reset_link};
-pub use logins::session_kind::{PAGE_LOGIN, SessionKind};
+pub use logins::session_kind::SessionKind;
 pub use logins::setup_links::{SETUP_LINK_LIFETIME, is_setup_link};
 pub use logins::sign_on::SignOnStep;
 pub use logins::totp::Totp;

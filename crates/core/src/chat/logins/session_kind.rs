@@ -1,8 +1,5 @@
 //! How a session began. Its id says so, because that is signed, outlasts renewals, and is kept by push subscriptions.
 
-/// A login whose request id begins with this gives a [page's session](SessionKind::Page). Any client may ask for those stricter rules.
-pub const PAGE_LOGIN: &str = "page:";
-
 /// The bits of an id that stay random.
 const RANDOM_BITS: u32 = 40;
 const PAGE_TAG: u64 = 0x50_4147;
