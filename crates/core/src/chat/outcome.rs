@@ -321,6 +321,9 @@ refusals! {
     /// An invitation is for the name of a bot, a hook or a handle. Only a servidor says so, never the log.
     NotAPerson = 94, "not_a_person", "Este nome é de um bot, de um webhook ou das menções de um canal. Uma pessoa precisa de um convite para outro nome.",
         "This name belongs to a bot, a webhook or the handle of a channel. A person needs an invitation for another name.";
+    /// The request has met a bug, and a retry would meet it again. Only a service says so, never the log.
+    Bug = 95, "bug", "Este pedido esbarrou em um defeito do Papo. Avise quem opera o chat.",
+        "This request has met a bug in Papo. Tell the operator of the chat.";
 }
 
 /// An outcome as one byte. It is part of the state's digest.
