@@ -8,6 +8,7 @@ mod deletion;
 mod guests;
 pub(super) mod inheritance;
 mod memberships;
+mod nameless;
 pub(super) mod operations;
 mod partners;
 pub(super) mod permissions;
