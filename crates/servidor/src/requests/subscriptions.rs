@@ -15,7 +15,7 @@ use super::ClientRequests;
 
 impl<B> ClientRequests<B> {
     /// Accepts subscriptions whose endpoint the guard admits. Without one, push is off.
-    pub(crate) fn with_push(self, push_guard: Option<Guard>) -> Self {
+    pub fn with_push(self, push_guard: Option<Guard>) -> Self {
         Self { push_guard, ..self }
     }
 
