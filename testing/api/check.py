@@ -178,6 +178,11 @@ def check_conversations(session, other):
         hits = until("a page has a hit", lambda: call("search", session, query="oi from:bia", limit=1)["messages"])
         assert hits[0]["index"] == root
         call("messages", session, **where, thread=root)
+        call("full_messages", session, **where, thread=root)
+        call("full_lookup", session, targets=[root])
+        call("full_search", session, query="oi from:bia")
+        for read in "full_activity", "full_threads", "full_saved":
+            call(read, session)
         call("repliers", session, targets=[root])
         call("message_at", session, **where, at="2025-03-01T00:00:00Z")
         call("delete", other, target=reply)

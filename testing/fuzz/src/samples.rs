@@ -169,6 +169,8 @@ pub fn query_reply(service: &str, channel: &str, user: &str, text: &str, index: 
         "index": index, "user": user, "message": text, "timestamp": time, "link": "29-642b73c0a8a00",
         "request_id": "pedido-1", "edited": time, "reply_to": 2, "mentions": [user], "mentions_all": true, "bot": true, "color": "#a30200",
         "reactions": {"👍": [user]}, "replies": 3, "pinned": true, "files": [file],
+        "preview": {"index": index, "address": "https://example.org/obra", "title": text, "description": text},
+        "controls": [control()], "caption": text, "repliers": [user],
     });
     let deleted = json!({
         "index": 2, "user": user, "message": null, "timestamp": time, "link": "2-1", "reactions": {}, "replies": 1,
@@ -216,19 +218,19 @@ pub fn query_reply(service: &str, channel: &str, user: &str, text: &str, index: 
         "retention_policy" => json!({
             "days": 365, "may_set": true, "channels": [{"channel": channel, "title": "Sala", "days": 30}],
         }),
-        "search" => {
+        "search" | "full_search" => {
             let mut hit = message;
             (hit["channel"], hit["title"], hit["highlights"]) =
                 (json!(channel), json!("Sala"), json!([text]));
             json!({"messages": [hit], "more": true, "next": index, "indexing": 42, "unknown": ["from:zed"]})
         }
-        "lookup" => {
+        "lookup" | "full_lookup" => {
             let mut found = message;
             (found["channel"], found["revision"], found["followers"]) =
                 (json!(channel), json!(index), json!([user]));
             json!({"messages": [found], "removed": [{"index": 2, "with": user}], "rest": [3]})
         }
-        "activity" | "threads" | "saved" => {
+        "activity" | "threads" | "saved" | "full_activity" | "full_threads" | "full_saved" => {
             let more = json!({
                 "channel": channel, "title": "Sala", "at": index, "call": "reminder", "unread": true, "remind_at": time,
                 "also_to_channel": true, "last_reply": {"index": 9, "user": user, "timestamp": time},

@@ -71,6 +71,7 @@ fn queries_about_markers_presence_and_files_go_to_the_coordinator() {
         let is_live = [
             "unread",
             "activity",
+            "full_activity",
             "read",
             "typing",
             "presence",

@@ -146,6 +146,14 @@ impl<B> ClientRequests<B> {
                     .flat_map(|hit| &mut hit.message.files)
                     .for_each(|file| self.link_file(file));
             }
+            Answer::Read(QueryReply::FullMessages(page)) => {
+                let messages = page.messages.iter_mut().chain(&mut page.root);
+                messages.flat_map(|message| &mut message.present.files).for_each(|file| self.link_file(file));
+            }
+            Answer::Read(QueryReply::FullSearch(page)) => {
+                let files = page.messages.iter_mut().flat_map(|hit| &mut hit.message.present.files);
+                files.for_each(|file| self.link_file(file));
+            }
             Answer::Read(QueryReply::DescribeFile(state)) => self.link_file(&mut state.info),
             Answer::Read(QueryReply::Storage(storage)) => {
                 let limits = self.files.settings.limits();

@@ -14,14 +14,14 @@ use crate::meta::{self, Key};
 use crate::sqlite::{self, Durability};
 
 /// The version of the tables. There are no migrations: tables of another version are deleted.
-const SCHEMA: u32 = 9;
+const SCHEMA: u32 = 10;
 
 /// The page cache, in KiB. Each list grows at an end of its own, so an import touches thousands of pages again and again.
-const CACHE_KIB: i32 = 8192;
+pub(super) const CACHE_KIB: i32 = 8192;
 
 const STATE: Key<State> = Key::new("state");
 
-const TABLES: &str = "
+pub(super) const TABLES: &str = "
     CREATE TABLE lists (
         kind INTEGER NOT NULL,
         one INTEGER NOT NULL,

@@ -116,6 +116,14 @@ fn every_operation_of_the_openapi_document_succeeds() {
     api.succeeded.insert("get /api/v1/events".to_owned());
 
     api.call(&ana, "lookup", &json!({ "targets": [target] }));
+    for read in ["messages", "lookup", "search", "activity", "threads", "saved"] {
+        let keys = match read {
+            "messages" => geral.clone(),
+            "search" => json!({ "query": "olá" }),
+            _ => json!({}),
+        };
+        api.call(&ana, &format!("full_{read}"), &keys);
+    }
     let hook = api.call(&ana, "hook", &json!({ "channel": "geral", "name": "alertas" }));
     let post = format!("POST /hooks/{}", text(&hook["token"]));
     api.note("post /hooks/{token}", gateway.send(&post, &[], br#"{"text": "fogo"}"#));

@@ -36,7 +36,9 @@ pub use super::apps::reads::commands::{CommandInfo, CommandList};
 pub use super::apps::reads::ids::{ChannelId, FoundIds, LastingIds, UserId};
 pub use super::apps::reads::interaction_state::InteractionInfo;
 pub use super::attention::personal::PersonStatus;
-pub use super::attention::reads::list::{CallKind, ListPage, ListedMessage};
+pub use super::attention::reads::list::{
+    CallKind, FullListPage, ListPage, ListPageOf, ListedMessage, ListedMessageOf,
+};
 pub use super::attention::reads::local_time::PersonZone;
 pub use super::attention::reads::preferences::{ChosenLevel, ChosenPreferences};
 pub use super::attention::reads::presence::Online;
@@ -63,10 +65,15 @@ pub use super::logins::reads::setup_link::SetupLink;
 pub use super::mail::health::MailAttempt;
 pub use super::mail::reads::mail_status::MailStatus;
 pub use super::mail::reads::own_mail::OwnMail;
-pub use super::messages::reads::lookup::{LookedUp, LookupReply, RemovedMessage};
+pub use super::messages::reads::full_message::{FullMessage, MessageDetails};
+pub use super::messages::reads::lookup::{
+    FullLookupReply, LookedUp, LookedUpOf, LookupReply, LookupReplyOf, RemovedMessage,
+};
 pub use super::messages::reads::message_at::FoundMessage;
 pub use super::messages::reads::message_controls::{ControlList, ControlledMessage};
-pub use super::messages::reads::messages::{ChannelEvent, LastReply, MessagePage, PresentMessage};
+pub use super::messages::reads::messages::{
+    ChannelEvent, FullMessagePage, LastReply, MessagePage, MessagePageOf, PresentMessage,
+};
 pub use super::messages::reads::own_messages::{OwnMessage, OwnMessagePage};
 pub use super::messages::reads::receipt::WriteReceipt;
 pub use super::messages::reads::repliers::{ReplierList, ThreadRepliers};
@@ -75,7 +82,7 @@ pub use super::programs::reads::read_tokens::ReadTokenList;
 pub use super::programs::reads::tokens::{TokenInfo, TokenList};
 pub use super::retention::reads::retention_policy::{ChannelAge, RetentionAges};
 pub use super::schedule::reads::scheduled::{ScheduledMessage, ScheduledPage};
-pub use super::search::reads::search::{SearchHit, SearchPage};
+pub use super::search::reads::search::{FullSearchPage, SearchHit, SearchHitOf, SearchPage, SearchPageOf};
 use super::{ChannelInfo, Refusal};
 use crate::log::{NameKind, NameRef};
 
@@ -147,6 +154,12 @@ queries! {
     "forgot_password" 4 mail::forgot_password::ForgotPassword => Done,
     "stop_mail" 4 mail::stop_mail::StopMail => Done,
     "people_updates" 4 accounts::people_updates::PeopleUpdates => UpdatedPeople,
+    "full_messages" 5 messages::messages::FullMessages => FullMessagePage,
+    "full_lookup" 5 messages::lookup::FullLookup => FullLookupReply,
+    "full_search" 5 search::search::FullSearch => FullSearchPage,
+    "full_activity" 5 attention::activity::FullActivity => FullListPage,
+    "full_threads" 5 attention::threads::FullThreads => FullListPage,
+    "full_saved" 5 attention::saved::FullSavedMessages => FullListPage,
 }
 
 /// Handles one kind of query.
@@ -224,6 +237,7 @@ impl Query {
             wire_name,
             "unread"
                 | "activity"
+                | "full_activity"
                 | "read"
                 | "typing"
                 | "presence"
@@ -273,6 +287,12 @@ impl Query {
             | Self::Threads(_)
             | Self::Sidebar(_)
             | Self::SavedMessages(_)
+            | Self::FullMessages(_)
+            | Self::FullLookup(_)
+            | Self::FullSearch(_)
+            | Self::FullActivity(_)
+            | Self::FullThreads(_)
+            | Self::FullSavedMessages(_)
             | Self::Departure(_)
             | Self::OwnMessages(_)
             | Self::Accounts(_)

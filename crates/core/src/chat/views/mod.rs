@@ -103,6 +103,8 @@ pub enum List {
     Colors,
     /// The messages that may be older than the one before them, because of an import. Between two of these, times never decrease.
     Rewinds(Timeline),
+    /// For each kind of detail of a message, such as its preview, the entry that last set it. Removing a detail erases that entry's texts.
+    Details(Index),
 }
 
 impl List {
@@ -134,6 +136,7 @@ impl List {
             Self::Arrivals(channel) => (20, channel, 0),
             Self::Rewrites => (21, 0, 0),
             Self::Uploads(message) => (22, message, 0),
+            Self::Details(message) => (23, message, 0),
             Self::Expired(timeline) => of_timeline(30, timeline),
             Self::Backfills(timeline) => of_timeline(33, timeline),
             Self::Anchors(timeline) => of_timeline(36, timeline),

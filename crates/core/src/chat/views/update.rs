@@ -11,6 +11,10 @@ use crate::chat::search::{note_reactions, note_rewrites};
 use crate::chat::{ConversationId, ExpiredEntry, FileId, HandleCall, Timeline, ViewUpdate};
 use crate::log::Index;
 
+/// The rows of [`List::Details`].
+const PREVIEW_ROW: Index = 0;
+const CONTROLS_ROW: Index = 1;
+
 /// What an operation changes in the lists. Users and channels are ids.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[allow(missing_docs, reason = "the fields are those of the operations")]
@@ -54,10 +58,10 @@ pub enum Change {
     Reacted { message: Index, user: Index, emoji: String, remove: bool },
     /// A message was pinned or unpinned.
     Pinned { message: Index, remove: bool },
-    /// A message has other buttons and menus. The state knows which entry holds them.
-    Controls,
+    /// A message has other buttons and menus.
+    Controls { message: Index },
     /// The same for the preview of its link.
-    Preview,
+    Preview { message: Index },
     /// A user's scheduled messages have changed. No list has them.
     Scheduled { user: Index },
     /// The command or the press in this entry has begun to wait, or has ceased to. No list has it.
@@ -115,8 +119,8 @@ impl Change {
             | Self::Deleted { .. }
             | Self::Detached { .. }
             | Self::Reacted { .. }
-            | Self::Controls
-            | Self::Preview
+            | Self::Controls { .. }
+            | Self::Preview { .. }
             | Self::Pinned { .. } => Some(RowKind::Hidden),
             _ => None,
         }
@@ -160,6 +164,7 @@ pub fn index(rows: &mut dyn RowsMut, update: &ViewUpdate) {
                 for &entry in entries {
                     rows.remove(List::Timeline(Timeline::Channel(*channel)), entry..=entry);
                     rows.remove(List::Reactions(entry), ALL);
+                    rows.remove(List::Details(entry), ALL);
                     Conversation { rows, timeline: Timeline::Channel(*channel) }.remove_calls(entry);
                 }
             }
@@ -188,6 +193,8 @@ impl Conversation<'_> {
             | Change::Recolored { message, .. }
             | Change::Deleted { message, .. }
             | Change::Reacted { message, .. }
+            | Change::Preview { message }
+            | Change::Controls { message }
             | Change::Pinned { message, .. }
                 if self.has_expired(message) => {}
             Change::Posted {
@@ -241,6 +248,8 @@ impl Conversation<'_> {
                 let bytes = color.map_or([0; 4], |Color([red, green, blue])| [1, red, green, blue]);
                 self.rows.put(List::Colors, Row::new(message, u32::from_be_bytes(bytes).into()));
             }
+            Change::Preview { message } => self.rows.put(List::Details(message), Row::new(PREVIEW_ROW, at)),
+            Change::Controls { message } => self.rows.put(List::Details(message), Row::new(CONTROLS_ROW, at)),
             Change::Deleted { message, thread } => self.delete(message, thread),
             Change::Detached { message, upload: Some(upload) } => {
                 self.rows.delete(List::Uploads(message), upload);
@@ -324,6 +333,7 @@ impl Conversation<'_> {
     fn detach(&mut self, message: Index, thread: Option<Index>) {
         self.remove_calls(message);
         self.rows.remove(List::Reactions(message), ALL);
+        self.rows.remove(List::Details(message), ALL);
         self.rows.remove(List::Pins(self.timeline), message..=message);
         if let Some(root) = thread {
             self.rows.remove(List::Thread(root), message..=message);

@@ -4,6 +4,7 @@ mod commands;
 mod controls;
 mod ephemerals;
 mod events;
+mod full_messages;
 mod loops;
 mod positions;
 

@@ -4,9 +4,10 @@ use std::collections::BTreeSet;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::list::{CallKind, Item, ListPage, has_expired, is_in};
+use super::list::{self, CallKind, Item, ListPageOf, has_expired, is_in};
 use super::unread::Reader;
 use crate::chat::attention::reminders::AppearedReminder;
+use crate::chat::messages::reads::full_message::{MessageForm, full_read};
 use crate::chat::messages::reads::messages::find::Stored;
 use crate::chat::query::{Asker, Audience, Limit, Plan, QueryHandler, QueryReply};
 use crate::chat::views::{ALL, CallRow, EVERYBODY, List, Order, Progress, Row, Tables, is_ticked};
@@ -36,6 +37,21 @@ impl QueryHandler for Activity {
     }
 
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
+        self.plan_as(&asker, QueryReply::Activity)
+    }
+}
+
+full_read! {
+    /// Like `activity`, but each message comes with its preview, controls and repliers.
+    FullActivity(Activity)
+}
+
+impl Activity {
+    fn plan_as<M: MessageForm>(
+        &self,
+        asker: &Asker<'_>,
+        into_reply: fn(Box<ListPageOf<M>>) -> QueryReply,
+    ) -> Result<Plan, Refusal> {
         let (chat, user, Self { before, limit, unread }) = (asker.chat, asker.user()?, self.clone());
         let channels: Vec<_> = chat.channels_of(user).collect();
         let groups: Vec<_> =
@@ -56,15 +72,18 @@ impl QueryHandler for Activity {
             finder.load(unread)
         };
         Ok(Plan::read(read, move |items, chat, find_mentions| {
-            let mut page = ListPage::of(chat, user, &items, limit, find_mentions);
+            let mut page = list::page::<M>(chat, user, &items, limit, find_mentions);
             // Programs page by the last message's index, as elsewhere. That skips nothing if it is also the message's place.
-            if let Some(end) =
-                page.messages.iter().rposition(|it| it.at == it.message.index).filter(|_| page.more)
+            if let Some(end) = page
+                .messages
+                .iter()
+                .rposition(|listed| listed.at == listed.message.as_ref().index)
+                .filter(|_| page.more)
             {
                 page.messages.truncate(end + 1);
                 page.next = Some(page.messages[end].at);
             }
-            Ok(QueryReply::Activity(Box::new(page)))
+            Ok(into_reply(Box::new(page)))
         }))
     }
 }

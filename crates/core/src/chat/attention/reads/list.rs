@@ -3,8 +3,8 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::messages::reads::full_message::{FullMessage, MessageForm};
 use crate::chat::messages::reads::messages::find::Stored;
-use crate::chat::messages::reads::messages::show;
 use crate::chat::query::{Limit, PAGE_BYTES, PresentMessage};
 use crate::chat::views::{List, Rows};
 use crate::chat::{ChatState, ConversationId, Record, Timeline};
@@ -13,9 +13,9 @@ use crate::log::Index;
 
 /// Messages from several conversations.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-pub struct ListPage {
+pub struct ListPageOf<M> {
     /// The newest first.
-    pub messages: Vec<ListedMessage>,
+    pub messages: Vec<ListedMessageOf<M>>,
     /// Whether there are older ones.
     pub more: bool,
     /// The `before` of the next page, if there is one.
@@ -26,12 +26,17 @@ pub struct ListPage {
     pub all: Vec<Index>,
 }
 
+/// The reply to `activity`, `threads` and `saved`.
+pub type ListPage = ListPageOf<PresentMessage>;
+/// The reply to `full_activity`, `full_threads` and `full_saved`.
+pub type FullListPage = ListPageOf<FullMessage>;
+
 /// A message with its conversation.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-pub struct ListedMessage {
+pub struct ListedMessageOf<M> {
     /// The message as it is now.
     #[serde(flatten)]
-    pub message: PresentMessage,
+    pub message: M,
     /// The first name of its channel.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub channel: Option<String>,
@@ -53,6 +58,9 @@ pub struct ListedMessage {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub remind_at: Option<String>,
 }
+
+/// A message in the reply to `activity`, `threads` and `saved`.
+pub type ListedMessage = ListedMessageOf<PresentMessage>;
 
 /// Why a message calls somebody.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -77,42 +85,39 @@ pub(super) struct Item {
     pub(super) unread: bool,
 }
 
-impl ListPage {
-    /// Shows as many items as fit. One more than `limit` tells that the list goes on.
-    pub(super) fn of(
-        chat: &ChatState,
-        user: Index,
-        items: &[Item],
-        limit: Limit,
-        find_mentions: &dyn Fn(&mut Record),
-    ) -> Self {
-        let (mut page, mut bytes) = (Self::default(), 0);
-        for (position, &Item { ref stored, conversation, at, call, unread }) in items.iter().enumerate() {
-            let message =
-                show::message(chat, stored, find_mentions).filter(|_| chat.may_open(user, conversation));
-            bytes += message.as_ref().map_or(0, show::size);
-            if position == limit.get() || position > 0 && bytes > PAGE_BYTES {
-                return Self { more: true, next: Some(items[position - 1].at), ..page };
-            }
-            let ((channel, with), title) =
-                (chat.conversation_keys(conversation), chat.conversation_title(conversation));
-            let reminder = chat.attention.reminders.get(user, stored.entry.index);
-            let remind_at = reminder.map(|reminder| timestamp::format(reminder.time));
-            let call = reminder.and_then(|reminder| reminder.appeared).map(|_| CallKind::Reminder).or(call);
-            let unread = unread || reminder.is_some_and(|reminder| reminder.is_unread);
-            page.messages.extend(message.map(|message| ListedMessage {
-                message,
-                channel,
-                title,
-                with,
-                at,
-                call,
-                unread,
-                remind_at,
-            }));
+/// Shows as many items as fit. One more than `limit` tells that the list goes on.
+pub(super) fn page<M: MessageForm>(
+    chat: &ChatState,
+    user: Index,
+    items: &[Item],
+    limit: Limit,
+    find_mentions: &dyn Fn(&mut Record),
+) -> ListPageOf<M> {
+    let (mut page, mut bytes) = (ListPageOf::default(), 0);
+    for (position, &Item { ref stored, conversation, at, call, unread }) in items.iter().enumerate() {
+        let message = M::show(chat, stored, find_mentions).filter(|_| chat.may_open(user, conversation));
+        bytes += message.as_ref().map_or(0, M::size);
+        if position == limit.get() || position > 0 && bytes > PAGE_BYTES {
+            return ListPageOf { more: true, next: Some(items[position - 1].at), ..page };
         }
-        page
+        let ((channel, with), title) =
+            (chat.conversation_keys(conversation), chat.conversation_title(conversation));
+        let reminder = chat.attention.reminders.get(user, stored.entry.index);
+        let remind_at = reminder.map(|reminder| timestamp::format(reminder.time));
+        let call = reminder.and_then(|reminder| reminder.appeared).map(|_| CallKind::Reminder).or(call);
+        let unread = unread || reminder.is_some_and(|reminder| reminder.is_unread);
+        page.messages.extend(message.map(|message| ListedMessageOf {
+            message,
+            channel,
+            title,
+            with,
+            at,
+            call,
+            unread,
+            remind_at,
+        }));
     }
+    page
 }
 
 /// Whether somebody who has joined these channels, which are sorted, is in a conversation.

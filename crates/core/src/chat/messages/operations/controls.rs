@@ -150,7 +150,7 @@ impl OperationHandler for SetControls {
         if self.controls.is_some() {
             chat.messages.controls.insert(self.target, Some(context.index));
         }
-        chat.note(Change::Controls);
+        chat.note(Change::Controls { message: self.target });
         Ok(())
     }
 }

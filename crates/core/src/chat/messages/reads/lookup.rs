@@ -1,8 +1,8 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use super::full_message::{FullMessage, MessageForm, full_read};
 use super::messages::find::{Stored, conversation_of, linked};
-use super::messages::show;
 use crate::chat::query::{
     Asker, Audience, BadKey, PAGE_BYTES, Plan, PresentMessage, QueryHandler, QueryReply,
 };
@@ -38,9 +38,9 @@ impl Lookup {
 
 /// The messages that were looked up, in the order of the targets.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-pub struct LookupReply {
+pub struct LookupReplyOf<M> {
     /// Those that are shown. A deleted message is among them only while it has replies.
-    pub messages: Vec<LookedUp>,
+    pub messages: Vec<LookedUpOf<M>>,
     /// Those that were deleted or have expired.
     pub removed: Vec<RemovedMessage>,
     /// The targets for which the reply had no room. Ask for them again.
@@ -52,10 +52,29 @@ pub struct LookupReply {
     pub last_before: Option<Index>,
 }
 
-impl LookupReply {
+/// The reply to `lookup`.
+pub type LookupReply = LookupReplyOf<PresentMessage>;
+/// The reply to `full_lookup`.
+pub type FullLookupReply = LookupReplyOf<FullMessage>;
+
+impl From<LookupReply> for FullLookupReply {
+    fn from(LookupReply { messages, removed, rest, last_before }: LookupReply) -> Self {
+        let messages =
+            messages.into_iter().map(|LookedUp { message, channel, with, revision, followers }| LookedUpOf {
+                message: FullMessage::without_details(message),
+                channel,
+                with,
+                revision,
+                followers,
+            });
+        Self { messages: messages.collect(), removed, rest, last_before }
+    }
+}
+
+impl<M: AsRef<PresentMessage>> LookupReplyOf<M> {
     /// The message with this index, if it is shown.
-    pub fn message(&self, index: Index) -> Option<&LookedUp> {
-        self.messages.iter().find(|found| found.message.index == index)
+    pub fn message(&self, index: Index) -> Option<&LookedUpOf<M>> {
+        self.messages.iter().find(|found| found.message.as_ref().index == index)
     }
 
     /// The message with this index, if it is no longer shown.
@@ -66,23 +85,26 @@ impl LookupReply {
 
 /// A message with its conversation.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-pub struct LookedUp {
+pub struct LookedUpOf<M> {
     /// The message as it is now.
     #[serde(flatten)]
-    pub message: PresentMessage,
+    pub message: M,
     /// The first name of its channel.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub channel: Option<String>,
     /// The other person of its private conversation.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub with: Option<String>,
-    /// The index of the last record of which it shows something: itself, an edit, a reaction, a pin or a reply.
+    /// The index of the last record of which it shows something, such as an edit, a reaction, a pin or a reply.
     pub revision: Index,
     /// If it is a reply: the other users who had taken part in its thread by then. Who has chosen to follow it, or not to,
     /// is private.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub followers: Vec<String>,
 }
+
+/// A message in the reply to `lookup`.
+pub type LookedUp = LookedUpOf<PresentMessage>;
 
 /// A message that is no longer shown.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -112,6 +134,21 @@ impl QueryHandler for Lookup {
     }
 
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
+        self.plan_as(&asker, QueryReply::Lookup)
+    }
+}
+
+full_read! {
+    /// Like `lookup`, but each message comes with its preview, controls and repliers.
+    FullLookup(Lookup)
+}
+
+impl Lookup {
+    fn plan_as<M: MessageForm>(
+        &self,
+        asker: &Asker<'_>,
+        into_reply: fn(Box<LookupReplyOf<M>>) -> QueryReply,
+    ) -> Result<Plan, Refusal> {
         let (user, Self { targets, links, before }) = (asker.user()?, self.clone());
         let read = move |tables: &dyn Tables| -> (Vec<Found>, Option<Index>) {
             let linked = links.iter().flat_map(|link| match link.strip_prefix('-') {
@@ -122,33 +159,33 @@ impl QueryHandler for Lookup {
             (found.collect(), before.map(|micros| first_since(tables, micros) - 1))
         };
         Ok(Plan::read(read, move |(found, last_before), chat, find_mentions| {
-            let (mut reply, mut bytes) = (LookupReply { last_before, ..LookupReply::default() }, 0);
+            let (mut reply, mut bytes) = (LookupReplyOf { last_before, ..LookupReplyOf::default() }, 0);
             for Found { index, conversation, shown, followers } in found {
                 if !chat.may_open(user, conversation) {
                     continue;
                 }
                 let (channel, with) = chat.conversation_keys(conversation);
-                let message = shown.as_ref().and_then(|stored| show::message(chat, stored, find_mentions));
+                let message = shown.as_ref().and_then(|stored| M::show(chat, stored, find_mentions));
                 let Some((message, stored)) = message.zip(shown) else {
                     reply.removed.push(RemovedMessage { index, channel, with });
                     continue;
                 };
                 let followers: Vec<_> =
                     followers.iter().map(|id| chat.user_names().display(*id).to_owned()).collect();
-                bytes += show::size(&message) + followers.iter().map(|name| name.len() + 3).sum::<usize>();
+                bytes += message.size() + followers.iter().map(|name| name.len() + 3).sum::<usize>();
                 if bytes > PAGE_BYTES && !reply.messages.is_empty() {
                     reply.rest.push(index);
                 } else {
-                    reply.messages.push(LookedUp {
+                    reply.messages.push(LookedUpOf {
                         message,
                         channel,
                         with,
-                        revision: stored.revision(),
+                        revision: M::revision(&stored),
                         followers,
                     });
                 }
             }
-            Ok(QueryReply::Lookup(Box::new(reply)))
+            Ok(into_reply(Box::new(reply)))
         }))
     }
 }

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use super::full_message::{FullMessage, MessageForm, full_read};
 use crate::chat::operation::Color;
 use crate::chat::query::{
     Asker, Audience, BadKey, Limit, Plan, QueryHandler, QueryReply, conversation_names, require_conversation,
@@ -50,7 +51,7 @@ pub struct Messages {
 
 /// A page of messages.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-pub struct MessagePage {
+pub struct MessagePageOf<M> {
     /// The first name of the channel.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub channel: Option<String>,
@@ -61,10 +62,10 @@ pub struct MessagePage {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub with: Option<String>,
     /// Ascending by index. A deleted message is among them only while it has replies.
-    pub messages: Vec<PresentMessage>,
+    pub messages: Vec<M>,
     /// The first message of the thread, if the page is of one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub root: Option<PresentMessage>,
+    pub root: Option<M>,
     /// What else happened in the stretch that the page covers.
     pub events: Vec<ChannelEvent>,
     /// Whether some of that is left out, because there are over 500 events. Ask with `all_events` to get it.
@@ -87,15 +88,23 @@ pub struct MessagePage {
     pub may: Rights,
 }
 
-impl MessagePage {
+/// The reply to `messages`.
+pub type MessagePage = MessagePageOf<PresentMessage>;
+/// The reply to `full_messages`.
+pub type FullMessagePage = MessagePageOf<FullMessage>;
+
+impl<M: AsRef<PresentMessage>> MessagePageOf<M> {
     /// The `before` of the page with what is older.
     pub fn first_index(&self) -> Option<Index> {
-        self.messages.first().map(|message| message.index).or_else(|| Some(self.events.first()?.index))
+        self.messages
+            .first()
+            .map(|message| message.as_ref().index)
+            .or_else(|| Some(self.events.first()?.index))
     }
 
     /// The `after` of the page with what is newer.
     pub fn last_index(&self) -> Option<Index> {
-        self.messages.last().map(|message| message.index).or_else(|| Some(self.events.last()?.index))
+        self.messages.last().map(|message| message.as_ref().index).or_else(|| Some(self.events.last()?.index))
     }
 }
 
@@ -205,6 +214,21 @@ impl QueryHandler for Messages {
     }
 
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
+        self.plan_as(&asker, QueryReply::Messages)
+    }
+}
+
+full_read! {
+    /// Like `messages`, but each message comes with its preview, controls and repliers.
+    FullMessages(Messages)
+}
+
+impl Messages {
+    fn plan_as<M: MessageForm>(
+        &self,
+        asker: &Asker<'_>,
+        into_reply: fn(Box<MessagePageOf<M>>) -> QueryReply,
+    ) -> Result<Plan, Refusal> {
         let (user, query, all_events) = (asker.user()?, self.clone(), self.all_events);
         let conversation = match self.link {
             Some(_) => None,
@@ -217,7 +241,7 @@ impl QueryHandler for Messages {
                 let found = found.filter(|found| chat.may_open(user, found.conversation));
                 let page =
                     show::page(chat, user, found.ok_or(Refusal::NoSuchMessage)?, all_events, find_mentions);
-                Ok(QueryReply::Messages(Box::new(page)))
+                Ok(into_reply(Box::new(page)))
             },
         ))
     }

@@ -1,5 +1,6 @@
 //! Each of these reads also has a line in [the list](crate::chat::query).
 
+pub(in crate::chat) mod full_message;
 pub(in crate::chat) mod history;
 pub(in crate::chat) mod lookup;
 pub(in crate::chat) mod message_at;

@@ -77,6 +77,11 @@ fn find(tables: &dyn Tables, user: Index, root: Index) -> Option<Found> {
         return None;
     }
     let conversation = conversation_of(&tables.entry(root)?, user)?;
+    let authors = last_repliers(tables, root);
+    (!authors.is_empty()).then_some(Found { root, conversation, authors })
+}
+
+pub(super) fn last_repliers(tables: &dyn Tables, root: Index) -> Vec<Index> {
     let mut authors = Vec::new();
     let mut replies = 0;
     tables.scan(List::Thread(root), ALL, Order::Descending, &mut |row| {
@@ -88,5 +93,5 @@ fn find(tables: &dyn Tables, user: Index, root: Index) -> Option<Found> {
         replies += 1;
         authors.len() < MAX_USERS && replies < MAX_REPLIES
     });
-    (!authors.is_empty()).then_some(Found { root, conversation, authors })
+    authors
 }

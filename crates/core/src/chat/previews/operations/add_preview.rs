@@ -129,7 +129,7 @@ impl OperationHandler for AddPreview {
         chat.require_revision(context, message, self.0.revision)?;
         chat.remove_preview(message);
         chat.previews.entries.insert(message, Some(context.index));
-        chat.note(Change::Preview);
+        chat.note(Change::Preview { message });
         Ok(())
     }
 }

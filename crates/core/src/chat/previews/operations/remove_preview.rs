@@ -68,7 +68,7 @@ impl OperationHandler for RemovePreview {
         target::require_conversation(chat, self.channel.as_ref(), self.dst.as_ref())?;
         target::require_present(chat, self.target)?;
         chat.remove_preview(self.target);
-        chat.note(Change::Preview);
+        chat.note(Change::Preview { message: self.target });
         Ok(())
     }
 }

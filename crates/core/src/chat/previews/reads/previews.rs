@@ -42,7 +42,7 @@ pub struct LinkPreview {
 
 impl LinkPreview {
     /// `None` if the preview is erased.
-    fn of(entry: &Entry) -> Option<Self> {
+    pub(in crate::chat) fn of(entry: &Entry) -> Option<Self> {
         let Operation::AddPreview(AddPreview(keys)) = entry.payload.operation()? else { return None };
         let text = |text: &Option<Text>| Some(text.as_ref()?.as_str()?.to_owned());
         Some(Self {

@@ -6,7 +6,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use self::find::Found;
-use crate::chat::messages::reads::messages::show;
+use crate::chat::messages::reads::full_message::{FullMessage, MessageForm, full_read};
 use crate::chat::query::{
     Asker, Audience, BadKey, PAGE_BYTES, Plan, PresentMessage, QueryHandler, QueryReply,
 };
@@ -36,9 +36,9 @@ pub struct Search {
 
 /// A page of what a search has found.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-pub struct SearchPage {
+pub struct SearchPageOf<M> {
     /// Newest first.
-    pub messages: Vec<SearchHit>,
+    pub messages: Vec<SearchHitOf<M>>,
     /// Whether there may be older ones. A search that takes long is answered with a short or empty page, and can go on.
     pub more: bool,
     /// The `before` of the next page, if there is `more`.
@@ -58,12 +58,17 @@ pub struct SearchPage {
     pub unsupported: Vec<String>,
 }
 
+/// The reply to `search`.
+pub type SearchPage = SearchPageOf<PresentMessage>;
+/// The reply to `full_search`.
+pub type FullSearchPage = SearchPageOf<FullMessage>;
+
 /// A message that was found.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-pub struct SearchHit {
+pub struct SearchHitOf<M> {
     /// The message as it is now.
     #[serde(flatten)]
-    pub message: PresentMessage,
+    pub message: M,
     /// The first name of its channel.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub channel: Option<String>,
@@ -78,6 +83,9 @@ pub struct SearchHit {
     pub highlights: Vec<String>,
 }
 
+/// A message in the reply to `search`.
+pub type SearchHit = SearchHitOf<PresentMessage>;
+
 impl QueryHandler for Search {
     fn audience(&self) -> Audience<'_> {
         Audience::Authenticated
@@ -89,11 +97,28 @@ impl QueryHandler for Search {
     }
 
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
+        self.plan_as(&asker, QueryReply::Search)
+    }
+}
+
+full_read! {
+    /// Like `search`, but each message comes with its preview, controls and repliers.
+    FullSearch(Search)
+}
+
+impl Search {
+    fn plan_as<M: MessageForm>(
+        &self,
+        asker: &Asker<'_>,
+        into_reply: fn(Box<SearchPageOf<M>>) -> QueryReply,
+    ) -> Result<Plan, Refusal> {
         let user = asker.user()?;
         let calendar = Calendar { now: asker.time, utc_offset: self.utc_offset.unwrap_or(0) };
         let (criteria, nothing) = filters::resolve(asker.chat, user, calendar, &parse(&self.query));
+        let SearchPage { unknown, bad_dates, unsupported, .. } = nothing;
+        let nothing = SearchPageOf { unknown, bad_dates, unsupported, ..SearchPageOf::default() };
         let Some(mut criteria) = criteria else {
-            return Ok(Plan::Reply(QueryReply::Search(Box::new(nothing))));
+            return Ok(Plan::Reply(into_reply(Box::new(nothing))));
         };
         let limit = self.limit.map_or(DEFAULT_HITS, |limit| limit.clamp(1, MAX_HITS as u64) as usize);
         let before = self.before;
@@ -105,8 +130,8 @@ impl QueryHandler for Search {
             move |found, chat, find_mentions| {
                 let page = page(chat, user, found, find_mentions);
                 let is_empty = page.messages.is_empty() && !page.more;
-                Ok(QueryReply::Search(Box::new(if is_empty {
-                    SearchPage { indexing: page.indexing, ..nothing }
+                Ok(into_reply(Box::new(if is_empty {
+                    SearchPageOf { indexing: page.indexing, ..nothing }
                 } else {
                     page
                 })))
@@ -115,24 +140,29 @@ impl QueryHandler for Search {
     }
 }
 
-fn page(chat: &ChatState, user: Index, found: Found, find_mentions: &dyn Fn(&mut Record)) -> SearchPage {
+fn page<M: MessageForm>(
+    chat: &ChatState,
+    user: Index,
+    found: Found,
+    find_mentions: &dyn Fn(&mut Record),
+) -> SearchPageOf<M> {
     let Found { hits, mut next, indexing } = found;
-    let (mut messages, mut bytes) = (Vec::<SearchHit>::new(), 0);
+    let (mut messages, mut bytes) = (Vec::<SearchHitOf<M>>::new(), 0);
     for hit in hits {
         // The sender of a private message may never have registered, and the message may have been deleted meanwhile.
         let conversation = hit.timeline.seen_by(user);
         let is_shown = chat.may_open(user, conversation) && !chat.is_deleted_message(hit.stored.entry.index);
-        let message = is_shown.then(|| show::message(chat, &hit.stored, find_mentions)).flatten();
-        let Some(message) = message.filter(|message| message.message.is_some()) else { continue };
+        let message = is_shown.then(|| M::show(chat, &hit.stored, find_mentions)).flatten();
+        let Some(message) = message.filter(|message| message.as_ref().message.is_some()) else { continue };
         let ((channel, with), title) =
             (chat.conversation_keys(conversation), chat.conversation_title(conversation));
         let texts = hit.highlights.iter().chain(&channel).chain(&title).chain(&with);
-        bytes += show::size(&message) + texts.map(|text| text.len() + 3).sum::<usize>();
+        bytes += message.size() + texts.map(|text| text.len() + 3).sum::<usize>();
         if let Some(last) = messages.last().filter(|_| bytes > PAGE_BYTES) {
-            next = Some(last.message.index);
+            next = Some(last.message.as_ref().index);
             break;
         }
-        messages.push(SearchHit { message, channel, title, with, highlights: hit.highlights });
+        messages.push(SearchHitOf { message, channel, title, with, highlights: hit.highlights });
     }
-    SearchPage { messages, more: next.is_some(), next, indexing, ..SearchPage::default() }
+    SearchPageOf { messages, more: next.is_some(), next, indexing, ..SearchPageOf::default() }
 }

@@ -3,6 +3,7 @@
 use std::ops::RangeInclusive;
 
 use super::Messages;
+use crate::chat::messages::reads::repliers::last_repliers;
 use crate::chat::operation::ConversationRef;
 use crate::chat::views::{ALL, Call, EVERYBODY, List, Order, Row, RowKind, Tables, follows, present};
 use crate::chat::{ConversationId, Timeline};
@@ -22,6 +23,9 @@ pub(in crate::chat) struct Stored {
     pub(super) pin: Option<Entry>,
     /// The users whom a `mention` has called since the text was written, each with that entry.
     pub(super) newcomers: Vec<(Index, Index)>,
+    /// The entries of its [`List::Details`].
+    pub(in crate::chat::messages) details: Vec<Entry>,
+    pub(in crate::chat::messages) repliers: Vec<Index>,
 }
 
 impl Stored {
@@ -29,7 +33,7 @@ impl Stored {
         Finder { tables, timeline }.stored(index)
     }
 
-    /// Like [`Stored::load`], but a message that was never edited costs no read, and comes without reactions, replies and pin.
+    /// Like [`Stored::load`], but a message that was never edited costs no read, and comes without reactions, replies, pin and details.
     pub(in crate::chat) fn brief(tables: &dyn Tables, timeline: Timeline, entry: Entry) -> Option<Self> {
         if entry.payload.operation()?.text()?.as_str().is_none() {
             return Self::load(tables, timeline, entry.index);
@@ -42,6 +46,8 @@ impl Stored {
             last_reply: None,
             pin: None,
             newcomers: Vec::new(),
+            details: Vec::new(),
+            repliers: Vec::new(),
         })
     }
 
@@ -274,6 +280,12 @@ impl Finder<'_> {
         Some(Stored {
             newcomers: if may_mention { self.newcomers(index, edit.unwrap_or(index)) } else { Vec::new() },
             entry,
+            details: tables
+                .all(List::Details(index))
+                .iter()
+                .filter_map(|row| tables.entry(row.value))
+                .collect(),
+            repliers: if replies == 0 { Vec::new() } else { last_repliers(tables, index) },
             last_edit: edit.and_then(|edit| tables.entry(edit)),
             reactions: tables.all(List::Reactions(index)),
             replies,

@@ -3,8 +3,9 @@
 use std::collections::BTreeMap;
 
 use super::find::{Found, Item, MAX_EVENTS, Side, Stored};
-use super::{ChannelEvent, LastReply, MessagePage, PresentMessage};
+use super::{ChannelEvent, LastReply, MessagePageOf, PresentMessage};
 use crate::chat::messages::reactions;
+use crate::chat::messages::reads::full_message::MessageForm;
 use crate::chat::operation::{Field, Operation};
 use crate::chat::query::PAGE_BYTES;
 use crate::chat::views::TAKEN_BACK;
@@ -15,20 +16,20 @@ use crate::log::{Entry, Index, NameKind};
 /// Upper bound for the keys, numbers and times of one message, in bytes.
 const OVERHEAD: usize = 384;
 
-pub(super) fn page(
+pub(super) fn page<M: MessageForm>(
     chat: &ChatState,
     user: Index,
     found: Found,
     all_events: bool,
     find_mentions: &dyn Fn(&mut Record),
-) -> MessagePage {
+) -> MessagePageOf<M> {
     let Found { conversation, older, newer, is_forwards, root, linked, following } = found;
-    let show = |stored: &Stored| message(chat, stored, find_mentions);
+    let show = |stored: &Stored| M::show(chat, stored, find_mentions);
     let sides = usize::from(!older.items.is_empty()) + usize::from(!newer.items.is_empty());
     let [older, newer] =
         [older, newer].map(|side| Shown::of(chat, &side, PAGE_BYTES / sides.max(1), all_events, &show));
     let (channel, with) = chat.conversation_keys(conversation);
-    MessagePage {
+    MessagePageOf {
         channel,
         title: chat.conversation_title(conversation),
         with,
@@ -47,21 +48,21 @@ pub(super) fn page(
 
 /// What fits of one side of a page, the nearest first.
 #[derive(Default)]
-struct Shown {
-    messages: Vec<PresentMessage>,
+struct Shown<M> {
+    messages: Vec<M>,
     events: Vec<ChannelEvent>,
     more: bool,
     omits_events: bool,
 }
 
-impl Shown {
+impl<M: MessageForm> Shown<M> {
     /// Messages may take `budget` bytes, and events half as many besides.
     fn of(
         chat: &ChatState,
         side: &Side,
         budget: usize,
         all_events: bool,
-        show: &dyn Fn(&Stored) -> Option<PresentMessage>,
+        show: &dyn Fn(&Stored) -> Option<M>,
     ) -> Self {
         let mut shown = Self { more: side.more, ..Self::default() };
         let (mut message_bytes, mut event_bytes, mut at_last_message) = (0, 0, None);
@@ -69,7 +70,7 @@ impl Shown {
             match item {
                 Item::Message(stored) => {
                     let Some(message) = show(stored) else { continue };
-                    message_bytes += size(&message);
+                    message_bytes += message.size();
                     if message_bytes > budget && !shown.messages.is_empty() {
                         shown.more = true;
                         break;

@@ -1,0 +1,156 @@
+//! The form of a message that can grow. Each released read of messages has a successor, which differs only in returning this form.
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::messages::find::Stored;
+use super::messages::show;
+use crate::chat::operation::SetControls;
+use crate::chat::query::{LinkPreview, PresentMessage};
+use crate::chat::{ChatState, Control, Operation, Record};
+use crate::log::{Index, Text};
+
+/// A message as it is now, with everything that is shown beside it.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct FullMessage {
+    /// The keys that every release returns.
+    #[serde(flatten)]
+    pub present: PresentMessage,
+    /// The keys of cluster version 5 and later.
+    #[serde(flatten)]
+    pub details: MessageDetails,
+}
+
+/// What is shown beside a message.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct MessageDetails {
+    /// The preview of its link.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub preview: Option<LinkPreview>,
+    /// Its buttons and menus.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub controls: Vec<Control>,
+    /// What a client that draws the controls shows instead of the message's text.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub caption: Option<String>,
+    /// Up to three different authors of its last 1000 replies, the latest first. A gateway may leave this key out while an upgrade
+    /// is unfinished. The preview and the controls are then unknown too.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub repliers: Option<Vec<String>>,
+}
+
+impl FullMessage {
+    /// A message that has just been posted, and so has nothing beside it.
+    pub fn posted(present: PresentMessage) -> Self {
+        Self { present, details: MessageDetails { repliers: Some(Vec::new()), ..MessageDetails::default() } }
+    }
+
+    /// A message from a released read, whose details are unknown.
+    pub fn without_details(present: PresentMessage) -> Self {
+        Self { present, details: MessageDetails::default() }
+    }
+}
+
+impl AsRef<Self> for PresentMessage {
+    fn as_ref(&self) -> &Self {
+        self
+    }
+}
+
+impl AsRef<PresentMessage> for FullMessage {
+    fn as_ref(&self) -> &PresentMessage {
+        &self.present
+    }
+}
+
+/// A form in which reads return messages.
+pub(in crate::chat) trait MessageForm:
+    AsRef<PresentMessage> + Default + Send + 'static
+{
+    fn show(chat: &ChatState, stored: &Stored, find_mentions: &dyn Fn(&mut Record)) -> Option<Self>;
+
+    /// An upper bound for its bytes in a reply.
+    fn size(&self) -> usize;
+
+    /// The last entry of which this form shows something.
+    fn revision(stored: &Stored) -> Index;
+}
+
+impl MessageForm for PresentMessage {
+    fn show(chat: &ChatState, stored: &Stored, find_mentions: &dyn Fn(&mut Record)) -> Option<Self> {
+        show::message(chat, stored, find_mentions)
+    }
+
+    fn size(&self) -> usize {
+        show::size(self)
+    }
+
+    fn revision(stored: &Stored) -> Index {
+        stored.revision()
+    }
+}
+
+impl MessageForm for FullMessage {
+    fn show(chat: &ChatState, stored: &Stored, find_mentions: &dyn Fn(&mut Record)) -> Option<Self> {
+        let present = show::message(chat, stored, find_mentions)?;
+        let repliers = stored.repliers.iter().map(|user| chat.user_names().display(*user).to_owned());
+        let controls = stored.details.iter().find_map(|entry| {
+            let Operation::SetControls(controls) = entry.payload.operation()? else { return None };
+            Some(controls)
+        });
+        let details = MessageDetails {
+            preview: stored.details.iter().find_map(LinkPreview::of),
+            controls: controls.map(SetControls::parsed).unwrap_or_default(),
+            caption: controls.and_then(|set| set.caption.as_ref()).and_then(Text::as_str).map(str::to_owned),
+            repliers: Some(repliers.collect()),
+        };
+        Some(Self { present, details })
+    }
+
+    fn size(&self) -> usize {
+        // Measured, so that a later key counts too. JSON is no shorter than the encoding of the wire.
+        self.present.size() + serde_json::to_vec(&self.details).map_or(0, |json| json.len())
+    }
+
+    fn revision(stored: &Stored) -> Index {
+        stored.details.iter().map(|entry| entry.index).fold(stored.revision(), Index::max)
+    }
+}
+
+/// Defines the successor of a released read of messages. That read has a function `plan_as`, for any [`MessageForm`].
+macro_rules! full_read {
+    ($(#[$doc:meta])* $Full:ident($Released:ident)) => {
+        $(#[$doc])*
+        #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+        #[serde(transparent)]
+        #[non_exhaustive]
+        pub struct $Full(pub $Released);
+
+        impl From<$Released> for $Full {
+            fn from(keys: $Released) -> Self {
+                Self(keys)
+            }
+        }
+
+        impl QueryHandler for $Full {
+            fn audience(&self) -> Audience<'_> {
+                self.0.audience()
+            }
+
+            fn names_mut(&mut self) -> Vec<($crate::log::NameKind, &mut $crate::log::NameRef)> {
+                self.0.names_mut()
+            }
+
+            fn check(&self) -> Result<(), $crate::chat::query::BadKey> {
+                self.0.check()
+            }
+
+            fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
+                self.0.plan_as(&asker, QueryReply::$Full)
+            }
+        }
+    };
+}
+pub(in crate::chat) use full_read;
