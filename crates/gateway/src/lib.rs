@@ -14,6 +14,7 @@ mod admission;
 mod call_url;
 mod feed;
 mod memory;
+mod pulse;
 mod random;
 mod routes;
 mod settings;
@@ -60,6 +61,7 @@ fn serve(boot: Boot<GatewaySettings>) -> Result<(), Failure> {
         health.set_started();
         health.set_ready();
     };
+    pulse::start(&runtime, &health)?;
     runtime.block_on(async {
         let server = WebServer::new(&settings, Arc::clone(&memory), &shutdown);
         let router = routes::router(&settings, memory, &server, people, transfers)?;

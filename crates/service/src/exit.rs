@@ -14,7 +14,7 @@ pub enum Exit {
     Failed = 1,
     /// The command line is wrong.
     Usage = 64,
-    /// An internal invariant is violated, or a thread panicked: a bug in the program.
+    /// An internal invariant is violated, or a thread panicked or spun: a bug in the program.
     BrokenInvariant = 70,
     /// The disk failed, is full, or holds something unreadable.
     Disk = 74,

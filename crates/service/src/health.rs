@@ -4,6 +4,8 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
+use crate::activity;
+
 /// The health of this process. Clones share it. Reading and writing never block for long.
 #[derive(Clone, Debug)]
 pub struct Health {
@@ -29,6 +31,9 @@ struct WatchedLoop {
 }
 
 /// Lets a loop report that it still turns. Dropping it ends the supervision.
+///
+/// The thread that beats is watched too, and must be the one that drops this. Once the service has started, it exits if that
+/// thread uses ten seconds of processor time without progress.
 #[derive(Debug)]
 pub struct Pulse {
     born: Instant,
@@ -36,15 +41,25 @@ pub struct Pulse {
 }
 
 impl Pulse {
-    /// Reports that the loop has turned. Costs one clock reading and one store.
+    /// Reports that the loop has turned. Costs one clock reading, and no system call.
     pub fn beat(&self) {
         self.watched.last.store(millis(self.born.elapsed()), Ordering::Relaxed);
+        self.note_progress();
+    }
+
+    /// Reports progress within a turn, which may be long under overload.
+    pub fn note_progress(&self) {
+        activity::update(|state| {
+            state.is_loop = true;
+            state.progress += 1;
+        });
     }
 }
 
 impl Drop for Pulse {
     fn drop(&mut self) {
         self.watched.last.store(u64::MAX, Ordering::Relaxed);
+        activity::update(|state| state.is_loop = false);
     }
 }
 

@@ -37,6 +37,7 @@
 //! Not done: the chat's own sockets (see `papo-transport`), reloading settings while running, and protecting the HTTP port,
 //! which is meant for use inside the cluster.
 
+mod activity;
 mod clock;
 mod columns;
 mod duration;
@@ -62,7 +63,9 @@ mod settings;
 mod shutdown;
 mod signals;
 pub mod stage;
+mod watchdog;
 
+pub use activity::Activity;
 pub use clock::{Clock, wall_time};
 pub use columns::columns;
 pub use duration::{duration, span};
@@ -73,7 +76,7 @@ pub use local_chat::LocalChat;
 pub use log_limiter::{LogLimiter, LogLine};
 pub use memory::{memory_limit, size};
 pub use metrics::Metrics;
-pub use panics::contain_panic;
+pub use panics::{EntryAdvice, advise_on_entries, contain_panic};
 pub use ports::Ports;
 pub use print_line::print_line;
 pub use program::{Boot, run, run_from, run_tool, run_tool_from, service_command, tool_command};

@@ -2,6 +2,9 @@
 
 use std::fmt;
 use std::fs;
+use std::path::Path;
+use std::sync::atomic::Ordering;
+use std::time::Duration;
 
 use prometheus_client::collector::Collector;
 use prometheus_client::encoding::{DescriptorEncoder, EncodeMetric};
@@ -11,7 +14,9 @@ use prometheus_client::metrics::info::Info;
 use prometheus_client::registry::Unit;
 use rustix::process::{Resource, getrlimit};
 
-/// Reports the build and, on Linux only, memory, CPU time and open descriptors.
+use crate::panics::CONTAINED;
+
+/// Reports the build, contained panics and, on Linux only, memory, CPU time and open descriptors.
 #[derive(Debug)]
 pub(crate) struct ProcessCollector {
     labels: Vec<(&'static str, String)>,
@@ -31,6 +36,13 @@ impl Collector for ProcessCollector {
             "Which build this is",
             None,
             info.metric_type(),
+        )?)?;
+        let panics = ConstCounter::new(CONTAINED.load(Ordering::Relaxed));
+        panics.encode(encoder.encode_descriptor(
+            "papo_contained_panics",
+            "Panics after which the process went on",
+            None,
+            panics.metric_type(),
         )?)?;
         let Some(vitals) = Vitals::read() else { return Ok(()) };
         let memory = ConstGauge::new(vitals.resident_bytes);
@@ -88,16 +100,29 @@ fn booted_at() -> Option<f64> {
     stat.lines().find_map(|line| line.strip_prefix("btime "))?.trim().parse().ok()
 }
 
+/// Returns a field of a file `stat`, by its number in `man proc`.
+fn stat_field(stat: &str, number: usize) -> Option<i64> {
+    // The second field is the program's name in brackets and may hold anything, spaces too.
+    stat.rsplit_once(')')?.1.split_whitespace().nth(number - 3)?.parse().ok()
+}
+
+fn cpu_seconds(stat: &str) -> Option<f64> {
+    let ticks = stat_field(stat, 14)? + stat_field(stat, 15)?;
+    Some(ticks as f64 / rustix::param::clock_ticks_per_second() as f64)
+}
+
+/// Returns the processor time of the thread that has this file `stat`.
+pub(crate) fn processor_time(stat: &Path) -> Option<Duration> {
+    Duration::try_from_secs_f64(cpu_seconds(&fs::read_to_string(stat).ok()?)?).ok()
+}
+
 impl Vitals {
     fn read() -> Option<Self> {
         let stat = fs::read_to_string("/proc/self/stat").ok()?;
-        // The second field is the program's name in brackets and may hold anything, spaces too.
-        let fields: Vec<&str> = stat.rsplit_once(')')?.1.split_whitespace().collect();
-        let field = |number: usize| fields.get(number - 3)?.parse::<i64>().ok();
-        let ticks = field(14)? + field(15)?;
+        let field = |number| stat_field(&stat, number);
         Some(Self {
             resident_bytes: field(24)? * i64::try_from(rustix::param::page_size()).ok()?,
-            cpu_seconds: ticks as f64 / rustix::param::clock_ticks_per_second() as f64,
+            cpu_seconds: cpu_seconds(&stat)?,
             open_descriptors: i64::try_from(fs::read_dir("/proc/self/fd").ok()?.count()).ok()?,
             max_descriptors: getrlimit(Resource::Nofile)
                 .current

@@ -16,7 +16,7 @@ use crate::logging::{self, LogFormat};
 use crate::panics::die_of_panics;
 use crate::settings::{self, Stop};
 use crate::signals::StopSignals;
-use crate::{Exit, Failure, Health, Metrics, Settings, Shutdown, keys, local_chat};
+use crate::{Exit, Failure, Health, Metrics, Settings, Shutdown, keys, local_chat, watchdog};
 
 /// What a binary's function gets from [`run`].
 #[derive(Debug)]
@@ -84,7 +84,7 @@ enum Life {
 ///
 /// This should be the only call in `main`. `work` returns after [`Boot::shutdown`] was requested and everything is cleaned up,
 /// or with the error that ends the process. A panic in any thread is logged and ends the process with
-/// [`Exit::BrokenInvariant`], except within [`contain_panic`](crate::contain_panic).
+/// [`Exit::BrokenInvariant`], except within [`contain_panic`](crate::contain_panic). So does a loop that [spins](crate::Pulse).
 pub fn run<S: Settings>(work: impl FnOnce(Boot<S>) -> Result<(), Failure>) -> ExitCode {
     live(Life::Service, std::env::args_os().skip(1).collect(), work)
 }
@@ -141,9 +141,9 @@ fn live<S: Settings>(
     };
     logging::start(common.log_level, common.log_format);
     take_all_files();
-    die_of_panics();
     let command = S::command();
     let (name, version) = (command.get_name().to_owned(), command.get_version().unwrap_or("?").to_owned());
+    die_of_panics((life == Life::Service).then_some(&name));
     let context = common.keys.as_deref().map_or_else(|| Ok(ZmqContext::new()), with_keys);
     let started = context.and_then(|context| start(life, &name, &version, settings, &pages, context));
     match started.and_then(work) {
@@ -217,6 +217,7 @@ fn start<S: Settings>(
     };
     if life == Life::Service {
         attend(boot.shown(), listener)?;
+        watchdog::start(boot.health.clone())?;
         match boot.http {
             Some(address) => tracing::info!(%version, http = %address, "{name} starts"),
             None => tracing::info!(%version, "{name} starts"),

@@ -162,7 +162,7 @@ mod tests {
             { "type": "block", "text": "1", "language": "js", "tokens": [[0, 1, "constant"]] },
         ]);
         assert!(shown.contains(&expected.to_string()), "{shown}{log}");
-        assert_eq!(log.matches("a parser has panicked").count(), 1, "{log}");
+        assert_eq!(log.matches("a thread has panicked").count(), 1, "{log}");
         assert!(!log.contains("secret"), "{log}");
         assert!(log.contains("broken invariant: another bug"), "{log}");
         assert_eq!(service.status.code(), Some(Exit::BrokenInvariant as i32));
