@@ -10,7 +10,7 @@
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
-use papo_service::{Failure, Health, LogLimiter, LogLine, Shutdown, listen};
+use papo_service::{Activity, Failure, Health, LogLimiter, LogLine, Shutdown, listen};
 use papo_transport::{Audience, Kind, Net, Share, SocketId, SocketOptions};
 use tracing::{debug, error, info, warn};
 
@@ -182,7 +182,8 @@ impl<N: Net> Proxy<N> {
 
     /// Accepts the subscription that was just received, or refuses it by doing nothing.
     fn subscribe(&mut self, topic: &[u8]) {
-        let verdict = judge(topic).and_then(|key| {
+        let judged = Activity::Job("decode").contain_panic(|| judge(topic));
+        let verdict = judged.unwrap_or(Err(Refusal::NotATopic)).and_then(|key| {
             if self.net.subscribe(self.subscribers, &key) { Ok(()) } else { Err(Refusal::TooMany) }
         });
         self.metrics.judged(verdict);

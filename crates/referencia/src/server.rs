@@ -2,8 +2,9 @@
 
 use std::time::{Duration, Instant};
 
+use papo_core::chat::Refusal;
 use papo_core::clock::Lamport;
-use papo_service::{Pulse, Shutdown, wall_time};
+use papo_service::{Activity, Pulse, Shutdown, wall_time};
 use papo_transport::{Frames, Net, SocketId};
 use papo_wire::referencia::{ReferenciaReply, ReferenciaRequest};
 
@@ -71,7 +72,11 @@ impl<N: Net> Server<N> {
             self.counters.bad("frames", "a request of several frames");
             return refusal("Pedido inválido: um quadro só.");
         };
-        match ReferenciaRequest::decode(payload) {
+        let Some(decoded) = Activity::Job("decode").contain_panic(|| ReferenciaRequest::decode(payload))
+        else {
+            return refusal(Refusal::Bug.description());
+        };
+        match decoded {
             Ok((request, clock)) => {
                 self.clock = self.clock.receive(clock);
                 self.counters.request(&request);

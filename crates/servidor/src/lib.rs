@@ -17,10 +17,12 @@
 //! | `rewrites` | taking turns to free the room of erased texts |
 //! | `registration` | registering with the referencia |
 //! | `probes`, `metrics`, `notices`, `catch_up` | health checks, metrics, log lines and progress |
+//! | `bugs` | what a panic costs in a request, and in an entry |
 //! | `cut` | simulated network partitions, for drills |
 
 mod brokers;
 mod bucket;
+mod bugs;
 mod catch_up;
 mod codec;
 mod cut;

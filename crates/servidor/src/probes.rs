@@ -84,6 +84,11 @@ impl Probes {
         }
     }
 
+    /// Notes that the loop has taken a message or sent an answer. So a turn with many costly requests is not taken for a stall.
+    pub(crate) fn note_progress(&self) {
+        self.loop_turns.note_progress();
+    }
+
     /// Notes a write that was given to the disk.
     pub(crate) fn wrote(&mut self, id: u64) {
         self.work.gave(id);

@@ -1,21 +1,23 @@
 //! Opens a data directory and turns it into a running replica and store.
 
-use std::sync::mpsc;
+use std::sync::{Arc, mpsc};
 
 use papo_core::clock::Now;
 use papo_core::log::Index;
 use papo_core::replica::{HardState, Recovery, Replica, RequestLimits, Settings, Status, Timing};
 use papo_core::voters::ServerId;
-use papo_service::{Failure, Health};
+use papo_service::{EntryAdvice, Failure, Health};
 use papo_store::{OpenError, Store, StoreEvent, StoreThreads};
 use papo_transport::Waker;
 
+use crate::bugs;
 use crate::catch_up::Replay;
 use crate::replay::{replay, restore_snapshot};
 
 /// The state recovered from a data directory.
 pub(crate) struct Recovered {
     pub(crate) replica: Replica,
+    pub(crate) advice: Arc<EntryAdvice>,
     pub(crate) store: StoreThreads,
     /// Names and last known addresses of the other servidores.
     pub(crate) peers: Vec<(String, String)>,
@@ -49,6 +51,7 @@ pub(crate) fn recover(
     tracing::info!(%disk, new, last, committed, "disk opened");
 
     let log = store.reader().map_err(Failure::disk)?;
+    let advice = bugs::advise(store.reader().map_err(Failure::disk)?, data);
     let store = store
         .start(move |event| {
             // The receiver outlives the store.
@@ -58,13 +61,13 @@ pub(crate) fn recover(
         })
         .map_err(disk_failure)?;
 
-    let mut recovery = Recovery::new(settings, hard_state);
+    let mut recovery = Recovery::new(settings, hard_state).applying_within(bugs::applying);
     let snapshot = restore_snapshot(&mut recovery, &store, &log, indexed)?;
     replay(&mut recovery, &store, &log, (snapshot, indexed), &mut Replay::new(health.clone(), last))?;
     store.snapshots.check_log(snapshot);
     let replica = recovery.finish(now());
     refuse_disk_of_another(&replica.status(now()))?;
-    Ok(Recovered { replica, store, peers, snapshot })
+    Ok(Recovered { replica, advice, store, peers, snapshot })
 }
 
 /// A voter is a name with its disk. Under another name the disk has no vote, so a few swapped disks could silence the chat.
@@ -95,7 +98,6 @@ fn random<const N: usize>() -> Result<[u8; N], Failure> {
 #[cfg(test)]
 mod tests {
     use std::path::Path;
-    use std::sync::Arc;
 
     use papo_core::clock::{Instant, Lamport, WallTime};
     use papo_core::log::{Bootstrap, ClusterId, DiskWrite, Entry, NameRef, Payload};

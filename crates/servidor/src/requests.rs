@@ -23,6 +23,7 @@ mod passwords;
 mod preludes;
 mod queue;
 mod reads;
+mod repeats;
 mod salts;
 mod schedule;
 mod series;
@@ -34,15 +35,16 @@ use std::collections::HashMap;
 use papo_access::{Checked, Moment, Received};
 use papo_core::chat::{ConversationTopic, Live, Outcome, Record, Signal, ViewUpdate};
 use papo_core::clock::{Instant, Lamport, Now, WallTime};
-use papo_core::log::{Index, RequestId, Salt};
+use papo_core::log::{Index, Payload, RequestId, Salt};
 use papo_core::replica::{self, Answer as Verdict, Input, Replica, RequestToken};
-use papo_service::{Buckets, LogLimiter, LogLine, RateLimit};
+use papo_service::{Activity, Buckets, LogLimiter, LogLine, RateLimit};
 use papo_transport::Frames;
 use papo_wire::Service;
 use papo_wire::envelope::{Dispatch, Ordered, ToBroker, Trust};
 use papo_wire::reply::{Answer, Failure, Reason, Reply};
 use papo_wire::request::{Access, Registration, Request, Sender};
 
+use crate::bugs::{BUG, contain, decode_request, decoding};
 use crate::metrics::Metrics;
 pub use archivers::Archivers;
 pub use elections::Elections;
@@ -125,6 +127,8 @@ struct Pending<B> {
     planned_at: Index,
     /// While its prelude is on its way: whether it goes on afterwards.
     after_prelude: Option<Result<(), papo_core::chat::Refusal>>,
+    /// The preludes that it has waited for.
+    preludes: Vec<Payload>,
 }
 
 impl<B> Pending<B> {
@@ -144,6 +148,7 @@ impl<B> Pending<B> {
             steps: 0,
             planned_at: 0,
             after_prelude: None,
+            preludes: Vec::new(),
         }
     }
 }
@@ -174,6 +179,7 @@ pub struct ClientRequests<B> {
     budget: budget::Budget,
     live: Live,
     upkeep: upkeep::Upkeep,
+    repeats: repeats::Repeats,
     expiry: expiry::Expiring,
     deleting: bulk_deletion::Deleting,
     sending: schedule::Sending,
@@ -215,6 +221,7 @@ impl<B> ClientRequests<B> {
             budget: budget::Budget::new(u64::MAX),
             live: Live::default(),
             upkeep: upkeep::Upkeep::default(),
+            repeats: repeats::Repeats::default(),
             expiry: expiry::Expiring::default(),
             deleting: bulk_deletion::Deleting::default(),
             sending: schedule::Sending::default(),
@@ -240,10 +247,13 @@ impl<B> ClientRequests<B> {
         payload: &[u8],
     ) -> Option<Outgoing<B>> {
         let origin = Origin::Broker { broker, ticket: dispatch.ticket };
-        let mut request = match Request::decode(payload) {
+        let Some(decoded) = decode_request(payload) else {
+            return Some(self.reply(now, replica, origin, Err(Failure::new(None, BUG)), None));
+        };
+        let mut request = match decoded {
             Ok(request) => Received(request),
             Err(bad) => {
-                return match papo_wire::series::decode(payload) {
+                return match decoding(|| papo_wire::series::decode(payload)).flatten() {
                     Some(requests) => self.order_series(now, replica, origin, &dispatch, &requests),
                     None => Some(self.refuse(now, replica, origin, &bad)),
                 };
@@ -252,21 +262,25 @@ impl<B> ClientRequests<B> {
         let sender = sender_of(dispatch.trust);
         let registration = if request.register { self.registration } else { Registration::Closed };
         request.access = Access { sender, registration, is_gateway: dispatch.trust == Trust::Gateway };
-        if request.lacks_key(replica.chat()) {
-            return Some(self.ask_for_key(now, replica, origin, &request));
-        }
-        if let Err(failure) = self.check_subscription(&request) {
-            return Some(self.reply(now, replica, origin, Err(failure), None));
-        }
-        papo_legacy::sessions::exchange_on_arrival(replica.chat(), &mut request);
-        self.clock = self.clock.receive(request.clock);
+        let service = request.service();
         let seen = request.seen.max(dispatch.seen);
         let fallback = RequestId::Broker { incarnation: dispatch.incarnation, counter: dispatch.counter };
         let deadline = now.instant + std::time::Duration::from_millis(dispatch.deadline_ms.into());
         let token = self.token();
         let (salt, is_online) = ((self.salts)(), &|user| self.live.is_online(user, now.instant));
-        let client_request =
-            request.ask(replica.chat(), replica.trusted_time(now), seen, &fallback, salt, is_online);
+        let checked = contain("arrive", service, || {
+            if request.lacks_key(replica.chat()) {
+                return Err(Failure::key_required(service));
+            }
+            self.check_subscription(&request)?;
+            papo_legacy::sessions::exchange_on_arrival(replica.chat(), &mut request);
+            Ok(request.ask(replica.chat(), replica.trusted_time(now), seen, &fallback, salt, is_online))
+        });
+        let client_request = match checked.map_err(|reason| Failure::new(service, reason)).flatten() {
+            Ok(client_request) => client_request,
+            Err(failure) => return Some(self.reply(now, replica, origin, Err(failure), None)),
+        };
+        self.clock = self.clock.receive(request.clock);
         // A transfer takes thousands of requests, and must not use up the limit of its account's messages.
         let is_transfer = request.body.file().is_some();
         if matches!(client_request, replica::ClientRequest::Write(_)) {
@@ -291,7 +305,7 @@ impl<B> ClientRequests<B> {
             return self.tell_health_alone(now, replica, token);
         }
         let request = replica::ReplicaRequest { token, deadline, request: client_request };
-        replica.handle(now, Input::Request(request));
+        Activity::Request(service.as_str()).run(|| replica.handle(now, Input::Request(request)));
         None
     }
 
@@ -309,6 +323,7 @@ impl<B> ClientRequests<B> {
         if let Some(answer) = self.series_decided(now, replica, token, verdict) {
             return Some(answer);
         }
+        self.repeats.decided(token, verdict);
         self.upkeep_decided(now, token, verdict);
         self.schedule_decided(now, replica, token, verdict);
         if let Some(next) = self.pending.get_mut(&token).and_then(|pending| pending.after_prelude.take()) {
@@ -319,9 +334,15 @@ impl<B> ClientRequests<B> {
         }
         if let Verdict::Written { outcome, .. } = verdict {
             let pending = self.pending.get_mut(&token)?;
-            if pending.request.is_to_be_checked(replica.chat()) {
-                pending.outcome = Some(outcome);
-                return self.readable(now, replica, token);
+            match contain("answer", pending.request.service(), || {
+                pending.request.is_to_be_checked(replica.chat())
+            }) {
+                Ok(true) => {
+                    pending.outcome = Some(outcome);
+                    return self.readable(now, replica, token);
+                }
+                Ok(false) => {}
+                Err(reason) => return self.answer(now, replica, token, Err(reason)),
             }
         }
         let Pending { origin, request, .. } = self.pending.remove(&token)?;
@@ -335,8 +356,8 @@ impl<B> ClientRequests<B> {
             _ => None,
         };
         let moment = self.moment(now, replica, None);
-        let mut answer =
-            request.told(replica.chat(), &moment, verdict).map_err(|reason| Failure::new(service, reason));
+        let told = contain("answer", service, || request.told(replica.chat(), &moment, verdict));
+        let mut answer = told.flatten().map_err(|reason| Failure::new(service, reason));
         // Clients without a session cannot follow a link, and keep the replies of the old system.
         if let Ok(Answer::Done(_, done)) = &mut answer
             && request.authenticated_user.is_some()
@@ -414,43 +435,58 @@ impl<B> ClientRequests<B> {
         now: Now,
         replica: &Replica,
         origin: Origin<B>,
-        mut answer: Result<Answer, Failure>,
+        answer: Result<Answer, Failure>,
         index: Option<u64>,
     ) -> Outgoing<B> {
-        match &mut answer {
-            Ok(answer) => {
-                self.add_file_settings(answer);
-                self.metrics.answered(answer.service(), "ok");
-            }
-            Err(Failure { service: Some(service), reason, .. }) => {
-                self.metrics.answered(*service, reason.as_str());
-                // Malformed requests are already logged.
-                let nonsense = matches!(reason, Reason::BadRequest | Reason::UnknownService);
-                if !nonsense {
-                    self.refusals.happened(reason.as_str(), service);
-                }
-            }
-            Err(_) => {}
-        }
         let index = index.unwrap_or_else(|| replica.chat().last_applied());
         let (time, clock) = self.stamps(now, replica);
-        let payload = Reply { time, clock, index, answer }.encode();
+        let encode = |answer| Reply { time, clock, index, answer }.encode();
+        let encoded = answer.and_then(|mut answer| {
+            let service = answer.service();
+            let payload = contain("encode", service, || {
+                self.add_file_settings(&mut answer);
+                encode(Ok(answer))
+            });
+            let payload = payload.map_err(|reason| Failure::new(service, reason))?;
+            self.metrics.answered(service, "ok");
+            Ok(payload)
+        });
+        let payload = encoded.unwrap_or_else(|failure| {
+            self.note_failure(&failure);
+            encode(Err(failure))
+        });
         self.outgoing(origin, index, payload)
+    }
+
+    fn note_failure(&mut self, failure: &Failure) {
+        let Failure { service: Some(service), reason, .. } = failure else { return };
+        self.metrics.answered(*service, reason.as_str());
+        // Malformed requests are already logged.
+        let nonsense = matches!(reason, Reason::BadRequest | Reason::UnknownService);
+        if !nonsense {
+            self.refusals.happened(reason.as_str(), service);
+        }
     }
 
     /// Answers a request for the status. Clients must not learn where the chat is archived.
     fn tell_status(&mut self, now: Now, replica: &Replica, token: RequestToken) -> Option<Outgoing<B>> {
         let Pending { origin, request, .. } = self.pending.remove(&token)?;
         let sender = request.access.sender;
-        let details = (sender >= Sender::Trusted)
-            .then(|| answers::details(now, replica.chat(), &self.live, &self.about));
-        let mut status = answers::status(now, replica, &self.about, sender);
-        status.archive = details.as_ref().and_then(|details| answers::worst_archive(&status, details));
-        self.metrics.answered(Service::STATUS, "ok");
         let index = replica.chat().last_applied();
         let (time, clock) = self.stamps(now, replica);
-        let reply = Reply { time, clock, index, answer: Ok(Answer::Status(Box::new(status))) };
-        Some(self.outgoing(origin, index, reply.encode_with(details.as_ref())))
+        let payload = contain("answer", Service::STATUS, || {
+            let details = (sender >= Sender::Trusted)
+                .then(|| answers::details(now, replica.chat(), &self.live, &self.about));
+            let mut status = answers::status(now, replica, &self.about, sender);
+            status.archive = details.as_ref().and_then(|details| answers::worst_archive(&status, details));
+            let reply = Reply { time, clock, index, answer: Ok(Answer::Status(Box::new(status))) };
+            reply.encode_with(details.as_ref())
+        });
+        let Ok(payload) = payload else {
+            return Some(self.reply(now, replica, origin, Err(Failure::new(Service::STATUS, BUG)), None));
+        };
+        self.metrics.answered(Service::STATUS, "ok");
+        Some(self.outgoing(origin, index, payload))
     }
 
     fn outgoing(&self, origin: Origin<B>, index: u64, payload: Vec<u8>) -> Outgoing<B> {

@@ -11,14 +11,14 @@ mod outputs;
 use std::collections::BTreeSet;
 use std::net::SocketAddr;
 use std::path::Path;
-use std::sync::mpsc;
+use std::sync::{Arc, mpsc};
 use std::time::{Duration, Instant};
 
 use papo_core::log::ClusterId;
 use papo_core::replica::{Availability, Input, Message, Replica, WriteId};
 use papo_core::voters::DiskId;
 use papo_push::Outcomes;
-use papo_service::{Boot, Clock, Failure, LogLimiter, Shutdown};
+use papo_service::{Boot, Clock, EntryAdvice, Failure, LogLimiter, Shutdown};
 use papo_store::{DiskErrorKind, DiskUsage, ReaderThread, StoreEvent, StoreThreads, Writer};
 use papo_transport::{HostPort, Net, Resolver, SocketId};
 
@@ -56,6 +56,8 @@ pub(crate) struct Server<N> {
     replica: Replica,
     // Fields are dropped in this order: the views may wait for a last write.
     indexing: Indexing,
+    /// It has a connection to the log, which must close before the writer's.
+    _advice: Arc<EntryAdvice>,
     snapshots: Snapshots,
     /// The last durable write, if the core has not been told of it.
     durable: Option<WriteId>,
@@ -129,7 +131,7 @@ impl<N: Net> Server<N> {
         let waker = net.waker();
         let bucket = Bucket::start(&settings.bucket, waker.clone())?;
         let (events, store_events) = mpsc::channel();
-        let Recovered { replica, store, peers, snapshot } =
+        let Recovered { replica, advice, store, peers, snapshot } =
             recover(name, data, &settings.genesis, || clocks.now(), events, waker.clone(), &boot.health)?;
 
         let StoreThreads { views, snapshots, reader, writer, .. } = store;
@@ -171,6 +173,7 @@ impl<N: Net> Server<N> {
             replica,
             indexing: Indexing::new(views, settings.search_erase_within),
             snapshots: Snapshots::new(snapshots, settings.snapshot_entries, snapshot),
+            _advice: advice,
             durable: None,
             reader,
             writer,
@@ -223,6 +226,7 @@ impl<N: Net> Server<N> {
     fn serve_until(&mut self, shutdown: &Shutdown, grace: Duration) -> Result<(), Failure> {
         let mut ready: Vec<SocketId> = Vec::new();
         let mut stopping: Option<Instant> = None;
+        self.probes.turned();
         loop {
             self.turn(&mut ready)?;
             self.probes.turned();

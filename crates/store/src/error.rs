@@ -125,6 +125,9 @@ pub enum ReadError {
         /// What was reported.
         detail: String,
     },
+    /// The read has met a bug, as it would on any servidor. The store is unharmed.
+    #[error("a read has met a bug")]
+    Bug,
     /// The store is closing.
     #[error("the store is closed")]
     Stopped,

@@ -66,7 +66,7 @@ impl Reporter {
         match error {
             ReadError::Corrupt { .. } => self.fail_once(error.to_string(), DiskErrorKind::Corrupt),
             ReadError::Io { .. } => self.fail_once(error.to_string(), DiskErrorKind::Io),
-            ReadError::Chunk(_) | ReadError::Full | ReadError::Stopped => {}
+            ReadError::Chunk(_) | ReadError::Full | ReadError::Bug | ReadError::Stopped => {}
         }
     }
 

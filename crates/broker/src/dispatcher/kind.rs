@@ -1,7 +1,13 @@
 use papo_core::chat::query::ClusterHealth;
+use papo_service::Activity;
 use papo_wire::Service;
 use papo_wire::reply::{Failure, Reason};
-use papo_wire::request::service_of;
+use papo_wire::request::{self, BadRequest};
+
+/// Reads the service of a request. Returns `None` if that panics, and leaves the answer to a servidor.
+pub(super) fn service_of(payload: &[u8]) -> Option<Result<Service, BadRequest>> {
+    Activity::Job("decode").contain_panic(|| request::service_of(payload))
+}
 
 /// What a broker must know of a request to admit and place it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -23,7 +29,8 @@ pub(crate) enum Kind {
 
 impl Kind {
     pub(crate) fn of(payload: &[u8]) -> Self {
-        match service_of(payload) {
+        let Some(service) = service_of(payload) else { return Self::Write };
+        match service {
             Ok(Service::CHUNK | Service::RESTORE) => Self::Chunk,
             Ok(Service::DOWNLOAD) => Self::Download,
             Ok(Service::FILE | Service::STORAGE | Service::FEATURES) => Self::Live,

@@ -4,8 +4,9 @@ use papo_core::clock::{Lamport, WallTime};
 use papo_service::RateLimit;
 use papo_wire::Service;
 use papo_wire::reply::{Failure, Reason, Reply};
-use papo_wire::request::service_of;
 use strum::{IntoStaticStr, VariantArray};
+
+use super::kind::service_of;
 
 /// Why the broker itself answers a request. [`fmt::Display`] is the sentence for the client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, IntoStaticStr, VariantArray)]
@@ -33,7 +34,7 @@ pub enum Refusal {
 impl Refusal {
     /// Encodes the reply to a request with that payload.
     pub(crate) fn reply(self, payload: &[u8], time: WallTime, rate: Option<RateLimit>) -> Vec<u8> {
-        let service = service_of(payload).map_or_else(|bad| bad.service, Some);
+        let service = service_of(payload).and_then(|read| read.map_or_else(|bad| bad.service, Some));
         let failure = Failure::explained(service, self.reason(service), self.to_string());
         let pause = rate.map(RateLimit::pause).filter(|_| self == Self::TooFast);
         let failure = Failure { retry_after: pause, ..failure };
@@ -55,7 +56,7 @@ impl Refusal {
 
 /// Returns whether the answer may take long because of a password.
 pub(crate) fn may_hash(payload: &[u8]) -> bool {
-    service_of(payload).is_ok_and(Service::may_hash)
+    service_of(payload).and_then(Result::ok).is_some_and(Service::may_hash)
 }
 
 /// Returns whether this answer means that *this* servidor did not record the request, and that another try may succeed.

@@ -2,6 +2,8 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 use std::time::Duration;
 
+use papo_replica::replica::AroundApply;
+
 use super::{Chat, HardState, Replica, Settings};
 use crate::chat::{ApplyResult, CLUSTER_VERSION, ChatState};
 use crate::clock::Now;
@@ -28,6 +30,12 @@ impl Recovery {
     #[must_use]
     pub fn supporting_at_most(self, version: u32) -> Self {
         Self { inner: self.inner.supporting_at_most(version), ..self }
+    }
+
+    /// See [`papo_replica::replica::Recovery::applying_within`].
+    #[must_use]
+    pub fn applying_within(self, around_apply: AroundApply<Entry>) -> Self {
+        Self { inner: self.inner.applying_within(around_apply), ..self }
     }
 
     /// Adds the next entry of the log. If it is known to be committed, applies it and returns the result.

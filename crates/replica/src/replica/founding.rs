@@ -17,7 +17,8 @@ use super::follower::Follower;
 use super::publishing::Publishing;
 use super::requests::{RequestLimits, Requests};
 use super::{
-    Availability, Hello, Message, Notice, Output, Peer, Replica, RoleChange, RoleState, SharedState, Timing,
+    AroundApply, Availability, Hello, Message, Notice, Output, Peer, Replica, RoleChange, RoleState,
+    SharedState, Timing,
 };
 use crate::clock::{AgreedClock, Instant, Lamport, Now, median};
 use crate::log::{
@@ -81,6 +82,7 @@ pub struct Recovery<S: StateMachine> {
     voter_history: VoterHistory,
     state: S,
     supported_version: u32,
+    around_apply: AroundApply<S::Entry>,
 }
 
 /// What a replica needs besides the state, to start after an applied entry instead of replaying the log up to it.
@@ -99,7 +101,21 @@ impl<S: StateMachine> Recovery<S> {
     /// `supported_version` is the newest cluster version that the state machine can apply, from 1 on.
     pub fn new(settings: Settings, hard_state: HardState, state: S, supported_version: u32) -> Self {
         let (log, voter_history) = Default::default();
-        Self { settings, hard_state, log, voter_history, state, supported_version }
+        Self {
+            settings,
+            hard_state,
+            log,
+            voter_history,
+            state,
+            supported_version,
+            around_apply: |_, apply| apply(),
+        }
+    }
+
+    /// Applies each entry within `around_apply`, in the replay and later. So the driver can name an entry that meets a bug.
+    #[must_use]
+    pub fn applying_within(self, around_apply: AroundApply<S::Entry>) -> Self {
+        Self { around_apply, ..self }
     }
 
     /// Begins with a checkpoint and the state that belongs to it. The replay goes on after its last entry, which must be
@@ -118,7 +134,10 @@ impl<S: StateMachine> Recovery<S> {
     /// Adds the next entry of the log. If it is known to be committed, applies it and returns the result.
     pub fn replay(&mut self, entry: Arc<S::Entry>) -> Option<Applied<S>> {
         self.voter_history.append(&*entry);
-        let applied = (entry.header().index <= self.hard_state.committed).then(|| self.state.apply(&entry));
+        let mut applied = None;
+        if entry.header().index <= self.hard_state.committed {
+            (self.around_apply)(&entry, &mut || applied = Some(self.state.apply(&entry)));
+        }
         self.log.append(entry);
         applied.iter().flat_map(|it| &it.erasures).for_each(|erased| self.log.erase(*erased));
         self.log.evict_applied(self.hard_state.committed);
@@ -141,7 +160,7 @@ impl<S: StateMachine> Recovery<S> {
 
     /// Returns the replica as a follower, with the recovered log and state.
     pub fn finish(self, now: Now) -> Replica<S> {
-        let Self { settings, hard_state, log, voter_history, state, supported_version } = self;
+        let Self { settings, hard_state, log, voter_history, state, supported_version, around_apply } = self;
         let mut rng = fastrand::Rng::with_seed(settings.seed);
         let me = ServerId { name: settings.name.clone(), disk: hard_state.disk };
         // If the disk lost its newest entries, `hard_state.committed` may exceed the log.
@@ -173,6 +192,7 @@ impl<S: StateMachine> Recovery<S> {
             voter_history,
             commit,
             state,
+            around_apply,
             peers: BTreeMap::new(),
             known_durable: BTreeMap::new(),
             clock: AgreedClock::default(),

@@ -160,6 +160,7 @@ struct SharedState<S: StateMachine> {
     highest_epoch_seen: Epoch,
     commit: Index,
     state: S,
+    around_apply: AroundApply<S::Entry>,
     disk: DiskQueue,
 
     peers: BTreeMap<ServerId, Peer>,
@@ -190,6 +191,9 @@ struct SharedState<S: StateMachine> {
     unqueued_log_change: Option<UnqueuedLogChange<S>>,
     outputs: VecDeque<Output<S>>,
 }
+
+/// Gets each entry that is to be applied, and a function that applies it. It must call that function exactly once.
+pub type AroundApply<E> = fn(&E, &mut dyn FnMut());
 
 /// What is known of another servidor on one disk.
 #[derive(Debug)]

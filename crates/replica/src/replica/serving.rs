@@ -75,8 +75,11 @@ impl<S: StateMachine> Replica<S> {
             let next = shared.last_applied() + 1;
             let entry =
                 std::sync::Arc::clone(shared.log.get(next).expect("what is not applied is in memory"));
-            let applied = shared.state.apply(&entry);
-            effects.push(shared.on_applied(now, next, applied));
+            let around_apply = shared.around_apply;
+            around_apply(&entry, &mut || {
+                let applied = shared.state.apply(&entry);
+                effects.push(shared.on_applied(now, next, applied));
+            });
         }
         let applied = shared.last_applied();
         shared.log.evict_applied(applied);

@@ -11,6 +11,8 @@ use papo_wire::admin::AdminRequest;
 use papo_wire::reply::{Answer, Failure, Reason};
 use papo_wire::request::{Body, Request};
 
+use crate::bugs::contain;
+
 /// What a request is about, and what it decides.
 #[derive(Default)]
 struct Object {
@@ -75,7 +77,8 @@ impl Object {
 
 /// Logs a request if it is an audit event.
 pub(super) fn tell(request: &Request, answer: &Result<Answer, Failure>) {
-    let Some(Object { whom, channel, id, admin, remove, days, until, place }) = Object::of(request) else {
+    let object = contain("audit", request.service(), || Object::of(request));
+    let Ok(Some(Object { whom, channel, id, admin, remove, days, until, place })) = object else {
         return;
     };
     let (outcome, reason, id) = match answer {

@@ -14,6 +14,7 @@ use papo_wire::request::{Access, BadRequest, Body, Request, Sender};
 use papo_wire::{admin, peer};
 
 use super::{ClientRequests, Origin, Outgoing, Pending};
+use crate::bugs::{BUG, decode_request, decoding};
 
 /// How long a direct request may wait for the disk. Such requests carry no deadline.
 pub(super) const PATIENCE: Duration = Duration::from_secs(15);
@@ -30,15 +31,19 @@ impl<B> ClientRequests<B> {
         let [payload] = body else {
             return Some(self.refuse(now, replica, Origin::Direct { envelope }, &BadRequest::frames()));
         };
-        if let Ok((request, clock)) = admin::AdminRequest::decode(payload) {
+        if let Some(Ok((request, clock))) = decoding(|| admin::AdminRequest::decode(payload)) {
             self.clock = self.clock.receive(clock);
             return self.asked_about_members(now, replica, envelope, request);
         }
-        if let Ok((request, clock)) = peer::PeerRequest::decode(payload) {
+        if let Some(Ok((request, clock))) = decoding(|| peer::PeerRequest::decode(payload)) {
             self.clock = self.clock.receive(clock);
             return Some(self.asked_by_peer(now, replica, envelope, request));
         }
-        match Request::decode(payload) {
+        let Some(decoded) = decode_request(payload) else {
+            let failure = Failure::new(None, BUG);
+            return Some(self.reply(now, replica, Origin::Direct { envelope }, Err(failure), None));
+        };
+        match decoded {
             Ok(request) => self.asked_by_operator(now, replica, envelope, request),
             Err(bad) => Some(self.refuse(now, replica, Origin::Direct { envelope }, &bad)),
         }

@@ -5,14 +5,16 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use papo_access::Step;
-use papo_core::chat::query::{Asker, HealthReport, Query, QueryReply};
+use papo_core::chat::query::{ClusterHealth, HealthReport, Query, QueryReply};
 use papo_core::clock::{Instant, Now};
 use papo_core::replica::{Replica, RequestToken};
+use papo_service::Activity;
 use papo_status::Servidor;
 use papo_wire::reply::{Answer, Reply, Status, StatusDetails};
 use papo_wire::request::{Body, Request, Sender};
 
 use super::{ClientRequests, Outgoing, Pending, answers};
+use crate::bugs::{BUG, contain};
 
 /// For how long a report is given out again.
 const FRESH: Duration = Duration::from_millis(500);
@@ -100,13 +102,15 @@ impl<B> ClientRequests<B> {
         let chat = replica.chat();
         let request = &mut self.pending.get_mut(&token)?.request;
         let is_behind_asker = chat.last_applied() < request.seen;
-        if let Ok(Step::Query(query)) = request.step(chat, &moment) {
+        let Ok(step) = contain("check", request.service(), || request.step(chat, &moment)) else {
+            return self.answer(now, replica, token, Err(BUG));
+        };
+        if let Ok(Step::Query(query)) = step {
             let user = request.authenticated_user;
-            let asker = Asker { chat, live: &mut self.live, now: now.instant, time: moment.now, user };
-            match query.handler().plan(asker) {
+            match self.plan(now, replica, &query, user) {
                 Ok(_) => return self.tell_health(now, replica, token),
-                Err(refusal) if !is_behind_asker => {
-                    return self.answer(now, replica, token, Err(refusal.into()));
+                Err(reason) if reason == BUG || !is_behind_asker => {
+                    return self.answer(now, replica, token, Err(reason));
                 }
                 Err(_) => {}
             }
@@ -134,15 +138,21 @@ impl<B> ClientRequests<B> {
         let Some(mut survey) = self.health.survey.take_if(|survey| survey.is_over(now, replica)) else {
             return Vec::new();
         };
-        let status = answers::status(now, replica, &self.about, Sender::Operator);
-        let details = answers::details(now, replica.chat(), &self.live, &self.about);
-        survey.answers.insert(status.name.clone(), (status, Some(details)));
-        let servidores: Vec<_> = survey
-            .answers
-            .values()
-            .map(|(status, details)| Servidor::new(status, details.as_ref()))
-            .collect();
-        let report = papo_status::report(&servidores);
+        let report = Activity::Request(ClusterHealth::WIRE_NAME).contain_panic(|| {
+            let status = answers::status(now, replica, &self.about, Sender::Operator);
+            let details = answers::details(now, replica.chat(), &self.live, &self.about);
+            survey.answers.insert(status.name.clone(), (status, Some(details)));
+            let servidores: Vec<_> = survey
+                .answers
+                .values()
+                .map(|(status, details)| Servidor::new(status, details.as_ref()))
+                .collect();
+            papo_status::report(&servidores)
+        });
+        let Some(report) = report else {
+            let refuse = |token| self.answer(now, replica, token, Err(BUG));
+            return survey.waiting.into_iter().filter_map(refuse).collect();
+        };
         self.about.elections.learn(&report.elections);
         self.health.last = Some((now.instant, report));
         survey.waiting.into_iter().filter_map(|token| self.readable(now, replica, token)).collect()

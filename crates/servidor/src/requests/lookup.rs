@@ -11,9 +11,11 @@ use papo_core::chat::{
 use papo_core::log::{Entry, Index};
 use papo_core::replica::RequestToken;
 use papo_store::{PageQuery, ReadError, Records, RecordsQuery, Since, SinceQuery, TimelinePage};
+use papo_wire::Service;
 
 use super::bulk_deletion::Deletions;
 use super::files::{Chunk, read_chunk};
+use crate::bugs::reading;
 
 /// How many texts of a deleted channel one entry erases. Messages wait for the disk meanwhile.
 const PURGE_BATCH: usize = 256;
@@ -91,8 +93,8 @@ pub(super) enum Read {
         topics: SyncTopics,
     },
     Records(RecordsQuery),
-    Tables(TableRead),
-    Search(SearchRead),
+    Tables(Service, TableRead),
+    Search(Service, SearchRead),
     Chunk(ChunkAddress),
     Import(EarlierImport),
     /// The entry that a write refers to.
@@ -157,7 +159,7 @@ pub(super) enum Material {
 impl Lookup {
     /// Starts the read. `done` gets the result.
     pub fn run(self, views: &impl Views, done: impl FnOnce(ReadDone) + Send + 'static) {
-        let (token, is_search) = (self.token, matches!(self.read, Read::Search(_)));
+        let (token, is_search) = (self.token, matches!(self.read, Read::Search(..)));
         let reply = move |found| done(ReadDone { token, is_search, found });
         match self.read {
             Read::Page { query, asked } => {
@@ -171,13 +173,17 @@ impl Lookup {
             Read::Records(query) => {
                 views.records(query, move |found| reply(found.map(Material::Records).map(Found::Answer)));
             }
-            Read::Tables(read) => views.tables(
-                move |tables| Found::Answer(Material::Tables(read.run(tables), tables.applied())),
+            Read::Tables(service, read) => views.tables(
+                move |tables| {
+                    let finish = reading(service, || read.run(tables));
+                    Found::Answer(Material::Tables(finish, tables.applied()))
+                },
                 reply,
             ),
-            Read::Search(read) => views.search(
+            Read::Search(service, read) => views.search(
                 move |tables, index| {
-                    Found::Answer(Material::Tables(read.run(tables, index), tables.applied()))
+                    let finish = reading(service, || read.run(tables, index));
+                    Found::Answer(Material::Tables(finish, tables.applied()))
                 },
                 reply,
             ),

@@ -12,7 +12,10 @@ use papo_core::chat::Password;
 use papo_core::clock::Instant;
 use papo_core::log::{Index, Salt};
 use papo_core::replica::RequestToken;
+use papo_service::Activity;
 use papo_wire::Secret;
+
+use crate::bugs::strike;
 
 /// How many jobs the thread has at a time: one in progress, and the next one.
 pub(super) const AT_A_TIME: usize = 2;
@@ -99,13 +102,16 @@ pub struct Hashed {
 pub(super) enum Made {
     Checked(Checked),
     Hash(Result<String, argon2::password_hash::Error>),
+    /// The job has panicked.
+    Bug,
 }
 
 impl Hashing {
     /// Runs the job. `cost` applies to new hashes; existing ones state their own.
     pub fn run(self, Cost(cost): Cost) -> Hashed {
-        let made = match self.work {
+        let work = || match self.work {
             Work::Check { password, tried } => {
+                strike("password", "check");
                 let right = tried.iter().position(|secret| fits(secret, &password.hash));
                 Made::Checked(Checked { against: password.set, right })
             }
@@ -115,6 +121,7 @@ impl Hashing {
                 Made::Hash(hash.map(|hash| hash.to_string()))
             }
         };
+        let made = Activity::Job("password").contain_panic(work).unwrap_or(Made::Bug);
         Hashed { token: self.token, made }
     }
 }

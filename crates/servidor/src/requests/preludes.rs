@@ -7,9 +7,15 @@ use papo_core::replica::{Answer as Verdict, ClientRequest, Input, Replica, Repli
 use papo_wire::reply::Reason;
 
 use super::{ClientRequests, Outgoing};
+use crate::bugs::{BUG, contain};
+
+/// How often one request may log the same prelude. Somebody may have undone the first one, but a third shows that it has no effect.
+const MOST_REPEATS: usize = 2;
 
 impl<B> ClientRequests<B> {
     /// The core answers under `answer_to`. If that is the request's own token, the request waits.
+    ///
+    /// Returns the answer to the request if the prelude has met a bug.
     pub(super) fn log_prelude(
         &mut self,
         now: Now,
@@ -17,15 +23,28 @@ impl<B> ClientRequests<B> {
         token: RequestToken,
         answer_to: RequestToken,
         prelude: Prelude,
-    ) {
-        let Some(pending) = self.pending.get_mut(&token) else { return };
+    ) -> Option<Outgoing<B>> {
+        let pending = self.pending.get_mut(&token)?;
         pending.after_prelude = (answer_to == token).then(|| prelude.refusal.map_or(Ok(()), Err));
-        let write = pending.request.prelude_write(replica.chat(), prelude, &pending.fallback, (self.salts)());
+        let service = pending.request.service();
+        let salt = (self.salts)();
+        let write = || pending.request.prelude_write(replica.chat(), prelude, &pending.fallback, salt);
+        let Ok(write) = contain("order", service, write) else {
+            return self.answer(now, replica, token, Err(BUG));
+        };
+        if answer_to == token {
+            if pending.preludes.iter().filter(|earlier| **earlier == write.payload).count() >= MOST_REPEATS {
+                tracing::error!(%service, "a request keeps writing the same entry: report this bug");
+                return self.answer(now, replica, token, Err(BUG));
+            }
+            pending.preludes.push(write.payload.clone());
+        }
         let request = ClientRequest::Write(Box::new(write));
         replica.handle(
             now,
             Input::Request(ReplicaRequest { token: answer_to, deadline: pending.deadline, request }),
         );
+        None
     }
 
     pub(super) fn prelude_decided(

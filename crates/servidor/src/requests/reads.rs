@@ -4,12 +4,14 @@
 use std::time::Duration;
 
 use papo_access::{Step, find_mentions};
-use papo_core::chat::query::{Asker, Plan, QueryReply};
-use papo_core::chat::{Outcome, Refusal};
+use papo_core::chat::query::{Asker, Plan, Query, QueryReply};
+use papo_core::chat::{ChatState, Outcome, Refusal};
 use papo_core::clock::Now;
-use papo_core::log::{Entry, NameKind};
+use papo_core::log::{Entry, Index, NameKind};
 use papo_core::replica::{self, ClientRequest, Input, Replica, RequestToken};
-use papo_store::{PageQuery, RecordsQuery, SinceQuery};
+use papo_service::Activity;
+use papo_store::{PageQuery, ReadError, RecordsQuery, SinceQuery};
+use papo_wire::Service;
 use papo_wire::reply::{Answer, Failure, Reason};
 use papo_wire::request::{BadRequest, Body};
 
@@ -17,6 +19,7 @@ use super::lookup::{Found, Lookup, Material, Read, ReadDone};
 use super::passwords::{Made, Work};
 use super::queue::Next;
 use super::{ClientRequests, Hashed, Hashing, Origin, Outgoing, Pending, answers, audit, health};
+use crate::bugs::{BUG, contain};
 
 /// How many reads the store gets at a time: enough to keep it busy until the loop turns again.
 pub(super) const AT_A_TIME: usize = 64;
@@ -48,6 +51,22 @@ pub enum JobDone {
     Hash(Hashed),
 }
 
+/// Returns the answer to a read from the disk, and the index up to which it is complete.
+fn answer_from(chat: &ChatState, material: Material) -> (Result<Answer, Reason>, Index) {
+    match material {
+        Material::Page { page, asked } => (Ok(answers::history(chat, &page, asked)), page.applied),
+        Material::Since { since, applied, topics } => {
+            (Ok(answers::sync(chat, &since, applied, topics)), applied)
+        }
+        Material::Records(records) => (Ok(answers::export(chat, &records)), records.applied),
+        Material::Tables(finish, applied) => {
+            let reply =
+                finish.run(chat, &|record| find_mentions(chat, None, &mut record.operation, &|_| false));
+            (reply.map(Answer::from).map_err(Reason::from), applied)
+        }
+    }
+}
+
 impl<B> ClientRequests<B> {
     /// Continues a request once everything that its client has seen is applied here.
     pub(super) fn readable(
@@ -68,15 +87,21 @@ impl<B> ClientRequests<B> {
         }
         let moment = self.moment(now, replica, checked);
         let request = &mut self.pending.get_mut(&token)?.request;
-        if request.lacks_key(replica.chat()) {
+        let service = request.service();
+        let has_time = replica.trusted_time(now).is_some();
+        let needs = || (request.lacks_key(replica.chat()), !has_time && request.takes_proof(replica.chat()));
+        let Ok((lacks_key, lacks_time)) = contain("arrive", service, needs) else {
+            return self.answer(now, replica, token, Err(BUG));
+        };
+        if lacks_key {
             let Pending { origin, request, .. } = self.pending.remove(&token)?;
             return Some(self.ask_for_key(now, replica, origin, &request));
         }
-        if replica.trusted_time(now).is_none() {
+        if !has_time {
             if health::is_asked_by(request) {
                 return self.tell_health_alone(now, replica, token);
             }
-            if request.takes_proof(replica.chat()) {
+            if lacks_time {
                 let Pending { origin, request, .. } = self.pending.remove(&token)?;
                 let took_effect = outcome == Some(Outcome::Done);
                 return self.elsewhere(now, replica, origin, request.service(), took_effect);
@@ -84,8 +109,12 @@ impl<B> ClientRequests<B> {
             // Without a trusted time, nobody knows whether a session has expired, so it proves nothing.
             request.session = None;
         }
-        let exchanged = papo_legacy::sessions::exchange(replica.chat(), request);
-        let answer = match request.step(replica.chat(), &moment) {
+        let checked = contain("check", service, || {
+            let exchanged = papo_legacy::sessions::exchange(replica.chat(), request);
+            (exchanged, request.step(replica.chat(), &moment))
+        });
+        let Ok((exchanged, step)) = checked else { return self.answer(now, replica, token, Err(BUG)) };
+        let answer = match step {
             // A write is ordered once, because the log would only repeat its decision.
             Ok(Step::Order) => match outcome {
                 None => return self.admit(now, replica, token),
@@ -93,10 +122,7 @@ impl<B> ClientRequests<B> {
                 // No password has proven the account as it is now, so the login gets no session.
                 Some(Outcome::Done) => Err(Reason::Unknown),
             },
-            Ok(Step::Prelude(prelude)) => {
-                self.log_prelude(now, replica, token, token, *prelude);
-                return None;
-            }
+            Ok(Step::Prelude(prelude)) => return self.log_prelude(now, replica, token, token, *prelude),
             Ok(Step::LookUp(index)) => {
                 let Body::Write(operation) = request.body.clone() else {
                     unreachable!("only writes have a target")
@@ -119,23 +145,19 @@ impl<B> ClientRequests<B> {
                 return self.work_on(now, replica, token, work);
             }
             Ok(Step::Query(query)) => {
-                let (chat, user) = (replica.chat(), request.authenticated_user);
-                match query.handler().plan(Asker {
-                    chat,
-                    live: &mut self.live,
-                    now: now.instant,
-                    time: moment.now,
-                    user,
-                }) {
-                    Ok(plan) => return self.follow(now, replica, token, plan),
-                    Err(refusal) => Err(refusal.into()),
+                let user = request.authenticated_user;
+                match self.plan(now, replica, &query, user) {
+                    Ok(plan) => return self.follow(now, replica, token, service, plan),
+                    Err(reason) => Err(reason),
                 }
             }
             Ok(Step::Records { after, limit }) => {
                 // An export must work while nothing can be written, so it does not wait.
                 if let Some(note) = request.audit_note(replica.chat(), moment.random) {
                     let nobody = self.token();
-                    self.log_prelude(now, replica, token, nobody, note);
+                    if let Some(refused) = self.log_prelude(now, replica, token, nobody, note) {
+                        return Some(refused);
+                    }
                 }
                 return self.queue_up(now, replica, token, Read::Records(RecordsQuery { after, limit }));
             }
@@ -146,11 +168,28 @@ impl<B> ClientRequests<B> {
         self.answer(now, replica, token, answer)
     }
 
+    /// Asks a query how it is answered.
+    ///
+    /// A few queries change `Live`. They can only call its methods, of which each sets one marker, lease or signal as a whole. So a
+    /// panic of the query leaves nothing half changed, like a request whose answer was lost.
+    pub(super) fn plan(
+        &mut self,
+        now: Now,
+        replica: &Replica,
+        query: &Query,
+        user: Option<Index>,
+    ) -> Result<Plan, Reason> {
+        let time = replica.agreed_time(now);
+        let asker = Asker { chat: replica.chat(), live: &mut self.live, now: now.instant, time, user };
+        contain("plan", Service::of_query(query), || query.handler().plan(asker))?.map_err(Reason::from)
+    }
+
     fn follow(
         &mut self,
         now: Now,
         replica: &Replica,
         token: RequestToken,
+        service: Service,
         plan: Plan,
     ) -> Option<Outgoing<B>> {
         let read = match plan {
@@ -158,8 +197,11 @@ impl<B> ClientRequests<B> {
             Plan::Reply(mut reply) => {
                 self.add_push_key(replica.chat(), &mut reply);
                 if let QueryReply::SecondFactor(state) = &mut reply {
-                    state
-                        .propose(&self.pending.get(&token)?.request.author.as_ref()?.display, (self.salts)());
+                    let user = &self.pending.get(&token)?.request.author.as_ref()?.display;
+                    let salt = (self.salts)();
+                    if let Err(reason) = contain("answer", service, || state.propose(user, salt)) {
+                        return self.answer(now, replica, token, Err(reason));
+                    }
                 }
                 return self.answer(now, replica, token, Ok(reply.into()));
             }
@@ -167,8 +209,8 @@ impl<B> ClientRequests<B> {
                 self.upkeep.answer_after_markers(token, reply);
                 return None;
             }
-            Plan::Read(read) => Read::Tables(read),
-            Plan::Search(read) => Read::Search(read),
+            Plan::Read(read) => Read::Tables(service, read),
+            Plan::Search(read) => Read::Search(service, read),
             Plan::Chunk(address) => Read::Chunk(address),
             Plan::Page { timeline, page: asked, limit } => {
                 let (after, before) = asked.bounds();
@@ -191,11 +233,14 @@ impl<B> ClientRequests<B> {
     ) -> Option<Outgoing<B>> {
         let Pending { request, fallback, deadline, .. } = self.pending.get_mut(&token)?;
         let (salt, is_online) = ((self.salts)(), &|user| self.live.is_online(user, now.instant));
-        let write = request
-            .write_request(replica.chat(), fallback, salt, is_online)
-            .expect("only writes are ordered");
+        let service = request.service();
+        let write = contain("order", service, || {
+            request.write_request(replica.chat(), fallback, salt, is_online).expect("only writes are ordered")
+        });
+        let Ok(write) = write else { return self.answer(now, replica, token, Err(BUG)) };
         let (deadline, request) = (*deadline, ClientRequest::Write(Box::new(write)));
-        replica.handle(now, Input::Request(replica::ReplicaRequest { token, deadline, request }));
+        let input = Input::Request(replica::ReplicaRequest { token, deadline, request });
+        Activity::Request(service.as_str()).run(|| replica.handle(now, input));
         None
     }
 
@@ -229,7 +274,7 @@ impl<B> ClientRequests<B> {
         token: RequestToken,
         read: Read,
     ) -> Option<Outgoing<B>> {
-        let queue = if matches!(read, Read::Search(_)) { &mut self.searches } else { &mut self.reads };
+        let queue = if matches!(read, Read::Search(..)) { &mut self.searches } else { &mut self.reads };
         if queue.is_full() {
             let Pending { origin, request, .. } = self.pending.remove(&token)?;
             self.metrics.answered(request.service(), "elsewhere");
@@ -293,6 +338,7 @@ impl<B> ClientRequests<B> {
                 self.guesses.tried(now.instant, pending.user(), checked);
             }
             Made::Hash(Ok(hash)) => pending.request.hashed(&hash),
+            Made::Bug => return self.answer(now, replica, done.token, Err(BUG)),
             Made::Hash(Err(error)) => {
                 tracing::error!(%error, "cannot hash a password");
                 return self.answer(now, replica, done.token, Err(Reason::Internal));
@@ -316,11 +362,17 @@ impl<B> ClientRequests<B> {
         token: RequestToken,
         finish: impl FnOnce(&mut Self, &mut Replica) -> Option<Outgoing<B>>,
     ) -> Option<Outgoing<B>> {
-        if let Some(Pending { request, planned_at, .. }) = self.pending.get_mut(&token)
-            && request.may_have_lost_access(replica.chat(), replica.agreed_time(now), *planned_at)
-        {
-            request.authenticated_user = None;
-            return self.readable(now, replica, token);
+        if let Some(Pending { request, planned_at, .. }) = self.pending.get_mut(&token) {
+            let is_lost =
+                || request.may_have_lost_access(replica.chat(), replica.agreed_time(now), *planned_at);
+            match contain("check", request.service(), is_lost) {
+                Ok(true) => {
+                    request.authenticated_user = None;
+                    return self.readable(now, replica, token);
+                }
+                Ok(false) => {}
+                Err(reason) => return self.answer(now, replica, token, Err(reason)),
+            }
         }
         finish(self, replica)
     }
@@ -357,22 +409,15 @@ impl<B> ClientRequests<B> {
                 return self.decided(now, replica, done.token, verdict);
             }
             Ok(Found::Answer(found)) => Ok(found),
+            Err(ReadError::Bug) => return self.answer(now, replica, done.token, Err(BUG)),
             Err(error) => Err(error),
         };
         let pending = self.pending.remove(&done.token)?;
         let service = pending.request.service();
         let chat = replica.chat();
         let (answer, index) = match found {
-            Ok(Material::Page { page, asked }) => (Ok(answers::history(chat, &page, asked)), page.applied),
-            Ok(Material::Since { since, applied, topics }) => {
-                (Ok(answers::sync(chat, &since, applied, topics)), applied)
-            }
-            Ok(Material::Records(records)) => (Ok(answers::export(chat, &records)), records.applied),
-            Ok(Material::Tables(finish, applied)) => {
-                let reply =
-                    finish.run(chat, &|record| find_mentions(chat, None, &mut record.operation, &|_| false));
-                (reply.map(Answer::from).map_err(|refusal| Failure::new(service, refusal.into())), applied)
-            }
+            Ok(material) => contain("answer", service, || answer_from(chat, material))
+                .unwrap_or_else(|reason| (Err(reason), chat.last_applied())),
             // Only this disk is full or broken, so another servidor may answer.
             Err(error) => {
                 tracing::warn!(%service, %error, "a read failed");
@@ -380,6 +425,7 @@ impl<B> ClientRequests<B> {
                 return self.elsewhere(now, replica, pending.origin, service, false);
             }
         };
+        let answer = answer.map_err(|reason| Failure::new(service, reason));
         audit::tell(&pending.request, &answer);
         Some(self.reply(now, replica, pending.origin, answer, Some(index)))
     }
@@ -394,7 +440,8 @@ impl<B> ClientRequests<B> {
         limits: Result<(), Refusal>,
     ) -> Option<Outgoing<B>> {
         let Pending { request, fallback, .. } = self.pending.get_mut(&token)?;
-        let Err(refusal) = request.authorize(replica.chat(), entry).and(limits) else {
+        let authorized = contain("authorize", request.service(), || request.authorize(replica.chat(), entry));
+        let Err(refusal) = authorized.unwrap_or(Err(Refusal::Bug)).and(limits) else {
             return self.order(now, replica, token);
         };
         match request.earlier_verdict(replica.chat(), fallback) {

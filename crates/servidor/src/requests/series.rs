@@ -14,10 +14,11 @@ use papo_core::replica::{
     Answer as Verdict, ClientRequest, Input, Replica, ReplicaRequest, RequestToken, WriteRequest,
 };
 use papo_wire::envelope::Dispatch;
-use papo_wire::request::{Body, Request};
+use papo_wire::request::Body;
 use papo_wire::{Service, series};
 
 use super::{ClientRequests, Origin, Outgoing, sender_of};
+use crate::bugs::{contain, decode_request};
 
 /// How many writes of all series may wait for the core. A broker counts a series as one request, so its limits alone would not
 /// leave room for other writes.
@@ -65,7 +66,7 @@ impl<B> ClientRequests<B> {
         None
     }
 
-    /// Returns the write of an imported record, if it can be ordered at once.
+    /// Returns the write of an imported record, if it can be ordered at once. One that meets a bug is sent again alone, and refused then.
     fn write_of(
         &mut self,
         now: Now,
@@ -73,20 +74,29 @@ impl<B> ClientRequests<B> {
         dispatch: &Dispatch,
         payload: &[u8],
     ) -> Option<(Service, WriteRequest)> {
-        let (chat, mut request) = (replica.chat(), Received(Request::decode(payload).ok()?));
+        let (chat, mut request) = (replica.chat(), Received(decode_request(payload)?.ok()?));
         request.access.sender = sender_of(dispatch.trust);
         let id = RequestId::Client(request.request_id.clone()?);
-        let is_ready = matches!(request.body, Body::Import { .. } | Body::Restore(_))
+        let service = request.service();
+        let moment = self.moment(now, replica, None);
+        let is_ready = || {
+            matches!(request.body, Body::Import { .. } | Body::Restore(_))
             && !request.body.operation().is_some_and(Operation::is_upload)
             // Coordinators of earlier releases are not relied on.
             && chat.cluster_version() >= 2
             // A servidor that lags behind may not know that a key is needed by now.
             && chat.last_applied() >= request.seen.max(dispatch.seen)
             && !request.lacks_key(chat)
-            && request.step(chat, &self.moment(now, replica, None)) == Ok(Step::Order)
-            && self.budget.admits(now.instant, chat, &request, &id);
-        let write = is_ready.then(|| request.write_request(chat, &id, (self.salts)(), &|_| false))??;
-        (write.payload.required_version() <= chat.cluster_version()).then(|| (request.service(), write))
+            && request.step(chat, &moment) == Ok(Step::Order)
+        };
+        if !contain("check", service, is_ready).ok()? || !self.budget.admits(now.instant, chat, &request, &id)
+        {
+            return None;
+        }
+        let salt = (self.salts)();
+        let write =
+            contain("order", service, || request.write_request(chat, &id, salt, &|_| false)).ok()??;
+        (write.payload.required_version() <= chat.cluster_version()).then_some((service, write))
     }
 
     /// Notes the core's answer, if it is to a write of a series. Returns the answer to the series after its last write.

@@ -61,12 +61,16 @@ impl Upkeep {
 impl<B> ClientRequests<B> {
     /// Starts the writes that are due, and answers the requests that waited for them. Call it at least once a second.
     pub fn keep_up(&mut self, now: Now, replica: &mut Replica) -> Vec<Outgoing<B>> {
+        let mut answers = self.order_chunks(now, replica);
+        for token in std::mem::take(&mut self.repeats.held) {
+            answers.extend(self.decided(now, replica, token, Verdict::Overloaded));
+        }
         self.keep_up_files(now, replica);
         self.keep_up_expiry(now, replica);
         self.keep_up_deleting(now, replica);
         self.keep_up_schedule(now, replica);
         self.keep_up_mail(now, replica);
-        let mut answers = self.finish_markers(now, replica);
+        answers.extend(self.finish_markers(now, replica));
         answers.extend(self.give_up_on_bucket(now, replica));
         answers.extend(self.finish_survey(now, replica));
         if now.instant < self.upkeep.paused_until {
@@ -189,9 +193,16 @@ impl<B> ClientRequests<B> {
         user: Option<Index>,
         payload: Payload,
     ) -> RequestToken {
+        let Some(hash) = self.repeats.admit(now.instant, user, &payload) else {
+            let token = self.token();
+            self.repeats.held.push(token);
+            return token;
+        };
         let Salt(random) = (self.salts)();
         let request_id = RequestId::Operator(format!("{:016x}", u128::from_le_bytes(random) as u64));
-        self.submit_under(now, replica, request_id, user, payload)
+        let token = self.submit_under(now, replica, request_id, user, payload);
+        self.repeats.submitted(token, hash);
+        token
     }
 
     /// The same under a given id.

@@ -8,6 +8,7 @@ use papo_wire::envelope::ToServidor;
 
 use super::Server;
 use crate::bucket::Bucket;
+use crate::bugs::decoding;
 use crate::codec;
 use crate::old_peers::Verdict;
 use crate::registration::RegistrationReply;
@@ -23,6 +24,7 @@ impl<N: Net> Server<N> {
         for socket in ready.drain(..) {
             for _ in 0..FROM_ONE {
                 let Some(frames) = self.net.receive(socket) else { break };
+                self.probes.note_progress();
                 self.take(socket, frames);
             }
         }
@@ -52,7 +54,7 @@ impl<N: Net> Server<N> {
             return self.take_peer_message(frames.get(1..).unwrap_or_default());
         };
         let body = frames.split_off(empty + 2);
-        if let Some(request) = body.first().and_then(|payload| LogRequest::decode(payload)) {
+        if let Some(request) = body.first().and_then(|payload| decoding(|| LogRequest::decode(payload))?) {
             return self.send_log_page(frames, request);
         }
         let answer = self.requests.asked_directly(self.clocks.now(), &mut self.replica, frames, &body);

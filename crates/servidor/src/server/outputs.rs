@@ -128,6 +128,7 @@ impl<N: Net> Server<N> {
                 self.net.send(self.links.router, envelope)
             }
         };
+        self.probes.note_progress();
         if let Err(error) = sent {
             // The broker is gone or does not read. The client asks again, under the same id.
             tracing::debug!(%error, "an answer was not sent");

@@ -12,6 +12,7 @@ use std::time::{Duration, Instant};
 
 use papo_core::chat::search::{Document, last_rewrite};
 use papo_core::log::Index;
+use papo_service::Activity;
 
 use super::catalog::Catalog;
 use super::segment::Header;
@@ -241,9 +242,11 @@ impl Build {
         let reach = accepted.get(STEP - 1).map_or(*until, |last| (*last).min(*until));
         views.tables_at_once(saved, |tables| {
             for index in accepted.into_iter().take_while(|index| *index <= reach) {
-                let Some(message) = Document::load(tables, index) else { continue };
-                terms::add(postings, (index - header.first) as u16, &message);
-                header.times = (header.times.0.min(message.time), header.times.1.max(message.time));
+                Activity::Entry { index, target: "the search index" }.run(|| {
+                    let Some(message) = Document::load(tables, index) else { return };
+                    terms::add(postings, (index - header.first) as u16, &message);
+                    header.times = (header.times.0.min(message.time), header.times.1.max(message.time));
+                });
                 if postings.len() >= *max_postings {
                     (header.is_full, *until) = (true, index);
                     break;

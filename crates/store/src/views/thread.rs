@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use papo_core::chat::ViewUpdate;
 use papo_core::log::{ErasableData, Index};
+use papo_service::Activity;
 use rusqlite::{Connection, Transaction};
 
 use super::index::Lists;
@@ -160,13 +161,14 @@ impl ViewsThread {
             let explain = |error: DiskError| ReadError::new(&self.path, &error);
             let (transaction, applied) =
                 index_all(&mut self.connection, &self.unsaved, self.applied).map_err(explain)?;
-            read(&ReadContext {
+            let context = ReadContext {
                 connection: &transaction,
                 path: &self.path,
                 log: &self.log,
                 erased: &self.erased,
                 applied,
-            })
+            };
+            contain_read(|| read(&context))
         });
         if let Err(error) = &answer {
             self.give_up(error);
@@ -234,6 +236,11 @@ impl ViewsThread {
     }
 }
 
+/// Turns a panic into an error. A read changes nothing, and unwinding ends its statements and transactions, and frees its locks.
+pub(super) fn contain_read<T>(read: impl FnOnce() -> Result<T, ReadError>) -> Result<T, ReadError> {
+    Activity::Job("read").contain_panic(read).unwrap_or(Err(ReadError::Bug))
+}
+
 /// Reports a failure, and deletes damaged views so that the next start creates them again.
 pub(super) fn report(reporter: &Reporter, views: &Path, error: &ReadError) {
     if let ReadError::Corrupt { path, .. } = error
@@ -255,7 +262,11 @@ fn index_all<'a>(
     let mut lists = Lists::new(&transaction);
     for (updates, up_to) in updates {
         for update in updates.iter().filter(|update| update.index > applied) {
-            lists.add(update)?;
+            Activity::Entry { index: update.index, target: "the views" }.run(|| {
+                #[cfg(feature = "sabotage")]
+                crate::sabotage::strike("views", &update.index.to_string());
+                lists.add(update)
+            })?;
         }
         applied = applied.max(*up_to);
     }

@@ -208,6 +208,7 @@ impl Cluster {
     }
 
     /// Makes servidores run the sabotaged build, which forgets what it acknowledged, from their next start on.
+    /// With the variable `SABOTAGE`, it has the bugs that are listed there instead.
     ///
     /// # Panics
     /// If that build is missing. `scripts/build-sabotaged` creates it.

@@ -46,7 +46,6 @@ impl<B> ClientRequests<B> {
     }
 
     pub(in crate::requests) fn keep_up_files(&mut self, now: Now, replica: &mut Replica) {
-        self.order_chunks(now, replica);
         self.tell_room(now, replica);
         if replica.coordinates() {
             self.expire_uploads(now, replica);

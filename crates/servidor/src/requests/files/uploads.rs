@@ -11,6 +11,7 @@ use papo_core::replica::{Replica, RequestToken};
 use papo_wire::request::Body;
 
 use super::{BucketAction, BucketJob, Purpose};
+use crate::bugs::{contain, decoding};
 use crate::requests::{ClientRequests, Outgoing, Pending};
 
 /// When a chunk that found the queue full should come again.
@@ -37,7 +38,8 @@ impl<B> ClientRequests<B> {
         let Pending { request, fallback, .. } = self.pending.get_mut(&token)?;
         let author = request.author.as_ref().and_then(|author| chat.id_of(NameKind::User, author));
         let (user, is_restored) = (author.unwrap_or(0), matches!(request.body, Body::Restore(_)));
-        let (checked, chunk_of) = match request.body.operation_mut() {
+        let service = request.service();
+        let check = || match request.body.operation_mut() {
             Some(Operation::StartUpload(upload)) => {
                 upload.in_bucket = self.files.has_bucket;
                 if !is_restored {
@@ -52,6 +54,7 @@ impl<B> ClientRequests<B> {
             }
             _ => unreachable!("only uploads and chunks come here"),
         };
+        let (checked, chunk_of) = contain("check", service, check).unwrap_or((Err(Refusal::Bug), None));
         // A retry must not be refused for what its first attempt has done.
         let is_retry = request.earlier_verdict_of(chat, user, fallback).is_some();
         match (checked, chunk_of) {
@@ -94,7 +97,8 @@ impl<B> ClientRequests<B> {
         let body = self.pending.get_mut(&token).and_then(|pending| pending.request.body.operation_mut());
         let Some(Operation::UploadChunk(chunk)) = body else { return };
         let UploadChunk { file, offset, data, in_bucket, seal, media, .. } = chunk;
-        *media = data.as_ref().filter(|_| *offset == 0).and_then(|Blob(bytes)| recognise(bytes));
+        *media =
+            data.as_ref().filter(|_| *offset == 0).and_then(|Blob(bytes)| decoding(|| recognise(bytes))?);
         *in_bucket = chat.is_in_bucket(*file);
         if let Some(Blob(bytes)) = data.take_if(|_| *in_bucket) {
             let mut key = [0; 32];
@@ -122,12 +126,14 @@ impl<B> ClientRequests<B> {
         None
     }
 
-    /// Orders the chunks whose turn it is.
-    pub(in crate::requests) fn order_chunks(&mut self, now: Now, replica: &mut Replica) {
+    /// Orders the chunks whose turn it is. Returns the answers to those that meet a bug.
+    pub(in crate::requests) fn order_chunks(&mut self, now: Now, replica: &mut Replica) -> Vec<Outgoing<B>> {
+        let mut answers = Vec::new();
         self.files.gate.retain(now.instant, |token| self.pending.contains_key(&token));
         while let Some(token) = self.files.gate.next(now.instant) {
-            self.order(now, replica, token);
+            answers.extend(self.order(now, replica, token));
         }
+        answers
     }
 
     /// Answers a request for which the bucket has failed, or is not set here.

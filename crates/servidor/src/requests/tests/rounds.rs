@@ -53,3 +53,32 @@ fn a_request_that_keeps_coming_back_is_given_up_although_no_time_passes() {
     assert_eq!(come_back().and_then(failure), Some(Reason::Unavailable));
     assert!(requests.pending.is_empty());
 }
+
+#[test]
+fn a_prelude_without_effect_ends_its_request_for_good() {
+    let (mut requests, mut replica) = waiting_login();
+    let invitation = Received(Request::new(Body::Invitation { user: None, is_admin: false }));
+    let answers = [1, 2, 3].map(|random| {
+        let note = invitation.audit_note(replica.chat(), random).expect("invitations are noted");
+        requests.log_prelude(NOW, &mut replica, TOKEN, TOKEN, note).and_then(failure)
+    });
+    assert_eq!(answers, [None, None, Some(BUG)]);
+    assert!(requests.pending.is_empty() && !BUG.is_worth_a_retry());
+}
+
+#[test]
+fn a_servidor_pauses_an_own_write_that_it_keeps_logging() {
+    let (mut requests, mut replica) = waiting_login();
+    requests.pending.clear();
+    let mut is_submitted = |now, channel, verdict| {
+        let token = requests.submit(now, &mut replica, None, Payload::Purge { channel, entries: Vec::new() });
+        requests.decided(now, &mut replica, token, verdict);
+        requests.repeats.held.pop().is_none()
+    };
+    let logged = Verdict::Written { outcome: Outcome::Done, index: 3 };
+    assert!((0..100).all(|_| is_submitted(NOW, 7, Verdict::TimedOut)), "only entries count");
+    assert!((0..repeats::MOST_REPEATS).all(|_| is_submitted(NOW, 7, logged)));
+    assert!(!is_submitted(NOW, 7, logged));
+    assert!(is_submitted(NOW, 8, logged), "other writes go on");
+    assert!(is_submitted(Now { instant: NOW.instant + repeats::WINDOW, ..NOW }, 7, logged));
+}
