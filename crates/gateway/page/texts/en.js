@@ -99,6 +99,7 @@ const errors = {
   gateway_full: 'The chat has as many open pages as it can hold.',
   too_many_pages: 'Too many pages of this chat are open in your network. Closing one helps.',
   intercepted: 'Something other than the chat has answered, such as a proxy or the login page of a network. Reload the page.',
+  bug: 'This request has met a bug in Papo. Tell the chat’s operator.',
   other: 'That did not work. Try again.',
 };
 

@@ -98,6 +98,7 @@ const errors = {
   gateway_full: 'O chat está com todas as páginas abertas que consegue atender.',
   too_many_pages: 'Há páginas demais deste chat abertas na sua rede. Fechar uma ajuda.',
   intercepted: 'Quem respondeu não foi o chat, e sim um proxy ou a página de entrada de uma rede. Recarregue a página.',
+  bug: 'Este pedido esbarrou em um defeito do Papo. Avise quem opera o chat.',
   other: 'Não deu certo. Tente de novo.',
 };
 

@@ -9,7 +9,7 @@ use axum::http::StatusCode;
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use http_body_util::{BodyExt, Limited};
-use papo_client::{Failure, Reason};
+use papo_client::{Failure, Reason, Refusal};
 use papo_service::contain_panic;
 use tokio::time::timeout;
 
@@ -74,6 +74,11 @@ async fn collect(body: &mut Body, most: usize, lease: &Lease) -> Result<Bytes, U
     Ok(bytes.into())
 }
 
+/// Runs a decoder of a request. Its panic becomes a refusal, which no client repeats.
+pub(crate) fn decoding<T>(decode: impl FnOnce() -> T + UnwindSafe) -> Result<T, Failure> {
+    contain_panic("decode", decode).ok_or_else(|| Failure::new(None, Refusal::Bug.into()))
+}
+
 /// Parses on another thread, because a large payload would hold up all other connections. Each may take megabytes, so they take turns.
 pub(crate) async fn parse_in_turn<T: Send + 'static>(
     memory: &Memory,
@@ -81,8 +86,8 @@ pub(crate) async fn parse_in_turn<T: Send + 'static>(
 ) -> Result<T, Failure> {
     let turn = memory.parsing.take(1).await;
     // The thread keeps the turn, because it goes on even if the sender leaves.
-    let parsed = tokio::task::spawn_blocking(move || (contain_panic("payload", parse), turn)).await;
-    parsed.ok().and_then(|(parsed, _)| parsed).ok_or_else(|| Failure::new(None, Reason::Internal))
+    let parsed = tokio::task::spawn_blocking(move || (decoding(parse), turn)).await;
+    parsed.map_or_else(|_| Err(Failure::new(None, Reason::Internal)), |(parsed, _)| parsed)
 }
 
 /// Middleware that reads the body of a page's request before axum's extractors do, which know no lease.

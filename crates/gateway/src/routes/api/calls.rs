@@ -18,6 +18,7 @@ use serde_json::{Map, Value};
 pub(in crate::routes) use super::sending::add_url;
 use super::sending::{self, Attempt};
 use super::{files, warnings};
+use crate::admission::body::decoding;
 use crate::admission::visit::{Visit, Visitor};
 use crate::feed::people::People;
 use crate::routes::Web;
@@ -164,7 +165,7 @@ pub(in crate::routes) fn keys(body: &[u8]) -> Result<Map<String, Value>, Refused
     Ok(match body.strip_prefix("\u{feff}".as_bytes()).unwrap_or(body).trim_ascii_end() {
         [] => Map::new(),
         // As a `Value`, because the errors of other types would quote the body.
-        body => match Bounds::REQUEST.parse(body) {
+        body => match decoding(|| Bounds::REQUEST.parse(body))? {
             Ok(Value::Object(data)) => data,
             Ok(_) => {
                 let english = "The body must be a JSON object.";
@@ -220,7 +221,7 @@ pub(in crate::routes) fn request(
     bearer: &str,
 ) -> Result<Request, Refused> {
     data.insert("session".to_owned(), bearer.into());
-    let request = json::request(service, &data)?;
+    let request = decoding(|| json::request(service, &data))??;
     if request.body.needs_trust() {
         return Err(Failure::new(service, Refusal::Denied.into()).into());
     }
@@ -241,7 +242,7 @@ fn takes_link(service: Service) -> bool {
 
 /// Logs in with a password. A bearer is ignored: it may be the expired session that this login replaces.
 async fn log_in(web: &Web, service: Service, data: Map<String, Value>) -> Result<(Request, Reply), Refused> {
-    let mut request = json::request(service, &data)?;
+    let mut request = decoding(|| json::request(service, &data))??;
     if web.registration != Registration::Open && request.invitation.is_none() {
         if data.get("register") == Some(&Value::Bool(true)) {
             return Err(Failure::new(service, Reason::InvitationRequired).into());

@@ -16,6 +16,7 @@ use serde_json::{Map, Value, json};
 use tokio::time::sleep;
 
 use super::{calls, warnings};
+use crate::admission::body::decoding;
 use crate::admission::visit::Visitor;
 use crate::routes::Web;
 use crate::routes::credentials::succeeded;
@@ -87,5 +88,5 @@ fn parse(
     let (taken, ignored) = keys.into_iter().partition(|(key, _)| known.contains(&key.as_str()));
     let mut answer = json!({ "status": "OK" });
     warnings::add(&mut answer, head, &ignored, None);
-    Ok((papo_wire::json::request(service, &taken)?, answer))
+    Ok((decoding(|| papo_wire::json::request(service, &taken))??, answer))
 }

@@ -20,6 +20,7 @@ use tokio::time::timeout;
 
 use super::cookie::{Cookies, OwnCookies, Proof};
 use super::greeting;
+use crate::admission::body::decoding;
 use crate::admission::visit::Visitor;
 use crate::feed::people::Person;
 use crate::routes::Web;
@@ -270,7 +271,8 @@ impl Proof {
 /// Sends a write that an [`Ask`] cannot express.
 async fn call(web: &Web, service: &str, keys: Value) -> Result<OperationReply, Refused> {
     let (service, keys) = Service::parse(service).zip(keys.as_object()).expect("a service and its keys");
-    let request = papo_wire::json::request(service, keys).map_err(|bad| Refused(Failure::from(&bad)))?;
+    let decoded = decoding(|| papo_wire::json::request(service, keys)).map_err(Refused)?;
+    let request = decoded.map_err(|bad| Refused(Failure::from(&bad)))?;
     match web.people.call(request).await.answer.map_err(Refused)? {
         Answer::Done(_, done) => Ok(done),
         _ => Err(Refused::unavailable()),

@@ -45,6 +45,7 @@ use super::compatibility::{Filtered, Understands};
 use super::counts::Due;
 use super::relay::Relay;
 use super::{deadline, fan_out, manifest, tree};
+use crate::admission::body::decoding;
 use crate::admission::limits::Place;
 use crate::admission::meter::Meter;
 use crate::admission::problems::Problem;
@@ -471,7 +472,8 @@ enum Taken {
 
 /// Sends a page's request to the chat, unless the gateway answers it.
 fn take(web: &Web, bearer: &str, person: &Person, relay: &mut Relay, text: &str) -> Taken {
-    match json::ask(text) {
+    let decoded = decoding(|| json::ask(text).map_err(|mistake| mistake.to_string()));
+    match decoded.unwrap_or_else(|bug| Err(bug.to_string())) {
         Ok((id, ask)) => {
             if let Some(refusal) = deadline::refusal(&id, &ask, text) {
                 return Taken::Answered(refusal);
@@ -496,8 +498,8 @@ fn take(web: &Web, bearer: &str, person: &Person, relay: &mut Relay, text: &str)
             };
             // A request that exceeds the bounds still has an id.
             let id = Bounds { keys: Some(&["request_id"]), ..Bounds::REQUEST };
-            let request =
-                keys.parse(text.as_bytes()).or_else(|_| id.parse(text.as_bytes())).unwrap_or_default();
+            let parse = |bounds: Bounds| decoding(|| bounds.parse(text.as_bytes())).ok()?.ok();
+            let request = parse(keys).or_else(|| parse(id)).unwrap_or_default();
             if request["service"] == manifest::NAME {
                 return Taken::Manifest(request);
             }
@@ -509,7 +511,7 @@ fn take(web: &Web, bearer: &str, person: &Person, relay: &mut Relay, text: &str)
             } else if request["service"] == deadline::NAME {
                 Ok(deadline::answer(&request))
             } else {
-                Err(mistake.to_string())
+                Err(mistake)
             };
             let error = |text| {
                 json!({ "event": "error", "request_id": request["request_id"], "text": text }).to_string()

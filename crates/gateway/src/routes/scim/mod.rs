@@ -32,7 +32,7 @@ use self::user::User;
 use super::language::Language;
 use super::refused::Refused;
 use super::{Web, credentials};
-use crate::admission::body;
+use crate::admission::body::{self, decoding};
 use crate::admission::visit::{Visit, Visitor};
 use crate::memory::Lease;
 
@@ -76,7 +76,7 @@ async fn route(web: &Web, visitor: Visitor, head: &Parts, body: &[u8]) -> Result
             find(&directory, &search, &base).await?
         }
         ("POST", ["users"]) => {
-            let user = Edit::replace(&parse(body)?).valid()?;
+            let user = decoding(|| parse(body).map(|keys| Edit::replace(&keys)))??.valid()?;
             let account = directory.create(user).await?;
             let location = [(LOCATION, user::location(&account, &base))];
             return Ok((location, respond(StatusCode::CREATED, &show(&account))).into_response());
@@ -85,8 +85,8 @@ async fn route(web: &Web, visitor: Visitor, head: &Parts, body: &[u8]) -> Result
         (method @ ("PUT" | "PATCH"), ["users", id]) => {
             let account = directory.get(id).await?;
             let edit = match method {
-                "PUT" => Edit::replace(&parse(body)?),
-                _ => Edit::patch(User::of(&account), &parse(body)?),
+                "PUT" => decoding(|| parse(body).map(|keys| Edit::replace(&keys)))??,
+                _ => decoding(|| parse(body).map(|keys| Edit::patch(User::of(&account), &keys)))??,
             };
             show(&directory.update(account, edit).await?)
         }
@@ -108,7 +108,7 @@ async fn route(web: &Web, visitor: Visitor, head: &Parts, body: &[u8]) -> Result
 }
 
 async fn find(directory: &Directory<'_>, search: &Search, base: &str) -> Result<Value, Error> {
-    let (query, count) = search.query()?;
+    let (query, count) = decoding(|| search.query())??;
     let offset = query.offset;
     let page = directory.read(query).await?;
     let found = page.accounts.iter().take(count).map(|account| search.select(user::resource(account, base)));

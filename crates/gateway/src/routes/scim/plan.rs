@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 
 use super::error::Error;
 use super::user::User;
+use crate::admission::body::decoding;
 
 /// The writes that change an account, apart from whether it is active.
 pub(super) struct Plan {
@@ -65,5 +66,6 @@ pub(super) fn write(service: &str, keys: &Value) -> Result<Request, Error> {
     let mut keys = keys.as_object().cloned().unwrap_or_default();
     // A request without an author must have one. The sender puts the bearer here.
     keys.insert("session".to_owned(), "bearer".into());
-    Ok(json::request(Service::parse(service).expect("the chat has this service"), &keys)?)
+    let service = Service::parse(service).expect("the chat has this service");
+    Ok(decoding(|| json::request(service, &keys))??)
 }

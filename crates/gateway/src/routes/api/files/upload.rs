@@ -22,6 +22,7 @@ use super::caller::{Caller, unexpected};
 use super::pipeline::{Pipeline, Progress};
 use super::source::{Source, Span};
 use super::{Transfer, form, refusals};
+use crate::admission::body::decoding;
 use crate::routes::api::calls::idempotency_key;
 use crate::routes::api::warnings;
 use crate::routes::language::Language;
@@ -138,7 +139,7 @@ impl Transfer<'_> {
         let given = keys.into_iter().filter(|(_, value)| !value.is_null());
         let data: Map<_, _> = given.map(|(key, value)| (key.to_owned(), value)).collect();
         let service = Service::parse("upload").ok_or_else(unexpected)?;
-        Ok(json::request(service, &data)?)
+        Ok(decoding(|| json::request(service, &data))??)
     }
 
     /// Stores a body. Returns how far the file is then, and where the body has ended.
