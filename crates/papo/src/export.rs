@@ -1,12 +1,15 @@
 //! `papo export`: writes the chat's records to files or to one stream. The result is the same from every servidor.
 
 use std::ffi::OsString;
-use std::io::{self, BufWriter};
-use std::path::PathBuf;
+use std::io::{self, BufWriter, IsTerminal};
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::time::Duration;
 
+use papo_bucket::{Address, Bucket, BucketSettings, S3Settings};
+use papo_import::Chat;
 use papo_import::backup::{STREAM, directory, stream};
+use papo_rescue::RescuedChat;
 use papo_service::{Boot, Failure, Settings};
 use papo_transport::{HostPort, ZmqContext};
 
@@ -14,6 +17,9 @@ use crate::ask::{Brokers, Client, Clients};
 
 /// How many chunks of a file are fetched at a time.
 const CONNECTIONS: usize = 4;
+/// The exit code after a valid backup that lacks a part of the disk: `EX_DATAERR` of `sysexits.h`.
+const INCOMPLETE: u8 = 65;
+const FROM_DISK: &str = "If the chat does not start";
 
 /// Writes users.json, channels.json, messages.jsonl, others.jsonl, rest.jsonl and files.jsonl, or everything to standard output
 ///
@@ -23,12 +29,15 @@ const CONNECTIONS: usize = 4;
 /// Progress is shown on standard error.
 ///
 /// A stream needs no disk space in the pod: `kubectl exec papo-servidor-0 -- papo export - > chat.jsonl`
+///
+/// If the chat does not start, `papo export --from-disk FOLDER > backup.jsonl` saves what one stopped servidor has. It exits
+/// with 65 if the backup can be imported, but lacks entries or files.
 #[derive(clap::Parser)]
 #[command(name = "papo export", version)]
 pub(crate) struct Export {
     /// Directory for the files; created if missing. Existing files of the same names are replaced. `-` is standard output
-    #[arg(value_name = "DIR|-")]
-    dir: PathBuf,
+    #[arg(value_name = "DIR|-", required_unless_present = "from_disk")]
+    dir: Option<PathBuf>,
     /// Leave out the files that people have sent, and profile pictures
     #[arg(long)]
     no_files: bool,
@@ -37,31 +46,79 @@ pub(crate) struct Export {
     /// Read from this servidor directly instead of through a broker
     #[arg(long, value_name = "HOST:PORT")]
     from: Option<HostPort>,
-    /// Timeout for each answer
+    /// Timeout for each answer. With --from-disk, for applying each entry
     #[arg(long, value_name = "TIME", default_value = "15s", value_parser = papo_service::duration)]
     timeout: Duration,
+    /// Read the data folder of one stopped servidor, without changing it. The backup goes to standard output unless DIR is given
+    #[arg(long, value_name = "FOLDER", conflicts_with = "from", help_heading = FROM_DISK)]
+    from_disk: Option<PathBuf>,
+    /// Leave out the entry with this index, and all later ones except deletions
+    #[arg(long, value_name = "INDEX", requires = "from_disk", help_heading = FROM_DISK)]
+    #[arg(value_parser = clap::value_parser!(u64).range(2..))]
+    stop_before: Option<u64>,
+    /// The bucket in which the servidor kept files. The credentials are AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY
+    #[arg(long, value_name = "s3://BUCKET/PREFIX", help_heading = FROM_DISK)]
+    files_bucket: Option<Address>,
+    #[command(flatten, next_help_heading = FROM_DISK)]
+    server: S3Settings,
 }
 
 impl Settings for Export {}
 
 pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
-    papo_service::run_tool_from(arguments, export)
+    let mut is_complete = true;
+    let exit = papo_service::run_tool_from(arguments, |boot: Boot<Export>| {
+        is_complete = export(boot)?;
+        Ok(())
+    });
+    if is_complete { exit } else { INCOMPLETE.into() }
 }
 
-fn export(boot: Boot<Export>) -> Result<(), Failure> {
-    let Export { dir, no_files, brokers, from, timeout } = boot.settings;
+/// Returns whether the backup has all that its source had.
+fn export(boot: Boot<Export>) -> Result<bool, Failure> {
+    let Export { dir, no_files, brokers, from, timeout, from_disk, stop_before, files_bucket, server } =
+        boot.settings;
+    if dir.is_none() && io::stdout().is_terminal() {
+        return Err(Failure::usage("the backup would go to the terminal: add `> backup.jsonl`"));
+    }
+    let dir = dir.unwrap_or_else(|| STREAM.into());
     if dir.to_str().is_some_and(|dir| dir.starts_with("s3://")) {
         return Err(Failure::usage("`papo backup` writes to a bucket; `papo export` does not"));
     }
-    let source = from.map_or_else(|| brokers.addresses(), |servidor| vec![servidor]);
-    let mut chat = connect(&boot.context, &source, timeout)?;
+    let Some(folder) = from_disk else {
+        let source = from.map_or_else(|| brokers.addresses(), |servidor| vec![servidor]);
+        write(&mut connect(&boot.context, &source, timeout)?, &dir, no_files)?;
+        return Ok(true);
+    };
+    if dir.as_os_str() != STREAM && is_within(&dir, &folder) {
+        return Err(Failure::usage(format!(
+            "{} is in the servidor's folder: write the backup elsewhere",
+            dir.display()
+        )));
+    }
+    let files_bucket = files_bucket.filter(|_| !no_files);
+    let bucket = Bucket::start(&BucketSettings { files_bucket, server }).map_err(Failure::config)?;
+    let mut chat = RescuedChat::open(&folder, stop_before, timeout, bucket)?;
+    write(&mut chat, &dir, no_files)?;
+    let report = chat.into_report();
+    eprintln!("{report}");
+    Ok(report.is_complete())
+}
+
+/// `path` need not exist yet.
+fn is_within(path: &Path, folder: &Path) -> bool {
+    let existing = Path::new(".").join(path).ancestors().find_map(|ancestor| ancestor.canonicalize().ok());
+    existing.zip(folder.canonicalize().ok()).is_some_and(|(path, folder)| path.starts_with(folder))
+}
+
+fn write(chat: &mut dyn Chat, dir: &Path, no_files: bool) -> Result<(), Failure> {
     if dir.as_os_str() == STREAM {
         let failed = |error| Failure::failed(format!("standard output: {error}"));
-        let (end, files) = stream(&mut chat, BufWriter::new(io::stdout().lock()), !no_files, failed)?;
+        let (end, files) = stream(chat, BufWriter::new(io::stdout().lock()), !no_files, failed)?;
         eprintln!("{} records up to index {}{}", end.records.unwrap_or(0), end.end, files.suffix());
         return Ok(());
     }
-    let ((users, channels, messages), (end, files)) = directory(&mut chat, &dir, !no_files)?;
+    let ((users, channels, messages), (end, files)) = directory(chat, dir, !no_files)?;
     println!(
         "{users} users, {channels} channels and {messages} messages up to index {}{}, in {}",
         end.end,

@@ -11,13 +11,13 @@ use crate::error::{OpenError, SetAsideError};
 use crate::log::{Chunks, ReadConnections, copy};
 use crate::snapshot::SnapshotFolder;
 
-const LOCK: &str = "lock";
-const LOG: &str = "log.db";
+pub(crate) const LOCK: &str = "lock";
+pub(crate) const LOG: &str = "log.db";
 /// Earlier releases delete this folder when they start, so a rollback leaves no copy whose texts nothing would erase.
 const LOG_COPY: &str = "converting/rewritten.db";
 const VIEWS: &str = "views.db";
-const MARK: &str = "log.mark";
-const FILES: &str = "files";
+pub(crate) const MARK: &str = "log.mark";
+pub(crate) const FILES: &str = "files";
 const SEARCH: &str = "search";
 const SNAPSHOT: &str = "snapshot";
 /// The folder in which `papo restore` prepares what it then moves beside it.

@@ -19,7 +19,7 @@
 //! `lock` keeps a second process out.
 //!
 //! A servidor starts with [`Store::open`], then [`LogReader::scan`] to rebuild its state in memory, then [`Store::start`]. Then it indexes
-//! the entries after [`Store::indexed`] into the views.
+//! the entries after [`Store::indexed`] into the views. A rescue reads a [`StoppedLog`] into a [`ScratchLog`] instead.
 //!
 //! # What is not done
 //!
@@ -39,10 +39,11 @@ mod meta;
 mod reader_thread;
 mod rewrite;
 #[cfg(feature = "sabotage")]
-mod sabotage;
+pub mod sabotage;
 mod search;
 mod snapshot;
 mod sqlite;
+mod stopped;
 mod store;
 mod views;
 mod writer;
@@ -54,6 +55,7 @@ pub use log::LogReader;
 pub use reader_thread::ReaderThread;
 pub use rewrite::{RewriteStatus, is_rewrite_due};
 pub use snapshot::{SnapshotFolder, SnapshotSender, Snapshots};
+pub use stopped::StoppedLog;
 pub use store::{Store, StoreThreads};
-pub use views::{PageQuery, Records, RecordsQuery, Since, SinceQuery, TimelinePage, Views};
+pub use views::{PageQuery, Records, RecordsQuery, ScratchLog, Since, SinceQuery, TimelinePage, Views};
 pub use writer::Writer;

@@ -110,6 +110,27 @@ pub(crate) fn open_read_only(path: &Path) -> Result<Connection, DiskError> {
     open(path, OpenFlags::SQLITE_OPEN_READ_ONLY)
 }
 
+/// Opens a database that nobody writes to, with what its WAL holds. Unlike [`open_read_only`], it neither creates nor changes a file
+/// beside it, and it reads what is left of a truncated one.
+pub(crate) fn open_untouched(path: &Path) -> Result<Connection, DiskError> {
+    // SQLite takes a file of one byte for an empty one.
+    let has_bytes = |file: &Path| file.metadata().is_ok_and(|file| file.len() > 1);
+    // SQLite would create a missing WAL, and delete that of an empty database. It ignores the WAL of an immutable one.
+    let mode =
+        if has_bytes(path) && has_bytes(&beside(path, "-wal")) { "vfs=unix-none" } else { "immutable=1" };
+    let escaped: String =
+        path.as_os_str().as_encoded_bytes().iter().map(|byte| format!("%{byte:02x}")).collect();
+    let flags = OpenFlags::SQLITE_OPEN_READ_ONLY | OpenFlags::SQLITE_OPEN_URI;
+    let connection = Connection::open_with_flags(format!("file:{escaped}?{mode}"), flags)?;
+    connection.set_db_config(DbConfig::SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, true)?;
+    // Only with this setting does SQLite accept a file that is shorter than its header says.
+    connection.set_db_config(DbConfig::SQLITE_DBCONFIG_WRITABLE_SCHEMA, true)?;
+    // The index of the WAL is then in memory, not in `-shm`. A read-only file allows no such lock, but `unix-none` takes none.
+    connection.pragma_update_and_check(None, "locking_mode", "exclusive", |_| Ok(()))?;
+    distrust(&connection)?;
+    Ok(connection)
+}
+
 /// Creates a new database.
 pub(crate) fn create(path: &Path) -> Result<Connection, DiskError> {
     let connection = open(path, OpenFlags::SQLITE_OPEN_READ_WRITE | OpenFlags::SQLITE_OPEN_CREATE)?;
@@ -155,13 +176,18 @@ fn open(path: &Path, flags: OpenFlags) -> Result<Connection, DiskError> {
     // On macOS a plain fsync leaves the data in the drive's cache. Other systems ignore these two.
     connection.pragma_update(None, "fullfsync", true)?;
     connection.pragma_update(None, "checkpoint_fullfsync", true)?;
-    // The file is only data: nothing in it is executed, and oversized cells are noticed when a page is read.
     connection.set_db_config(DbConfig::SQLITE_DBCONFIG_DEFENSIVE, true)?;
+    distrust(&connection)?;
+    Ok(connection)
+}
+
+/// The file is only data: nothing in it is executed, and oversized cells are noticed when a page is read.
+fn distrust(connection: &Connection) -> Result<(), DiskError> {
     connection.set_db_config(DbConfig::SQLITE_DBCONFIG_TRUSTED_SCHEMA, false)?;
     connection.set_db_config(DbConfig::SQLITE_DBCONFIG_ENABLE_TRIGGER, false)?;
     connection.set_db_config(DbConfig::SQLITE_DBCONFIG_ENABLE_VIEW, false)?;
     connection.pragma_update(None, "cell_size_check", true)?;
-    Ok(connection)
+    Ok(())
 }
 
 /// A number that SQLite stores, which is signed. Indices, epochs and clocks stay far below the limit.

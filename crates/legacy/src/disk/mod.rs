@@ -17,8 +17,9 @@ use std::io::{self, Write};
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::{Path, PathBuf};
 
+use papo_core::log::{Entry, Index};
 use papo_service::Failure;
-use papo_store::Store;
+use papo_store::{StoppedLog, Store};
 
 use error::Cause;
 use read::OldLog;
@@ -89,6 +90,31 @@ pub fn convert_all(home: &Path, dirs: &[PathBuf]) -> Result<(), Failure> {
         }
     }
     fs::remove_file(&path).map_err(failed)
+}
+
+/// Translates an old log for a backup, and passes its entries to `each`, as long as both functions return true.
+///
+/// Returns `None` if the log is not old. Otherwise it returns the committed index, or why the next entry cannot be read.
+pub fn scan(
+    log: &StoppedLog,
+    dir: &Path,
+    mut is_wanted: impl FnMut(Index) -> bool,
+    mut each: impl FnMut(Entry) -> bool,
+) -> Option<Result<Index, String>> {
+    if !read::has_promise(log.connection()) {
+        return None;
+    }
+    // A backup holds no salts, so they need no secret.
+    let mut translator = translate::Translator::new("");
+    // A damaged mark costs no entry.
+    let marked = read::mark(dir);
+    let scanned = read::scan(log.connection(), *marked.as_ref().unwrap_or(&0), |old| {
+        Ok(is_wanted(old.index) && each(translator.translate(old)?))
+    });
+    Some(scanned.and_then(|committed| marked.map(|_| committed)).map_err(|cause| match cause {
+        Cause::Damaged(detail) => format!("{} is damaged: {detail}", dir.join(LOG).display()),
+        other => other.to_string(),
+    }))
 }
 
 fn has_new_log(dir: &Path) -> bool {

@@ -56,9 +56,11 @@ pub(crate) struct OldLog {
 
 /// Both formats call themselves version 1, but only the old one calls its vote `promise`. If the file cannot be read, the store says why.
 pub(crate) fn is_old(dir: &Path) -> bool {
-    let has_promise =
-        |log: Connection| log.query_row("SELECT 1 FROM meta WHERE key = 'promise'", [], |_| Ok(()));
-    connect(dir).and_then(has_promise).is_ok()
+    connect(dir).is_ok_and(|log| has_promise(&log))
+}
+
+pub(super) fn has_promise(log: &Connection) -> bool {
+    log.query_row("SELECT 1 FROM meta WHERE key = 'promise'", [], |_| Ok(())).is_ok()
 }
 
 fn connect(dir: &Path) -> rusqlite::Result<Connection> {
@@ -84,28 +86,38 @@ impl OldLog {
 
     /// Passes on all entries in order. Returns the index up to which they are known to be committed.
     pub(crate) fn scan(&self, mut each: impl FnMut(OldEntry) -> Result<(), Cause>) -> Result<Index, Cause> {
-        let (mut batch, mut committed): (u64, Index) = require(&self.connection, "stamp")?;
-        let sql = "SELECT idx, epoch, lamport, time, batch, committed, body, crc FROM log ORDER BY idx";
-        let mut select = self.connection.prepare(sql)?;
-        let mut rows = select.query([])?;
-        let mut last = 0;
-        while let Some(row) = rows.next()? {
-            let entry = entry(row)?;
-            last += 1;
-            if entry.index != last {
-                return Err(Cause::Damaged(format!("entry {last} is missing")));
-            }
-            (batch, committed) = (batch.max(row.get(4)?), committed.max(row.get(5)?));
-            each(entry)?;
-        }
-        if batch < self.marked {
-            return Err(Cause::Damaged(format!(
-                "it ends with batch {batch}, but batch {} was stored: its end, or its WAL, was lost",
-                self.marked
-            )));
-        }
-        Ok(committed.min(last))
+        scan(&self.connection, self.marked, |entry| each(entry).map(|()| true))
     }
+}
+
+/// Like [`OldLog::scan`], until `each` returns false.
+pub(super) fn scan(
+    connection: &Connection,
+    marked: u64,
+    mut each: impl FnMut(OldEntry) -> Result<bool, Cause>,
+) -> Result<Index, Cause> {
+    let (mut batch, mut committed): (u64, Index) = require(connection, "stamp")?;
+    let sql = "SELECT idx, epoch, lamport, time, batch, committed, body, crc FROM log ORDER BY idx";
+    let mut select = connection.prepare(sql)?;
+    let mut rows = select.query([])?;
+    let mut last = 0;
+    while let Some(row) = rows.next()? {
+        let entry = entry(row)?;
+        last += 1;
+        if entry.index != last {
+            return Err(Cause::Damaged(format!("entry {last} is missing")));
+        }
+        (batch, committed) = (batch.max(row.get(4)?), committed.max(row.get(5)?));
+        if !each(entry)? {
+            return Ok(committed.min(last));
+        }
+    }
+    if batch < marked {
+        return Err(Cause::Damaged(format!(
+            "it ends with batch {batch}, but batch {marked} was stored: its end, or its WAL, was lost"
+        )));
+    }
+    Ok(committed.min(last))
 }
 
 fn entry(row: &Row<'_>) -> Result<OldEntry, Cause> {
@@ -146,7 +158,7 @@ fn require<T: DeserializeOwned>(connection: &Connection, key: &str) -> Result<T,
     value(connection, key)?.ok_or_else(|| Cause::Damaged(format!("the value of {key} is missing")))
 }
 
-fn mark(dir: &Path) -> Result<u64, Cause> {
+pub(super) fn mark(dir: &Path) -> Result<u64, Cause> {
     let bytes = match fs::read(dir.join(MARK)) {
         Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(0),
         read => read?,

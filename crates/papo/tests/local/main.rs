@@ -9,6 +9,7 @@ mod invitations;
 mod legacy;
 mod places;
 mod program;
+mod rescue;
 mod restores;
 mod terminal;
 mod tokens;

@@ -153,12 +153,7 @@ impl LogReader {
 
     /// The entry at `index`, if there is one.
     pub(crate) fn entry(&self, index: Index) -> Result<Option<Entry>, DiskError> {
-        self.connection.with(|connection| {
-            let mut statement =
-                connection.prepare_cached(&format!("SELECT {COLUMNS} FROM log WHERE idx = ?1"))?;
-            let mut rows = statement.query([signed(index)])?;
-            Ok(rows.next()?.map(row::decode).transpose()?.map(|row| row.entry))
-        })
+        self.connection.with(|connection| entry_at(connection, index))
     }
 
     /// The bytes of an entry that has a file; `None` if it was erased or dropped after it was read.
@@ -210,14 +205,14 @@ impl LogReader {
     }
 
     /// Passes entries from `from` on to `each`, until that returns false.
-    fn walk(&self, from: Index, each: impl FnMut(Entry, usize) -> bool) -> Result<(), DiskError> {
-        self.connection.with(|connection| Self::walk_on(connection, from, each))
+    fn walk(&self, from: Index, mut each: impl FnMut(Entry, usize) -> bool) -> Result<(), DiskError> {
+        self.connection.with(|connection| Self::walk_on(connection, from, |row| each(row.entry, row.size)))
     }
 
-    fn walk_on(
+    pub(crate) fn walk_on(
         connection: &Connection,
         from: Index,
-        mut each: impl FnMut(Entry, usize) -> bool,
+        mut each: impl FnMut(Decoded) -> bool,
     ) -> Result<(), DiskError> {
         // The rows and the end of the log must come from the same snapshot.
         let snapshot = connection.unchecked_transaction()?;
@@ -226,12 +221,12 @@ impl LogReader {
         let mut rows = statement.query([signed(from)])?;
         let mut next = from;
         while let Some(row) = rows.next()? {
-            let Decoded { entry, size, .. } = row::decode(row)?;
-            if entry.index != next {
+            let row = row::decode(row)?;
+            if row.entry.index != next {
                 return Err(DiskError::damaged(format!("entry {next} is missing")));
             }
             next += 1;
-            if !each(entry, size) {
+            if !each(row) {
                 return Ok(());
             }
         }
@@ -247,6 +242,13 @@ impl LogReader {
     fn explain<T>(&self, result: Result<T, DiskError>) -> Result<T, ReadError> {
         result.map_err(|error| ReadError::new(&self.path, &error))
     }
+}
+
+/// The entry at `index`, if there is one.
+pub(crate) fn entry_at(connection: &Connection, index: Index) -> Result<Option<Entry>, DiskError> {
+    let mut statement = connection.prepare_cached(&format!("SELECT {COLUMNS} FROM log WHERE idx = ?1"))?;
+    let mut rows = statement.query([signed(index)])?;
+    Ok(rows.next()?.map(row::decode).transpose()?.map(|row| row.entry))
 }
 
 /// The positions of the entries after `after` that have a file.

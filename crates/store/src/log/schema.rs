@@ -18,7 +18,7 @@ pub(crate) type Migration = fn(&Connection) -> Result<(), DiskError>;
 /// is never changed; a further one changes its results.
 ///
 /// They run at the start, while the upgrade can still be rolled back. So they only add what the release before can ignore: a table, or a
-/// column with a default.
+/// column with a default. A [`StoppedLog`](crate::StoppedLog) runs none, and must read the rows of every version.
 pub(crate) const MIGRATIONS: &[Migration] = &[found];
 
 /// The version that `migrations` lead to.

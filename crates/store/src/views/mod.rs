@@ -21,6 +21,7 @@ mod open;
 mod query;
 mod read;
 mod reader;
+mod scratch;
 mod thread;
 
 use std::sync::Arc;
@@ -36,11 +37,12 @@ use papo_core::log::Index;
 
 use crate::error::ReadError;
 use crate::search::{Catalog, OneSearch, SearchJob, SearchThreads};
-use thread::Job;
+use thread::{Job, contain_read};
 
 pub(crate) use open::{OpenedViews, open};
 pub use query::{PageQuery, Records, RecordsQuery, Since, SinceQuery, TimelinePage};
 pub(crate) use reader::{SavedViews, ViewsReader, ViewsSource};
+pub use scratch::ScratchLog;
 pub(crate) use thread::ViewsThread;
 
 /// Sends requests to the thread that owns the views. No method blocks, except [`Views::settle`].
@@ -145,8 +147,9 @@ impl Views {
             let Some(searches) = searches.filter(|_| thread.share()) else {
                 return reply(thread.answer(|reading| reading.tables(read)));
             };
-            let job: SearchJob =
-                Box::new(move |views| reply(views.and_then(|views| views.tables(&views.saved(), read))));
+            let job: SearchJob = Box::new(move |views| {
+                reply(views.and_then(|views| contain_read(|| views.tables(&views.saved(), read))));
+            });
             if let Err(unsent) = searches.send(job) {
                 unsent.0(Err(ReadError::Stopped));
             }

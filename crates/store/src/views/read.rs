@@ -108,11 +108,7 @@ impl ReadContext<'_> {
 
     /// Returns up to one more index than the limit.
     pub(super) fn record_indices(&self, query: RecordsQuery) -> Result<Vec<Index>, DiskError> {
-        let mut statement = self
-            .connection
-            .prepare_cached("SELECT idx, crc FROM records WHERE idx > ?1 ORDER BY idx LIMIT ?2")?;
-        let rows = statement.query(params![signed(query.after), limit(query.limit.saturating_add(1))])?;
-        checked(rows, index::record_checksum)
+        record_indices(self.connection, query)
     }
 
     fn oldest(&self, timeline: Timeline, range: Between, count: usize) -> Result<Vec<Index>, DiskError> {
@@ -256,6 +252,13 @@ impl Tables for OpenTables<'_> {
             )
             .ok()?
     }
+}
+
+pub(super) fn record_indices(connection: &Connection, query: RecordsQuery) -> Result<Vec<Index>, DiskError> {
+    let mut statement =
+        connection.prepare_cached("SELECT idx, crc FROM records WHERE idx > ?1 ORDER BY idx LIMIT ?2")?;
+    let rows = statement.query(params![signed(query.after), limit(query.limit.saturating_add(1))])?;
+    checked(rows, index::record_checksum)
 }
 
 /// Reads and checks the indices in rows of `idx, crc`.

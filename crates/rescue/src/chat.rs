@@ -1,0 +1,160 @@
+//! Answers the requests with which a backup is written.
+
+use std::panic::AssertUnwindSafe;
+use std::path::Path;
+use std::sync::mpsc;
+use std::time::Duration;
+
+use papo_bucket::{Bucket, BucketError};
+use papo_core::chat::query::{self, Asker, FilePart, Query, QueryReply};
+use papo_core::chat::{ChatState, ChunkAddress, FileId, Live, Refusal};
+use papo_core::clock::Instant;
+use papo_core::log::Index;
+use papo_import::Chat;
+use papo_service::{Failure, contain_panic};
+use papo_store::{RecordsQuery, ScratchLog, StoppedLog};
+use papo_wire::reply::{Answer, ExportPage, Failure as Refused, Reply};
+use papo_wire::request::{Body, Request};
+
+use crate::attempts;
+use crate::replay::{Plan, Replay};
+use crate::report::{Cause, Report};
+
+/// The chat on one disk. No servidor can start there until this is dropped.
+pub struct RescuedChat {
+    state: ChatState,
+    copy: ScratchLog,
+    log: StoppedLog,
+    bucket: Option<Bucket>,
+    report: Report,
+}
+
+impl RescuedChat {
+    /// Replays the log in a servidor's folder. An entry that is not applied within `patience` ends the replay.
+    ///
+    /// # Errors
+    /// If not even the first entry can be read, a servidor runs there, or there is no room for the temporary file.
+    pub fn open(
+        folder: &Path,
+        stop_before: Option<Index>,
+        patience: Duration,
+        bucket: Option<Bucket>,
+    ) -> Result<Self, Failure> {
+        let stop = stop_before.map(|index| (index, Cause::Asked));
+        let plan = Plan { folder: folder.to_owned(), stop, adds_deletions: true, apply: ChatState::apply };
+        Self::replay(plan, patience, bucket)
+    }
+
+    pub(crate) fn replay(plan: Plan, patience: Duration, bucket: Option<Bucket>) -> Result<Self, Failure> {
+        let (Replay { state, copy, report, .. }, log) = attempts::replay(plan, patience)?;
+        Ok(Self { state, copy, log, bucket, report })
+    }
+
+    /// What the backup lacks. Lost files are known only after it is written.
+    pub fn into_report(self) -> Report {
+        self.report
+    }
+
+    fn answer(&mut self, request: &Request) -> Result<Reply, Failure> {
+        let answer = match &request.body {
+            &Body::Export { after, limit } => Ok(Answer::Export(self.page(RecordsQuery { after, limit })?)),
+            Body::Read(query @ (Query::DescribeFile(_) | Query::Download(_))) => {
+                self.read_file(query)?.map(Answer::from).ok_or(Refusal::NoSuchFile)
+            }
+            _ => Err(Refusal::Denied),
+        };
+        let answer = answer.map_err(|refusal| Refused::new(request.service(), refusal.into()));
+        Ok(Reply {
+            time: self.state.time(),
+            clock: self.state.lamport(),
+            index: self.state.last_applied(),
+            answer,
+        })
+    }
+
+    fn page(&self, query: RecordsQuery) -> Result<ExportPage, Failure> {
+        let read = || {
+            let (entries, more) = self.copy.records(query).map_err(Failure::disk)?;
+            let upto = entries.last().filter(|_| more).map_or(self.state.last_applied(), |last| last.index);
+            Ok(ExportPage::of(&self.state, &entries, more, upto))
+        };
+        contain_panic("export", AssertUnwindSafe(read)).unwrap_or_else(|| {
+            let first = query.after + 1;
+            Err(Failure::broken_invariant(format!(
+                "an entry from {first} on cannot be exported, which is a bug. Add --stop-before {first}"
+            )))
+        })
+    }
+
+    /// `None` if the file is deleted or lost. The backup then goes on without it.
+    fn read_file(&mut self, query: &Query) -> Result<Option<QueryReply>, Failure> {
+        let chat = &self.state;
+        let asker =
+            Asker { chat, live: &mut Live::default(), now: Instant::ZERO, time: chat.time(), user: None };
+        match query.handler().plan(asker) {
+            // An entry that is left out has erased the name.
+            Ok(query::Plan::Reply(QueryReply::DescribeFile(file))) if file.info.name.is_empty() => Ok(None),
+            Ok(query::Plan::Reply(reply)) => Ok(Some(reply)),
+            Ok(query::Plan::Chunk(address)) => {
+                let data = self.chunk(&address)?.and_then(|bytes| Some(bytes.get(address.skip..)?.to_vec()));
+                Ok(data.map(|data| QueryReply::Download(Box::new(FilePart { data }))))
+            }
+            Ok(_) => Err(Failure::broken_invariant("the read of a file needs more than its chunks")),
+            Err(_) => Ok(None),
+        }
+    }
+
+    fn chunk(
+        &mut self,
+        &ChunkAddress { file, entry, .. }: &ChunkAddress,
+    ) -> Result<Option<Vec<u8>>, Failure> {
+        let entry = self.copy.tables(|tables| tables.entry(entry)).map_err(Failure::disk)?;
+        let Some((entry, chunk)) = entry.as_ref().and_then(|entry| Some((entry, entry.chunk()?))) else {
+            return Ok(None);
+        };
+        let bytes = match (chunk.bucket_key(), chunk.digest()) {
+            (Some(key), _) => self.download(file, key)?,
+            (None, Some(_)) => {
+                self.log.bytes(entry).map(|bytes| bytes.0.to_vec()).map_err(|error| error.to_string())
+            }
+            (None, None) => return Ok(None),
+        };
+        if let Err(why) = &bytes {
+            let name = self.state.file_info(file).unwrap_or_default().name;
+            self.report.lost_files.add(format!("{file} {name:?}: {why}"));
+        }
+        Ok(bytes.ok())
+    }
+
+    /// Returns the bytes, or why this file is left out. A bucket that does not answer has lost nothing, so that is a failure.
+    fn download(&self, file: FileId, key: [u8; 32]) -> Result<Result<Vec<u8>, String>, Failure> {
+        let Some(bucket) = &self.bucket else {
+            return Ok(Err("it is in a bucket, and --files-bucket was not given".to_owned()));
+        };
+        let (sender, result) = mpsc::channel();
+        bucket.get(self.state.folder_of(file), key, move |bytes| drop(sender.send(bytes)));
+        match result.recv()? {
+            Ok(bytes) => Ok(Ok(bytes)),
+            Err(error @ (BucketError::NoSuchObject | BucketError::Damaged)) => Ok(Err(error.to_string())),
+            Err(error) => Err(Failure::failed(format!("--files-bucket: {error}"))),
+        }
+    }
+}
+
+impl Chat for RescuedChat {
+    fn in_flight(&self) -> usize {
+        1
+    }
+
+    fn has_keys(&self) -> bool {
+        true
+    }
+
+    fn replies(&mut self, requests: Vec<Request>) -> Vec<Result<Reply, Failure>> {
+        requests.iter().map(|request| self.answer(request)).collect()
+    }
+
+    fn series(&mut self, _: &[Request]) -> Result<Vec<Index>, Failure> {
+        Err(Failure::failed("nothing can be imported into the disk of a stopped servidor"))
+    }
+}

@@ -1,0 +1,104 @@
+//! Keeps out of a backup what was deleted, although the replayed entries do not erase it.
+//!
+//! The deletions are added after those entries, so an import needs to know nothing of a rescue.
+
+use std::io;
+
+use papo_core::chat::Operation;
+use papo_core::chat::consequences::{Decision, Matter, Ruling};
+use papo_core::log::{Entry, Index, NameRef};
+use papo_store::StoppedLog;
+
+use crate::replay::Replay;
+
+impl Replay {
+    pub(crate) fn keep_deleted(&mut self, log: &mut StoppedLog) -> io::Result<()> {
+        if self.report.cause.is_some() {
+            self.read_later_entries(log)?;
+        }
+        if self.plan.adds_deletions {
+            self.finish_bulk_deletions()?;
+        }
+        self.report.has_unfinished_deletion = self.state.bulk_deletion(None).is_some();
+        self.report.deletions += self.state.drop_nameless_channels();
+        Ok(())
+    }
+
+    /// Repeats the deletions among the entries that are left out, and reports what else these have taken away.
+    fn read_later_entries(&mut self, log: &mut StoppedLog) -> io::Result<()> {
+        let first = self.report.last + 1;
+        // A retry of the entry that ended the replay would fail in the same way.
+        let mut failed = None;
+        let mut copied = Ok(());
+        log.scan_past_damage(first, |entry| {
+            self.report.last_on_disk = entry.index;
+            if entry.index == first {
+                failed = Some(entry.payload.clone());
+            }
+            let may_apply = self.plan.adds_deletions && failed.as_ref() != Some(&entry.payload);
+            copied = self.take_later_entry(entry, may_apply);
+            copied.is_ok()
+        });
+        copied
+    }
+
+    fn take_later_entry(&mut self, entry: Entry, may_apply: bool) -> io::Result<()> {
+        let effects =
+            entry.payload.operation().map(|operation| operation.consequences().effects(&entry.author));
+        let decision = effects.as_ref().and_then(|effects| effects.decisions.first());
+        if decision.is_some_and(|decision| !existed_at(decision, self.report.last)) {
+            return Ok(());
+        }
+        let withdrawal = self.state.withdrawal(&entry);
+        let is_repeatable =
+            may_apply && decision.is_some_and(deletes) && !matches!(entry.author, NameRef::New(_));
+        if is_repeatable && self.apply(&Entry { index: self.state.last_applied() + 1, ..entry })? {
+            self.report.deletions += 1;
+        } else if let Some(withdrawal) = withdrawal {
+            self.report.withdrawals.add(withdrawal);
+        }
+        Ok(())
+    }
+
+    /// Deletes the rest of a person's messages, as the coordinator would have. A restored chat does not go on with that.
+    fn finish_bulk_deletions(&mut self) -> io::Result<()> {
+        let mut begun = None;
+        while let Some(deletion) = self.state.bulk_deletion(begun) {
+            let (writes, rest) = self.copy.tables(|tables| deletion.run(tables))?;
+            for (author, operation) in writes {
+                let is_accepted = self.apply(&self.next_entry(author, operation))?;
+                match author {
+                    Some(_) => self.report.deletions += usize::from(is_accepted),
+                    None if is_accepted => {}
+                    // The step that ends the deletion would come again for ever.
+                    None => return Ok(()),
+                }
+            }
+            begun = Some(rest);
+        }
+        Ok(())
+    }
+
+    fn next_entry(&self, author: Option<Index>, operation: Operation) -> Entry {
+        Entry {
+            index: self.state.last_applied() + 1,
+            epoch: 0,
+            lamport: self.state.lamport().tick(),
+            time: self.state.time(),
+            author: author.map_or(NameRef::NONE, NameRef::ById),
+            is_authenticated: author.is_some(),
+            request_id: None,
+            payload: operation.into(),
+        }
+    }
+}
+
+fn deletes(decision: &Decision) -> bool {
+    decision.ruling == Ruling::End
+        || (decision.ruling, decision.thing.matter) == (Ruling::Revoke, Matter::BulkDeletion)
+}
+
+/// Whether the people, the channel and the message of a decision came no later than the entry `last`.
+fn existed_at(Decision { thing, .. }: &Decision, last: Index) -> bool {
+    [thing.user, thing.channel, thing.partner, thing.entry].into_iter().flatten().all(|id| id <= last)
+}
