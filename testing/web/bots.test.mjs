@@ -16,7 +16,7 @@ const record = (service, index, target) => ({ event: 'happened', service, index,
 async function open(shelf) {
   const session = await Session.open(shelf);
   const { client, gateway } = session;
-  await session.answer('features', { cluster_version: 4, services: ['commands', 'message_controls'] });
+  await session.answer('features', { cluster_version: 4, services: ['commands'] });
   const conversation = client.store.get('#geral');
   const run = () => client.interactions.run({ conversation }, { name: 'deploy', bot: 'ci' }, 'now');
   return { session, client, gateway, conversation, run, states: () => client.interactions.all.map(({ state }) => state) };
@@ -92,42 +92,6 @@ test('a pending control takes no second press, and a refused choice is taken bac
   assert.deepEqual([session.open('press').length, interactions.choiceIn(menu)], [1, 'b']);
   await session.answer('press', { event: 'answer', outcome: 'refused', reason: 'bot_gone' });
   assert.deepEqual([states(), interactions.choiceIn(menu)], [['refused'], 'a']);
-});
-
-test('controls are read in batches, and the rest of a full reply again', async () => {
-  const { session, client } = await open();
-  const draw = async () => {
-    for (let index = 1; index <= 70; index++) client.controls.of({ index, asOf: 100, bot: index <= 60 });
-    await session.wait(0);
-    return session.open('message_controls').map(({ targets }) => targets.length);
-  };
-  assert.deepEqual(await draw(), [50, 10]);
-  await session.answer('message_controls', { index: 100, messages: [], rest: [49, 50] });
-  assert.deepEqual(await draw(), [10, 2]);
-});
-
-test('controls stay during an update, go after a lone edit, and cost no read after a reaction', async () => {
-  const { session, client, gateway } = await open();
-  const draw = async (asOf) => {
-    const set = client.controls.of({ index: 7, asOf, bot: true });
-    await session.wait(0);
-    return [set?.message, session.open('message_controls').length];
-  };
-  const answer = (index, message) => session.answer('message_controls', { index, messages: [{ index: 7, message, controls: [APPROVE] }] });
-  await draw(100);
-  await answer(100, 'one');
-  gateway.tell(record('react', 101, 7));
-  assert.deepEqual(await draw(101), ['one', 0]);
-  gateway.tell(record('edit', 102, 7));
-  assert.deepEqual(await draw(102), ['one', 0]);
-  gateway.tell(record('controls', 103, 7));
-  await session.wait(1000);
-  assert.deepEqual(await draw(103), ['one', 1]);
-  await answer(103, 'two');
-  assert.deepEqual(await draw(103), ['two', 0]);
-  gateway.tell(record('edit', 104, 7));
-  await session.wait(1000);
-  assert.equal((await draw(104))[0], undefined);
 });
 
 test('ephemeral messages keep their place, are bounded, and are not stored', async () => {

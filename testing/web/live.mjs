@@ -304,7 +304,7 @@ test('a bot’s controls follow its updates, and a command on a lost connection 
   context.after(() => client.end());
   const conversation = client.store.get(`#${channel}`);
   tab.show(conversation.id);
-  const shownLabel = () => client.controls.of(conversation.feed.entries.find(({ index }) => index === target))?.controls[0].label;
+  const shownLabel = () => conversation.feed.entries.find(({ index }) => index === target).controls?.[0].label;
   for (const [label, how] of [['1', 'outside'], ['2', 'outside'], ['3', 'join'], ['4'], [], ['5', 'cut'], [undefined, 'cut']]) {
     if (how === 'join') await iris.ask('join', { channel });
     if (how === 'cut') tab.cut();

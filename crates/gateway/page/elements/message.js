@@ -97,7 +97,7 @@ function drawThreadSummary({ entry: { last_reply: last }, replies, unread, hasDr
     hasDraft && button([icon('pencil'), t.composer.draft], null, 'quiet draft', opens));
 }
 
-/** @param {MessageRow & import('./bot/controls.js').ControlDetails} row @param {Client} client */
+/** @param {MessageRow & import('./bot/controls.js').ControlDetails & import('./previews/card.js').PreviewDetails} row @param {Client} client */
 function drawMessage(row, client) {
   const { key, entry, first, isFound, replies, reacts, isInThread, hasDraft, set, thread } = row;
   const { from, text, timestamp, edited, pinned, write, bot, color } = entry;
@@ -128,8 +128,8 @@ function drawMessage(row, client) {
   // The line of the waiting action says the same.
   const isSaving = !row.remindAt && waitingOn(entry, client).some(({ request }) => request.service === 'save');
   // The message's own text names its controls, for clients that do not draw them.
-  const { words, forwarded, linked } = referencesOf(set?.message === undefined ? entry : { text: set.message, tree: set.tree });
-  const poll = set?.message === undefined ? pollOf(entry) : undefined;
+  const { words, forwarded, linked } = referencesOf(set?.caption === undefined ? entry : { text: set.caption, tree: set.caption_tree });
+  const poll = set?.caption === undefined ? pollOf(entry) : undefined;
   const face = first && (bot ? drawSymbol('bot', author, picture) : avatar(author, picture));
   if (face && hasCard) for (const [attribute, value] of Object.entries(opensCard)) face.setAttribute(attribute, value);
   const article = h('article', { class: classes.filter(Boolean).join(' '), tabIndex: -1, 'data-key': key, ...spoken },
@@ -149,9 +149,9 @@ function drawMessage(row, client) {
         drawLinkedMessage(client, forwarded, true)],
       write && isWaiting ? [drawHeldFiles(client, write), drawHeld(client.uploads.isStuck(write))] : drawAttachments(files, { canRemove }),
       own && !text && hasContent(entry) && !failure && !isWaiting && mark,
-      set && drawControls(client, { key, bot: from, conversation: client.store.get(entry.id), thread, target: entry.index }, set.controls),
+      set?.controls && drawControls(client, { key, bot: from, conversation: client.store.get(entry.id), thread, target: entry.index }, set.controls),
       linked.map((link) => drawLinkedMessage(client, link)),
-      drawLinkPreview(entry, client),
+      drawLinkPreview(row, client),
       pinned && drawPin(entry, client),
       !isSaving && drawSavedMark(row),
       isInThread && entry.also_to_channel

@@ -12,6 +12,7 @@ import { keepControlFocus, withControls } from './bot/controls.js';
 import { createEditor } from './editor.js';
 import { MessageActions } from './message-actions.js';
 import { drawRow } from './message.js';
+import { previewOf } from './previews/card.js';
 import { savedStateOf } from './saved-mark.js';
 import { Anchor } from './timeline-anchor.js';
 import { openDateMenu } from './timeline-dates.js';
@@ -291,7 +292,7 @@ export class Timeline extends View {
     const ephemerals = place && client.ephemerals.in(place.conversation, thread).filter((one) => (isOldest && !feed.older) || one.after >= drawn[0]?.index);
     const rows = withThreadDetails(rowsOf(this.#drawn, { ...layout, ephemerals }), client, feed)
       .map((row) => (place ? withControls(row, client, place) : row))
-      .map((row) => (row.type === 'message' && !row.entry.deleted ? { ...row, ...savedStateOf(client, row.entry.index) } : row));
+      .map((row) => (row.type === 'message' && !row.entry.deleted ? { ...row, ...savedStateOf(client, row.entry.index), ...previewOf(client, row.entry) } : row));
     const create = (/** @type {Row} */ row) => {
       if (row.type === 'heading') return feed.drawHeading?.(row.item) ?? h('div');
       const element = row.type === 'editor' ? this.#editor?.element ?? h('div') : drawRow(row, client);

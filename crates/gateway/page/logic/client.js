@@ -1,7 +1,6 @@
 import { AccountNews } from './account-news.js';
 import { Actions } from './actions.js';
 import { BotCommands } from './bots/commands.js';
-import { MessageControls } from './bots/controls.js';
 import { Ephemerals } from './bots/ephemerals.js';
 import { Interactions } from './bots/interactions.js';
 import { Connection } from './connection.js';
@@ -17,6 +16,7 @@ import { watchFollowing } from './following.js';
 import { Handles } from './handles/handles.js';
 import { Health } from './health.js';
 import { inquire } from './inquiry.js';
+import { LateDetails } from './late-details.js';
 import { LinkedMessages } from './linked.js';
 import { lifetimeOf, spreadFor } from './long-lists.js';
 import { OwnMail } from './mail/own-mail.js';
@@ -149,8 +149,8 @@ export class Client extends EventTarget {
     this.health = new Health(this);
     /** @type {BotCommands} */
     this.commands = new BotCommands(this);
-    /** @type {MessageControls} */
-    this.controls = new MessageControls(this);
+    /** @type {LateDetails} */
+    this.lateDetails = new LateDetails(this);
     /** @type {Interactions} */
     this.interactions = new Interactions(this);
     /** @type {Ephemerals} */
@@ -215,7 +215,6 @@ export class Client extends EventTarget {
     this.accountNews.hear(event);
     this.team.hear(event);
     this.health.hear(event);
-    this.controls.hear(event);
     this.interactions.hear(event);
     this.ephemerals.hear(event);
     this.handles.hear(event);

@@ -1,4 +1,5 @@
 /** Messages as the page holds them. An event brings each message that it changes whole, so entries are replaced, never modified. */
+import { carryControls } from './bots/controls.js';
 
 /** @typedef {import('./connection.js').ChatEvent} ChatEvent */
 /**
@@ -30,6 +31,11 @@
  * @property {number} [reply_to]
  * @property {boolean} [also_to_channel]  Whether a reply is also among the messages of its conversation.
  * @property {{index: number, user: string, timestamp: string}} [last_reply]
+ * @property {string[]} [repliers]  A message without this key has come without its details.
+ * @property {import('./previews/previews.js').LinkPreview} [preview]
+ * @property {import('./bots/controls.js').Control[]} [controls]
+ * @property {string} [caption]  What is shown above the controls, instead of the text.
+ * @property {TextNode[]} [caption_tree]
  * @property {string} [edited]
  * @property {boolean} [deleted]
  * @property {boolean} [pinned]
@@ -46,6 +52,7 @@
  * @property {import('./outbox.js').Write} [write]  The user's write that the entry shows in advance.
  * @property {import('./outbox.js').Write[]} [changes]  All of the user's actions on a stored message that have not arrived as events.
  */
+/** What is shown beside a message. @typedef {Pick<Entry, 'repliers' | 'preview' | 'controls' | 'caption' | 'caption_tree'>} Details */
 
 /** The operations that a conversation shows as a sentence. */
 export const HAPPENINGS = ['subject', 'invite', 'remove', 'rename', 'archive', 'unarchive', 'transfer', 'retention', 'announcements', 'make_public'];
@@ -80,7 +87,8 @@ export const isIncomplete = ({ changed, stale, service, target }) => (changed ? 
 export function afterEvent(entry, { index: asOf, changed = [], removed = [] }, reader) {
   if (asOf <= entry.asOf) return entry;
   const message = changed.find((/** @type {{index: number}} */ { index }) => index === entry.index);
-  return message ? ofMessage(message, { id: entry.id, reader, asOf }) : removed.includes(entry.index) ? null : entry;
+  if (message) return carryControls(entry, ofMessage(message, { id: entry.id, reader, asOf }));
+  return removed.includes(entry.index) ? null : entry;
 }
 
 /** Whether an entry is a message from before a time, which is rounded down to milliseconds. @param {Entry} entry @param {number} time */

@@ -1,5 +1,4 @@
 import { draftOf } from './files/held.js';
-import { repliersOf } from './repliers.js';
 import { draftKeys } from './sections.js';
 
 /** @typedef {import('./entry.js').Entry} Entry */
@@ -20,9 +19,9 @@ export function withThreadDetails(rows, client, { entries, thread, roots }) {
   return rows.map((row) => {
     if (row.type !== 'message') return row;
     if (thread) return { ...row, isInThread: true };
-    const { id, index, reply_to } = row.entry;
+    const { id, index, reply_to, last_reply } = row.entry;
     const root = reply_to ? (roots?.entries ?? entries).find((other) => other.index === reply_to) : undefined;
-    const repliers = repliersOf(client, row.entry).join('\n');
+    const repliers = client.lateDetails.of(row.entry).repliers?.join('\n') ?? last_reply?.user;
     return { ...row, root, repliers, hasDraft: index !== store.panel?.thread && drafts.has(draftOf(id, index)) };
   });
 }

@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use futures::FutureExt;
 use futures::future::{BoxFuture, Shared};
-use papo_client::query::{Lookup, QueryReply};
+use papo_client::query::{FullLookup, Lookup, QueryReply};
 use papo_client::{Answer, Event, Record};
 use papo_core::clock::WallTime;
 use papo_core::log::Index;
@@ -18,6 +18,7 @@ use tokio::time::{Instant, timeout};
 
 use super::changes::Read;
 use super::people::People;
+use super::version::FULL_MESSAGES;
 use super::{Changes, Upcoming};
 use crate::memory::figures::MOST_KEPT;
 
@@ -102,14 +103,20 @@ impl Lookups {
         let lookups = self.clone();
         let session = session.to_owned();
         let reading = async move {
-            let read = timeout(PATIENCE, lookups.read(&session, targets, seen)).await.ok()??;
+            let read = timeout(PATIENCE, lookups.read_all(&session, targets, seen)).await.ok()??;
             Some(Arc::new(Read { is_shared: true, ..read }))
         };
         reading.boxed().shared()
     }
 
     /// Reads any number of messages with one session, as they are at `seen` or later. Returns `None` if a request fails.
-    pub(super) async fn read(&self, session: &str, mut wanted: Vec<Index>, seen: Index) -> Option<Read> {
+    pub(super) async fn read(&self, session: &str, wanted: Vec<Index>, seen: Index) -> Option<Read> {
+        // Pages ask for the version regularly, but a gateway may serve only bots.
+        self.people.has_version(FULL_MESSAGES, Some(session)).await.ok()?;
+        self.read_all(session, wanted, seen).await
+    }
+
+    async fn read_all(&self, session: &str, mut wanted: Vec<Index>, seen: Index) -> Option<Read> {
         let mut read = self.read_part(session, &mut wanted, seen).await?;
         while !wanted.is_empty() {
             let part = self.read_part(session, &mut wanted, read.index).await?.reply;
@@ -122,12 +129,21 @@ impl Lookups {
     /// Takes from `wanted` what fits into one reply.
     async fn read_part(&self, session: &str, wanted: &mut Vec<Index>, seen: Index) -> Option<Read> {
         let targets = wanted.split_off(wanted.len().saturating_sub(Lookup::MAX_TARGETS));
-        let body = Body::read(Lookup::of(targets));
+        let lookup = Lookup::of(targets);
+        let body = if self.people.version.is_at_least(FULL_MESSAGES) {
+            Body::read(FullLookup::from(lookup))
+        } else {
+            Body::read(lookup)
+        };
         let reply =
             self.people.call(Request { session: Some(session.to_owned()), seen, ..Request::new(body) }).await;
-        let Ok(Answer::Read(QueryReply::Lookup(mut found))) = reply.answer else { return None };
+        let mut found = match reply.answer {
+            Ok(Answer::Read(QueryReply::FullLookup(found))) => *found,
+            Ok(Answer::Read(QueryReply::Lookup(found))) => (*found).into(),
+            _ => return None,
+        };
         wanted.append(&mut found.rest);
-        Some(Read { reply: *found, index: reply.index, time: reply.time, is_shared: false })
+        Some(Read { reply: found, index: reply.index, time: reply.time, is_shared: false })
     }
 }
 

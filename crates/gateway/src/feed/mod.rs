@@ -20,6 +20,7 @@ mod lookups;
 mod pace;
 pub mod people;
 pub(crate) mod position;
+pub(crate) mod version;
 
 use self::arrivals::Arrivals;
 pub(crate) use self::arrivals::Turn;

@@ -8,14 +8,14 @@ use std::time::Duration;
 
 use futures::FutureExt;
 use papo_client::{
-    Answered, Ask, Client, ClientSettings, Event, Handle, RequestId, Service, SessionId, SessionOptions,
-    StartError, Timing,
+    Answer, Answered, Ask, Client, ClientSettings, Event, Handle, RequestId, RequestOutcome, Service,
+    SessionId, SessionOptions, StartError, Timing,
 };
 use papo_core::clock::{Lamport, WallTime};
 use papo_service::Metrics;
 use papo_transport::ZmqContext;
 use papo_wire::reply::{Failure, Reason, Reply};
-use papo_wire::request::Request;
+use papo_wire::request::{Body, Request};
 use prometheus_client::metrics::gauge::Gauge;
 use tokio::runtime;
 use tokio::sync::oneshot;
@@ -23,6 +23,7 @@ use tokio::sync::oneshot;
 use super::backlog::Backlog;
 use super::distribution::{Backlogs, Distribution};
 use super::handover::{self, WebThread};
+use super::version::KnownVersion;
 use crate::memory::{Held, Lease};
 
 /// Long intervals, since there are many sessions. The next message of a topic, or its tip, reveals missed messages earlier.
@@ -44,6 +45,7 @@ pub struct People {
     web: WebThread,
     present: Backlogs,
     connected: Gauge,
+    pub(crate) version: KnownVersion,
 }
 
 /// The session of one connection.
@@ -69,10 +71,21 @@ impl People {
         let too_slow = metrics.counter("too_slow", "People disconnected because they read too slowly");
         let (present, web) = (Backlogs::default(), WebThread::start(runtime));
         let mut distribution = Distribution::new(Arc::clone(&present), too_slow, web.clone());
-        let client =
-            Client::start_with(context, chat, move |session, event| distribution.deliver(session, event))?;
+        let version = KnownVersion::default();
+        let heard = version.clone();
+        let client = Client::start_with(context, chat, move |session, event| {
+            if let Event::Answered(Answered { outcome, .. }) = &event {
+                match outcome {
+                    RequestOutcome::Stored(answer) => heard.note_answer(answer),
+                    RequestOutcome::Refused(failure)
+                    | RequestOutcome::Unknown(failure)
+                    | RequestOutcome::Failed(failure) => heard.note_failure(failure),
+                }
+            }
+            distribution.deliver(session, event);
+        })?;
         let client = client.map_waker(|waker| handover::deferred(waker, runtime));
-        Ok(Self { client, web, present, connected })
+        Ok(Self { client, web, present, connected, version })
     }
 
     /// Opens a session. With `progress` it also reports its positions.
@@ -100,8 +113,25 @@ impl People {
     /// Sends a request with its own credentials, without a login. It is retried through an election, and takes effect once.
     pub fn call(&self, request: Request) -> impl Future<Output = Reply> + use<> {
         let (service, web, (sender, reply)) = (request.service(), self.web.clone(), oneshot::channel());
-        self.client.call(request, CALL, move |reply| web.run(|| drop(sender.send(reply))));
+        let version = self.version.clone();
+        self.client.call(request, CALL, move |reply| {
+            match &reply.answer {
+                Ok(answer) => version.note_answer(answer),
+                Err(failure) => version.note_failure(failure),
+            }
+            web.run(|| drop(sender.send(reply)));
+        });
         reply_to(service, reply)
+    }
+
+    /// Whether the cluster has reached this version. Once it has, that takes no request.
+    pub(crate) async fn has_version(&self, version: u32, bearer: Option<&str>) -> Result<bool, Failure> {
+        if self.version.is_at_least(version) {
+            return Ok(true);
+        }
+        let reply = self.call(Request { session: bearer.map(str::to_owned), ..Request::new(Body::Features) });
+        let answer = reply.await.answer?;
+        Ok(matches!(answer, Answer::Features(features) if features.cluster_version >= version))
     }
 }
 

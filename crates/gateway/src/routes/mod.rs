@@ -15,6 +15,7 @@
 
 mod api;
 mod credentials;
+mod full_reads;
 mod guard;
 mod hooks;
 mod language;

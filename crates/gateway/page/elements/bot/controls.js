@@ -1,6 +1,6 @@
 /** The buttons and menus under a bot's message. */
 import { button, h, icon } from '../../dom.js';
-import { blocksOf } from '../../logic/bots/controls.js';
+import { blocksOf, controlsOf } from '../../logic/bots/controls.js';
 import { choose } from '../../parts/dialog.js';
 import { openMenu } from '../../parts/menu.js';
 import { row } from '../../parts/row.js';
@@ -9,7 +9,7 @@ import { t } from '../../settings.js';
 /** @typedef {import('../../logic/client.js').Client} Client */
 /** @typedef {import('../../logic/bots/controls.js').Control} Control */
 /** @typedef {import('../../logic/bots/interactions.js').Source} Source */
-/** What a row shows of controls. `look` changes when they must be drawn again. @typedef {{set?: import('../../logic/bots/controls.js').ControlSet, thread?: number, look?: string}} ControlDetails */
+/** What a row shows of controls. `look` changes when they must be drawn again. @typedef {{set?: import('../../logic/entry.js').Details, thread?: number, look?: string}} ControlDetails */
 
 /**
  * Adds the details to a row of a conversation or a thread.
@@ -18,7 +18,7 @@ import { t } from '../../settings.js';
  */
 export function withControls(shown, client, { conversation, thread }) {
   if (shown.type !== 'message' && shown.type !== 'ephemeral') return shown;
-  const set = shown.type === 'message' ? client.controls.of(shown.entry) : shown.message;
+  const set = shown.type === 'message' ? controlsOf(client, shown.entry) : shown.message;
   return { ...shown, set, thread, look: set && `${client.interactions.version} ${conversation.isArchived}` };
 }
 

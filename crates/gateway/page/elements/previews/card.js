@@ -1,12 +1,12 @@
 /** What a linked page says about itself. It is plain text, and loads nothing. */
-import { h, iconButton, keep } from '../../dom.js';
-import { hasLink, hostOf } from '../../logic/previews/links.js';
+import { h, iconButton } from '../../dom.js';
+import { hostOf } from '../../logic/previews/links.js';
 import { confirm } from '../../parts/dialog.js';
 import { t } from '../../settings.js';
-import { View } from '../view.js';
 
 /** @typedef {import('../../logic/client.js').Client} Client */
 /** @typedef {import('../../logic/entry.js').Entry} Entry */
+/** What a row shows of a preview. @typedef {{preview?: Entry['preview'], mayRemovePreview?: boolean}} PreviewDetails */
 
 const texts = t.previews;
 
@@ -21,40 +21,21 @@ export function drawCard({ address, title, description }, close) {
     close);
 }
 
-/** The card under a message. It arrives after its row, and the timeline keeps the reader's place when a row grows by itself. */
-class MessageCard extends View {
-  #entry;
-
-  /** @param {Client} client @param {Entry} entry */
-  constructor(client, entry) {
-    super();
-    this.client = client;
-    this.#entry = entry;
-    this.ariaLive = 'off';
-  }
-
-  render() {
-    const { client } = this;
-    const entry = this.#entry;
-    const preview = client.linkPreviews.of(entry.index);
-    if (!preview) return [];
-    const mayRemove = client.may(client.store.get(entry.id), 'delete', entry);
-    return [drawCard(preview, mayRemove && iconButton('close', texts.remove, () => this.#remove(), { name: 'remove-preview', tabIndex: -1 }))];
-  }
-
-  /** @returns {Promise<void>} */
-  async #remove() {
-    // The button is gone when the dialog returns the focus.
-    this.closest('article')?.focus({ preventScroll: true });
-    if (await confirm({ title: `${texts.remove}?`, text: texts.removeText, action: texts.remove })) this.client.linkPreviews.remove(this.#entry);
-  }
+/** @param {Client} client @param {Entry} entry @returns {PreviewDetails} */
+export function previewOf(client, entry) {
+  const isLeaving = entry.changes?.some(({ request }) => request.service === 'remove_preview' || request.service === 'edit');
+  const preview = isLeaving ? undefined : client.lateDetails.of(entry).preview;
+  return { preview, mayRemovePreview: !!preview && client.may(client.store.get(entry.id), 'delete', entry) };
 }
 
-customElements.define('papo-link-card', MessageCard);
-
-/** @param {Entry} entry @param {Client} client @returns {HTMLElement | false} */
-export function drawLinkPreview(entry, client) {
-  if (!hasLink(entry.tree)) return false;
-  client.linkPreviews.note(entry);
-  return keep(`preview ${entry.index}`, new MessageCard(client, entry));
+/** The card under a message. @param {{entry: Entry} & PreviewDetails} row @param {Client} client @returns {HTMLElement | false} */
+export function drawLinkPreview({ entry, preview, mayRemovePreview }, client) {
+  if (!preview) return false;
+  const remove = async (/** @type {Event} */ { currentTarget }) => {
+    // The button is gone when the dialog returns the focus.
+    /** @type {Element} */ (currentTarget).closest('article')?.focus({ preventScroll: true });
+    if (await confirm({ title: `${texts.remove}?`, text: texts.removeText, action: texts.remove })) client.linkPreviews.remove(entry);
+  };
+  const close = !!mayRemovePreview && iconButton('close', texts.remove, remove, { name: 'remove-preview', tabIndex: -1 });
+  return h('div', { class: 'message-preview', 'aria-live': 'off' }, drawCard(preview, close));
 }

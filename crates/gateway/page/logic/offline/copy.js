@@ -24,8 +24,8 @@ const LONG_GAP = 60_000;
 const TIME_STEP = 60_000;
 /** How often the table is compared with what it should hold, in milliseconds. */
 const SWEEP_PAUSE = 30_000;
-/** The records that change a message, but take none of its text or files away. */
-const HARMLESS = ['react', 'pin', 'add_preview', 'remove_preview'];
+/** The records that change a message, but take nothing away that must be erased. */
+const HARMLESS = ['react', 'pin', 'add_preview'];
 
 /**
  * The newest messages of recent conversations, kept on the device so that the page opens without a network.

@@ -21,11 +21,11 @@ use super::{files, warnings};
 use crate::admission::body::decoding;
 use crate::admission::visit::{Visit, Visitor};
 use crate::feed::people::People;
-use crate::routes::Web;
 use crate::routes::credentials::{bearer, owner, prove, succeeded};
 use crate::routes::login::second_factor;
 use crate::routes::previews::messages::Pending;
 use crate::routes::refused::Refused;
+use crate::routes::{Web, full_reads};
 
 const IDEMPOTENCY_KEY: &str = "idempotency-key";
 pub(in crate::routes) const LOGIN: &str = "login";
@@ -46,7 +46,7 @@ pub(in crate::routes) fn offered(name: &str) -> Option<Service> {
 pub(super) fn successor(service: Service) -> Option<Service> {
     match service.as_str() {
         "audit" => offered("audit_trail"),
-        _ => None,
+        _ => full_reads::successor(service),
     }
 }
 
@@ -85,7 +85,8 @@ pub(super) async fn answer(
             Some(successor) => {
                 // Parsed again, because the keys may be far larger than the body, and the question can wait for seconds.
                 drop(data?);
-                let is_offered = Box::pin(chat_offers(&web.people, successor.as_str(), bearer)).await?;
+                let is_offered =
+                    Box::pin(web.people.has_version(successor.since_version(), Some(bearer))).await?;
                 Attempt::new(
                     if is_offered { successor } else { service },
                     self::data(headers, body)?,

@@ -133,7 +133,11 @@ fn document() -> Value {
 
 fn call(service: Service) -> Value {
     let newest = successor(service).unwrap_or(service);
-    let request = request(newest);
+    let mut request = request(newest);
+    // A successor is described by how it differs.
+    if newest != service {
+        request["description"] = schema::request(service)["description"].take();
+    }
     let description = request["description"].as_str().unwrap_or_default();
     let mut reply = schema::read_reply(newest).map_or_else(|| reference("schemas", "Done"), with_warnings);
     // The gateway adds the address to every answer that names a message by its link.

@@ -13,6 +13,7 @@ use super::presence::Presence;
 use super::rendering::{Rendering, Style};
 use super::shortening::Shortening;
 use crate::feed::Found;
+use crate::routes::full_reads;
 
 /// The bytes that a session keeps for each channel that it follows, if half of them have had a message lately.
 const CHANNEL: usize = 180;
@@ -96,12 +97,16 @@ impl Relay {
     }
 
     /// Decides what to do with an event of the session.
-    pub(super) fn filter(&mut self, event: Event, found: &Found) -> Filtered {
+    pub(super) fn filter(&mut self, mut event: Event, found: &Found) -> Filtered {
         if let Some(counts) = &mut self.counts {
             counts.hear(&event, found);
         }
-        match &event {
-            Event::Answered(answered) => drop(self.markers.remove(&answered.request)),
+        match &mut event {
+            Event::Answered(answered) => {
+                self.markers.remove(&answered.request);
+                // The page has asked under the released name.
+                answered.service = full_reads::predecessor(answered.service).unwrap_or(answered.service);
+            }
             Event::Following { .. } => self.channels += 1,
             Event::Unfollowed { .. } => self.channels = self.channels.saturating_sub(1),
             _ => {}

@@ -4,7 +4,10 @@
 
 use std::collections::HashMap;
 
-use papo_client::query::{MessagePage, PresentMessage, Query, QueryReply};
+use papo_client::query::{
+    FullMessage, FullMessages, ListPageOf, LookupReplyOf, MessagePageOf, PresentMessage, Query, QueryReply,
+    SearchPageOf,
+};
 use papo_client::{Answer, Answered, Ask, HistoryPage, Operation, Record, RequestId, RequestOutcome};
 use papo_core::log::Index;
 use papo_wire::limits::MESSAGE_BYTES;
@@ -27,7 +30,9 @@ impl Shortening {
     /// Notes a request of the page.
     pub(super) fn asked(&mut self, id: &RequestId, ask: &Ask) {
         let (around, after) = match ask {
-            Ask::Read(Query::Messages(query)) => (query.around, query.after),
+            Ask::Read(Query::Messages(query) | Query::FullMessages(FullMessages { 0: query, .. })) => {
+                (query.around, query.after)
+            }
             Ask::Read(Query::History(query)) => (None, query.after),
             _ => return,
         };
@@ -53,52 +58,68 @@ impl Shortening {
 fn shorten_reply(reply: &mut QueryReply, start: Start) {
     match reply {
         QueryReply::Messages(page) => shorten_messages(page, start),
-        QueryReply::Search(page) => {
-            if let Some(last) = truncate(&mut page.messages, |hit| text_of(&hit.message)) {
-                page.next = Some(last.message.index);
-                page.more = true;
-            }
-        }
+        QueryReply::FullMessages(page) => shorten_messages(page, start),
+        QueryReply::Search(page) => shorten_search(page),
+        QueryReply::FullSearch(page) => shorten_search(page),
         QueryReply::Activity(page) | QueryReply::Threads(page) | QueryReply::SavedMessages(page) => {
-            if let Some(last) = truncate(&mut page.messages, |listed| text_of(&listed.message)) {
-                page.next = Some(last.at);
-                page.more = true;
-            }
+            shorten_list(page);
+        }
+        QueryReply::FullActivity(page)
+        | QueryReply::FullThreads(page)
+        | QueryReply::FullSavedMessages(page) => {
+            shorten_list(page);
         }
         QueryReply::OwnMessages(page) => {
-            if let Some(last) = truncate(&mut page.messages, |own| &own.message) {
+            if let Some(last) = truncate(&mut page.messages, |own| [&own.message, ""]) {
                 page.next = Some(last.index);
             }
         }
-        QueryReply::Lookup(reply) => {
-            let kept = fitting(reply.messages.iter().map(|found| text_of(&found.message)));
-            let rest = reply.messages.split_off(kept);
-            reply.rest.splice(..0, rest.iter().map(|found| found.message.index));
-        }
+        QueryReply::Lookup(reply) => shorten_lookup(reply),
+        QueryReply::FullLookup(reply) => shorten_lookup(reply),
         _ => {}
     }
 }
 
-fn shorten_messages(page: &mut MessagePage, start: Start) {
+fn shorten_search(page: &mut SearchPageOf<impl Message>) {
+    if let Some(last) = truncate(&mut page.messages, |hit| hit.message.texts()) {
+        page.next = Some(last.message.index());
+        page.more = true;
+    }
+}
+
+fn shorten_list(page: &mut ListPageOf<impl Message>) {
+    if let Some(last) = truncate(&mut page.messages, |listed| listed.message.texts()) {
+        page.next = Some(last.at);
+        page.more = true;
+    }
+}
+
+fn shorten_lookup(reply: &mut LookupReplyOf<impl Message>) {
+    let kept = fitting(reply.messages.iter().map(|found| found.message.texts()));
+    let rest = reply.messages.split_off(kept);
+    reply.rest.splice(..0, rest.iter().map(|found| found.message.index()));
+}
+
+fn shorten_messages(page: &mut MessagePageOf<impl Message>, start: Start) {
     let start = page.found.map_or(start, Start::Around);
     let count = page.messages.len();
     let nearest = match start {
         Start::Newest => count,
         Start::Oldest => 0,
-        Start::Around(index) => page.messages.partition_point(|message| message.index < index),
+        Start::Around(index) => page.messages.partition_point(|message| message.index() < index),
     };
     let mut kept: Vec<usize> = (0..count).collect();
     kept.sort_by_key(|place| place.abs_diff(nearest));
-    kept.truncate(fitting(kept.iter().map(|place| text_of(&page.messages[*place]))));
+    kept.truncate(fitting(kept.iter().map(|place| page.messages[*place].texts())));
     let (Some(&first), Some(&last)) = (kept.iter().min(), kept.iter().max()) else { return };
     // Events beyond the last message belong to the next page.
     if last + 1 < count {
-        page.events.retain(|event| event.index < page.messages[last].index);
+        page.events.retain(|event| event.index < page.messages[last].index());
         page.messages.truncate(last + 1);
         page.newer = true;
     }
     if first > 0 {
-        page.events.retain(|event| event.index > page.messages[first].index);
+        page.events.retain(|event| event.index > page.messages[first].index());
         page.messages.drain(..first);
         page.older = true;
     }
@@ -107,7 +128,7 @@ fn shorten_messages(page: &mut MessagePage, start: Start) {
 
 fn shorten_history(page: &mut HistoryPage, start: Start) {
     let count = page.messages.len();
-    let texts = page.messages.iter().map(|it| text_in(&it.record).unwrap_or_default());
+    let texts = page.messages.iter().map(|message| [text_in(&message.record).unwrap_or_default(), ""]);
     if matches!(start, Start::Oldest) {
         let kept = fitting(texts);
         page.messages.truncate(kept);
@@ -119,23 +140,43 @@ fn shorten_history(page: &mut HistoryPage, start: Start) {
 }
 
 /// Keeps the first items that fit. Returns the last of them if there were more.
-fn truncate<T>(items: &mut Vec<T>, text: fn(&T) -> &str) -> Option<&T> {
+fn truncate<T>(items: &mut Vec<T>, texts: fn(&T) -> Texts<'_>) -> Option<&T> {
     let count = items.len();
-    items.truncate(fitting(items.iter().map(text)));
+    items.truncate(fitting(items.iter().map(texts)));
     items.last().filter(|_| items.len() < count)
 }
 
-/// How many of the texts, taken in order, have room for their trees. The first always has.
-fn fitting<'a>(texts: impl Iterator<Item = &'a str> + Clone) -> usize {
+/// How many of the messages, taken in order, have room for their trees. The first always has.
+fn fitting<'a>(texts: impl Iterator<Item = Texts<'a>> + Clone) -> usize {
     // Most lists are no longer than one message may be, and need not be parsed twice.
-    if texts.clone().map(str::len).sum::<usize>() <= MESSAGE_BYTES {
+    if texts.clone().flatten().map(str::len).sum::<usize>() <= MESSAGE_BYTES {
         return texts.count();
     }
-    papo_wire::reply::fitting(texts.map(tree::size))
+    papo_wire::reply::fitting(texts.map(|pair| pair.into_iter().map(tree::size).sum()))
 }
 
-fn text_of(message: &PresentMessage) -> &str {
-    message.message.as_deref().unwrap_or_default()
+/// The text of a message and its caption, each of which gets a tree.
+type Texts<'a> = [&'a str; 2];
+
+/// A message in either of its forms.
+trait Message: AsRef<PresentMessage> {
+    fn texts(&self) -> Texts<'_>;
+
+    fn index(&self) -> Index {
+        self.as_ref().index
+    }
+}
+
+impl Message for PresentMessage {
+    fn texts(&self) -> Texts<'_> {
+        [self.message.as_deref().unwrap_or_default(), ""]
+    }
+}
+
+impl Message for FullMessage {
+    fn texts(&self) -> Texts<'_> {
+        [&self.present.message, &self.details.caption].map(|text| text.as_deref().unwrap_or_default())
+    }
 }
 
 fn text_in(record: &Record) -> Option<&str> {

@@ -52,15 +52,16 @@ use crate::admission::problems::Problem;
 use crate::admission::visit::Visitor;
 use crate::admission::websocket::WebSocket;
 use crate::feed::people::Person;
+use crate::feed::version::FULL_MESSAGES;
 use crate::feed::{Found, Lookahead, Turn, Upcoming};
 use crate::memory::figures::{COPIES, UNSENT, USUAL_STATE};
 use crate::memory::{Admitted, Held, Lease};
-use crate::routes::Web;
 use crate::routes::login::cookie::{Cookies, Proof};
 use crate::routes::login::sessions;
 use crate::routes::previews::drafts;
 use crate::routes::previews::messages::Pending;
 use crate::routes::previews::page::PagePreviews;
+use crate::routes::{Web, full_reads};
 
 /// How long a page may take to send `resume`.
 const FIRST_WORD: Duration = Duration::from_secs(10);
@@ -487,6 +488,12 @@ fn take(web: &Web, bearer: &str, person: &Person, relay: &mut Relay, text: &str)
                 {
                     return Taken::WithLink(id, Box::new(ask), preview);
                 }
+                let ask = match ask {
+                    Ask::Read(query) if web.people.version.is_at_least(FULL_MESSAGES) => {
+                        Ask::Read(full_reads::upgrade(query))
+                    }
+                    other => other,
+                };
                 person.ask(id, ask);
             }
             Taken::Forwarded

@@ -54,11 +54,15 @@ impl Serialize for WithTrees<'_> {
             }
         }
         // Events of messages have their text under `text`. Edits and fetched messages have it under `message`.
-        if let Some(text) = object["text"].as_str().or_else(|| object["message"].as_str()) {
+        let text = object["text"].as_str().or_else(|| object["message"].as_str());
+        // The record of `controls` has a caption too, which no page shows.
+        let caption = object["caption"].as_str().filter(|_| text.is_some());
+        for (key, text) in [("tree", text), ("caption_tree", caption)] {
+            let Some(text) = text else { continue };
             let mentioned = object["mentions"].as_array().into_iter().flatten().filter_map(Value::as_str);
             let mut tree = parse(text, |name| papo_client::mentioned(name, mentioned.clone()));
             self.1.colour(&mut tree);
-            map.serialize_entry("tree", &tree)?;
+            map.serialize_entry(key, &tree)?;
         }
         map.end()
     }

@@ -1,0 +1,32 @@
+//! The cluster version, as far as the gateway has heard it.
+
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU32, Ordering};
+
+use papo_client::{Answer, Failure, Reason};
+
+/// The cluster version from which reads return full messages.
+pub(crate) const FULL_MESSAGES: u32 = 5;
+
+/// The version in the latest answer to `features`, or 0. Clones share it.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct KnownVersion(Arc<AtomicU32>);
+
+impl KnownVersion {
+    pub(crate) fn is_at_least(&self, version: u32) -> bool {
+        self.0.load(Ordering::Relaxed) >= version
+    }
+
+    pub(super) fn note_answer(&self, answer: &Answer) {
+        if let Answer::Features(features) = answer {
+            self.0.store(features.cluster_version, Ordering::Relaxed);
+        }
+    }
+
+    /// A restore can lower the version while the gateway runs.
+    pub(super) fn note_failure(&self, failure: &Failure) {
+        if matches!(failure.reason, Reason::UpgradeUnfinished | Reason::UnknownService) {
+            self.0.store(0, Ordering::Relaxed);
+        }
+    }
+}
