@@ -254,7 +254,7 @@ impl Session {
 
     fn take_page(&mut self, now: Now, seen: Index, index: Index, page: SyncPage) {
         if let Some(account) = &mut self.account
-            && let Some(last) = page.restored.or_else(|| account.stream.fork(&page, self.seen))
+            && let Some(last) = page.restored.or_else(|| account.stream.fork(&page, self.seen, self.time))
         {
             account.stream.rewind(last);
             account.membership = 0;

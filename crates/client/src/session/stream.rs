@@ -113,11 +113,12 @@ impl Stream {
     }
 
     /// Returns the index up to which the history is unchanged, if the page shows that something that was delivered is gone. `end` is the
-    /// highest index that the log is known to have.
-    pub(super) fn fork(&self, page: &SyncPage, end: Index) -> Option<Index> {
+    /// highest index that the log is known to have, and `at` is the time of the answer.
+    pub(super) fn fork(&self, page: &SyncPage, end: Index, at: WallTime) -> Option<Index> {
         let records = || page.messages.iter().map(|message| &message.record);
+        let now = at.plus(Duration::from_millis(1));
         // Imported records keep the times of another system, which may lie in the future.
-        let is_later = |record: &Record, time| record.time > time && !record.may_be_imported();
+        let is_later = |record: &Record, time| record.time > time && record.time <= now;
         let lost = self.delivered.iter().filter(|&(topic, &(index, time))| {
             if let Some(record) = records().find(|record| record.index == index) {
                 return record.time != time;
@@ -129,7 +130,7 @@ impl Stream {
         // Whatever is later than a lost record was written after the restore. The last record before that is the last one known to be
         // unchanged: an index after it may now hold something that no page shows, such as an election.
         let lost_at = lost.map(|(_, (_, time))| *time).min()?;
-        let unchanged = records().take_while(|record| !is_later(record, lost_at));
+        let unchanged = records().take_while(|record| record.time <= lost_at);
         Some(unchanged.last().map_or(self.complete, |record| record.index))
     }
 

@@ -8,6 +8,7 @@ use crate::log::Index;
 pub const PAGE_LOGIN: &str = "page:";
 
 pub(super) const IMPORT: &str = "import-";
+const IMPORT_DIGITS: usize = 32;
 pub(super) const SCHEDULED: &str = "scheduled-";
 
 /// A request id, with what is known about its origin from elsewhere. Any client can choose any text, so the text alone proves nothing.
@@ -16,6 +17,8 @@ pub(super) const SCHEDULED: &str = "scheduled-";
 pub enum IdOf<'a> {
     /// A record that was imported or restored, which takes the operators' key.
     ImportedRecord(&'a str),
+    /// A record of which nothing says whether it was imported. Only the importer's exact form is read, and it proves nothing.
+    UncertainRecord(&'a str),
     /// A message that a servidor has written.
     MessageOfServidor(&'a str),
     /// A request of any client.
@@ -41,6 +44,10 @@ impl Disguise {
             IdOf::ImportedRecord(id) => {
                 let number = id.strip_prefix(IMPORT)?.split('-').next()?;
                 u128::from_str_radix(number, 16).ok().map(Self::Import)
+            }
+            IdOf::UncertainRecord(id) => {
+                let number = id.strip_prefix(IMPORT)?.split('-').next()?;
+                Self::read(IdOf::ImportedRecord(id)).filter(|_| number.len() == IMPORT_DIGITS)
             }
             IdOf::MessageOfServidor(id) => {
                 let number = id.strip_prefix(SCHEDULED)?.split('-').next()?;

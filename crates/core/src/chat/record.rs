@@ -1,6 +1,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::channels::topic::ConversationTopic;
+use super::disguise::{Disguise, IdOf};
 use super::files::{FileInfo, with_links};
 use super::operation::{ConversationRef, Operation};
 use super::views::Change;
@@ -58,14 +59,15 @@ impl Record {
         self.operation.handler().target_entry().into_iter().chain(root)
     }
 
-    /// Whether its request id is of the kind that imports use. Any client could choose such an id too.
+    /// Whether its request id has the form that `papo import` uses. Any client can choose that form, so no result may depend on it.
     pub fn may_be_imported(&self) -> bool {
-        self.request_id.as_ref().is_some_and(|id| id.starts_with("import-"))
+        self.request_id.as_ref().is_some_and(|id| Disguise::read(IdOf::UncertainRecord(id)).is_some())
     }
 
-    /// The number in the request id of an import; `None` for any other request id.
+    /// The number in the request id of a record that is known to be imported, if it has one.
     pub fn import_id(request_id: &str) -> Option<u128> {
-        u128::from_str_radix(request_id.strip_prefix("import-")?.split('-').next()?, 16).ok()
+        let Disguise::Import(id) = Disguise::read(IdOf::ImportedRecord(request_id))? else { return None };
+        Some(id)
     }
 
     /// Names a message for ever: a restore changes its index, but not its time and clock.

@@ -137,7 +137,7 @@ impl ChatState {
             .into_iter()
             .flat_map(|it| &mut it.files)
             .for_each(|file| file.info = None);
-        if !record.may_be_imported() {
+        if !entry.payload.is_imported() {
             record.request_id = None;
         }
         Some((record, provenance))
@@ -154,6 +154,10 @@ impl ChatState {
         }
         // A login that is repeated under its id is answered with the session, so the id is as secret as a password.
         if entry.payload.gives_a_session() {
+            record.request_id = None;
+        }
+        // No key of an export marks the records of the old system, so a client's record must not look like one.
+        if record.may_be_imported() && !entry.payload.is_imported() {
             record.request_id = None;
         }
         let context = self.context_of(entry);

@@ -25,7 +25,7 @@ use super::retention::Retention;
 use super::schedule::Schedule;
 use super::views::Change;
 use crate::clock::{Lamport, WallTime};
-use crate::log::{Bootstrap, Entry, ErasableData, Index, Name, NameKind, NameRef, RequestId};
+use crate::log::{Bootstrap, Entry, ErasableData, Index, Name, NameKind, NameRef, Payload, RequestId};
 
 /// The newest cluster version that this build supports. It cannot apply a log that needs a newer one.
 pub const CLUSTER_VERSION: u32 = 5;
@@ -206,6 +206,16 @@ impl ChatState {
     /// time (and up to an hour more).
     pub fn recall(&self, key: &RequestKey) -> Option<RecordedOutcome> {
         self.dedup_table.recall(*key)
+    }
+
+    /// The outcome of an earlier attempt of a write. From cluster version 5 on, imports have request ids of their own, so that no
+    /// client can use one up.
+    pub(crate) fn recall_attempt(&self, key: RequestKey, payload: &Payload) -> Option<RecordedOutcome> {
+        if self.cluster_version() >= 5 {
+            self.dedup_table.recall_apart(key, payload.is_imported())
+        } else {
+            self.dedup_table.recall(key)
+        }
     }
 
     /// The index from which on every request is remembered.

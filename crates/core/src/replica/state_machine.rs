@@ -89,7 +89,8 @@ impl StateMachine for Chat {
             (user, _) => Some(user.unwrap_or(0)),
         };
         let key = id.map(|id| RequestKey::of_user(id, &request_id));
-        if key.is_some_and(|key| self.state.recall(&key).is_some() || self.in_flight.contains(&key)) {
+        let is_recorded = |key| self.state.recall_attempt(key, &payload).is_some();
+        if key.is_some_and(|key| is_recorded(key) || self.in_flight.contains(&key)) {
             return None;
         }
         let named = author.as_ref().filter(|_| authenticated_user.is_none());

@@ -60,7 +60,9 @@ impl Seed {
     fn of(entry: &Entry) -> Self {
         let (time, clock) = entry.first_written();
         let import = match &entry.request_id {
-            Some(RequestId::Client(id)) if clock.get() == 0 => Record::import_id(id),
+            Some(RequestId::Client(id)) if entry.payload.is_imported() && clock.get() == 0 => {
+                Record::import_id(id)
+            }
             _ => None,
         };
         Self { micros: time.as_micros(), clock: clock.get(), import: import.unwrap_or(0) }

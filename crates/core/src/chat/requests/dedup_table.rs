@@ -76,6 +76,12 @@ impl DedupTable {
         found.find(|recorded| recorded.index >= self.first_remembered)
     }
 
+    /// The same among either the imported records or the other requests.
+    pub(in crate::chat) fn recall_apart(&self, key: RequestKey, is_import: bool) -> Option<RecordedOutcome> {
+        let ring = if is_import { &self.imports } else { &self.requests };
+        ring.find(key).filter(|recorded| recorded.index >= self.first_remembered)
+    }
+
     /// Remembers a request that is not remembered yet.
     pub(in crate::chat) fn remember(&mut self, key: RequestKey, recorded: RecordedOutcome) {
         self.requests.push(key, recorded);

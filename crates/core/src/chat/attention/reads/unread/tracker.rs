@@ -68,6 +68,7 @@ impl UnreadTracker {
             if all.0 { thread.is_none() } else { users.0.iter().any(|user| user.display() == reader) }
         };
         match (&record.operation, record.operation.extensions()) {
+            // Only a servidor knows whether the message was imported, and so counts as read.
             (_, Some(_)) if record.may_be_imported() => Advance::Gap,
             (_, Some(extensions)) => {
                 let mention = is_mention(extensions.reply_to, &extensions.mentions, extensions.mentions_all);
