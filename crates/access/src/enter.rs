@@ -68,7 +68,7 @@ impl Received {
         let Some(password) = self.password.clone() else { return self.enter_without_password(chat, &author) };
         let known = match self.known_password(chat) {
             Some(known) => known,
-            None if chat.has_account(&author) => return Err(Refusal::UserExists.into()),
+            None if chat.is_taken(&author) => return Err(Refusal::UserExists.into()),
             None if self.invitation.is_some() => return Err(Refusal::InvitationUsed.into()),
             None if made.is_some() => return Ok(Step::Order),
             None => return Ok(Step::Hash(password)),
@@ -100,7 +100,7 @@ impl Received {
             Err(Reason::InvitationRequired)
         } else if chat.is_protected(author) {
             Err(Refusal::UserExists.into())
-        } else if sender == Sender::Client && !chat.has_account(author) {
+        } else if sender == Sender::Client && !chat.is_taken(author) {
             Err(Reason::PasswordRequired)
         } else {
             // Only the log knows whether this is a retry of the login that took the name.
@@ -115,7 +115,7 @@ impl Received {
         let single = chat.invitation_grant(self.invitation.as_ref()?.reveal(), &author, now);
         single
             .or_else(|| self.link_grant(chat, now))
-            .filter(|grant| grant.is_named() || !chat.has_account(&author))
+            .filter(|grant| grant.is_named() || !chat.is_taken(&author))
     }
 
     /// Returns what the request's invitation allows, if it is an open link. Administrators make links, so these end when

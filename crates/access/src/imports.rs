@@ -88,7 +88,7 @@ mod tests {
             known,
             ..Request::new(body)
         };
-        Received(Request::decode(&request.encode()).expect("it is a request"))
+        Received::from(Request::decode(&request.encode()).expect("it is a request"))
     }
 
     #[test]

@@ -26,11 +26,17 @@ pub use serve::{Checked, Moment, Step};
 
 use std::ops::{Deref, DerefMut};
 
-use papo_wire::request::Request;
+use papo_wire::request::{Request, RequestExtras};
 
 /// A request that a servidor has received, and has not answered yet.
 #[derive(Debug)]
-pub struct Received(pub Request);
+pub struct Received(pub Request, pub RequestExtras);
+
+impl From<Request> for Received {
+    fn from(request: Request) -> Self {
+        Self(request, RequestExtras::default())
+    }
+}
 
 impl Deref for Received {
     type Target = Request;

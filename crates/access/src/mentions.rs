@@ -1,8 +1,10 @@
 //! Whom a text calls.
 
+use std::collections::BTreeSet;
+
 use papo_core::chat::operation::{ConversationRef, Uncalled};
 use papo_core::chat::{ChatState, ConversationId, Operation, Record, Refusal};
-use papo_core::log::{Index, Name, NameKind};
+use papo_core::log::{Entry, Index, Name, NameKind, NameRef};
 use papo_markup::{Crowd, MAX_MENTIONS};
 use papo_wire::names;
 
@@ -132,6 +134,42 @@ pub(crate) fn recall_mentions(operation: &mut Operation, target: &Record) {
     }
 }
 
+/// Tells [`find_mentions`] which handles an edited message has called that are renamed or removed by now.
+///
+/// Their names are erased. So the edit keeps them if it keeps a word after an `@` that no other mention of the message explains.
+pub(crate) fn recall_former_handles(
+    chat: &ChatState,
+    author: &Name,
+    operation: &mut Operation,
+    target: &Entry,
+) {
+    let Some(message) = target.payload.operation() else { return };
+    let mentions = message.extensions().into_iter().flat_map(|extensions| &extensions.mentions.0);
+    let ids = mentions.filter_map(|name| if let NameRef::ById(id) = name { Some(*id) } else { None });
+    let (former, others): (Vec<_>, Vec<_>) =
+        ids.partition(|name| chat.channel_of_former_handle(*name).is_some());
+    // Servidores of 0.4.0 would take such a mention for that of a person.
+    if former.is_empty() || chat.cluster_version() < 5 {
+        return;
+    }
+    let Some((text, readers)) = Readers::of(chat, Some(author), operation) else { return };
+    let is_explained = |meant: &Meant| match meant {
+        Meant::User(name) | Meant::Handle(name) => others.contains(name),
+        Meant::Crowd(..) | Meant::Ambiguous(_) => true,
+    };
+    let unexplained = |text: &str| {
+        let (_, words) =
+            papo_markup::all_mentions(text, |spelling| readers.find(spelling).filter(is_explained));
+        words.iter().map(|word| word.to_lowercase()).collect::<BTreeSet<_>>()
+    };
+    let before = message.text().and_then(|text| text.as_str()).unwrap_or_default();
+    if let Operation::EditMessage(edit) = operation
+        && !unexplained(before).is_disjoint(&unexplained(&text))
+    {
+        edit.mentions.0.extend(former.into_iter().map(NameRef::ById));
+    }
+}
+
 /// Refuses a `mention` of somebody whom the text of its message does not name.
 pub(crate) fn require_named(
     chat: &ChatState,
@@ -187,6 +225,8 @@ pub fn find_mentions(
     let mut users: Vec<_> = named.take(MAX_MENTIONS).collect();
     let members = crowd(Crowd::Here).into_iter().flat_map(|channel| chat.members(channel));
     let earlier = if let Operation::EditMessage(edit) = &*operation { &edit.mentions.0[..] } else { &[] };
+    let former_handles: Vec<_> =
+        earlier.iter().filter(|name| matches!(name, NameRef::ById(_))).cloned().collect();
     let earlier: Vec<_> =
         earlier.iter().filter_map(|user| chat.id_of(NameKind::User, user.name()?)).collect();
     let is_here = |user: &Index| if earlier.is_empty() { is_online(*user) } else { earlier.contains(user) };
@@ -197,7 +237,8 @@ pub fn find_mentions(
     let is_crowded = was_crowded || users.len() + here.len() > MAX_MENTIONS;
     users.extend(here.into_iter().filter(|_| !is_crowded));
     if let Some((_, mentions, all)) = operation.handler_mut().mentions_mut() {
-        mentions.0 = users.into_iter().map(|user| chat.account_name(user).into()).collect();
+        let names = users.into_iter().map(|user| chat.account_name(user).into());
+        mentions.0 = names.chain(former_handles).take(MAX_MENTIONS).collect();
         all.0 = is_crowded || crowd(Crowd::All).is_some();
     }
 }

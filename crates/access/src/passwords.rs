@@ -1,6 +1,6 @@
 //! Enforces the chat's rules for passwords.
 
-use papo_core::chat::{ChatState, Operation, PAGE_LOGIN, Refusal, SessionKind, check_new_password};
+use papo_core::chat::{ChatState, Disguise, IdOf, Operation, Refusal, SessionKind, check_new_password};
 use papo_core::log::NameKind;
 use papo_wire::reply::Reason;
 use papo_wire::request::Body;
@@ -13,8 +13,10 @@ impl Received {
     }
 
     pub(crate) fn is_from_page(&self, chat: &ChatState) -> bool {
-        self.session_kind(chat) != SessionKind::Program
-            || self.request_id.as_ref().is_some_and(|id| id.starts_with(PAGE_LOGIN))
+        let disguise = self.request_id.as_deref().and_then(|id| Disguise::read(IdOf::Request(id)));
+        self.1.from_page
+            || disguise == Some(Disguise::PageLogin)
+            || self.session_kind(chat) != SessionKind::Program
     }
 
     /// Whether the request needs a reasonable new password, and the present one.

@@ -8,11 +8,11 @@ use papo_core::chat::{
     CHUNK_BYTES, ChatState, Operation, Outcome, Password, Refusal, RequestKey, SessionClaims, SessionKind,
 };
 use papo_core::clock::WallTime;
-use papo_core::log::{Entry, Index, Name, NameKind, RequestId, Salt};
+use papo_core::log::{Entry, Index, MessageExtras, Name, NameKind, Payload, RequestId, Salt};
 use papo_core::replica::{Answer as Verdict, ClientRequest, WriteRequest};
 use papo_wire::Secret;
 use papo_wire::reply::{Answer, Features, Reason};
-use papo_wire::request::{Body, Sender};
+use papo_wire::request::{Body, Request, Sender};
 
 use crate::mentions::uncalled;
 use crate::{EarlierImport, IsOnline, Prelude, Received, find_mentions};
@@ -112,26 +112,11 @@ impl Received {
             _ if self.body.operation().is_some_and(Operation::is_upload) => false,
             // Only the log decides whether the name is free.
             Body::Write(Operation::Login(_)) => self.takes_free_name(),
-            Body::Write(Operation::SetPassword(_) | Operation::SingleSignOn(_) | Operation::SsoEmail(_)) => {
-                false
-            }
-            Body::Write(Operation::SsoClaims(_) | Operation::AcceptInvitation(_) | Operation::SetUp(_)) => {
-                false
-            }
-            // They need a password or a code, or an address that may be newer than the applied state.
-            Body::Write(Operation::ConfirmEmail(_)) => false,
-            _ if self.asks_for_mail() => false,
-            _ if self.concerns_identity() => false,
-            // They may need a code.
-            Body::Write(
-                Operation::EnableSecondFactor(_)
-                | Operation::DisableSecondFactor(_)
-                | Operation::DropPassword(_),
-            ) => false,
             Body::Write(Operation::CreateToken(_) | Operation::CreateReadToken(_)) => {
                 now.is_some_and(|now| self.prove(chat, now).is_ok())
                     && self.user_with_second_factor(chat).is_none()
             }
+            Body::Write(ref operation) if !operation.policy().fast_path => false,
             // A servidor that lags behind may not know of the first password yet.
             Body::Import { .. } if self.access.sender == Sender::OpenClient => false,
             Body::Import { .. } | Body::Restore(_) if self.import_step(chat) != Ok(Step::Order) => false,
@@ -162,7 +147,14 @@ impl Received {
             operation.handler_mut().use_random(salt);
             operation.handler_mut().use_state(chat);
         }
-        let payload = self.body.payload()?;
+        let mut extras = MessageExtras::default();
+        extras.no_preview = self.1.no_preview;
+        let payload = match self.body.payload()? {
+            Payload::Chat(operation) if operation.written_text().is_some() => {
+                Payload::message(operation, extras, chat.cluster_version())
+            }
+            payload => payload,
+        };
         let (author, authenticated_user) = (self.author.clone(), self.authenticated_user);
         Some(WriteRequest { author, authenticated_user, request_id, payload, lamport: self.clock, salt })
     }
@@ -294,12 +286,14 @@ impl Received {
     /// Returns why the write is refused.
     pub fn authorize(&mut self, chat: &ChatState, entry: Option<&Entry>) -> Result<(), Refusal> {
         let author = self.author();
-        let Body::Write(operation) = &mut self.body else { return Ok(()) };
+        let Self(Request { body: Body::Write(operation), .. }, extras) = self else { return Ok(()) };
         let target = operation.handler().entry_to_authorize(chat);
-        let record = entry.filter(|entry| Some(entry.index) == target).and_then(|entry| chat.target(entry));
-        let record = record.ok_or(Refusal::NoSuchMessage)?;
+        let entry = entry.filter(|entry| Some(entry.index) == target).ok_or(Refusal::NoSuchMessage)?;
+        let record = chat.target(entry).ok_or(Refusal::NoSuchMessage)?;
         operation.handler_mut().authorize(chat, &author, &record)?;
+        extras.no_preview |= chat.keeps_link_without_preview(operation, &record);
         crate::mentions::recall_mentions(operation, &record);
+        crate::mentions::recall_former_handles(chat, &author, operation, entry);
         crate::mentions::require_named(chat, &author, operation, &record)
     }
 

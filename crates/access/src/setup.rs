@@ -36,6 +36,6 @@ impl Received {
     /// Whether a login has a setup link that still works, for a name that is taken.
     pub(crate) fn sets_up_taken_name(&self, chat: &ChatState, at: &Moment) -> bool {
         let link = self.invitation.as_ref().map(|code| chat.check_setup_link(code.reveal(), at.now));
-        matches!(link, Some(Ok(_))) && chat.has_account(&self.author())
+        matches!(link, Some(Ok(_))) && chat.is_taken(&self.author())
     }
 }

@@ -23,21 +23,7 @@ impl Received {
     /// Refuses what would let the holder of a token stay in after it is revoked.
     pub(crate) fn limit_token(&self) -> Result<(), Reason> {
         let outlasts = match &self.body {
-            Body::Write(operation) => {
-                matches!(
-                    operation,
-                    Operation::SetPassword(_)
-                        | Operation::DropPassword(_)
-                        | Operation::CreateToken(_)
-                        | Operation::CreateReadToken(_)
-                        | Operation::SetUp(_)
-                        | Operation::RequestEmail(_)
-                        | Operation::ConfirmEmail(_)
-                        | Operation::Subscribe(_)
-                        | Operation::EnableSecondFactor(_)
-                        | Operation::DisableSecondFactor(_)
-                )
-            }
+            Body::Write(operation) => !operation.policy().for_tokens,
             Body::Invitation { user: Some(user), .. } => user.key == self.author().key,
             _ => false,
         };

@@ -9,7 +9,7 @@ use std::time::Duration;
 use papo_transport::{Lookup, Net, OpenError, Resolver, Waker, ZmqContext, ZmqNet};
 use papo_wire::Secret;
 use papo_wire::reply::Reply;
-use papo_wire::request::Request;
+use papo_wire::request::{Request, RequestExtras};
 use thiserror::Error;
 
 use crate::driver::{Command, Driver, OnEvent};
@@ -141,7 +141,19 @@ impl Handle {
     /// Sends a request under the given id, for instance to retry one that ended as [`crate::RequestOutcome::Unknown`]. It
     /// fails after `patience`, or after the session's deadline if that is `None`.
     pub fn ask_as(&self, session: SessionId, request: RequestId, ask: Ask, patience: Option<Duration>) {
-        self.order(Command::Ask { session, request, ask, patience });
+        self.ask_with_extras(session, request, ask, RequestExtras::default(), patience);
+    }
+
+    /// The same with further keys.
+    pub fn ask_with_extras(
+        &self,
+        session: SessionId,
+        request: RequestId,
+        ask: Ask,
+        extras: RequestExtras,
+        patience: Option<Duration>,
+    ) {
+        self.order(Command::Ask { session, request, ask, extras, patience });
     }
 
     /// Like [`Ask::SetPassword`], but also proves the present password, as a chat that guards passwords demands.
@@ -151,16 +163,22 @@ impl Handle {
 
     /// Sends a request with its own credentials, outside of any session. It is retried under one id for `patience`, except if it is
     /// rate-limited. `on_reply` runs on the client's thread, and must not block.
-    pub fn call(
+    pub fn call(&self, request: Request, patience: Duration, on_reply: impl FnOnce(Reply) + Send + 'static) {
+        self.call_with_extras(request, RequestExtras::default(), patience, on_reply);
+    }
+
+    /// The same with further keys.
+    pub fn call_with_extras(
         &self,
         mut request: Request,
+        extras: RequestExtras,
         patience: Duration,
         on_reply: impl FnOnce(Reply) + Send + 'static,
     ) {
         if request.request_id.is_none() && request.service().is_write() {
             request.request_id = Some(RequestId::random().to_string());
         }
-        self.order(Command::Call { request, patience, on_reply: OnReply(Box::new(on_reply)) });
+        self.order(Command::Call { request, extras, patience, on_reply: OnReply(Box::new(on_reply)) });
     }
 
     /// Closes a session. No more events arrive for it.

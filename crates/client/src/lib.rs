@@ -56,7 +56,7 @@ pub use papo_core::chat::{
     operation, query,
 };
 pub use papo_wire::reply::{Answer, Failure, Features, HistoryPage, Reason};
-pub use papo_wire::request::PageRange;
+pub use papo_wire::request::{PageRange, RequestExtras};
 pub use papo_wire::{Secret, Service};
 pub use saved::Saved;
 pub use session::SessionOptions;

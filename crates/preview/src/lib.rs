@@ -6,7 +6,6 @@
 mod document;
 mod fetch;
 mod guard;
-mod link;
 mod tags;
 #[cfg(test)]
 mod tests;
@@ -14,4 +13,4 @@ mod tests;
 pub use document::{Document, Summary};
 pub use fetch::{Fetcher, NoPreview};
 pub use guard::{Guard, Host};
-pub use link::first_link;
+pub use papo_core::chat::first_link;

@@ -3,6 +3,7 @@
 use std::path::Path;
 use std::sync::{Arc, Mutex};
 
+use papo_access::Received;
 use papo_core::chat::{Operation, Refusal};
 use papo_core::log::Entry;
 use papo_service::{Activity, EntryAdvice, advise_on_entries};
@@ -26,8 +27,12 @@ pub(crate) fn decoding<T>(decode: impl FnOnce() -> T) -> Option<T> {
 }
 
 /// Decodes a request, and returns `None` if that panics.
-pub(crate) fn decode_request(payload: &[u8]) -> Option<Result<Request, BadRequest>> {
-    decoding(|| Request::decode(payload).inspect(|request| strike("decode", request.service().as_str())))
+pub(crate) fn decode_request(payload: &[u8]) -> Option<Result<Received, BadRequest>> {
+    decoding(|| {
+        let (request, extras) = Request::decode_with_extras(payload)?;
+        strike("decode", request.service().as_str());
+        Ok(Received(request, extras))
+    })
 }
 
 /// Runs a stage of a request, and turns its panic into [`BUG`]. `work` may change the request, but nothing that others share.

@@ -251,7 +251,7 @@ impl<B> ClientRequests<B> {
             return Some(self.reply(now, replica, origin, Err(Failure::new(None, BUG)), None));
         };
         let mut request = match decoded {
-            Ok(request) => Received(request),
+            Ok(request) => request,
             Err(bad) => {
                 return match decoding(|| papo_wire::series::decode(payload)).flatten() {
                     Some(requests) => self.order_series(now, replica, origin, &dispatch, &requests),

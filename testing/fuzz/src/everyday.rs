@@ -12,8 +12,9 @@ use crate::apps::{checked, write};
 use crate::chat::USERS;
 use crate::samples::name;
 
-pub(crate) const SERVICES: [&str; 12] = [
+pub(crate) const SERVICES: [&str; 13] = [
     "handle",
+    "free_handle",
     "schedule",
     "unschedule",
     "return_scheduled",
@@ -44,6 +45,12 @@ pub(crate) fn act(
         "handle" => {
             let keys =
                 json!({"channel": channel, "handle": random.choice(HANDLES), "remove": random.u8(..4) == 0});
+            write_as_anybody(chat, service, &keys);
+        }
+        "free_handle" if chat.state.cluster_version() < 5 => {}
+        "free_handle" => {
+            let keys = json!({"channel": channel, "handle": random.choice(HANDLES)});
+            write_as_anybody(chat, "handle", &keys);
             write_as_anybody(chat, service, &keys);
         }
         "schedule" | "unschedule" | "return_scheduled" => {
@@ -125,9 +132,12 @@ fn send_or_return(chat: &mut MemoryChat, random: &mut fastrand::Rng) {
     let Some(read) = chat.state.due_messages(chat.time) else { return };
     for due in read.run(&chat.tables) {
         let author = chat.state.account_name(due.author());
-        let id = due.request_id(Salt(random.u128(..).to_le_bytes()));
+        let salt = Salt(random.u128(..).to_le_bytes());
         let message = if random.bool() { due.message(&chat.state) } else { Err(Refusal::Archived) };
-        if let Err(refusal) = message.and_then(|it| chat.append(Some(&author), true, Some(id), it.into())) {
+        let attempt = message.map(|message| due.attempt(&chat.state, message, salt));
+        if let Err(refusal) =
+            attempt.and_then(|(id, payload)| chat.append(Some(&author), true, Some(id), payload))
+        {
             chat.append(None, false, None, due.returned(refusal).into()).expect("it is never refused");
         }
     }

@@ -6,7 +6,7 @@ use papo_core::chat::operation::{ConversationRef, MarkAsRead, Mentions, Mentions
 use papo_core::chat::query::UnreadMessage;
 use papo_core::chat::views::{Change, EVERYBODY};
 use papo_core::chat::{ChatState, ConversationId, NotifyLevel, Operation, Timeline, ViewUpdate};
-use papo_core::log::{Entry, Index, NameRef, Payload};
+use papo_core::log::{Entry, Index, NameRef};
 
 /// A conversation, and one of its threads.
 pub type Place = (Timeline, Option<Index>);
@@ -99,7 +99,7 @@ impl Marks {
                 _ => {}
             }
         }
-        let Payload::Chat(operation) = &entry.payload else { return };
+        let Some(operation) = entry.payload.native_operation() else { return };
         match operation {
             Operation::CreateGroup(_) => _ = self.groups.insert(at),
             _ if chat.cluster_version() < 3 => {}

@@ -9,7 +9,9 @@ use papo_core::chat::{
     Operation, Refusal, Reservation, RestoreStep, Signal, SweptAccount, SweptBlock, Timeline,
 };
 use papo_core::clock::{Lamport, WallTime};
-use papo_core::log::{Bootstrap, ClusterId, Entry, Index, Name, NameRef, Payload, RequestId, Salt};
+use papo_core::log::{
+    Bootstrap, ClusterId, Entry, Index, MessageExtras, Name, NameRef, Payload, RequestId, Salt,
+};
 use papo_core::replica::WriteRequest;
 use papo_core::voters::{DiskId, ServerId, Voter};
 use serde_json::{Value, json};
@@ -58,7 +60,7 @@ fn own_keys(service: &str, bot: &str, text: &str) -> Value {
         "acknowledge" => json!({"interaction": 2}),
         "expire_interactions" | "heard" => json!({"upto": 2}),
         "listen" => json!({"keep_position": true}),
-        "handle" => json!({"handle": "equipe"}),
+        "handle" | "free_handle" => json!({"handle": "equipe"}),
         "schedule" => json!({"dst": null, "at": "2025-11-10T12:00:00.000000Z", "files": [FILE]}),
         "return_scheduled" => json!({"writer": 7, "refusal": Refusal::Archived}),
         "add_preview" => {
@@ -530,6 +532,17 @@ fn everyday(first: Index) -> impl Iterator<Item = (Option<Name>, RequestId, Payl
     )
 }
 
+/// Returns a message without a preview, and one that sends a scheduled message.
+fn with_extras(version: u32) -> [(Option<Name>, RequestId, Payload); 2] {
+    [("sem-previa", None), ("agendada", Some(2))].map(|(id, scheduled)| {
+        let mut extras = MessageExtras::default();
+        extras.no_preview = scheduled.is_none();
+        extras.scheduled = scheduled;
+        let message = operation_at(1, "publish", "Geral", "dora", "https://example.org/");
+        (Some(name("dora")), RequestId::Client(id.to_owned()), Payload::message(message, extras, version))
+    })
+}
+
 /// Returns every possible request: from operators, from users, and for users imported from another system.
 pub fn write_requests(version: u32) -> Vec<WriteRequest> {
     let operator = |payload| (None, RequestId::Operator("pedido-1".to_owned()), payload);
@@ -650,6 +663,9 @@ pub fn write_requests(version: u32) -> Vec<WriteRequest> {
     if version >= 4 {
         all.extend(with_bot((system(version).len() + all.len() + 1) as Index));
         all.extend(everyday((system(version).len() + all.len() + 1) as Index));
+    }
+    if version >= 5 {
+        all.extend(with_extras(version));
     }
     last.reverse();
     let write_request = |((author, request_id, payload), number): ((Option<Name>, _, _), u8)| WriteRequest {

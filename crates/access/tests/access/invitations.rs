@@ -59,7 +59,8 @@ fn only_the_invited_person_learns_what_has_taken_the_name_since() {
     for kind in KINDS {
         let chat = &mut chat();
         let invitation = invite(chat).expect("the name is free");
-        take_name(chat, kind);
+        // Release 0.4.0 allowed this, and so does a race.
+        chat.must("ana", kind, json!({"channel": "geral", "name": "suporte", "handle": "suporte"}));
         assert_eq!(log_in(chat, &invitation), REFUSED, "{kind}");
         let other = signed_for(chat, "bia");
         assert_eq!(log_in(chat, &other), Err(Refusal::InvitationUsed.into()), "{kind}");

@@ -11,7 +11,7 @@ use serde_json::json;
 
 fn request(user: &str, operation: Operation, registration: Registration) -> Received {
     let access = Access { sender: Sender::Client, registration, is_gateway: false };
-    Received(Request { author: Some(name(user)), access, ..Request::new(Body::Write(operation)) })
+    Received::from(Request { author: Some(name(user)), access, ..Request::new(Body::Write(operation)) })
 }
 
 /// Registers with a password that is nobody's. Returns the last step.

@@ -1,6 +1,8 @@
 //! Tests what a servidor decides about a request from the state of the chat.
 
+mod extras;
 mod guests;
+mod holders;
 mod invitations;
 mod links;
 mod media;

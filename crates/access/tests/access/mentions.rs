@@ -33,7 +33,8 @@ fn send(chat: &MemoryChat, mut keys: Value, text: &str, online: &[&str]) -> Valu
     let service = if keys["dst"].is_null() { "publish" } else { "message" };
     let mut operation = Operation::read(service, keys).expect("its keys").expect("an operation");
     check::operation(&mut operation, Origin::Here).expect("it is valid");
-    let mut request = Received(Request { author: Some(name("Ana")), ..Request::new(Body::Write(operation)) });
+    let mut request =
+        Received::from(Request { author: Some(name("Ana")), ..Request::new(Body::Write(operation)) });
     let is_online = |user| online.contains(&&*chat.state.account_name(user).display);
     let write = request.write_request(&chat.state, &RequestId::Client("1".into()), Salt([1; 16]), &is_online);
     let fields = json!(write.expect("a write").payload.operation().expect("a message").fields());
@@ -110,7 +111,7 @@ fn an_edited_here_goes_on_calling_those_who_went_offline() {
     for (text, called) in [("@here!", json!(["eva"])), ("@Tom", json!(["Tom Baker"])), ("nobody", json!([]))]
     {
         let edit = Body::Write(EditMessage::new(target, text.into()).into());
-        let mut request = Received(Request { author: Some(name("Ana")), ..Request::new(edit) });
+        let mut request = Received::from(Request { author: Some(name("Ana")), ..Request::new(edit) });
         request.authorize(&chat.state, chat.tables.log.last()).expect("it is hers");
         let write =
             request.write_request(&chat.state, &RequestId::Client("1".into()), Salt([1; 16]), &|user| {

@@ -94,6 +94,7 @@ fn each_kind_of_account_may_request_what_the_table_says() {
 
     let (mut chat, values) = team();
     add_the_rest(&mut chat);
+    chat.must("olga", "handle", json!({"channel": "cofre", "handle": "tesouraria"}));
     chat.invite("dora", true);
     let [dora, gil, mara, olga, ana] =
         ["dora", "gil", "mara", "olga", "ana"].map(|user| session(&chat, user));

@@ -4,7 +4,7 @@ use papo_access::{Checked, Moment, Received, Step};
 use papo_core::chat::Outcome;
 use papo_core::chat::query::{Asker, Plan};
 use papo_core::chat::search::NoIndex;
-use papo_core::chat::views::{List, Rows, Tables, was_accepted};
+use papo_core::chat::views::{List, Rows, Tables, present_with_mentions, was_accepted};
 use papo_core::log::{RequestId, Salt};
 use papo_core::replica::{Answer as Verdict, ClientRequest, WriteRequest};
 use papo_fuzz::MemoryChat;
@@ -46,8 +46,8 @@ pub(crate) fn send(
 ) -> Result<Value, Reason> {
     let payload =
         rmp_serde::to_vec(&Value::from_iter([("service", service.into()), ("data", keys)])).unwrap();
-    let mut request =
-        Received(Request { access, ..Request::decode(&payload).map_err(|_| Reason::BadRequest)? });
+    let (request, extras) = Request::decode_with_extras(&payload).map_err(|_| Reason::BadRequest)?;
+    let mut request = Received(Request { access, ..request }, extras);
     if request.lacks_key(&chat.state) {
         return Err(papo_core::chat::Refusal::Denied.into());
     }
@@ -84,7 +84,10 @@ pub(crate) fn send(
                 }
                 step @ (Step::Order | Step::LookUp(_) | Step::FindImport(_)) => {
                     if let Step::LookUp(index) = step {
-                        let entry = chat.tables.entry(index).filter(|it| was_accepted(&chat.tables, it));
+                        let mut entry = chat.tables.entry(index).filter(|it| was_accepted(&chat.tables, it));
+                        if let Some(entry) = &mut entry {
+                            present_with_mentions(&chat.tables, entry);
+                        }
                         request.authorize(&chat.state, entry.as_ref())?;
                     }
                     break request.write_request(&chat.state, &id, salt, &|_| false).unwrap();

@@ -47,7 +47,7 @@ fn a_retry_gets_its_first_answer_after_its_target_is_gone() {
     let index = chat.append(Some(&name("bia")), true, Some(id.clone()), authorized.expect("it is hers"));
     chat.must("ana", "delete_channel", json!({"channel": "geral"}));
 
-    let mut retry = Received(Request { author: Some(name("bia")), ..Request::new(Body::Write(edit)) });
+    let mut retry = Received::from(Request { author: Some(name("bia")), ..Request::new(Body::Write(edit)) });
     retry.authenticated_user = chat.user("bia");
     assert_eq!(retry.authorize(&chat.state, chat.tables.entry(said).as_ref()), Err(Refusal::NoSuchMessage));
     let first = Answer::Written { outcome: Outcome::Done, index: index.expect("it was edited") };
@@ -62,7 +62,8 @@ fn a_retry_gets_its_first_answer_after_its_target_is_gone() {
 fn a_target_beyond_the_log_is_no_message() {
     let moment = Moment { now: TIME, random: 0, checked: None };
     for (seen, reason) in [(5, Refusal::NoSuchMessage.into()), (6, Reason::Ahead)] {
-        let request = Received(Request { seen, ..Request::new(Body::Write(DeleteMessage::new(99).into())) });
+        let request =
+            Received::from(Request { seen, ..Request::new(Body::Write(DeleteMessage::new(99).into())) });
         assert_eq!(request.told(&chat().state, &moment, Answer::BeyondLog { last: 5 }), Err(reason));
     }
 }
@@ -84,13 +85,13 @@ fn a_restore_without_a_key_removes_no_text() {
         let target = chat.append(Some(&name("bia")), false, None, restored).expect("it is restored");
         for removal in [DeleteMessage::new(target).into(), EditMessage::new(target, Text::from("olá")).into()]
         {
-            let mut request = Received(Request::new(Body::Restore(step(removal))));
+            let mut request = Received::from(Request::new(Body::Restore(step(removal))));
             request.access.sender = Sender::OpenClient;
             assert_eq!(request.lacks_key(&chat.state), needs_key, "{request:?}");
         }
     }
     let age = Operation::read("retention", json!({"days": 1})).expect("its keys").expect("an operation");
-    let mut request = Received(Request::new(Body::Restore(step(age))));
+    let mut request = Received::from(Request::new(Body::Restore(step(age))));
     request.access.sender = Sender::OpenClient;
     assert!(request.lacks_key(&chat.state), "an age would erase what is here");
     let revocation = papo_core::chat::operation::RevokeToken { id: 1 }.into();

@@ -21,7 +21,7 @@ fn chat(version: u32) -> ChatState {
 #[test]
 fn a_client_without_a_session_learns_which_operations_the_log_accepts() {
     for version in 1..=CLUSTER_VERSION {
-        let mut request = Received(Request::new(Body::Features));
+        let mut request = Received::from(Request::new(Body::Features));
         request.access.sender = Sender::Client;
         let step = request.step(&chat(version), &MOMENT);
         let Ok(Step::Answer(Answer::Features(features))) = step else { panic!("{step:?}") };
@@ -38,7 +38,7 @@ fn a_client_without_a_session_learns_which_operations_the_log_accepts() {
 
 #[test]
 fn a_write_that_needs_a_newer_version_is_not_retried_unless_the_servidor_is_starting() {
-    let request = Received(Request::new(Body::Write(operation("publish", "geral", "bia", "oi"))));
+    let request = Received::from(Request::new(Body::Write(operation("publish", "geral", "bia", "oi"))));
     let reason = |chat| {
         request.told(&chat, &MOMENT, replica::Answer::UnsupportedByCluster).expect_err("it is refused")
     };

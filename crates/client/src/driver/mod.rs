@@ -22,7 +22,7 @@ use papo_transport::{Frames, Net, OpenError, Resolver, SocketId, TargetId};
 use papo_wire::Secret;
 use papo_wire::publication::Publication;
 use papo_wire::reply::Reply;
-use papo_wire::request::Request;
+use papo_wire::request::{Request, RequestExtras};
 
 use self::agenda::Agenda;
 use self::brokers::Brokers;
@@ -50,9 +50,25 @@ pub(crate) type OnEvent = Box<dyn FnMut(SessionId, Event) -> bool + Send>;
 #[allow(clippy::large_enum_variant, reason = "nearly all commands are of the largest kind")]
 pub(crate) enum Command {
     Open(SessionId, Box<Session>),
-    Ask { session: SessionId, request: RequestId, ask: Ask, patience: Option<Duration> },
-    ChangePassword { session: SessionId, request: RequestId, present: Secret, new: Secret },
-    Call { request: Request, patience: Duration, on_reply: OnReply },
+    Ask {
+        session: SessionId,
+        request: RequestId,
+        ask: Ask,
+        extras: RequestExtras,
+        patience: Option<Duration>,
+    },
+    ChangePassword {
+        session: SessionId,
+        request: RequestId,
+        present: Secret,
+        new: Secret,
+    },
+    Call {
+        request: Request,
+        extras: RequestExtras,
+        patience: Duration,
+        on_reply: OnReply,
+    },
     Close(SessionId),
     Stop,
 }
@@ -232,17 +248,19 @@ impl<N: Net> Driver<N> {
                     let attached = AttachedSession { session, way: id.0 as usize };
                     self.sessions.insert(id, attached);
                 }
-                Ok(Command::Ask { session, request, ask, patience }) => {
+                Ok(Command::Ask { session, request, ask, extras, patience }) => {
                     let now = self.now();
-                    self.with(session, |session| session.ask(now, request, ask, patience))?;
+                    self.with(session, |session| {
+                        session.ask_with_extras(now, request, ask, extras, patience);
+                    })?;
                 }
                 Ok(Command::ChangePassword { session, request, present, new }) => {
                     let now = self.now();
                     self.with(session, |session| session.change_password(now, request, present, new))?;
                 }
-                Ok(Command::Call { request, patience, on_reply }) => {
+                Ok(Command::Call { request, extras, patience, on_reply }) => {
                     let now = self.now();
-                    self.stateless.add(now, request, patience, on_reply);
+                    self.stateless.add(now, request, extras, patience, on_reply);
                 }
                 Ok(Command::Close(id)) => {
                     self.with(id, Session::leave_all)?;

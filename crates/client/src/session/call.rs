@@ -9,7 +9,7 @@ use papo_core::clock::Instant;
 use papo_core::log::{Index, Name};
 use papo_wire::Secret;
 use papo_wire::reply::{Failure, Reason};
-use papo_wire::request::{Body, Request};
+use papo_wire::request::{Body, Request, RequestExtras};
 
 use crate::{RequestId, RequestOutcome, Saved};
 
@@ -74,6 +74,7 @@ pub(super) struct Call<P = Purpose> {
     pub(super) purpose: P,
     /// The encoded fields. Every attempt sends the same ones, except for `seen`.
     pub(super) request: Request,
+    pub(super) extras: RequestExtras,
     /// The index of its record, if that has arrived before the answer.
     pub(super) stored_at: Option<Index>,
     /// The number of attempts. At most the last one was not sent.
@@ -100,10 +101,16 @@ impl Call {
 }
 
 impl<P> Call<P> {
-    pub(super) fn new(purpose: P, request: Request, deadline: Option<Instant>) -> Self {
+    pub(super) fn new(
+        purpose: P,
+        request: Request,
+        extras: RequestExtras,
+        deadline: Option<Instant>,
+    ) -> Self {
         Self {
             purpose,
             request,
+            extras,
             stored_at: None,
             attempts: 0,
             unanswered: 0,

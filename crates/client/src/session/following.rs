@@ -11,7 +11,7 @@ use papo_core::log::{Index, Name};
 use papo_wire::Service;
 use papo_wire::limits::PAGE_ITEMS;
 use papo_wire::reply::{Answer, Failure, Reason, SyncPage};
-use papo_wire::request::Body;
+use papo_wire::request::{Body, RequestExtras};
 
 use super::call::{CallId, Purpose};
 use super::stream::Stream;
@@ -139,7 +139,13 @@ impl Session {
         let Some(account) = &mut self.account else { return };
         if self.time >= account.renewed.plus(RENEWAL) {
             account.renewed = self.time;
-            self.open(now, Purpose::Renewal, Body::Write(Login::default().into()), None);
+            self.open(
+                now,
+                Purpose::Renewal,
+                Body::Write(Login::default().into()),
+                RequestExtras::default(),
+                None,
+            );
         }
     }
 
@@ -217,7 +223,8 @@ impl Session {
         let Some(account) = &self.account else { return };
         let (since, at) = (account.stream.complete(), account.stream.complete_at());
         self.pulse.syncing();
-        let call = self.open(now, Purpose::Sync, Body::sync(since, at, PAGE_ITEMS), None);
+        let call =
+            self.open(now, Purpose::Sync, Body::sync(since, at, PAGE_ITEMS), RequestExtras::default(), None);
         self.account.as_mut().expect("looked at above").sync = Some(call);
     }
 

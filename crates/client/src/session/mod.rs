@@ -32,7 +32,7 @@ use papo_core::clock::{Instant, Lamport, Now, WallTime};
 use papo_core::log::{Index, Name};
 use papo_wire::publication::Tip;
 use papo_wire::reply::{Answer, Failure, Reason, Reply};
-use papo_wire::request::{Body, Request};
+use papo_wire::request::{Body, Request, RequestExtras};
 use papo_wire::{Secret, Service, names};
 pub(crate) use stateless::{Attempt, OnReply, StatelessCalls};
 
@@ -115,6 +115,7 @@ struct Waiting {
     request: RequestId,
     effect: Effect,
     body: Body,
+    extras: RequestExtras,
     deadline: Instant,
 }
 
@@ -171,12 +172,24 @@ impl Session {
     /// Sends a request. An [`Event::Answered`] with its id follows, at the latest after `patience`, or after the
     /// session's deadline if that is `None`.
     pub fn ask(&mut self, now: Now, request: RequestId, ask: Ask, patience: Option<Duration>) {
-        self.ask_with(now, request, ask, None, patience);
+        self.ask_with_extras(now, request, ask, RequestExtras::default(), patience);
+    }
+
+    /// The same with further keys.
+    pub fn ask_with_extras(
+        &mut self,
+        now: Now,
+        request: RequestId,
+        ask: Ask,
+        extras: RequestExtras,
+        patience: Option<Duration>,
+    ) {
+        self.ask_with(now, request, ask, extras, None, patience);
     }
 
     /// Like [`Ask::SetPassword`], but also proves the present password.
     pub fn change_password(&mut self, now: Now, request: RequestId, present: Secret, new: Secret) {
-        self.ask_with(now, request, Ask::SetPassword(new), Some(present), None);
+        self.ask_with(now, request, Ask::SetPassword(new), RequestExtras::default(), Some(present), None);
     }
 
     fn ask_with(
@@ -184,6 +197,7 @@ impl Session {
         now: Now,
         request: RequestId,
         ask: Ask,
+        extras: RequestExtras,
         password: Option<Secret>,
         patience: Option<Duration>,
     ) {
@@ -201,10 +215,10 @@ impl Session {
         };
         let deadline = now.instant + patience.unwrap_or(self.options.timing.deadline);
         if service.is_write() {
-            self.waiting.push_back(Waiting { request, effect, body, deadline });
+            self.waiting.push_back(Waiting { request, effect, body, extras, deadline });
             self.write_next(now);
         } else {
-            self.open(now, Purpose::Asked(request, effect), body, Some(deadline));
+            self.open(now, Purpose::Asked(request, effect), body, extras, Some(deadline));
         }
     }
 
@@ -444,11 +458,12 @@ impl Session {
 
     fn write_next(&mut self, now: Now) {
         while self.writing.is_none() {
-            let Some(Waiting { request, effect, body, deadline }) = self.waiting.pop_front() else {
+            let Some(Waiting { request, effect, body, extras, deadline }) = self.waiting.pop_front() else {
                 return self.waiting.shrink_to_fit();
             };
             self.own.insert(request.clone());
-            self.writing = Some(self.open(now, Purpose::Asked(request, effect), body, Some(deadline)));
+            self.writing =
+                Some(self.open(now, Purpose::Asked(request, effect), body, extras, Some(deadline)));
         }
     }
 
@@ -479,7 +494,14 @@ impl Session {
         }
     }
 
-    fn open(&mut self, now: Now, purpose: Purpose, body: Body, deadline: Option<Instant>) -> CallId {
+    fn open(
+        &mut self,
+        now: Now,
+        purpose: Purpose,
+        body: Body,
+        extras: RequestExtras,
+        deadline: Option<Instant>,
+    ) -> CallId {
         self.clock = self.clock.tick();
         let account = self.account.as_ref();
         let mut request = Request {
@@ -508,7 +530,7 @@ impl Session {
                 request.seen = self.seen.max(saved.as_ref().map_or(0, |saved| saved.seen));
             }
         }
-        let id = self.calls.add(Call::new(purpose, request, deadline));
+        let id = self.calls.add(Call::new(purpose, request, extras, deadline));
         self.send(now, id);
         id
     }
@@ -516,7 +538,7 @@ impl Session {
     fn send(&mut self, now: Now, id: CallId) {
         let call = self.calls.get_mut(id).expect("only calls in flight are sent");
         let attempt = call.attempt(now.instant, self.options.timing.retry);
-        let payload = call.request.encode();
+        let payload = call.request.encode_with(call.extras);
         self.pulse.asked(now.instant);
         self.out.push_back(Output::Send { call: id, attempt, payload });
     }

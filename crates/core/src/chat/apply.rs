@@ -1,14 +1,14 @@
 use super::accounts::roles::OPERATOR;
+use super::ending::Ending;
 use super::operation::{ApplyContext, Field, Operation, Requester};
 use super::outcome::{Outcome, Refusal};
 use super::record::{Delivery, Timeline, ViewUpdate};
 use super::requests::dedup_table::RecordedOutcome;
 use super::requests::fingerprint::{ContentHash, RequestKey};
-use super::schedule::sending::scheduled_in;
 use super::state::ChatState;
 use super::views::Change;
 use super::{ConversationId, digest};
-use crate::log::{Entry, ErasableData, Index, NameKind, NameRef, Payload};
+use crate::log::{Entry, ErasableData, Index, MessageExtras, NameKind, NameRef, Payload};
 
 /// The result of applying one entry.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -86,7 +86,7 @@ impl ChatState {
                 .payload
                 .operation()
                 .is_some_and(|it| it.is_upload() || it.handler().is_erased_if_refused())
-                || scheduled_in(entry).is_some();
+                || entry.extras().scheduled.is_some();
             return ApplyResult { outcome, retry_of: Some(index), is_discarded, ..result };
         }
         let context = self.context_of(entry);
@@ -113,7 +113,7 @@ impl ChatState {
                 self.changes.clear();
                 self.erasures.clear();
                 let is_erased = operation.is_some_and(|operation| operation.handler().is_erased_if_refused())
-                    || scheduled_in(entry).is_some();
+                    || entry.extras().scheduled.is_some();
                 // Deleting an archived channel would not find what it has refused.
                 let is_discarded = is_erased
                     || matches!(
@@ -182,12 +182,11 @@ impl ChatState {
             Payload::RemoveDesiredMember { name } => self.cluster.remove_desired_member(name)?,
             Payload::SessionKey(key) => {
                 self.set_session_key(key);
-                self.end_named_invitations();
-                for user in self.subscribers().collect::<Vec<_>>() {
-                    self.end_subscriptions(user, None);
-                }
+                self.end(Ending::SessionKey);
             }
-            Payload::Chat(operation) | Payload::Imported { operation, .. } => {
+            Payload::Chat(operation)
+            | Payload::Message { operation, .. }
+            | Payload::Imported { operation, .. } => {
                 let is_deleted = self.user_names().is_deleted(context.author);
                 if is_deleted || !context.is_authenticated && self.needs_proof(operation, context.author) {
                     return Err(Refusal::NotAuthenticated);
@@ -208,9 +207,13 @@ impl ChatState {
                     return Err(Refusal::Denied);
                 }
                 self.require_allowance(operation, context)?;
-                match scheduled_in(entry) {
+                let MessageExtras { scheduled, no_preview } = entry.extras();
+                match scheduled {
                     Some(scheduled) => self.send_scheduled(scheduled, operation, context)?,
                     None => operation.handler().apply(self, context)?,
+                }
+                if no_preview {
+                    self.decline_preview_of(operation, entry.index);
                 }
             }
             Payload::Restore(step) => self.restore(step, context)?,

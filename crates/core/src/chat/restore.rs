@@ -64,28 +64,6 @@ pub struct Provenance {
     pub binding: bool,
 }
 
-const fn stays_out_of_backups(operation: &Operation) -> bool {
-    operation.is_upload()
-        || matches!(
-            operation,
-            Operation::AuditNote(_)
-                | Operation::NoteInvitation(_)
-                | Operation::RecordArchive(_)
-                | Operation::RetireArchive(_)
-                | Operation::RunCommand(_)
-                | Operation::Press(_)
-                | Operation::Acknowledge(_)
-                | Operation::ExpireInteractions(_)
-                | Operation::Heard(_)
-                | Operation::SkipBacklog(_)
-                | Operation::ReturnScheduled(_)
-                | Operation::MailInvitation(_)
-                | Operation::TestMail(_)
-                | Operation::RequestEmail(_)
-                | Operation::NoteMail(_)
-        )
-}
-
 impl ChatState {
     /// Returns an accepted operation as it is exported; `None` for those of deleted channels, and for uploads. A backup
     /// takes a file with its message.
@@ -93,7 +71,7 @@ impl ChatState {
     /// The deletion itself is exported, because earlier pages of the same export may hold the channel. So is a batch whose
     /// markers are all gone: an import must see that the chat has had it.
     pub fn exported(&self, entry: &Entry) -> Option<(Record, Provenance)> {
-        let entry = &mut entry.clone();
+        let entry = &mut self.for_backup(entry)?;
         let index = entry.index;
         if let Operation::ScheduleMessage(scheduled) = entry.payload.operation_mut()? {
             self.prepare_scheduled_for_backup(entry.author.id(index), index, scheduled);
@@ -101,7 +79,6 @@ impl ChatState {
         let is_gone = |channel: &NameRef| self.channel_names().is_deleted(channel.id(index));
         match entry.payload.operation_mut()? {
             Operation::DeleteChannel(_) => {}
-            operation if stays_out_of_backups(operation) => return None,
             Operation::CreateInvitationLink(link) => {
                 let gone =
                     link.guest_of.iter_mut().flat_map(|channels| channels.extract_if(.., |it| is_gone(it)));
@@ -127,7 +104,7 @@ impl ChatState {
     /// Returns what is left of an accepted operation that is not [exported](ChatState::exported) because its channel is deleted:
     /// who did what, without any text. An import that brings the channel back learns from it what followed its backup.
     pub fn remnant(&self, entry: &Entry) -> Option<(Record, Provenance)> {
-        entry.payload.operation().filter(|it| !stays_out_of_backups(it))?;
+        let entry = &self.for_backup(entry)?;
         let (mut record, provenance) = self.with_provenance(entry)?;
         // The disks may not have erased them yet.
         record.operation.texts().into_iter().for_each(|text| *text = Text::Erased([0; 16]));
@@ -143,8 +120,20 @@ impl ChatState {
         Some((record, provenance))
     }
 
+    /// Returns a copy of the entry with the operation that a backup holds for it, if any.
+    fn for_backup(&self, entry: &Entry) -> Option<Entry> {
+        let operation = entry.payload.operation().filter(|operation| operation.policy().in_backups)?;
+        let mut copy = entry.clone();
+        if let Operation::FreeHandle(free) = operation {
+            copy.payload = Payload::Chat(free.for_backup(self)?.into());
+        }
+        Some(copy)
+    }
+
     fn with_provenance(&self, entry: &Entry) -> Option<(Record, Provenance)> {
-        let (index, mut record) = (entry.index, self.record(entry)?);
+        let index = entry.index;
+        // A backup keeps the mentions of former handles, which its ids tell apart.
+        let mut record = self.record_with(entry, entry.payload.operation()?.clone());
         record.files_mut().for_each(|file| file.url = None);
         if let (Operation::SetRetention(exported), Some(Operation::SetRetention(logged))) =
             (&mut record.operation, entry.payload.operation())

@@ -164,20 +164,28 @@ impl ChatState {
     /// Returns the operation in an entry, with names; `None` if there is none. Only a
     /// [`ViewUpdate`](super::ViewUpdate) shows that it was accepted.
     pub fn record(&self, entry: &Entry) -> Option<Record> {
+        let mut operation = entry.payload.operation()?.clone();
+        if let Some((_, mentions, _)) = operation.handler_mut().mentions_mut() {
+            self.update_former_handles(mentions);
+        }
+        Some(self.record_with(entry, operation))
+    }
+
+    /// Returns the record of an entry, given its operation with ids.
+    pub(super) fn record_with(&self, entry: &Entry, mut operation: Operation) -> Record {
         let (time, clock) = entry.first_written();
         let request_id = match &entry.request_id {
             Some(RequestId::Client(id)) => Some(id.clone()),
             _ => None,
         };
         let from = self.user_names().display(entry.author.id(entry.index)).to_owned();
-        let mut operation = entry.payload.operation()?.clone();
         self.put_names(&mut operation, entry.index);
         if let Some(extensions) = operation.extensions_mut() {
             self.describe_files(entry.index, &mut extensions.files);
         } else if let Operation::SetRetention(setting) = &mut operation {
             setting.replaced = false;
         }
-        Some(Record { index: entry.index, time, clock, from, operation, request_id })
+        Record { index: entry.index, time, clock, from, operation, request_id }
     }
 
     /// Gives the operation of the entry `index` names instead of ids. In a request, which holds names

@@ -1,9 +1,9 @@
 use papo_replica::log::{Control, Header, LogEntry};
 use serde::{Deserialize, Serialize};
 
-use super::{Blob, EntryPlaintexts, Epoch, Index, NameRef, Payload, Position, Text};
+use super::{Blob, EntryPlaintexts, Epoch, Index, MessageExtras, NameRef, Payload, Position, Text};
 use crate::chat::operation::{Field, UploadChunk};
-use crate::chat::{HistoryDigest, Operation, RestoreStep, digest};
+use crate::chat::{Disguise, HistoryDigest, IdOf, Operation, RestoreStep, digest};
 use crate::clock::{Lamport, WallTime};
 
 /// One entry of the replicated log. Every replica applies the same entries in the same order.
@@ -95,6 +95,20 @@ impl Entry {
             Payload::Imported { time, clock, .. }
             | Payload::Restore(RestoreStep::Record { time, clock, .. }) => (time, clock),
             _ => (self.time, self.lamport),
+        }
+    }
+
+    /// The extras of its message or edit.
+    pub fn extras(&self) -> MessageExtras {
+        match (&self.payload, &self.request_id) {
+            (Payload::Message { extras, .. }, _) => *extras,
+            (Payload::Chat(operation), Some(RequestId::Operator(id)))
+                if operation.text().is_some()
+                    && let Some(Disguise::Scheduled(entry)) = Disguise::read(IdOf::MessageOfServidor(id)) =>
+            {
+                MessageExtras { scheduled: Some(entry), ..MessageExtras::default() }
+            }
+            _ => MessageExtras::default(),
         }
     }
 

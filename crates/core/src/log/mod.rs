@@ -5,12 +5,14 @@
 
 mod blob;
 mod entry;
+mod extras;
 mod name;
 mod payload;
 mod text;
 
 pub use blob::Blob;
 pub use entry::{Entry, ErasableData, RequestId};
+pub use extras::MessageExtras;
 pub use name::{Name, NameKind, NameRef};
 pub use papo_replica::log::{Bootstrap, ClusterId, Epoch, Index, Position, Vote};
 pub use payload::{EntryPlaintexts, Payload};

@@ -1,7 +1,7 @@
 use papo_replica::log::Control;
 use serde::{Deserialize, Serialize};
 
-use super::{Bootstrap, Index, SaltedPlaintext};
+use super::{Bootstrap, Index, MessageExtras, SaltedPlaintext};
 use crate::chat::{Expiry, FileUpkeep, ForkStep, Operation, RestoreStep};
 use crate::clock::{Lamport, WallTime};
 use crate::voters::{DiskId, ServerId, ServerName, Voter};
@@ -60,13 +60,38 @@ pub enum Payload {
     Fork(ForkStep),
     /// See [`Control::ReplaceVoters`].
     ReplaceVoters(Vec<Voter>),
+    /// A message or an edit that has extras. Without any, it is a [`Payload::Chat`].
+    Message {
+        /// The message or the edit, as it is published.
+        operation: Operation,
+        /// What the log knows besides.
+        extras: MessageExtras,
+    },
 }
 
 impl Payload {
+    /// The payload of a message or an edit. It lacks the extras while the cluster could not read them.
+    pub fn message(operation: Operation, extras: MessageExtras, cluster_version: u32) -> Self {
+        if extras == MessageExtras::default() || cluster_version < MessageExtras::SINCE_VERSION {
+            Self::Chat(operation)
+        } else {
+            Self::Message { operation, extras }
+        }
+    }
+
+    /// The operation, if it was first written in this chat.
+    pub const fn native_operation(&self) -> Option<&Operation> {
+        match self {
+            Self::Chat(operation) | Self::Message { operation, .. } => Some(operation),
+            _ => None,
+        }
+    }
+
     /// The chat operation, if the payload holds one.
     pub fn operation(&self) -> Option<&Operation> {
         match self {
             Self::Chat(operation)
+            | Self::Message { operation, .. }
             | Self::Imported { operation, .. }
             | Self::Restore(RestoreStep::Record { operation, .. }) => Some(operation),
             Self::Fork(ForkStep::MoveToDisks(operation)) => Some(operation),
@@ -77,6 +102,7 @@ impl Payload {
     pub(crate) fn operation_mut(&mut self) -> Option<&mut Operation> {
         match self {
             Self::Chat(operation)
+            | Self::Message { operation, .. }
             | Self::Imported { operation, .. }
             | Self::Restore(RestoreStep::Record { operation, .. }) => Some(operation),
             Self::Fork(ForkStep::MoveToDisks(operation)) => Some(operation),
@@ -118,6 +144,7 @@ impl Payload {
                 | Self::RemoveDesiredMember { .. }
                 | Self::SessionKey(_)
                 | Self::Chat(_)
+                | Self::Message { .. }
                 | Self::Imported { .. }
                 | Self::Restore(_)
                 | Self::Purge { .. }
@@ -131,6 +158,7 @@ impl Payload {
     /// an older build could not even read it.
     pub fn required_version(&self) -> u32 {
         let own = match self {
+            Self::Message { .. } => MessageExtras::SINCE_VERSION,
             Self::Expire(expiry) if expiry.account.is_some() => 3,
             Self::Fork(_) | Self::ReplaceVoters(_) => 3,
             Self::Restore(_) | Self::Purge { .. } | Self::Files(_) | Self::Expire(_) => 2,

@@ -3,7 +3,6 @@
 
 use std::time::Duration;
 
-use papo_access::Received;
 use papo_core::chat::operation::Requester;
 use papo_core::clock::Now;
 use papo_core::log::RequestId;
@@ -87,7 +86,7 @@ impl<B> ClientRequests<B> {
         let token = self.token();
         let fallback = RequestId::Broker { incarnation: 0, counter: 0 };
         let deadline = now.instant + PATIENCE;
-        self.pending.insert(token, Pending::new(origin, Received(request), fallback, deadline));
+        self.pending.insert(token, Pending::new(origin, request, fallback, deadline));
         self.readable(now, replica, token)
     }
 }

@@ -62,8 +62,8 @@ impl<B> ClientRequests<B> {
         find_mentions(replica.chat(), Some(&author), &mut message, &|user| {
             self.live.is_online(user, now.instant)
         });
-        let id = due.request_id((self.salts)());
-        let token = self.submit_under(now, replica, id, Some(due.author()), message.into());
+        let (id, payload) = due.attempt(replica.chat(), message, (self.salts)());
+        let token = self.submit_under(now, replica, id, Some(due.author()), payload);
         self.sending.writes.insert(token, Some(due));
     }
 

@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use papo_access::{Received, Step};
+use papo_access::Step;
 use papo_core::chat::{Operation, Outcome};
 use papo_core::clock::Now;
 use papo_core::log::{Index, RequestId};
@@ -74,7 +74,7 @@ impl<B> ClientRequests<B> {
         dispatch: &Dispatch,
         payload: &[u8],
     ) -> Option<(Service, WriteRequest)> {
-        let (chat, mut request) = (replica.chat(), Received(decode_request(payload)?.ok()?));
+        let (chat, mut request) = (replica.chat(), decode_request(payload)?.ok()?);
         request.access.sender = sender_of(dispatch.trust);
         let id = RequestId::Client(request.request_id.clone()?);
         let service = request.service();

@@ -4,7 +4,7 @@ use papo_core::chat::{Operation, Reservation, RestoreStep};
 use papo_core::log::{Index, Name, NameKind};
 use serde::Deserialize;
 
-use super::{BadRequest, Body, Flaw, Request};
+use super::{BadRequest, Body, Flaw, Request, RequestExtras};
 use crate::check::{self, Origin};
 use crate::codec::{BadMessage, Opened, Stamps};
 use crate::limits::{Limits, PASSWORD_BYTES, SESSION_BYTES};
@@ -19,8 +19,17 @@ impl Request {
     /// # Errors
     /// Returns what is wrong with the payload, and the requested service if that can be read.
     pub fn decode(payload: &[u8]) -> Result<Self, BadRequest> {
+        Self::decode_with_extras(payload).map(|(request, _)| request)
+    }
+
+    /// Decodes a client's payload, with the keys that this struct has no field for.
+    ///
+    /// # Errors
+    /// See [`Request::decode`].
+    pub fn decode_with_extras(payload: &[u8]) -> Result<(Self, RequestExtras), BadRequest> {
         let (service, opened) = open(payload)?;
-        read(service, &opened).map_err(|flaw| BadRequest { service: Some(service), flaw })
+        let request = read(service, &opened).map_err(|flaw| BadRequest { service: Some(service), flaw })?;
+        Ok((request, RequestExtras::read(&opened)))
     }
 }
 

@@ -4,7 +4,7 @@ use papo_core::chat::{Reservation, RestoreStep};
 use papo_core::clock::{Lamport, WallTime};
 use serde::Serialize;
 
-use super::{Body, Request};
+use super::{Body, Request, RequestExtras};
 use crate::Secret;
 use crate::codec::{self, Stamps};
 use crate::record::Author;
@@ -59,6 +59,8 @@ struct Data<'a> {
     #[serde(with = "codec::time", skip_serializing_if = "Option::is_none")]
     timestamp: Option<WallTime>,
     clock: Lamport,
+    #[serde(flatten)]
+    extras: RequestExtras,
 }
 
 /// The imported record.
@@ -76,12 +78,17 @@ struct Record<'a> {
 impl Request {
     /// Encodes the request, as our own clients send it.
     pub fn encode(&self) -> Vec<u8> {
+        self.encode_with(RequestExtras::default())
+    }
+
+    /// The same with further keys.
+    pub fn encode_with(&self, extras: RequestExtras) -> Vec<u8> {
         #[derive(Serialize)]
         struct Message<'a> {
             service: &'static str,
             data: Data<'a>,
         }
-        codec::to_vec(&Message { service: self.service().as_str(), data: self.data() })
+        codec::to_vec(&Message { service: self.service().as_str(), data: Data { extras, ..self.data() } })
     }
 
     fn data(&self) -> Data<'_> {

@@ -11,11 +11,13 @@ mod bad;
 mod body;
 mod decode;
 mod encode;
+mod extras;
 
 pub use access::{Access, Registration, Sender};
 pub use bad::{BadRequest, Flaw};
 pub use body::{Body, Conversation};
 pub use decode::service_of;
+pub use extras::RequestExtras;
 pub use papo_core::chat::query::PageRange;
 
 use papo_core::clock::{Lamport, WallTime};

@@ -185,6 +185,7 @@ fn every_operation_of_the_openapi_document_succeeds() {
         ("message_at", json!({ "channel": "geral", "at": "2025-03-01T00:00:00-03:00" })),
         ("react", json!({ "target": target, "emoji": "👍" })),
         ("handle", json!({ "channel": "geral", "handle": "equipe" })),
+        ("free_handle", json!({ "handle": "equipe" })),
         ("unschedule", json!({ "target": scheduled })),
         ("link_preview", json!({ "text": "" })),
         ("previews", json!({ "targets": [target] })),

@@ -200,11 +200,11 @@ fn an_invitation_for_the_name_of_a_handle_is_refused_and_the_chat_goes_on() {
     let chat = Chat::start();
     let ana = chat.administrator("ana");
     let invite = || chat.gateway.call(&ana, "invitation", &json!({"for": "suporte"}));
-    let earlier = text(&invite().ok()["invitation"]);
     chat.call(&ana, "channel", &json!({"channel": "ajuda"}));
     chat.call(&ana, "handle", &json!({"channel": "ajuda", "handle": "suporte"}));
     assert_eq!(invite().refusal(), (409, "not_a_person"));
     chat.assert_fails("invite suporte", "This name belongs to a bot");
-    assert_eq!(chat.log_in("suporte", "invitation", &earlier).refusal(), (409, "not_a_person"));
+    chat.call(&ana, "free_handle", &json!({"handle": "suporte"}));
+    chat.log_in("suporte", "invitation", &text(&invite().ok()["invitation"])).ok();
     chat.call(&ana, "publish", &json!({"channel": "ajuda", "message": "Tem alguém aí?"}));
 }

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, HashMap};
 
 use papo_core::chat::Operation;
+use papo_core::chat::operation::Logout;
 use papo_core::clock::{WallTime, timestamp};
 use papo_core::log::{Entry, Index, NameRef, Text};
 
@@ -49,6 +50,9 @@ impl Scheduled {
             }
             Operation::DeleteMessages(gone) => self.waiting.retain(|_, it| it.author != gone.user),
             Operation::EndSessions(ended) => self.waiting.retain(|_, it| it.author != ended.user),
+            Operation::SetPassword(_) | Operation::Logout(Logout { all: true, .. }) => {
+                self.waiting.retain(|_, waiting| waiting.author != entry.author);
+            }
             Operation::DeleteAccount(gone) => {
                 self.waiting.retain(|_, it| it.author != *gone.user.as_ref().unwrap_or(&entry.author));
             }

@@ -61,7 +61,7 @@ impl<'a> Author<'a> {
         let [user, other, third] = [(); 3].map(|()| pick(self.users));
         let [channel, title] = [(); 2].map(|()| pick(self.channels));
         let own = self.owned_channel(&log.chat).filter(|_| rng.bool() && service != "channel");
-        let has_handle = names::refer(HANDLE).is_ok_and(|handle| log.chat.has_account(&handle));
+        let has_handle = names::refer(HANDLE).is_ok_and(|handle| log.chat.is_taken(&handle));
         let called = if has_handle && rng.bool() { HANDLE } else { &user };
         let text =
             if rng.u8(..4) == 0 || called == HANDLE { format!("@{called} {text}") } else { text.to_owned() };
@@ -127,6 +127,7 @@ impl<'a> Author<'a> {
         let waiting =
             || log.scheduled.last_of(log.chat.id_of(NameKind::User, &names::refer(self.name).ok()?)?);
         match service {
+            "free_handle" => keys["handle"] = HANDLE.into(),
             "handle" if keys["remove"] == false => keys["handle"] = HANDLE.into(),
             "schedule" => {
                 keys[if rng.bool() { "dst" } else { "channel" }].take();

@@ -88,7 +88,7 @@ impl ReferenceLog {
         self.append_voters(entry);
         // Applying the entry may erase the name.
         let told = self.chat.record(entry).map(|record| record.operation);
-        self.names.give_back_ended_hooks(|name| !self.chat.has_account(name));
+        self.names.give_back_ended_hooks(|name| !self.chat.is_taken(name));
         let applied = self.chat.apply(entry);
         self.log.extend(entry, self.chat.digest());
         applied.view_update.iter().for_each(|update| self.noticed.marks.accepted(&self.chat, entry, update));

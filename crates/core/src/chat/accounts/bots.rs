@@ -12,22 +12,12 @@ pub(in crate::chat) enum Bot {
     Program { owner: Index },
     /// The name under which hooks post. It is not listed, because nobody would read what is sent to it.
     Hook,
-    /// The name by which the members of a channel are called. It is not listed, and never acts.
-    Handle,
 }
 
 impl ChatState {
     /// Whether that account is a bot's or a hook's.
     pub fn is_bot(&self, user: Index) -> bool {
         self.accounts.bots.contains_key(&user)
-    }
-
-    pub(in crate::chat) fn is_hook(&self, user: Index) -> bool {
-        self.accounts.bots.get(&user) == Some(&Bot::Hook)
-    }
-
-    pub(in crate::chat) fn is_handle(&self, user: Index) -> bool {
-        self.accounts.bots.get(&user) == Some(&Bot::Handle)
     }
 
     /// The accounts of all bots and hooks.
@@ -39,7 +29,7 @@ impl ChatState {
     pub(in crate::chat) fn owner_of_bot(&self, user: Index) -> Option<Index> {
         match self.accounts.bots.get(&user)? {
             Bot::Program { owner } => Some(*owner),
-            Bot::Hook | Bot::Handle => None,
+            Bot::Hook => None,
         }
     }
 

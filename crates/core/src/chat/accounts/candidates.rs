@@ -29,12 +29,12 @@ impl ChatState {
     }
 
     pub(super) fn is_listed_person(&self, user: Index) -> bool {
-        self.accounts.names.is_listed(user) && !self.is_bot(user)
+        self.accounts.names.is_listed(user) && self.is_person(user)
     }
 
     /// The accounts that are no bots, the oldest first.
     pub(super) fn people(&self) -> impl Iterator<Item = Index> {
-        self.accounts.names.listed().filter(|user| !self.is_bot(*user))
+        self.accounts.names.listed().filter(|user| self.is_person(*user))
     }
 
     pub(super) fn candidate(&self, user: Index) -> Candidate<'_> {
@@ -68,7 +68,7 @@ impl ChatState {
 
     /// Whether a new account would let the user escape a decision, or their directory.
     pub(super) fn must_be_remembered(&self, user: Index) -> bool {
-        !self.is_bot(user)
+        self.is_person(user)
             && !self.is_blank(user)
             && (self.is_restricted_account(user) || self.is_managed(user))
     }

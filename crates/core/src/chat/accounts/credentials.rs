@@ -148,7 +148,10 @@ impl Accounts {
 
     /// Whether nobody can speak under the name without proving it.
     pub(in crate::chat) fn is_protected(&self, user: Index) -> bool {
-        self.get(user).is_some_and(|account| account.state != AccountState::Unprotected)
+        self.get(user).map_or_else(
+            || self.handles.contains(&user),
+            |account| account.state != AccountState::Unprotected,
+        )
     }
 
     /// The entry that last replaced the user's account, if there is one.

@@ -10,6 +10,7 @@ pub(super) mod bots;
 mod candidates;
 pub(super) mod credentials;
 mod directory;
+pub(super) mod holders;
 pub(super) mod identify;
 mod indexes;
 pub(super) mod listings;
@@ -39,6 +40,7 @@ use self::roles::OPERATOR;
 use self::sessions::SessionKey;
 use self::traces::Traces;
 use self::twins::Twins;
+use super::ending::Ending;
 use super::names::Names;
 use super::operation::ApplyContext;
 use super::snapshot::Texts;
@@ -51,7 +53,7 @@ pub(super) struct Accounts {
     names: Names,
     by_user: BTreeMap<Index, Account>,
     session_key: Option<SessionKey>,
-    /// The last entry that deleted an account.
+    /// The last entry that deleted an account, or freed the name of a handle.
     deleted_at: Index,
     /// The users who were imported from another system or provisioned, and have not logged in here yet.
     unclaimed: BTreeSet<Index>,
@@ -63,6 +65,8 @@ pub(super) struct Accounts {
     departed: BTreeMap<Index, bool>,
     notices: StoredNotices,
     bots: BTreeMap<Index, Bot>,
+    /// The names that handles have.
+    handles: BTreeSet<Index>,
     /// The people who have registered the name of former hooks.
     named_by_hooks: BTreeSet<Index>,
     profiles: Profiles,
@@ -169,7 +173,7 @@ impl ChatState {
     }
 
     /// Leaves only the id of an account, and frees its name.
-    pub(super) fn forget_user_in_accounts(&mut self, user: Index, index: Index) {
+    fn forget_user_in_accounts(&mut self, user: Index, index: Index) {
         self.remove_from_directory(user);
         self.remove_display_name(user);
         self.set_claimed_traces(user, index, None);
@@ -184,5 +188,16 @@ impl ChatState {
         self.accounts.deleted_at = index;
         self.accounts.reindex(user);
         self.note_changed_person(user);
+    }
+
+    pub(super) fn end_in_accounts(&mut self, ending: Ending, index: Index) {
+        match ending {
+            Ending::AccountDeleted(user) => self.forget_user_in_accounts(user, index),
+            Ending::Sessions(..)
+            | Ending::SessionKey
+            | Ending::Credentials(_)
+            | Ending::AccountDeactivated(_)
+            | Ending::ChannelDeleted(_) => {}
+        }
     }
 }

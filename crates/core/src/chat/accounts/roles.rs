@@ -67,7 +67,7 @@ impl ChatState {
         user: &NameRef,
     ) -> Result<Index, Refusal> {
         let user = self.require_managed(context, user)?;
-        context.require(!self.is_bot(user)).map(|()| user)
+        context.require(self.is_person(user)).map(|()| user)
     }
 
     /// Lets an operator's appointment outlast the role. Call it before a deactivation takes the role away.

@@ -184,6 +184,6 @@ impl ChatState {
         let key = key.get(..key.len().checked_sub(display.len() - stem.len())?)?;
         let namesake =
             self.accounts.names.find_listed(&Name { display: stem.to_owned(), key: key.to_owned() })?;
-        (namesake != user && !self.is_bot(namesake)).then_some(namesake)
+        (namesake != user && self.is_person(namesake)).then_some(namesake)
     }
 }

@@ -2,6 +2,7 @@
 
 use crate::chat::accounts::credentials::AccountState;
 use crate::chat::accounts::roles::OPERATOR;
+use crate::chat::ending::Ending;
 use crate::chat::operation::{ApplyContext, Deactivate};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Operation, Refusal};
@@ -13,10 +14,7 @@ impl ChatState {
     pub(super) fn deactivate(&mut self, user: Index, index: Index) {
         self.expel(user, index);
         self.administration.binding_expulsions.extend(self.has_inheritance().then_some(index));
-        self.deactivate_in_channels(user, index);
-        self.end_subscriptions(user, None);
-        self.revoke_tokens_of(user);
-        self.remove_second_factor(user);
+        self.end(Ending::AccountDeactivated(user));
         self.note(Change::Person { user });
         self.note(Change::Barred { user });
     }

@@ -1,5 +1,5 @@
 //! The acts that reach into several subjects, and the audit trail: roles, guests, bans, deactivating, and deleting accounts and
-//! channels. A deletion calls one function of each subject, `forget_user_in_*` or `forget_channel_in_*`.
+//! channels. Each subject learns of them as an `Ending`.
 //!
 //! **Keeps** the team's name, whether devices keep copies, when the last import was, which expulsions may have decided who owns
 //! a channel, and where the chat is archived.

@@ -22,6 +22,7 @@ use self::commands::Command;
 use self::ids::Ids;
 use self::interactions::Interactions;
 use self::listeners::Listener;
+use super::ending::Ending;
 use super::operation::ApplyContext;
 use super::snapshot::Texts;
 use super::{ChatState, ConversationId, Refusal};
@@ -64,13 +65,20 @@ impl ChatState {
         }
     }
 
-    pub(super) fn forget_user_in_apps(&mut self, user: Index) {
-        self.remove_commands(|_, command| command.bot == user);
-        self.expire_interactions(|interaction| interaction.bot == user || interaction.user == user);
-        self.apps.listeners.remove(&user);
-    }
-
-    pub(super) fn forget_channel_in_apps(&mut self, channel: Index) {
-        self.expire_interactions(|interaction| interaction.conversation == ConversationId::Channel(channel));
+    pub(super) fn end_in_apps(&mut self, ending: Ending) {
+        match ending {
+            Ending::AccountDeleted(user) => {
+                self.remove_commands(|_, command| command.bot == user);
+                self.expire_interactions(|interaction| interaction.bot == user || interaction.user == user);
+                self.apps.listeners.remove(&user);
+            }
+            Ending::ChannelDeleted(channel) => self.expire_interactions(|interaction| {
+                interaction.conversation == ConversationId::Channel(channel)
+            }),
+            Ending::Sessions(..)
+            | Ending::SessionKey
+            | Ending::Credentials(_)
+            | Ending::AccountDeactivated(_) => {}
+        }
     }
 }

@@ -26,6 +26,7 @@ use self::preferences::NotifyPreferences;
 use self::reminders::Reminders;
 use self::subscriptions::Subscriptions;
 use super::ChatState;
+use super::ending::{EndedSessions, Ending};
 use super::snapshot::Texts;
 use crate::log::Index;
 
@@ -54,13 +55,30 @@ impl Attention {
 }
 
 impl ChatState {
-    pub(super) fn forget_user_in_attention(&mut self, user: Index) {
-        self.end_subscriptions(user, None);
-        self.attention.preferences.remove(&user);
-        self.erase_personal(user);
-    }
-
-    pub(super) fn forget_channel_in_attention(&mut self, channel: Index) {
-        self.attention.watchers.retain(|(watched, _)| *watched != channel);
+    pub(super) fn end_in_attention(&mut self, ending: Ending) {
+        match ending {
+            Ending::Sessions(user, EndedSessions::One(session)) => {
+                self.end_subscriptions(user, Some(session));
+            }
+            Ending::Sessions(user, EndedSessions::AllBut(session)) => {
+                self.end_other_subscriptions(user, session);
+            }
+            Ending::Sessions(user, EndedSessions::All)
+            | Ending::Credentials(user)
+            | Ending::AccountDeactivated(user) => self.end_subscriptions(user, None),
+            Ending::SessionKey => {
+                for user in self.subscribers().collect::<Vec<_>>() {
+                    self.end_subscriptions(user, None);
+                }
+            }
+            Ending::AccountDeleted(user) => {
+                self.end_subscriptions(user, None);
+                self.attention.preferences.remove(&user);
+                self.erase_personal(user);
+            }
+            Ending::ChannelDeleted(channel) => {
+                self.attention.watchers.retain(|(watched, _)| *watched != channel);
+            }
+        }
     }
 }

@@ -142,7 +142,7 @@ impl ChatState {
     }
 
     /// Ends the subscriptions of one session of a user, or of all their sessions.
-    pub(in crate::chat) fn end_subscriptions(&mut self, user: Index, session: Option<u64>) {
+    pub(super) fn end_subscriptions(&mut self, user: Index, session: Option<u64>) {
         for id in self.attention.subscriptions.ids_of(user) {
             if session.is_none_or(|session| self.attention.subscriptions.by_id[&id].session_id == session) {
                 self.end_subscription(id);
@@ -150,7 +150,7 @@ impl ChatState {
         }
     }
 
-    pub(in crate::chat) fn end_other_subscriptions(&mut self, user: Index, session: u64) {
+    pub(super) fn end_other_subscriptions(&mut self, user: Index, session: u64) {
         for id in self.attention.subscriptions.ids_of(user) {
             if self.attention.subscriptions.by_id[&id].session_id != session {
                 self.end_subscription(id);

@@ -25,7 +25,7 @@ impl ChatState {
         [&[channel], aliases].concat()
     }
 
-    pub(in crate::chat) fn forget_channel_in_channels(&mut self, channel: Index, index: Index) {
+    pub(super) fn forget_channel_in_channels(&mut self, channel: Index, index: Index) {
         for user in self.members(channel).collect::<Vec<_>>() {
             self.channels.memberships.remove(user, channel);
             self.channels.private_topics.notify(ConversationId::User(user), index);

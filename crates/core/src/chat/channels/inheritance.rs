@@ -24,7 +24,7 @@ use crate::log::Index;
 
 impl ChatState {
     fn is_active_person(&self, user: Index) -> bool {
-        self.user_names().is_listed(user) && !self.is_removed(user) && !self.is_bot(user)
+        self.user_names().is_listed(user) && !self.is_removed(user) && self.is_person(user)
     }
 
     /// Whether that account can own a channel.
@@ -49,7 +49,7 @@ impl ChatState {
     /// The same once that user has gone.
     fn heir_after(&self, user: Index, channel: Index) -> Option<Index> {
         let able = || self.members(channel).filter(|member| *member != user && self.may_own(*member));
-        able().find(|member| !self.is_bot(*member) && !self.is_unclaimed(*member)).or_else(|| able().next())
+        able().find(|member| self.is_person(*member) && !self.is_unclaimed(*member)).or_else(|| able().next())
     }
 
     /// Who owns a channel now.

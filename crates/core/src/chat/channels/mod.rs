@@ -26,6 +26,7 @@ use self::memberships::Memberships;
 use self::permissions::ChannelAccess;
 use self::tips::Tips;
 use self::topic::PrivateTopics;
+use super::ending::Ending;
 use super::erasable_text::ErasableText;
 use super::names::Names;
 use super::snapshot::Texts;
@@ -122,7 +123,7 @@ impl ChatState {
         !self.channels.defaults.is_empty()
     }
 
-    pub(super) fn forget_user_in_channels(&mut self, user: Index, index: Index) {
+    fn forget_user_in_channels(&mut self, user: Index, index: Index) {
         self.remove_guest(user);
         for channel in self.channels_of(user).collect::<Vec<_>>() {
             self.leave(user, channel, index);
@@ -136,5 +137,14 @@ impl ChatState {
         self.channels.guest_ends.retain(|(_, guest)| *guest != user);
         self.pass_on_all();
         self.replace_topics_of(user, index);
+    }
+
+    pub(super) fn end_in_channels(&mut self, ending: Ending, index: Index) {
+        match ending {
+            Ending::AccountDeactivated(user) => self.deactivate_in_channels(user, index),
+            Ending::AccountDeleted(user) => self.forget_user_in_channels(user, index),
+            Ending::ChannelDeleted(channel) => self.forget_channel_in_channels(channel, index),
+            Ending::Sessions(..) | Ending::SessionKey | Ending::Credentials(_) => {}
+        }
     }
 }

@@ -1,10 +1,11 @@
-//! What an operation means for imports, restores, the audit trail and guests.
+//! What an operation means for backups, imports, the audit trail, tokens and guests.
 //!
 //! Each operation says that in its own file, by implementing [`Consequences`]. Those who need to know keep no list of operations.
 
 mod audit;
 mod effects;
 mod later_action;
+mod policy;
 mod scene;
 mod thing;
 
@@ -12,6 +13,7 @@ pub use audit::{Act, AuditAction, AuditDetails, AuditSource};
 pub use effects::{Decision, Effects, Origin, Ruling};
 pub(super) use later_action::Action;
 pub use later_action::LaterAction;
+pub use policy::{Policy, Senders};
 pub use scene::Scene;
 pub use thing::{Matter, Thing};
 
@@ -20,6 +22,11 @@ use crate::log::{Entry, Name, NameRef, Payload};
 
 /// The consequences of one kind of operation. No method has a default, so an operation that leaves one open does not compile.
 pub trait Consequences {
+    /// Who may send this kind of operation, and where it goes.
+    fn policy() -> Policy
+    where
+        Self: Sized;
+
     /// What the operation decides, and what it relies on. By this an import lets the newer decision about a thing win.
     ///
     /// The author and the names in the operation must be [ids](NameRef::ById).

@@ -21,6 +21,7 @@ use serde::{Deserialize, Serialize};
 
 pub use self::info::{Attachment, BadFileId, FileId, FileInfo, Media, with_links};
 pub use self::limits::{FileLimits, FileUsage};
+use super::ending::Ending;
 use super::erasable_text::ErasableText;
 use super::operation::ApplyContext;
 use super::snapshot::Texts;
@@ -331,7 +332,7 @@ impl ChatState {
     }
 
     /// Ends the profile picture and the unsent uploads of an account. The files of its messages stay with them.
-    pub(super) fn forget_user_in_files(&mut self, user: Index) {
+    fn forget_user_in_files(&mut self, user: Index) {
         let unsent = self.files.unsent.keys().filter(|id| self.files.by_id[id].owner == user).copied();
         for id in unsent.chain(self.files.avatars.remove(&user)).collect::<Vec<_>>() {
             self.end_file(id);
@@ -396,5 +397,16 @@ impl ChatState {
         }
         self.erasures.extend([file.name.set].into_iter().chain(file.chunks).map(ErasableData::Text));
         file.thumbnail.into_iter().for_each(|thumbnail| self.end_file(thumbnail));
+    }
+
+    pub(super) fn end_in_files(&mut self, ending: Ending) {
+        match ending {
+            Ending::AccountDeleted(user) => self.forget_user_in_files(user),
+            Ending::Sessions(..)
+            | Ending::SessionKey
+            | Ending::Credentials(_)
+            | Ending::AccountDeactivated(_)
+            | Ending::ChannelDeleted(_) => {}
+        }
     }
 }

@@ -1,11 +1,11 @@
 //! Handles such as `@designers`, which call the members of a channel.
 //!
-//! A handle is an unlisted account, as the name of a hook is. So no person can take its name, and a message records it among its mentions
+//! A handle has no account, but shares their table of names. So no person can take its name, and a message records it among its mentions
 //! like any other name. Only the views learn whom it has called: a record stays small, and reveals no member of a private channel.
 //!
-//! **Keeps** the channel of each handle.
+//! **Keeps** the channel of each handle, also of those that were renamed or removed, and who has set it.
 //!
-//! **Uses** `accounts` and `channels`.
+//! **Uses** `accounts` and `channels`. Against the order, it asks `logins` who is invited.
 
 pub(super) mod operations;
 pub(super) mod reads;
@@ -14,10 +14,11 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
+use super::ending::Ending;
 use super::operation::Mentions;
 use super::views::Change;
 use super::{ChatState, ConversationId};
-use crate::log::{ErasableData, Index, Name};
+use crate::log::{ErasableData, Index, Name, NameRef};
 
 /// The most handles of the chat. All of them fit into one reply.
 const MAX_HANDLES: usize = 1000;
@@ -25,6 +26,9 @@ const MAX_HANDLES: usize = 1000;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Handles {
     channels: BTreeMap<Index, Index>,
+    authors: BTreeMap<Index, Index>,
+    /// The channels of the handles whose names are erased. Messages still mention those.
+    former: BTreeMap<Index, Index>,
 }
 
 /// Whom one handle in a message calls.
@@ -49,15 +53,31 @@ impl ChatState {
         self.handles.channels.get(&handle).copied()
     }
 
+    /// The channel that had a handle which was renamed or removed.
+    pub fn channel_of_former_handle(&self, handle: Index) -> Option<Index> {
+        self.handles.former.get(&handle).copied()
+    }
+
+    /// Replaces each former handle by the one that its channel has now, or leaves it out.
+    pub(super) fn update_former_handles(&self, mentions: &mut Mentions) {
+        for name in std::mem::take(&mut mentions.0) {
+            let present = match self.channel_of_former_handle(name.id(0)) {
+                Some(channel) => self.handle_of(channel).map(NameRef::ById),
+                None => Some(name),
+            };
+            mentions.0.extend(present.filter(|name| !mentions.0.contains(name)));
+        }
+    }
+
     /// Colleagues can call a team whose channel is private. A guest knows of no channels but their own.
     fn may_use_handle(&self, user: Index, channel: Index) -> bool {
         !self.is_guest(user) || self.is_member(user, channel)
     }
 
-    /// The handles that call the user.
+    /// The handles that call the user, and the newest of those that their channels had before.
     pub(super) fn handles_of(&self, user: Index) -> impl Iterator<Item = Index> {
-        let joined = self.handles.channels.iter().filter(move |(_, channel)| self.is_member(user, **channel));
-        joined.map(|(handle, _)| *handle)
+        let all = self.handles.channels.iter().chain(self.handles.former.iter().rev().take(MAX_HANDLES));
+        all.filter(move |(_, channel)| self.is_member(user, **channel)).map(|(handle, _)| *handle)
     }
 
     fn handle_of(&self, channel: Index) -> Option<Index> {
@@ -71,20 +91,34 @@ impl ChatState {
             ConversationId::User(recipient) => *user == recipient,
         };
         let call = |handle| {
-            let users = self.members(self.channel_of_handle(handle)?).filter(takes_part).collect();
+            // An edit keeps the calls of a former handle. Servidores of 0.4.0 do not know those.
+            let former = self.channel_of_former_handle(handle).filter(|_| self.cluster_version() >= 5);
+            let users = self.members(self.channel_of_handle(handle).or(former)?).filter(takes_part).collect();
             Some(HandleCall { handle, users })
         };
         mentions.0.iter().filter_map(|name| call(name.id(0))).collect()
     }
 
     /// Erases the handle of a channel, if it has one, and frees that name.
-    pub(super) fn remove_handle(&mut self, channel: Index, index: Index) {
+    fn remove_handle(&mut self, channel: Index, index: Index) {
         let Some(handle) = self.handle_of(channel) else { return };
         self.handles.channels.remove(&handle);
+        self.handles.authors.remove(&handle);
+        self.handles.former.insert(handle, channel);
         // The name is in a field of the entry that made the handle, as that of a channel would be.
         self.erasures.push(ErasableData::ChannelName(handle));
-        self.forget_user_in_accounts(handle, index);
-        self.accounts.remove(handle);
+        self.free_name_of_handle(handle, index);
         self.note(Change::Team);
+    }
+
+    pub(super) fn end_in_handles(&mut self, ending: Ending, index: Index) {
+        match ending {
+            Ending::ChannelDeleted(channel) => self.remove_handle(channel, index),
+            Ending::Sessions(..)
+            | Ending::SessionKey
+            | Ending::Credentials(_)
+            | Ending::AccountDeactivated(_)
+            | Ending::AccountDeleted(_) => {}
+        }
     }
 }

@@ -10,6 +10,7 @@ use serde::{Deserialize, Serialize};
 
 use super::reset_links::is_reset_link;
 use super::setup_links::is_setup_link;
+use crate::chat::accounts::holders::Holder;
 use crate::chat::state::ChatState;
 use crate::chat::{Invitation, Refusal};
 use crate::clock::WallTime;
@@ -84,13 +85,18 @@ impl ChatState {
     /// expulsion end all earlier invitations for the name.
     pub(super) fn account_version(&self, key: &str) -> Index {
         let name = Name { display: key.to_owned(), key: key.to_owned() };
-        self.user_names().find(&name).and_then(|user| self.accounts.valid_from(user)).unwrap_or(0)
+        let Some(name) = self.user_names().find(&name) else { return 0 };
+        match self.holder(name) {
+            Holder::Person | Holder::Bot | Holder::Hook => self.accounts.valid_from(name).unwrap_or(0),
+            // The id of a handle is the entry that has taken the name.
+            Holder::Handle => name,
+        }
     }
 
     /// Refuses a name that no invitation opens, because a bot, a hook or a handle has it. Hooks that have ended have no account.
     pub fn require_invitable(&self, name: &Name) -> Result<(), Refusal> {
-        let account = self.user_names().find(name).filter(|user| self.accounts.has(*user));
-        if account.is_some_and(|user| self.is_bot(user)) { Err(Refusal::NotAPerson) } else { Ok(()) }
+        let held = self.user_names().find(name).filter(|name| self.is_held(*name));
+        if held.is_none_or(|name| self.is_person(name)) { Ok(()) } else { Err(Refusal::NotAPerson) }
     }
 
     /// Whether the invitation was signed for this name, and has not expired. It may have ended in another way.

@@ -31,6 +31,7 @@ use self::passwords::Passwords;
 use self::refusals::Refusals;
 use self::second_factor::SecondFactors;
 use super::ChatState;
+use super::ending::Ending;
 use super::snapshot::Texts;
 use crate::log::Index;
 
@@ -60,7 +61,7 @@ impl Logins {
 }
 
 impl ChatState {
-    pub(super) fn forget_user_in_logins(&mut self, user: Index) {
+    fn forget_user_in_logins(&mut self, user: Index) {
         self.remove_second_factor(user);
         self.revoke_invitation_links(|_, link| link.author == user);
         self.logins.identities.remove_user(user);
@@ -87,5 +88,15 @@ impl ChatState {
     pub(super) fn expire_in_logins(&mut self) {
         self.expire_invitation_notes();
         self.expire_refused_logins();
+    }
+
+    pub(super) fn end_in_logins(&mut self, ending: Ending) {
+        match ending {
+            Ending::SessionKey => self.end_named_invitations(),
+            Ending::Credentials(user) => self.end_invitations_by(user),
+            Ending::AccountDeactivated(user) => self.remove_second_factor(user),
+            Ending::AccountDeleted(user) => self.forget_user_in_logins(user),
+            Ending::Sessions(..) | Ending::ChannelDeleted(_) => {}
+        }
     }
 }

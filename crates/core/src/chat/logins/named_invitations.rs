@@ -11,7 +11,7 @@ use crate::chat::operation::NoteInvitation;
 use crate::chat::shortlist::Shortlist;
 use crate::chat::snapshot::Texts;
 use crate::clock::WallTime;
-use crate::log::{ErasableData, Index, Name};
+use crate::log::{ErasableData, Index, Name, NameRef};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct InvitationNotes {
@@ -104,6 +104,19 @@ impl ChatState {
             || self.notes_for(name).next().is_some_and(|(newest, _)| *newest != id)
     }
 
+    pub(super) fn is_open_note(&self, id: Index, note: &InvitationNote, now: WallTime) -> bool {
+        !note.has_ended
+            && now < note.until
+            && self.administers(note.author)
+            && self.account_version(&note.key.text) < id
+    }
+
+    /// Whether this name is free, but waits for a person who is invited under it.
+    pub(in crate::chat) fn is_promised(&self, name: &NameRef) -> bool {
+        let Some(name) = name.name().filter(|name| !self.is_taken(name)) else { return false };
+        self.notes_for(name).any(|(id, note)| self.is_open_note(*id, note, self.time()))
+    }
+
     /// The newest first.
     fn notes_for(&self, name: &Name) -> impl Iterator<Item = (&Index, &InvitationNote)> {
         let notes = &self.logins.invitation_notes;
@@ -130,7 +143,7 @@ impl ChatState {
     }
 
     /// Call it when the key that has signed them is replaced.
-    pub(in crate::chat) fn end_named_invitations(&mut self) {
+    pub(super) fn end_named_invitations(&mut self) {
         self.erase_invitation_notes(|_| true);
     }
 

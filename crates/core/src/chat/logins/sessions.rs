@@ -1,5 +1,6 @@
 //! Gives out sessions, and checks the session or the token of a request.
 
+use crate::chat::ending::{EndedSessions, Ending};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, SessionClaims, SessionKind, TOKEN_PREFIX};
 use crate::clock::WallTime;
@@ -78,7 +79,7 @@ impl ChatState {
             return;
         }
         self.accounts.end_all(user, index);
-        self.end_subscriptions(user, None);
+        self.end(Ending::Sessions(user, EndedSessions::All));
         self.recheck_sessions(user, index);
     }
 

@@ -72,6 +72,6 @@ impl ChatState {
     }
 
     pub(in crate::chat) fn people_with_accounts(&self) -> impl Iterator<Item = Index> {
-        self.user_names().listed().filter(|user| !self.is_bot(*user))
+        self.user_names().listed().filter(|user| self.is_person(*user))
     }
 }

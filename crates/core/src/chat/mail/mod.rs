@@ -21,6 +21,7 @@ use std::time::Duration;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use super::ending::Ending;
 use super::erasable_text::ErasableText;
 use super::operation::ApplyContext;
 use super::snapshot::Texts;
@@ -244,15 +245,10 @@ impl ChatState {
         }
     }
 
-    pub(super) fn forget_user_in_mail(&mut self, user: Index) {
-        self.discard_letters(|recipient, _| recipient == user);
-        self.mails.people.remove(&user);
-    }
-
     /// Whether `author` may invite somebody to take that account.
     fn may_offer(&self, author: Index, user: Index) -> bool {
         self.is_claimable(user)
-            && !self.is_bot(user)
+            && self.is_person(user)
             && !self.is_removed(user)
             && self.may_give_away(author, user)
     }
@@ -269,5 +265,19 @@ impl ChatState {
     /// Whether the user decides their own address. Otherwise a provider or the company's directory does.
     fn may_choose_address(&self, user: Index) -> bool {
         self.accounts.password(user).is_some() && !self.has_identity(user) && !self.is_managed(user)
+    }
+
+    pub(super) fn end_in_mail(&mut self, ending: Ending) {
+        match ending {
+            Ending::Credentials(user) => self.discard_letters(|_, author| author == user),
+            Ending::AccountDeleted(user) => {
+                self.discard_letters(|recipient, _| recipient == user);
+                self.mails.people.remove(&user);
+            }
+            Ending::Sessions(..)
+            | Ending::SessionKey
+            | Ending::AccountDeactivated(_)
+            | Ending::ChannelDeleted(_) => {}
+        }
     }
 }

@@ -9,7 +9,7 @@ use crate::chat::attention::reads::unread::Reader;
 use crate::chat::views::{List, Order, Tables};
 use crate::chat::{ChatState, ConversationId, Live, NotifyLevel, Record};
 use crate::clock::WallTime;
-use crate::log::{Index, Payload};
+use crate::log::Index;
 
 /// The most conversations that a mail names, and the most authors of each.
 const MAX_CONVERSATIONS: usize = 20;
@@ -86,7 +86,7 @@ impl Absentee {
 impl UnreadCall {
     /// `None` for a call that an import has brought.
     fn load(tables: &dyn Tables, (conversation, thread): Place, message: Index, at: Index) -> Option<Self> {
-        let call = tables.entry(at).filter(|entry| matches!(entry.payload, Payload::Chat(_)))?;
+        let call = tables.entry(at).filter(|entry| entry.payload.native_operation().is_some())?;
         let entry = if at == message { call } else { tables.entry(message)? };
         let (time, clock) = entry.first_written();
         Some(Self {
@@ -103,7 +103,7 @@ impl ChatState {
     /// Whether the user gets mails about unread messages at all. Nobody is behind an unclaimed account yet.
     pub(super) fn wants_unread_mail(&self, user: Index) -> bool {
         self.user_names().is_listed(user)
-            && !self.is_bot(user)
+            && self.is_person(user)
             && !self.is_removed(user)
             && !self.is_claimable(user)
             && !self.mails.people.get(&user).is_some_and(|it| it.has_stopped_unread)

@@ -17,6 +17,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use serde::{Deserialize, Serialize};
 
 use self::revisions::Revisions;
+use super::ending::Ending;
 use super::operation::ApplyContext;
 use super::views::Change;
 use super::{ChatState, Refusal, Timeline};
@@ -134,8 +135,17 @@ impl ChatState {
         }
     }
 
-    pub(super) fn forget_channel_in_messages(&mut self, channel: Index) {
-        self.messages.imported_until.remove(&Timeline::Channel(channel));
-        self.messages.backfilling.remove(&Timeline::Channel(channel));
+    pub(super) fn end_in_messages(&mut self, ending: Ending) {
+        match ending {
+            Ending::ChannelDeleted(channel) => {
+                self.messages.imported_until.remove(&Timeline::Channel(channel));
+                self.messages.backfilling.remove(&Timeline::Channel(channel));
+            }
+            Ending::Sessions(..)
+            | Ending::SessionKey
+            | Ending::Credentials(_)
+            | Ending::AccountDeactivated(_)
+            | Ending::AccountDeleted(_) => {}
+        }
     }
 }

@@ -17,7 +17,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use super::ConversationId;
 use super::accounts::credentials::PasswordHash;
 use super::accounts::sessions::SessionClaims;
-use super::consequences::Consequences;
+use super::consequences::{Consequences, Policy, Senders};
 use super::logins::invitations::InvitationGrant;
 use super::outcome::Refusal;
 use super::programs::tokens::TokenDigest;
@@ -148,6 +148,7 @@ operations! {
     "confirm_email" mail::confirm_email::ConfirmEmail,
     "mail_choices" mail::mail_choices::SetMailChoices,
     "mail_note" mail::mail_note::NoteMail,
+    "free_handle" handles::free_handle::FreeHandle,
 }
 pub use self::invalid::InvalidKey;
 pub use self::reply::{OperationReply, Uncalled};
@@ -516,32 +517,16 @@ impl Operation {
 
     /// Who may request the operation with this name, if that is neither a user nor any client.
     pub fn requester_of(wire_name: &str) -> Option<Requester> {
-        match wire_name {
-            SaveMarkers::WIRE_NAME
-            | Remind::WIRE_NAME
-            | EndGuest::WIRE_NAME
-            | MessagesDeleted::WIRE_NAME
-            | UseCode::WIRE_NAME
-            | ImportMark::WIRE_NAME
-            | AttachFile::WIRE_NAME
-            | RefuseLogin::WIRE_NAME
-            | KeepTraces::WIRE_NAME
-            | NoteInvitation::WIRE_NAME
-            | RecordArchive::WIRE_NAME
-            | ExpireInteractions::WIRE_NAME
-            | ReturnScheduled::WIRE_NAME
-            | NoteMail::WIRE_NAME
-            | AuditNote::WIRE_NAME => Some(Requester::Servidor),
-            SingleSignOn::WIRE_NAME | SsoEmail::WIRE_NAME | SsoClaims::WIRE_NAME | AddPreview::WIRE_NAME => {
-                Some(Requester::Gateway)
-            }
-            _ => None,
+        match Self::policy_of(wire_name)?.senders {
+            Senders::Servidores => Some(Requester::Servidor),
+            Senders::Gateways => Some(Requester::Gateway),
+            Senders::Clients | Senders::Operators => None,
         }
     }
 
     /// Whether the operation with this name is refused to every user, even an administrator.
     pub fn is_for_operators(wire_name: &str) -> bool {
-        matches!(wire_name, RetireArchive::WIRE_NAME | MakePublic::WIRE_NAME)
+        Self::policy_of(wire_name).is_some_and(|policy| policy.senders == Senders::Operators)
     }
 
     /// The text of the message, if this is one.
@@ -549,20 +534,20 @@ impl Operation {
         self.handler().text()
     }
 
-    /// The bytes of those of its texts that can be long. Batches are sized by this.
+    /// The text, if this is a message or an edit.
+    pub fn written_text(&self) -> Option<&Text> {
+        if let Self::EditMessage(edit) = self { Some(&edit.message) } else { self.text() }
+    }
+
+    /// The bytes of its texts. Batches are sized by this.
     pub fn text_bytes(&self) -> usize {
-        let sum = |texts: &[&Option<Text>]| -> usize { texts.iter().copied().flatten().map(Text::len).sum() };
-        match self {
-            Self::EditMessage(edit) => edit.message.len(),
-            Self::SetControls(set) => sum(&[&set.controls, &set.caption, &set.blocks]),
-            Self::ScheduleMessage(scheduled) => sum(&[&scheduled.0.message]),
-            Self::AddPreview(AddPreview(keys)) => sum(&[&keys.address, &keys.title, &keys.description]),
-            Self::RunCommand(command) => sum(&[&command.text]),
-            Self::Press(press) => {
-                press.action_id.len() + sum(&[&press.block_id, &press.option, &press.control])
-            }
-            other => other.text().map_or(0, Text::len),
+        // Most entries are messages, which have one text and need no copy.
+        if let Some(text) = self.written_text() {
+            return text.len();
         }
+        let bytes = |field| if let Field::Text(_, text) = field { text.len() } else { 0 };
+        let mut copy = self.clone();
+        copy.fields_mut().into_iter().map(bytes).sum()
     }
 
     /// Whether it starts, continues or cancels an upload, or gives one to an earlier message.
@@ -575,8 +560,7 @@ impl Operation {
 
     /// Whether it is a message or an edit whose text has an at sign. Most have none, and cost nothing more.
     pub fn may_mention(&self) -> bool {
-        let text = if let Self::EditMessage(edit) = self { Some(&edit.message) } else { self.text() };
-        text.and_then(Text::as_str).is_some_and(|text| text.contains(['@', '＠']))
+        self.written_text().and_then(Text::as_str).is_some_and(|text| text.contains(['@', '＠']))
     }
 
     /// The optional keys of the message, if this is one.
@@ -646,6 +630,15 @@ macro_rules! operations {
             /// What it means for imports, restores, the audit trail and guests.
             pub fn consequences(&self) -> &dyn Consequences {
                 match self { $(Self::$Operation(operation) => operation,)* }
+            }
+
+            /// Who may send it, and where it goes.
+            pub fn policy(&self) -> Policy {
+                match self { $(Self::$Operation(_) => $Operation::policy(),)* }
+            }
+
+            fn policy_of(wire_name: &str) -> Option<Policy> {
+                match wire_name { $($wire_name => Some($Operation::policy()),)* _ => None }
             }
 
             /// Its handler, to change its fields.

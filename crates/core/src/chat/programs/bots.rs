@@ -12,7 +12,7 @@ use crate::log::{Index, NameRef};
 impl ChatState {
     /// Without an administrator, only an operator could make one, so then everybody with a password may.
     pub(super) fn may_create_bot(&self, user: Index) -> bool {
-        let is_person = !self.is_bot(user) && !self.is_guest(user) && self.accounts.is_protected(user);
+        let is_person = self.is_person(user) && !self.is_guest(user) && self.accounts.is_protected(user);
         user == OPERATOR || self.accounts.is_admin(user) || is_person && !self.accounts.has_admin()
     }
 

@@ -13,6 +13,7 @@ use serde::{Deserialize, Serialize};
 
 use self::tokens::{Purpose, Token, Tokens};
 use super::ChatState;
+use super::ending::{EndedSessions, Ending};
 use super::snapshot::Texts;
 use crate::log::Index;
 
@@ -48,11 +49,18 @@ impl ChatState {
         self.programs.tokens.has_hook(channel, user)
     }
 
-    pub(super) fn forget_user_in_programs(&mut self, user: Index) {
-        self.revoke_tokens_of(user);
-    }
-
-    pub(super) fn forget_channel_in_programs(&mut self, channel: Index) {
-        self.revoke_tokens(|token| token.purpose == Purpose::Hook(channel));
+    pub(super) fn end_in_programs(&mut self, ending: Ending) {
+        match ending {
+            Ending::Sessions(user, EndedSessions::One(session)) => {
+                self.revoke_token_of_session(user, session);
+            }
+            Ending::Credentials(user) | Ending::AccountDeactivated(user) | Ending::AccountDeleted(user) => {
+                self.revoke_tokens_of(user);
+            }
+            Ending::ChannelDeleted(channel) => {
+                self.revoke_tokens(|token| token.purpose == Purpose::Hook(channel));
+            }
+            Ending::Sessions(_, EndedSessions::AllBut(_) | EndedSessions::All) | Ending::SessionKey => {}
+        }
     }
 }

@@ -188,7 +188,7 @@ impl ChatState {
     }
 
     /// Ends every token with which that user could read.
-    pub(in crate::chat) fn revoke_tokens_of(&mut self, user: Index) {
+    pub(super) fn revoke_tokens_of(&mut self, user: Index) {
         self.revoke_tokens(|token| token.gives_access_to(user));
     }
 

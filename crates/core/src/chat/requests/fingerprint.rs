@@ -87,7 +87,11 @@ impl ContentHash {
         let mut hasher = DefaultHasher::new();
         payload.operation().map(|operation| (operation.wire_name(), operation.text())).hash(&mut hasher);
         let rough = (hasher.finish() & !Self::LOGIN & !Self::EXACT).max(Self::EXACT + 1);
-        payload.hash(&mut hasher);
+        match payload.native_operation() {
+            // The extras depend on the state in which an attempt arrives.
+            Some(operation) => operation.hash(&mut hasher),
+            None => payload.hash(&mut hasher),
+        }
         let exact = (hasher.finish() & Self::EXACT).max(1);
         Self(rough | exact | if payload.gives_a_session() { Self::LOGIN } else { 0 })
     }

@@ -20,6 +20,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 
 use super::accounts::roles::OPERATOR;
+use super::ending::Ending;
 use super::operation::ApplyContext;
 use super::views::Change;
 use super::{ChatState, Refusal, Timeline};
@@ -138,7 +139,7 @@ impl Retention {
         let oldest = self.oldest.entry(entry.index - entry.index % BLOCK).or_insert(time);
         *oldest = time.min(*oldest);
         self.last_written = entry.index;
-        if !matches!(entry.payload, Payload::Chat(_)) {
+        if entry.payload.native_operation().is_none() {
             self.last_imported = entry.index;
         }
         if !matches!(entry.payload, Payload::Restore(_)) {
@@ -230,17 +231,24 @@ impl ChatState {
         Ok(())
     }
 
-    /// Has the user's conversations with other deleted accounts erased.
-    pub(super) fn forget_user_in_retention(&mut self, user: Index) {
-        self.retention.unswept_accounts.insert(user);
-    }
-
-    pub(super) fn forget_channel_in_retention(&mut self, channel: Index) {
-        self.retention.settings.remove(&Some(channel));
-    }
-
     /// Whether the user may set the age of the whole chat.
     pub(super) fn may_set_retention(&self, user: Index) -> bool {
         user == OPERATOR || self.accounts.is_admin(user)
+    }
+
+    pub(super) fn end_in_retention(&mut self, ending: Ending) {
+        match ending {
+            // The conversations with other deleted accounts are erased.
+            Ending::AccountDeleted(user) => {
+                self.retention.unswept_accounts.insert(user);
+            }
+            Ending::ChannelDeleted(channel) => {
+                self.retention.settings.remove(&Some(channel));
+            }
+            Ending::Sessions(..)
+            | Ending::SessionKey
+            | Ending::Credentials(_)
+            | Ending::AccountDeactivated(_) => {}
+        }
     }
 }

@@ -15,6 +15,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
+use super::ending::{EndedSessions, Ending};
 use super::operation::ScheduleMessage;
 use super::views::Change;
 use super::{ChatState, ConversationId, FileId, Refusal};
@@ -71,7 +72,7 @@ impl ChatState {
         self.note(Change::Scheduled { user: author });
     }
 
-    pub(super) fn return_messages_of(&mut self, author: Index, refusal: Refusal) {
+    fn return_messages_of(&mut self, author: Index, refusal: Refusal) {
         let entries: Vec<_> = self.schedule.of(author).map(|(entry, _)| entry).collect();
         for entry in entries {
             self.return_scheduled(author, entry, refusal);
@@ -106,12 +107,25 @@ impl ChatState {
         }
     }
 
-    pub(super) fn forget_channel_in_schedule(&mut self, channel: Index) {
+    fn forget_channel_in_schedule(&mut self, channel: Index) {
         let there =
             self.schedule.all.iter().filter(|(_, it)| it.conversation == ConversationId::Channel(channel));
         let keys: Vec<_> = there.map(|(key, _)| *key).collect();
         for (author, entry) in keys {
             self.end_scheduled(author, entry, &[]);
+        }
+    }
+
+    pub(super) fn end_in_schedule(&mut self, ending: Ending) {
+        match ending {
+            Ending::Sessions(user, EndedSessions::All) if self.cluster_version() >= 5 => {
+                self.return_messages_of(user, Refusal::SessionsEnded);
+            }
+            Ending::Credentials(user) => self.return_messages_of(user, Refusal::SessionsEnded),
+            Ending::AccountDeleted(user) => self.forget_user_in_schedule(user),
+            Ending::ChannelDeleted(channel) => self.forget_channel_in_schedule(channel),
+            // The message of a deactivated account is returned at its time, unless the account is active again.
+            Ending::Sessions(..) | Ending::SessionKey | Ending::AccountDeactivated(_) => {}
         }
     }
 }

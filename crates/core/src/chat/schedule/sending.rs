@@ -1,17 +1,15 @@
 //! How a scheduled message becomes a message, once.
 //!
-//! A message is always logged as `publish` or `message`, which have no field to spare. So its request id names the `schedule`. Clients
-//! cannot choose an id of that kind, and only the first such entry finds the message still waiting.
+//! The extras of the message name its `schedule`, and only the first such entry finds that still waiting.
 
+use crate::chat::disguise::SCHEDULED;
 use crate::chat::operation::{
     ApplyContext, Extensions, ReturnScheduled, ScheduleMessage, SendMessage, SendToChannel,
 };
 use crate::chat::views::{Tables, was_accepted};
 use crate::chat::{ChatState, ConversationId, Operation, Refusal};
 use crate::clock::WallTime;
-use crate::log::{Entry, Index, RequestId, Salt};
-
-const ID_PREFIX: &str = "scheduled-";
+use crate::log::{Index, MessageExtras, Payload, RequestId, Salt};
 
 /// The most messages in one round. Many people choose the same minute.
 const AT_ONCE: usize = 64;
@@ -51,9 +49,18 @@ impl DueMessage {
         self.author
     }
 
-    /// The id of one attempt. Each gets another, so that the state decides about it, and not what the log remembers of ids.
-    pub fn request_id(&self, Salt(random): Salt) -> RequestId {
-        RequestId::Operator(format!("{ID_PREFIX}{}-{:x}", self.entry, u128::from_le_bytes(random) as u64))
+    /// The id and the payload of one attempt to send `message`. Each gets another id, so that the state decides about it, and not what
+    /// the log remembers of ids.
+    pub fn attempt(&self, chat: &ChatState, message: Operation, Salt(random): Salt) -> (RequestId, Payload) {
+        let random = u128::from_le_bytes(random) as u64;
+        let extras = MessageExtras { scheduled: Some(self.entry), ..MessageExtras::default() };
+        let id = if chat.cluster_version() < MessageExtras::SINCE_VERSION {
+            // Servidores of 0.4.0 look for the `schedule` in the id.
+            format!("{SCHEDULED}{}-{random:x}", self.entry)
+        } else {
+            format!("{random:x}")
+        };
+        (RequestId::Operator(id), Payload::message(message, extras, chat.cluster_version()))
     }
 
     /// The message as its author would request it now. Applying it checks their rights.
@@ -91,13 +98,6 @@ impl DueMessage {
     pub fn returned(&self, refusal: Refusal) -> Operation {
         ReturnScheduled { writer: self.author, target: self.entry, refusal }.into()
     }
-}
-
-/// The entry of the `schedule` that this entry sends, if it is such a message.
-pub(in crate::chat) fn scheduled_in(entry: &Entry) -> Option<Index> {
-    let Some(RequestId::Operator(id)) = &entry.request_id else { return None };
-    entry.payload.operation()?.text()?;
-    id.strip_prefix(ID_PREFIX)?.split('-').next()?.parse().ok()
 }
 
 impl ChatState {

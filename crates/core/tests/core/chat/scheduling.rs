@@ -28,8 +28,9 @@ fn due_in_an_hour(chat: &mut MemoryChat) -> DueMessage {
 }
 
 fn send(chat: &mut MemoryChat, due: &DueMessage, message: &Operation) -> Result<Index, Refusal> {
-    let id = due.request_id(Salt(u128::from(chat.state.last_applied()).to_le_bytes()));
-    chat.append(Some(&chat.state.account_name(due.author())), true, Some(id), message.clone().into())
+    let salt = Salt(u128::from(chat.state.last_applied()).to_le_bytes());
+    let (id, payload) = due.attempt(&chat.state, message.clone(), salt);
+    chat.append(Some(&chat.state.account_name(due.author())), true, Some(id), payload)
 }
 
 #[test]
@@ -144,4 +145,25 @@ fn nothing_that_a_stolen_session_has_scheduled_is_sent() {
     chat.time = chat.time.plus(HOUR);
     assert!(due(chat).is_empty());
     assert_eq!(own(chat, "scheduled", json!({}))["messages"][0]["refused"], "sessions_ended");
+}
+
+#[test]
+fn it_returns_when_its_author_ends_all_sessions_and_not_with_one() {
+    for (version, service, keys, is_sent) in [
+        (5, "password", json!({"hash": "$argon2id$nova"}), false),
+        (5, "logout", json!({"all": true}), false),
+        (5, "logout", json!({}), true),
+        // The logs of 0.4.0 must give the same outcomes as they did.
+        (4, "logout", json!({"all": true}), true),
+    ] {
+        let chat = &mut MemoryChat::of_version(version, papo_fuzz::samples::TIME);
+        chat.invite("bia", false);
+        schedule(chat, json!({"dst": "bia"})).unwrap();
+        let due = due_in_an_hour(chat);
+        let message = due.message(&chat.state).unwrap();
+        chat.must("bia", service, keys);
+        assert_eq!(send(chat, &due, &message).is_ok(), is_sent, "{service}");
+        assert_eq!(listed(chat, "scheduled").is_empty(), is_sent, "{service}");
+        assert!(chat.tables.log.iter().all(|entry| entry.payload.required_version() <= version));
+    }
 }

@@ -16,7 +16,7 @@ fn waiting_login() -> (ClientRequests<()>, Replica) {
     chat.invite("ana", false);
     let (until, user) = (TIME.plus(INVITATION_LIFETIME), Some("ana".to_owned()));
     let invitation = chat.state.sign_invitation(&Invitation { id: 777, until, is_admin: false, user });
-    let login = Received(Request {
+    let login = Received::from(Request {
         author: Some(name("ana")),
         password: Some("um bom segredo".to_owned().into()),
         invitation: invitation.map(Into::into),
@@ -57,7 +57,7 @@ fn a_request_that_keeps_coming_back_is_given_up_although_no_time_passes() {
 #[test]
 fn a_prelude_without_effect_ends_its_request_for_good() {
     let (mut requests, mut replica) = waiting_login();
-    let invitation = Received(Request::new(Body::Invitation { user: None, is_admin: false }));
+    let invitation = Received::from(Request::new(Body::Invitation { user: None, is_admin: false }));
     let answers = [1, 2, 3].map(|random| {
         let note = invitation.audit_note(replica.chat(), random).expect("invitations are noted");
         requests.log_prelude(NOW, &mut replica, TOKEN, TOKEN, note).and_then(failure)

@@ -2,7 +2,9 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::directory::KEYS;
-use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{
+    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders,
+};
 use crate::chat::operation::invalid::{InvalidKey, require};
 use crate::chat::operation::{ApplyContext, DirectoryStatus, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
@@ -89,6 +91,10 @@ pub(in crate::chat) fn check_texts(
 }
 
 impl Consequences for SetDirectoryEntry {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, _: &NameRef) -> Effects {
         Effects::new().sets(Matter::DirectoryEntry.of_user(&self.user))
     }

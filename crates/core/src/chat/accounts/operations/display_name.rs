@@ -1,7 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{
+    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders,
+};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester, SetProfile};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef, Text};
@@ -49,6 +51,10 @@ impl OperationHandler for SetDisplayName {
 }
 
 impl Consequences for SetDisplayName {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, _: &NameRef) -> Effects {
         Effects::new().sets(Matter::DisplayName.of_user(&self.user)).confidential()
     }

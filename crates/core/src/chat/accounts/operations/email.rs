@@ -4,7 +4,9 @@ use serde::{Deserialize, Serialize};
 use crate::chat::accounts::directory::is_same_address;
 use crate::chat::accounts::notices::NoticeKind;
 use crate::chat::accounts::roles::OPERATOR;
-use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{
+    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders,
+};
 use crate::chat::operation::invalid::{InvalidKey, normalize_line, require};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
@@ -91,6 +93,10 @@ pub(in crate::chat) fn check_address(email: &mut Option<Text>) -> Result<(), Inv
 }
 
 impl Consequences for SetEmail {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: false }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         let user = self.user.as_ref().unwrap_or(author);
         let address = self.email.as_ref().and_then(Text::as_str).unwrap_or_default();

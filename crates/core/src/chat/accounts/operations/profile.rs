@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
@@ -52,6 +52,10 @@ impl OperationHandler for SetProfile {
 }
 
 impl Consequences for SetProfile {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         Effects::new().sets(Matter::DisplayName.of_user(author))
     }

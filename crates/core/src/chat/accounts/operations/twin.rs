@@ -1,7 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Scene};
+use crate::chat::consequences::{
+    Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Policy, Scene, Senders,
+};
 use crate::chat::operation::{ApplyContext, Deactivate, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
@@ -25,7 +27,7 @@ impl SetTwin {
         let (user, other) = (chat.named_user(&self.user).ok()?, chat.named_user(&self.other).ok()?);
         let has_left = |user| chat.is_removed(user) && chat.is_suspended_by_directory(user);
         let is_missed =
-            |user| self.same && !chat.is_removed(user) && !chat.is_managed(user) && !chat.is_bot(user);
+            |user| self.same && !chat.is_removed(user) && !chat.is_managed(user) && chat.is_person(user);
         let (_, twin) = [(user, other), (other, user)]
             .into_iter()
             .find(|(one, twin)| has_left(*one) && is_missed(*twin))?;
@@ -68,6 +70,10 @@ impl OperationHandler for SetTwin {
 }
 
 impl Consequences for SetTwin {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: false }
+    }
+
     fn effects(&self, _: &NameRef) -> Effects {
         let pair = |one, other| Matter::Twin.of_user(one).in_conversation(None, Some(other));
         Effects::new()

@@ -1,7 +1,10 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{
+    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders,
+};
+use crate::chat::ending::Ending;
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{ErasableData, NameKind, NameRef};
@@ -43,19 +46,16 @@ impl OperationHandler for DeleteChannel {
         if context.is_imported {
             return Err(Refusal::Denied);
         }
-        chat.forget_channel_in_channels(channel, context.index);
-        chat.forget_channel_in_programs(channel);
-        chat.remove_handle(channel, context.index);
-        chat.forget_channel_in_schedule(channel);
-        chat.forget_channel_in_messages(channel);
-        chat.forget_channel_in_apps(channel);
-        chat.forget_channel_in_attention(channel);
-        chat.forget_channel_in_retention(channel);
+        chat.end(Ending::ChannelDeleted(channel));
         Ok(())
     }
 }
 
 impl Consequences for DeleteChannel {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, _: &NameRef) -> Effects {
         Effects::new().ends(Matter::Existence.of_channel(&self.channel))
     }

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use crate::chat::accounts::listings::DirectoryStatus;
 use crate::chat::accounts::roles::OPERATOR;
 use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Ruling, Scene,
+    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Ruling, Scene, Senders,
 };
 use crate::chat::operation::{ApplyContext, Deactivate, Field, OperationHandler, Reactivate, Requester};
 use crate::chat::{ChatState, Refusal};
@@ -127,6 +127,10 @@ impl OperationHandler for SetDirectoryStatus {
 }
 
 impl Consequences for SetDirectoryStatus {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: false }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         let status = Matter::DirectoryStatus.of_user(&self.user);
         let deactivation = Effects::new().with_deactivation(&self.user).also(Ruling::Set, status.clone());

@@ -3,8 +3,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::notices::NoticeKind;
 use crate::chat::consequences::{
-    Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Ruling, Scene,
+    Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Policy, Ruling, Scene, Senders,
 };
+use crate::chat::ending::Ending;
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
@@ -49,16 +50,17 @@ impl OperationHandler for EndSessions {
             chat.require_protected(user)?;
         }
         chat.end_sessions_of(user, context.index);
-        chat.revoke_tokens_of(user);
-        chat.end_invitations_by(user);
-        chat.discard_letters(|_, author| author == user);
-        chat.return_messages_of(user, Refusal::SessionsEnded);
+        chat.end(Ending::Credentials(user));
         chat.tell_owner(context, user, NoticeKind::SessionsEnded);
         Ok(())
     }
 }
 
 impl Consequences for EndSessions {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, _: &NameRef) -> Effects {
         Effects::new()
             .revokes(Matter::Devices.of_user(&self.user))

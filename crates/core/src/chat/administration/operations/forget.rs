@@ -1,7 +1,11 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::accounts::holders::Holder;
+use crate::chat::consequences::{
+    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders,
+};
+use crate::chat::ending::Ending;
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{ErasableData, Index, NameKind, NameRef};
@@ -58,9 +62,11 @@ impl OperationHandler for DeleteAccount {
         if chat.is_guest(context.author) {
             context.require(user == context.author)?;
         }
-        // The account of a hook is not listed.
-        if !chat.is_bot(user) || chat.is_handle(user) {
-            chat.user_names().require(&NameRef::ById(user), Refusal::NoSuchUser)?;
+        match chat.holder(user) {
+            Holder::Person => chat.user_names().require(&NameRef::ById(user), Refusal::NoSuchUser)?,
+            // The account of a hook is not listed.
+            Holder::Bot | Holder::Hook => {}
+            Holder::Handle => return Err(Refusal::NoSuchUser),
         }
         let is_allowed = user == context.author
             || chat.may_manage_bot(context.author, user)
@@ -78,23 +84,17 @@ impl OperationHandler for DeleteAccount {
         }
         chat.tell_of_leaving_admin(context, user);
         chat.note_departure(context, user);
-        chat.forget_user_in_channels(user, context.index);
-        chat.forget_user_in_programs(user);
-        chat.forget_user_in_files(user);
-        chat.forget_user_in_attention(user);
-        chat.forget_user_in_apps(user);
-        chat.forget_user_in_schedule(user);
-        chat.forget_user_in_mail(user);
-        chat.forget_user_in_retention(user);
-        chat.forget_user_in_logins(user);
-        // The account goes last, because the other subjects still ask what kind it is.
-        chat.forget_user_in_accounts(user, context.index);
+        chat.end(Ending::AccountDeleted(user));
         chat.pass_on_all();
         Ok(())
     }
 }
 
 impl Consequences for DeleteAccount {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: false }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         let user = self.user.as_ref().unwrap_or(author);
         Effects::new().ends(Matter::Existence.of_user(user)).confidential()

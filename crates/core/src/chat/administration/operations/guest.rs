@@ -2,7 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Ruling, Scene,
+    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Ruling, Scene, Senders,
 };
 use crate::chat::operation::invalid::{InvalidKey, normalize_time};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
@@ -69,6 +69,10 @@ impl OperationHandler for SetGuest {
 }
 
 impl Consequences for SetGuest {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         let membership = Matter::FullMembership.of_user(&self.user);
         let effects = Effects::new()

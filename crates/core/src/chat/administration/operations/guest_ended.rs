@@ -2,7 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, AuditSource, Consequences, Effects, Matter, Scene,
+    Act, AuditAction, AuditDetails, AuditSource, Consequences, Effects, Matter, Policy, Scene, Senders,
 };
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
@@ -48,6 +48,10 @@ impl OperationHandler for EndGuest {
 }
 
 impl Consequences for EndGuest {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Servidores, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, _: &NameRef) -> Effects {
         Effects::new().with_deactivation(&self.user).requires(Matter::GuestDate.of_user(&self.user))
     }

@@ -1,7 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Scene};
+use crate::chat::consequences::{
+    Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Policy, Scene, Senders,
+};
 use crate::chat::operation::{ApplyContext, Deactivate, Field, OperationHandler, Requester, SetGuest};
 use crate::chat::{ChatState, Refusal};
 use crate::clock::timestamp;
@@ -69,6 +71,10 @@ impl OperationHandler for KeepAccount {
 }
 
 impl Consequences for KeepAccount {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: false }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         Effects::new()
             .with_deactivation(&self.other)

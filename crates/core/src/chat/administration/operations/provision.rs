@@ -3,7 +3,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::operations::directory_entry::{check_texts, text_fields};
 use crate::chat::accounts::roles::OPERATOR;
-use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Origin, Scene};
+use crate::chat::consequences::{
+    Act, AuditAction, AuditDetails, Consequences, Effects, Origin, Policy, Scene, Senders,
+};
 use crate::chat::operation::invalid::InvalidKey;
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
@@ -71,6 +73,10 @@ impl OperationHandler for Provision {
 }
 
 impl Consequences for Provision {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, _: &NameRef) -> Effects {
         Effects::new().introduces(Origin::Provision, &self.name).confidential()
     }

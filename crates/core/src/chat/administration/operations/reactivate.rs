@@ -2,7 +2,9 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::credentials::AccountState;
-use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{
+    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders,
+};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
@@ -45,6 +47,10 @@ impl OperationHandler for Reactivate {
 }
 
 impl Consequences for Reactivate {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         Effects::new()
             .grants(Matter::Activation.of_user(&self.user))

@@ -2,7 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Ruling, Scene,
+    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Ruling, Scene, Senders,
 };
 use crate::chat::operation::{ApplyContext, ConversationRef, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
@@ -69,6 +69,10 @@ impl OperationHandler for Ban {
 }
 
 impl Consequences for Ban {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: false }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         let Some(channel) = &self.channel else { return Effects::new().with_deactivation(&self.user) };
         Effects::new()

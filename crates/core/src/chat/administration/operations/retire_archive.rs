@@ -3,7 +3,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::roles::OPERATOR;
 use crate::chat::administration::archives::check_place;
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, LaterAction, Scene};
+use crate::chat::consequences::{
+    Act, AuditDetails, Consequences, Effects, LaterAction, Policy, Scene, Senders,
+};
 use crate::chat::operation::{ApplyContext, InvalidKey, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::NameRef;
@@ -49,6 +51,10 @@ impl OperationHandler for RetireArchive {
 }
 
 impl Consequences for RetireArchive {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Operators, in_backups: false, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, _: &NameRef) -> Effects {
         Effects::new()
     }

@@ -3,7 +3,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::credentials::Role;
 use crate::chat::accounts::roles::OPERATOR;
-use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{
+    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders,
+};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
@@ -43,7 +45,7 @@ impl OperationHandler for SetRole {
         match (self.admin, role) {
             _ if context.is_restored => {}
             (true, _) if !chat.accounts.is_protected(user) => return Err(Refusal::NoPassword),
-            (true, _) if chat.is_removed(user) || chat.is_bot(user) || chat.is_guest(user) => {
+            (true, _) if chat.is_removed(user) || !chat.is_person(user) || chat.is_guest(user) => {
                 return Err(Refusal::Denied);
             }
             // Even the last administrator: an operator can appoint another.
@@ -67,6 +69,10 @@ impl OperationHandler for SetRole {
 }
 
 impl Consequences for SetRole {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         if self.admin {
             Effects::new().with_appointment(&self.user).allowed_by(Matter::Role.of_user(author))

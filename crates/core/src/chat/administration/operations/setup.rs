@@ -2,7 +2,9 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::credentials::Role;
-use crate::chat::consequences::{Act, AuditAction, AuditDetails, AuditSource, Consequences, Effects, Scene};
+use crate::chat::consequences::{
+    Act, AuditAction, AuditDetails, AuditSource, Consequences, Effects, Policy, Scene, Senders,
+};
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::NameRef;
@@ -23,7 +25,7 @@ impl OperationHandler for SetUp {
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let user = context.author;
-        context.require(!chat.is_bot(user) && !chat.is_removed(user))?;
+        context.require(chat.is_person(user) && !chat.is_removed(user))?;
         // The link was checked where the request entered. Only the log decides between two people who use one at once.
         if !context.is_restored && chat.has_admin() {
             return Err(Refusal::SetupEnded);
@@ -40,6 +42,10 @@ impl OperationHandler for SetUp {
 }
 
 impl Consequences for SetUp {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: false, fast_path: false }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         Effects::new().with_appointment(author)
     }

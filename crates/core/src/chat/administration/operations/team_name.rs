@@ -1,7 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Scene};
+use crate::chat::consequences::{
+    Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Policy, Scene, Senders,
+};
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::operation::invalid::{normalize_line, require};
 use crate::chat::operation::{ApplyContext, Field, InvalidKey, OperationHandler, Requester};
@@ -67,6 +69,10 @@ impl OperationHandler for SetTeamName {
 }
 
 impl Consequences for SetTeamName {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, _: &NameRef) -> Effects {
         Effects::new().sets(Matter::TeamName.of_chat())
     }

@@ -1,7 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Scene};
+use crate::chat::consequences::{
+    Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Policy, Scene, Senders,
+};
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, FileId, Refusal};
@@ -45,6 +47,10 @@ impl OperationHandler for SetTeamPicture {
 }
 
 impl Consequences for SetTeamPicture {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, _: &NameRef) -> Effects {
         Effects::new().sets(Matter::TeamPicture.of_chat())
     }

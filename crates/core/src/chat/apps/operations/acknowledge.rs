@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Scene};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Policy, Scene, Senders};
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
 use crate::chat::{ChatState, InteractionState, Refusal};
 use crate::log::{Index, NameRef};
@@ -41,6 +41,10 @@ impl OperationHandler for Acknowledge {
 }
 
 impl Consequences for Acknowledge {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: false, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, _: &NameRef) -> Effects {
         Effects::new()
     }

@@ -2,7 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::apps::commands::{Command, MAX_COMMANDS, built_in, normalize_name};
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::operation::invalid::{normalize_line, require};
 use crate::chat::operation::{ApplyContext, Field, InvalidKey, OperationHandler, Requester};
@@ -100,6 +100,10 @@ impl OperationHandler for SetCommand {
 }
 
 impl Consequences for SetCommand {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, _: &NameRef) -> Effects {
         let command = Matter::Command.of_user(&self.bot).keyed(&self.name);
         Effects::new().switches(command, !self.remove)

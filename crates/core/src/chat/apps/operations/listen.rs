@@ -2,7 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::apps::listeners::Listener;
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::NameRef;
@@ -45,6 +45,10 @@ impl OperationHandler for Listen {
 }
 
 impl Consequences for Listen {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         Effects::new().requires(Matter::Activation.of_user(author))
     }

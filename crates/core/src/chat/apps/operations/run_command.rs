@@ -3,7 +3,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::apps::commands::normalize_name;
 use crate::chat::apps::interactions::Interaction;
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Scene};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Policy, Scene, Senders};
 use crate::chat::messages::operations::target;
 use crate::chat::operation::invalid::require;
 use crate::chat::operation::{ApplyContext, Field, InvalidKey, OperationHandler, Requester};
@@ -90,6 +90,10 @@ impl OperationHandler for RunCommand {
 }
 
 impl Consequences for RunCommand {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: false, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, _: &NameRef) -> Effects {
         Effects::new()
     }

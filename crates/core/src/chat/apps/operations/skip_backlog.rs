@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Scene};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Policy, Scene, Senders};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
@@ -46,6 +46,10 @@ impl OperationHandler for SkipBacklog {
 }
 
 impl Consequences for SkipBacklog {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: false, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, _: &NameRef) -> Effects {
         Effects::new()
     }

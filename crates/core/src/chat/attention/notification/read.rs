@@ -8,7 +8,7 @@ use super::rules::{Candidate, Message};
 use crate::chat::views::{self, Call, List, Tables, follows, is_ticked, present, was_accepted};
 use crate::chat::{Operation, Timeline};
 use crate::clock::WallTime;
-use crate::log::{Entry, Index, Payload};
+use crate::log::{Entry, Index};
 
 /// The most entries in one batch.
 const BATCH: Index = 512;
@@ -114,7 +114,7 @@ fn last_before(tables: &dyn Tables, mut low: Index, since: WallTime) -> Index {
 
 /// The message that an entry writes, edits or calls to, as it is now; `None` if there is none, or it is imported, refused or deleted.
 fn message(tables: &dyn Tables, entry: &Entry) -> Option<Message> {
-    let Payload::Chat(operation) = &entry.payload else { return None };
+    let operation = entry.payload.native_operation()?;
     let (at, author) = (entry.index, entry.author.id(entry.index));
     let (index, thread) = match operation {
         Operation::EditMessage(edit) => (edit.target, edit.thread),

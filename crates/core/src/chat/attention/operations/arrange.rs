@@ -1,7 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Ruling, Scene};
+use crate::chat::consequences::{
+    Act, AuditDetails, Consequences, Effects, Matter, Policy, Ruling, Scene, Senders,
+};
 use crate::chat::operation::invalid::{InvalidKey, require};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::views::Change;
@@ -99,6 +101,10 @@ impl OperationHandler for Arrange {
 }
 
 impl Consequences for Arrange {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         let placement =
             Matter::Placement.of_user(author).in_conversation(self.channel.as_ref(), self.with.as_ref());

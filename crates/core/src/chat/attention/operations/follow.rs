@@ -1,5 +1,5 @@
 use super::mark::{mark_handler, mark_operation};
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
 use crate::chat::operation::{ApplyContext, OperationHandler};
 use crate::chat::views::Mark;
 use crate::chat::{ChatState, Refusal};
@@ -25,6 +25,10 @@ impl OperationHandler for Follow {
 }
 
 impl Consequences for Follow {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         Effects::new()
             .switches(Matter::Following.of_user(author).at(self.thread.unwrap_or(self.target)), !self.remove)

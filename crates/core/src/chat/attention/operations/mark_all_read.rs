@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
@@ -28,6 +28,10 @@ impl OperationHandler for MarkAllRead {
 }
 
 impl Consequences for MarkAllRead {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         // Somebody who has used the chat since must not lose what is unread there.
         Effects::new().sets(Matter::AllRead.of_user(author)).yields_to(Matter::Existence.of_user(author))

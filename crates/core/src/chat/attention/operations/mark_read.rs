@@ -1,5 +1,5 @@
 use super::mark::{mark_handler, mark_operation};
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
 use crate::chat::operation::{ApplyContext, OperationHandler};
 use crate::chat::views::Mark;
 use crate::chat::{ChatState, Refusal};
@@ -24,6 +24,10 @@ impl OperationHandler for MarkAsRead {
 }
 
 impl Consequences for MarkAsRead {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         let reading =
             Matter::Reading.of_user(author).in_conversation(self.channel.as_ref(), self.dst.as_ref());

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, ConversationId, Refusal};
@@ -81,6 +81,10 @@ impl OperationHandler for SaveMarkers {
 }
 
 impl Consequences for SaveMarkers {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Servidores, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, _: &NameRef) -> Effects {
         let mut effects = Effects::new().with_loose_names();
         for Marker { channel, with, users, .. } in &self.markers {

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, ConversationId, NotifyLevel, Refusal};
@@ -82,6 +82,10 @@ impl OperationHandler for SetNotifyLevel {
 }
 
 impl Consequences for SetNotifyLevel {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         Effects::new().sets(
             Matter::NotifyLevel.of_user(author).in_conversation(self.channel.as_ref(), self.with.as_ref()),

@@ -3,7 +3,7 @@ use std::time::Duration;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
@@ -39,6 +39,10 @@ impl OperationHandler for PauseNotifications {
 }
 
 impl Consequences for PauseNotifications {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         Effects::new().sets(Matter::Pause.of_user(author))
     }

@@ -1,5 +1,5 @@
 use super::mark::{mark_handler, mark_operation};
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
 use crate::chat::messages::operations::target;
 use crate::chat::operation::invalid::{InvalidKey, normalize_time};
 use crate::chat::operation::{ApplyContext, OperationHandler};
@@ -40,6 +40,10 @@ impl OperationHandler for SaveMessage {
 }
 
 impl Consequences for SaveMessage {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         Effects::new().switches(Matter::Saved.of_user(author).at(self.target), !self.remove)
     }

@@ -1,7 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Ruling, Scene};
+use crate::chat::consequences::{
+    Act, AuditDetails, Consequences, Effects, Matter, Policy, Ruling, Scene, Senders,
+};
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::operation::invalid::{InvalidKey, normalize_line, require};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
@@ -92,6 +94,10 @@ impl OperationHandler for SetSection {
 }
 
 impl Consequences for SetSection {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         let order = Matter::SectionOrder.of_user(author);
         let mut effects = Effects::new().confidential();

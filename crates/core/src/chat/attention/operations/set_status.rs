@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::operation::invalid::{InvalidKey, normalize_line, normalize_time, require};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
@@ -67,6 +67,10 @@ impl OperationHandler for SetStatus {
 }
 
 impl Consequences for SetStatus {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         Effects::new().sets(Matter::Status.of_user(author))
     }

@@ -3,7 +3,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::sessions::hex;
 use crate::chat::attention::subscriptions::StoredSubscription;
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal, SESSION_LIFETIME, SessionClaims, SessionKind};
@@ -129,6 +129,10 @@ impl OperationHandler for Subscribe {
 }
 
 impl Consequences for Subscribe {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: false, fast_path: true }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         // A browser belongs to the account that has subscribed it last.
         let browser = Matter::Subscription.of_key(&self.0.id);

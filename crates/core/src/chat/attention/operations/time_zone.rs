@@ -2,7 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::attention::working_hours::time_zone;
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::operation::invalid::{InvalidKey, require};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
@@ -63,6 +63,10 @@ impl OperationHandler for SetTimeZone {
 }
 
 impl Consequences for SetTimeZone {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         Effects::new().sets(Matter::TimeZone.of_user(author))
     }

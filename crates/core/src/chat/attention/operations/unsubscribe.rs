@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameRef, Text};
@@ -57,6 +57,10 @@ impl OperationHandler for Unsubscribe {
 }
 
 impl Consequences for Unsubscribe {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         Effects::new().revokes(Matter::Subscription.of_user(author).keyed(&self.id))
     }

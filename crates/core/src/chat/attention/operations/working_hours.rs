@@ -2,7 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::attention::working_hours::{Schedule, time_of_day, time_zone};
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::operation::invalid::{InvalidKey, require};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
@@ -92,6 +92,10 @@ impl OperationHandler for SetWorkingHours {
 }
 
 impl Consequences for SetWorkingHours {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         Effects::new().sets(Matter::WorkingHours.of_user(author))
     }

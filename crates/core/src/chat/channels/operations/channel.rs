@@ -3,7 +3,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::channels::permissions::ChannelAccess;
 use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Origin, Scene,
+    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Origin, Policy, Scene, Senders,
 };
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, ConversationId, Refusal};
@@ -62,6 +62,10 @@ impl OperationHandler for CreateChannel {
 }
 
 impl Consequences for CreateChannel {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, _: &NameRef) -> Effects {
         let origin = if self.private { Origin::PrivateChannel } else { Origin::PublicChannel };
         // Restoring a public channel gives a namesake in the chat the backup's owner.

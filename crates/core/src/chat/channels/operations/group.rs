@@ -6,7 +6,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::channels::permissions::ChannelAccess;
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Origin, Scene};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Origin, Policy, Scene, Senders};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, OperationReply, Requester};
 use crate::chat::{ChatState, ConversationId, Refusal};
 use crate::log::{Index, Name, NameKind, NameRef, Salt};
@@ -117,6 +117,10 @@ impl OperationHandler for CreateGroup {
 }
 
 impl Consequences for CreateGroup {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, _: &NameRef) -> Effects {
         Effects::new()
             .introduces(Origin::Group, self.channel.as_ref().unwrap_or(&NameRef::NONE))

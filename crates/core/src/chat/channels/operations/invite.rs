@@ -1,7 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{
+    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders,
+};
 use crate::chat::operation::{ApplyContext, ConversationRef, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
@@ -52,6 +54,10 @@ impl OperationHandler for InviteToChannel {
 }
 
 impl Consequences for InviteToChannel {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         Effects::new()
             .grants(Matter::Membership.of_user(&self.user).in_channel(&self.channel))

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, OperationReply, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::clock::WallTime;
@@ -48,6 +48,10 @@ impl OperationHandler for Join {
 }
 
 impl Consequences for Join {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         let membership = Matter::Membership.of_user(author).in_channel(&self.channel);
         // Nobody enters a private channel by themselves, but the client of a member may join again.

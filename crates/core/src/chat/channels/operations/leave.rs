@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, OperationReply, Requester};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
@@ -54,6 +54,10 @@ impl OperationHandler for Leave {
 }
 
 impl Consequences for Leave {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         let membership = Matter::Membership.of_user(author).in_channel(&self.channel);
         let effects = Effects::new().revokes(membership.clone());

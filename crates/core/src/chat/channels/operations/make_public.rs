@@ -3,7 +3,9 @@ use serde::{Deserialize, Serialize};
 
 use super::group::CreateGroup;
 use crate::chat::accounts::roles::OPERATOR;
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Scene};
+use crate::chat::consequences::{
+    Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Policy, Scene, Senders,
+};
 use crate::chat::operation::{ApplyContext, ConversationRef, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{Index, NameKind, NameRef};
@@ -75,6 +77,10 @@ impl OperationHandler for MakePublic {
 }
 
 impl Consequences for MakePublic {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Operators, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, _: &NameRef) -> Effects {
         Effects::new().grants(Matter::Visibility.of_channel(&self.channel))
     }

@@ -4,7 +4,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Origin, Scene,
+    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Origin, Policy, Scene, Senders,
 };
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::operation::{
@@ -93,6 +93,10 @@ impl OperationHandler for RenameChannel {
 }
 
 impl Consequences for RenameChannel {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, _: &NameRef) -> Effects {
         let effects = Effects::new().sets(Matter::Title.of_channel(&self.channel));
         match self.name.as_ref().filter(|name| **name != self.channel) {

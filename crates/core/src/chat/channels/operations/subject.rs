@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::operation::{
     ApplyContext, ConversationRef, Field, OperationHandler, OperationReply, Requester,
@@ -60,6 +60,10 @@ impl OperationHandler for SetSubject {
 }
 
 impl Consequences for SetSubject {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, _: &NameRef) -> Effects {
         Effects::new().sets(Matter::Subject.of_channel(&self.channel))
     }

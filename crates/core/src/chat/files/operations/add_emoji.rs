@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
 use crate::chat::operation::invalid::{InvalidKey, require};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::views::Change;
@@ -79,6 +79,10 @@ fn is_standard(name: &str) -> bool {
 }
 
 impl Consequences for AddEmoji {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, _: &NameRef) -> Effects {
         // The name of a removed emoji is erased.
         match self.name.as_str() {

@@ -1,7 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{
+    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders,
+};
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, FileId, Refusal};
@@ -35,6 +37,10 @@ impl OperationHandler for RemoveEmoji {
 }
 
 impl Consequences for RemoveEmoji {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, _: &NameRef) -> Effects {
         Effects::new().ends(Matter::File.of_key(&self.file))
     }

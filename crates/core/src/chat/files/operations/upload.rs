@@ -3,7 +3,7 @@ use std::hash::{Hash, Hasher};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Scene};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Policy, Scene, Senders};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, FileId, FileLimits, Refusal};
 use crate::log::{NameRef, Text};
@@ -78,6 +78,10 @@ impl OperationHandler for StartUpload {
 }
 
 impl Consequences for StartUpload {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: false, for_tokens: true, fast_path: false }
+    }
+
     fn effects(&self, _: &NameRef) -> Effects {
         Effects::new()
     }

@@ -2,16 +2,15 @@ use papo_markup::{AT_SIGNS, Crowd};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::accounts::bots::Bot;
 use crate::chat::consequences::{
-    Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Origin, Scene,
+    Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Origin, Policy, Scene, Senders,
 };
 use crate::chat::handles::MAX_HANDLES;
 use crate::chat::operation::invalid::require;
 use crate::chat::operation::{ApplyContext, Field, InvalidKey, OperationHandler, Requester};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
-use crate::log::{NameKind, NameRef};
+use crate::log::{Index, NameKind, NameRef};
 
 /// Gives a handle to a channel that the author manages, or takes it away. `@handle` then calls the members of that channel.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
@@ -19,7 +18,7 @@ use crate::log::{NameKind, NameRef};
 pub struct SetHandle {
     /// The channel. It has one handle at most.
     pub channel: NameRef,
-    /// One word, which no account and no other channel has.
+    /// One word, which no account and no other channel has, and under which nobody is invited.
     pub handle: Option<NameRef>,
     /// Whether the channel loses its handle.
     #[serde(default)]
@@ -68,6 +67,14 @@ impl OperationHandler for SetHandle {
         )
     }
 
+    fn check_texts(&self, chat: &ChatState, author: Index) -> Result<(), Refusal> {
+        let channel = self.channel.name().and_then(|name| chat.id_of(NameKind::Channel, name));
+        // Others must not learn who is invited.
+        let is_allowed = channel.is_some_and(|channel| chat.may_moderate(author, channel));
+        let is_promised = self.handle.as_ref().is_some_and(|name| chat.is_promised(name));
+        if is_allowed && is_promised { Err(Refusal::HandleTaken) } else { Ok(()) }
+    }
+
     fn is_erased_if_refused(&self) -> bool {
         true
     }
@@ -88,18 +95,21 @@ impl OperationHandler for SetHandle {
             return Err(Refusal::TooManyHandles);
         }
         // A name without an account may have written messages, and would be erased with the handle.
-        if !matches!(name, NameRef::New(_)) {
-            return Err(Refusal::HandleTaken);
-        }
-        chat.add_account(context, name, Some(Bot::Handle))?;
+        let NameRef::New(name) = name else { return Err(Refusal::HandleTaken) };
+        chat.add_name_of_handle(handle, name);
         chat.remove_handle(channel, context.index);
         chat.handles.channels.insert(handle, channel);
+        chat.handles.authors.insert(handle, context.author);
         chat.note(Change::Team);
         Ok(())
     }
 }
 
 impl Consequences for SetHandle {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, _: &NameRef) -> Effects {
         let effects = Effects::new().sets(Matter::Handle.of_channel(&self.channel));
         match &self.handle {

@@ -32,6 +32,9 @@ pub struct HandleInfo {
     /// Whether the asker is one of them.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub joined: bool,
+    /// Who has set it. Only administrators learn that.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub by: Option<String>,
 }
 
 impl QueryHandler for ListHandles {
@@ -45,11 +48,13 @@ impl QueryHandler for ListHandles {
         let usable = chat.handles.channels.iter().filter(|(_, channel)| chat.may_use_handle(user, **channel));
         let handles = usable.map(|(&handle, &channel)| {
             let is_shown = chat.may_read(Some(user), channel);
+            let author = chat.handles.authors.get(&handle).filter(|_| chat.administers(user));
             HandleInfo {
                 handle: chat.user_names().display(handle).to_owned(),
                 channel: is_shown.then(|| chat.channel_names().display(channel).to_owned()),
                 members: is_shown.then(|| chat.members(channel).filter(|it| !chat.is_removed(*it)).count()),
                 joined: chat.is_member(user, channel),
+                by: author.map(|author| chat.user_names().display(*author).to_owned()),
             }
         });
         Ok(Plan::Reply(QueryReply::ListHandles(Box::new(HandleList { handles: handles.collect() }))))

@@ -1,7 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Ruling, Scene};
+use crate::chat::consequences::{
+    Act, AuditDetails, Consequences, Effects, Matter, Policy, Ruling, Scene, Senders,
+};
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::NameRef;
@@ -53,6 +55,10 @@ impl OperationHandler for AcceptInvitation {
 }
 
 impl Consequences for AcceptInvitation {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: false }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         Effects::new()
             .also(Ruling::Set, Matter::GuestLinkUse.of_key(&self.id))

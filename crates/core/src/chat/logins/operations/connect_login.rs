@@ -2,7 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::consequences::{
-    Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Ruling, Scene,
+    Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Policy, Ruling, Scene, Senders,
 };
 use crate::chat::logins::identities::check_identity;
 use crate::chat::operation::{ApplyContext, Field, InvalidKey, OperationHandler, Requester};
@@ -56,6 +56,10 @@ impl OperationHandler for ConnectLogin {
 }
 
 impl Consequences for ConnectLogin {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: false }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         Effects::new()
             .grants(Matter::Identity.of_user(&self.user))

@@ -3,7 +3,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::notices::NoticeKind;
 use crate::chat::accounts::roles::OPERATOR;
-use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{
+    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders,
+};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
@@ -48,6 +50,10 @@ impl OperationHandler for DisableSecondFactor {
 }
 
 impl Consequences for DisableSecondFactor {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: false, fast_path: false }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         let user = self.user.as_ref().unwrap_or(author);
         Effects::new().revokes(Matter::SecondFactor.of_user(user))

@@ -3,7 +3,9 @@ use std::hash::{Hash, Hasher};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Scene};
+use crate::chat::consequences::{
+    Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Policy, Scene, Senders,
+};
 use crate::chat::logins::identities::check_identity;
 use crate::chat::operation::{ApplyContext, Field, InvalidKey, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
@@ -79,6 +81,10 @@ impl OperationHandler for DismissLogin {
 }
 
 impl Consequences for DismissLogin {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: false }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         Effects::new()
             .revokes(Matter::RefusedLogin.of_key(&self.identity))

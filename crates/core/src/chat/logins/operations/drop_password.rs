@@ -2,8 +2,9 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::consequences::{
-    Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Ruling, Scene,
+    Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Policy, Ruling, Scene, Senders,
 };
+use crate::chat::ending::{EndedSessions, Ending};
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal, SessionClaims, SessionKind};
 use crate::log::{ErasableData, NameRef};
@@ -46,7 +47,7 @@ impl OperationHandler for DropPassword {
         chat.remove_second_factor(user);
         if SessionKind::of(self.session_id) == SessionKind::SignOn {
             chat.accounts.end_others(context, self.session_id);
-            chat.end_other_subscriptions(user, self.session_id);
+            chat.end(Ending::Sessions(user, EndedSessions::AllBut(self.session_id)));
             chat.recheck_sessions(user, context.index);
         } else {
             chat.end_sessions_of(user, context.index);
@@ -57,6 +58,10 @@ impl OperationHandler for DropPassword {
 }
 
 impl Consequences for DropPassword {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: false, fast_path: false }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         Effects::new()
             .revokes(Matter::Password.of_user(author))

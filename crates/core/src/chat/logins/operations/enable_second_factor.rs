@@ -1,7 +1,10 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{
+    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders,
+};
+use crate::chat::ending::{EndedSessions, Ending};
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::operation::invalid::{InvalidKey, require};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, OperationReply, Requester};
@@ -61,7 +64,7 @@ impl OperationHandler for EnableSecondFactor {
         let secret = ErasableText::new(context.index, self.secret.as_ref().unwrap_or(&"".into()));
         chat.add_second_factor(user, secret, self.step);
         chat.accounts.end_others(context, self.session_id);
-        chat.end_other_subscriptions(user, self.session_id);
+        chat.end(Ending::Sessions(user, EndedSessions::AllBut(self.session_id)));
         chat.recheck_sessions(user, context.index);
         Ok(())
     }
@@ -80,6 +83,10 @@ impl EnableSecondFactor {
 }
 
 impl Consequences for EnableSecondFactor {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: false, fast_path: false }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         let effects = Effects::new()
             .sets(Matter::SecondFactor.of_user(author))

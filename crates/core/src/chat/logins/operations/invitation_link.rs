@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::sessions::hex;
 use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Ruling, Scene,
+    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Ruling, Scene, Senders,
 };
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::logins::invitation_links::InvitationLink;
@@ -129,6 +129,10 @@ impl OperationHandler for CreateInvitationLink {
 }
 
 impl Consequences for CreateInvitationLink {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         Effects::new()
             .decides(Ruling::Create, Matter::InvitationLink.of_key(&self.id))

@@ -3,7 +3,9 @@ use std::hash::{Hash, Hasher};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Scene};
+use crate::chat::consequences::{
+    Act, AuditAction, AuditDetails, Consequences, Effects, Policy, Scene, Senders,
+};
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::logins::named_invitations::InvitationNote;
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
@@ -80,6 +82,10 @@ impl OperationHandler for NoteInvitation {
 }
 
 impl Consequences for NoteInvitation {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Servidores, in_backups: false, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, _: &NameRef) -> Effects {
         Effects::new()
     }

@@ -3,8 +3,10 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::credentials::Role;
 use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, AuditSource, Consequences, Effects, Matter, Origin, Ruling, Scene,
+    Act, AuditAction, AuditDetails, AuditSource, Consequences, Effects, Matter, Origin, Policy, Ruling,
+    Scene, Senders,
 };
+use crate::chat::ending::{EndedSessions, Ending};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, OperationReply, Requester};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, InvitationGrant, PasswordHash, Refusal};
@@ -55,9 +57,9 @@ impl OperationHandler for Login {
         // A name that was only imported can still be registered, if no password was imported with it.
         // A guest would get what it wrote in other channels.
         let needs_new_name = context.is_imported || self.grant.is_some_and(|grant| grant.is_guest);
-        let is_taken = chat.accounts.has(context.author)
-            || needs_new_name && chat.user_names().is_listed(context.author);
-        if is_taken && (!replaces || chat.is_bot(context.author)) && !context.is_restored {
+        let is_taken =
+            chat.is_held(context.author) || needs_new_name && chat.user_names().is_listed(context.author);
+        if is_taken && (!replaces || !chat.is_person(context.author)) && !context.is_restored {
             return Err(Refusal::UserExists);
         }
         if !context.is_restored
@@ -79,7 +81,7 @@ impl OperationHandler for Login {
         }
         if self.hash.is_some() {
             chat.replace_topics_of(context.author, context.index);
-            chat.end_subscriptions(context.author, None);
+            chat.end(Ending::Sessions(context.author, EndedSessions::All));
         }
         if self.grant.is_some() {
             chat.note_invited(context);
@@ -121,6 +123,10 @@ impl OperationHandler for Login {
 }
 
 impl Consequences for Login {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: false }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         let is_named = self.grant.is_some_and(|grant| grant.is_named());
         let origin = if is_named { Origin::Invitation } else { Origin::Login };

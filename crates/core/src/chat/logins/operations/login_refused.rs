@@ -2,7 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::identify::Doubt;
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::logins::identities::check_identity;
 use crate::chat::logins::refusals::{KEYS, StoredRefusal};
@@ -89,6 +89,10 @@ impl OperationHandler for RefuseLogin {
 }
 
 impl Consequences for RefuseLogin {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Servidores, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, _: &NameRef) -> Effects {
         Effects::new().sets(Matter::RefusedLogin.of_key(&self.0.identity))
     }

@@ -1,7 +1,10 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Ruling, Scene};
+use crate::chat::consequences::{
+    Act, AuditDetails, Consequences, Effects, Matter, Policy, Ruling, Scene, Senders,
+};
+use crate::chat::ending::{EndedSessions, Ending};
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal, RequestKey, SessionClaims};
 use crate::log::{Index, NameRef, RequestId};
@@ -29,11 +32,8 @@ impl Logout {
     }
 
     fn end_what_belongs_to_sessions(&self, chat: &mut ChatState, user: Index) {
-        let ended = (!self.all).then_some(self.session_id);
-        chat.end_subscriptions(user, ended);
-        if let Some(session) = ended {
-            chat.revoke_token_of_session(user, session);
-        }
+        let ended = if self.all { EndedSessions::All } else { EndedSessions::One(self.session_id) };
+        chat.end(Ending::Sessions(user, ended));
     }
 }
 
@@ -70,6 +70,10 @@ impl OperationHandler for Logout {
 }
 
 impl Consequences for Logout {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         let sessions = Matter::Sessions.of_user(author);
         Effects::new()

@@ -1,7 +1,8 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
+use crate::chat::ending::{EndedSessions, Ending};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, OperationReply, Requester};
 use crate::chat::{ChatState, PasswordHash, Refusal};
 use crate::log::{ErasableData, Name, NameRef};
@@ -52,7 +53,7 @@ impl OperationHandler for SetPassword {
         chat.accounts.set_password(context, Some(self.hash.as_ref().ok_or(Refusal::Denied)?));
         chat.note_password(context.author);
         chat.replace_topics_of(context.author, context.index);
-        chat.end_subscriptions(context.author, None);
+        chat.end(Ending::Sessions(context.author, EndedSessions::All));
         Ok(())
     }
 
@@ -62,6 +63,10 @@ impl OperationHandler for SetPassword {
 }
 
 impl Consequences for SetPassword {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: false, fast_path: false }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         let mut effects = Effects::new()
             .sets(Matter::Password.of_user(author))

@@ -2,7 +2,9 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::roles::OPERATOR;
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Scene};
+use crate::chat::consequences::{
+    Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Policy, Scene, Senders,
+};
 use crate::chat::operation::invalid::require;
 use crate::chat::operation::{ApplyContext, InvalidKey, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
@@ -72,6 +74,10 @@ impl OperationHandler for SetPasswordRules {
 }
 
 impl Consequences for SetPasswordRules {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, _: &NameRef) -> Effects {
         let mut effects = Effects::new();
         for (matter, is_on) in [(Matter::PasswordBan, self.off), (Matter::PasswordGuard, self.guarded)] {

@@ -1,7 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{
+    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders,
+};
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::NameRef;
@@ -46,6 +48,10 @@ impl OperationHandler for RevokeInvitation {
 }
 
 impl Consequences for RevokeInvitation {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, _: &NameRef) -> Effects {
         Effects::new().ends(Matter::InvitationLink.of_key(&self.id))
     }

@@ -2,7 +2,9 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::operations::email::check_address;
-use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{
+    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders,
+};
 use crate::chat::logins::identities::check_identity;
 use crate::chat::operation::{ApplyContext, Field, InvalidKey, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
@@ -97,6 +99,10 @@ impl OperationHandler for SsoClaims {
 }
 
 impl Consequences for SsoClaims {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Gateways, in_backups: true, for_tokens: true, fast_path: false }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         Effects::new().grants(Matter::Identity.of_user(author)).sets(Matter::Claims.of_user(author)).to(self
             .0

@@ -1,7 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{
+    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders,
+};
 use crate::chat::operation::invalid::InvalidKey;
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
@@ -54,6 +56,10 @@ impl OperationHandler for SsoEmail {
 }
 
 impl Consequences for SsoEmail {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Gateways, in_backups: true, for_tokens: true, fast_path: false }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         let address = self.email.as_ref().and_then(Text::as_str).unwrap_or_default();
         Effects::new()

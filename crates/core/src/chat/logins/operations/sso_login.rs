@@ -5,7 +5,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::credentials::{AccountState, Role};
 use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, AuditSource, Consequences, Effects, Matter, Origin, Scene,
+    Act, AuditAction, AuditDetails, AuditSource, Consequences, Effects, Matter, Origin, Policy, Scene,
+    Senders,
 };
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, OperationReply, Requester};
 use crate::chat::{ChatState, Refusal};
@@ -83,16 +84,14 @@ impl OperationHandler for SingleSignOn {
         let user = context.author;
         let is_taken = match chat.logins.identities.get(&self.identity) {
             Some(known) => *known != user,
-            None => {
-                !context.is_authenticated && (chat.accounts.has(user) || chat.user_names().is_listed(user))
-            }
+            None => !context.is_authenticated && (chat.is_held(user) || chat.user_names().is_listed(user)),
         };
         if is_taken && !context.is_restored {
             return Err(Refusal::UserExists);
         }
         context.require(user != 0 && !chat.is_removed(user))?;
         chat.take_name_of_hooks(user);
-        context.require(!chat.is_bot(user))?;
+        context.require(chat.is_person(user))?;
         if chat.logins.identities.get(&self.identity).is_none() {
             chat.logins.identities.remove_user(user);
         }
@@ -138,6 +137,10 @@ impl OperationHandler for SingleSignOn {
 }
 
 impl Consequences for SingleSignOn {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Gateways, in_backups: true, for_tokens: true, fast_path: false }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         let effects =
             Effects::new().introduces(Origin::SignOn, author).grants(Matter::Identity.of_user(author));

@@ -53,12 +53,7 @@ impl QueryHandler for NamedInvitations {
         asker.administrator()?;
         let chat = asker.chat;
         let later = chat.logins.invitation_notes.by_id.range(self.after.unwrap_or(0).saturating_add(1)..);
-        let mut open = later.filter(|(id, note)| {
-            !note.has_ended
-                && asker.time < note.until
-                && chat.administers(note.author)
-                && chat.account_version(&note.key.text) < **id
-        });
+        let mut open = later.filter(|(id, note)| chat.is_open_note(**id, note, asker.time));
         let page = open.by_ref().take(PAGE_ITEMS).map(|(id, note)| NamedInvitation {
             id: *id,
             user: note.name.text.to_string(),

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Scene};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Policy, Scene, Senders};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester, SetEmail};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameRef, Text};
@@ -48,6 +48,10 @@ impl OperationHandler for ConfirmEmail {
 }
 
 impl Consequences for ConfirmEmail {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: false, fast_path: false }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         self.as_change().effects(author)
     }

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
 use crate::chat::mail::MailLanguage;
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
 use crate::chat::views::Change;
@@ -41,6 +41,10 @@ impl OperationHandler for SetMailChoices {
 }
 
 impl Consequences for SetMailChoices {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         let keys = [self.unread.map(|_| "unread"), self.language.map(|_| "language")];
         keys.iter()

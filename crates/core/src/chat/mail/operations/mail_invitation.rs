@@ -2,7 +2,9 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::operations::email::check_address;
-use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Scene};
+use crate::chat::consequences::{
+    Act, AuditAction, AuditDetails, Consequences, Effects, Policy, Scene, Senders,
+};
 use crate::chat::mail::{Letter, LetterKind, MailLanguage};
 use crate::chat::operation::invalid::require;
 use crate::chat::operation::{ApplyContext, Field, InvalidKey, OperationHandler, Requester};
@@ -124,6 +126,10 @@ impl OperationHandler for MailInvitation {
 }
 
 impl Consequences for MailInvitation {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: false, for_tokens: true, fast_path: false }
+    }
+
     fn effects(&self, _: &NameRef) -> Effects {
         Effects::new()
     }

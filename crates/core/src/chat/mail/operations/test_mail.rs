@@ -2,7 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::operations::email::check_address;
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Scene};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Policy, Scene, Senders};
 use crate::chat::mail::{Letter, LetterKind, MailLanguage};
 use crate::chat::operation::{ApplyContext, Field, InvalidKey, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
@@ -56,6 +56,10 @@ impl OperationHandler for TestMail {
 }
 
 impl Consequences for TestMail {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: false, for_tokens: true, fast_path: false }
+    }
+
     fn effects(&self, _: &NameRef) -> Effects {
         Effects::new()
     }

@@ -2,7 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::target;
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Scene};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Policy, Scene, Senders};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, FileId, Refusal};
 use crate::log::{Index, NameRef};
@@ -49,6 +49,10 @@ impl OperationHandler for AttachFile {
 }
 
 impl Consequences for AttachFile {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Servidores, in_backups: false, for_tokens: true, fast_path: false }
+    }
+
     fn effects(&self, _: &NameRef) -> Effects {
         Effects::new()
     }

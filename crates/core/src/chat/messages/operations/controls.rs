@@ -4,7 +4,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::target;
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
 use crate::chat::operation::invalid::require;
 use crate::chat::operation::{ApplyContext, ConversationRef, Field, InvalidKey, OperationHandler, Requester};
 use crate::chat::views::Change;
@@ -156,6 +156,10 @@ impl OperationHandler for SetControls {
 }
 
 impl Consequences for SetControls {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, _: &NameRef) -> Effects {
         Effects::new()
             .sets(Matter::Controls.of_entry(self.target))

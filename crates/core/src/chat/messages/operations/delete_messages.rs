@@ -3,7 +3,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::roles::OPERATOR;
 use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Ruling, Scene,
+    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Ruling, Scene, Senders,
 };
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
@@ -52,6 +52,10 @@ impl OperationHandler for DeleteMessages {
 }
 
 impl Consequences for DeleteMessages {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, _: &NameRef) -> Effects {
         // A spammer's name need not be that of an account.
         Effects::new().also(Ruling::Revoke, Matter::BulkDeletion.of_user(&self.user)).with_loose_names()

@@ -3,7 +3,7 @@ use serde::ser::SerializeStruct;
 use serde::{Deserialize, Serialize, Serializer};
 
 use super::target;
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
 use crate::chat::operation::{
     ApplyContext, ColorChange, ConversationRef, Field, Mentions, MentionsAll, OperationHandler, Requester,
 };
@@ -151,6 +151,10 @@ impl OperationHandler for EditMessage {
 }
 
 impl Consequences for EditMessage {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, _: &NameRef) -> Effects {
         Effects::new().sets(Matter::Text.of_entry(self.target))
     }

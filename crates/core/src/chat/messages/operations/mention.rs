@@ -4,7 +4,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::target;
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Scene};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Policy, Scene, Senders};
 use crate::chat::operation::{ApplyContext, ConversationRef, Field, OperationHandler, Requester};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Record, Refusal};
@@ -99,6 +99,10 @@ impl OperationHandler for MentionNewcomer {
 }
 
 impl Consequences for MentionNewcomer {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, _: &NameRef) -> Effects {
         Effects::new()
     }

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 
 use super::extensions::message_encoding;
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
 use crate::chat::operation::{
     ApplyContext, ConversationRef, Extensions, Field, Mentions, MentionsAll, OperationHandler,
     OperationReply, Requester,
@@ -75,6 +75,10 @@ impl OperationHandler for SendToChannel {
 }
 
 impl Consequences for SendToChannel {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         Effects::new().yields_to(Matter::BulkDeletion.of_user(author))
     }

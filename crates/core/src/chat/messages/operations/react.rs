@@ -4,7 +4,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::target;
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
 use crate::chat::operation::{ApplyContext, ConversationRef, Field, OperationHandler, Requester};
 use crate::chat::views::{Change, List, Rows, TAKEN_BACK};
 use crate::chat::{ChatState, Record, Refusal};
@@ -95,6 +95,10 @@ impl OperationHandler for React {
 }
 
 impl Consequences for React {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         Effects::new()
             .switches(Matter::Reaction.of_user(author).at(self.target).keyed(&self.emoji), !self.remove)

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Scene};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Policy, Scene, Senders};
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::NameRef;
@@ -27,6 +27,10 @@ impl OperationHandler for Withdraw {
 }
 
 impl Consequences for Withdraw {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, _: &NameRef) -> Effects {
         Effects::new()
     }

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
 use crate::chat::messages::operations::target;
 use crate::chat::operation::invalid::{normalize_line, require};
 use crate::chat::operation::{ApplyContext, ConversationRef, Field, InvalidKey, OperationHandler, Requester};
@@ -127,6 +127,7 @@ impl OperationHandler for AddPreview {
         context.require(context.is_authenticated)?;
         target::require_changeable(chat, context, message, self.conversation())?;
         chat.require_revision(context, message, self.0.revision)?;
+        context.require(!chat.is_preview_declined(message))?;
         chat.remove_preview(message);
         chat.previews.entries.insert(message, Some(context.index));
         chat.note(Change::Preview { message });
@@ -135,6 +136,10 @@ impl OperationHandler for AddPreview {
 }
 
 impl Consequences for AddPreview {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Gateways, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, _: &NameRef) -> Effects {
         Effects::new()
             .sets(Matter::Preview.of_entry(self.0.target))

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
 use crate::chat::messages::operations::target;
 use crate::chat::operation::{
     ApplyContext, ConversationRef, DeleteMessage, Field, OperationHandler, Requester,
@@ -67,13 +67,17 @@ impl OperationHandler for RemovePreview {
     fn apply(&self, chat: &mut ChatState, _: ApplyContext) -> Result<(), Refusal> {
         target::require_conversation(chat, self.channel.as_ref(), self.dst.as_ref())?;
         target::require_present(chat, self.target)?;
-        chat.remove_preview(self.target);
+        chat.decline_preview(self.target);
         chat.note(Change::Preview { message: self.target });
         Ok(())
     }
 }
 
 impl Consequences for RemovePreview {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, _: &NameRef) -> Effects {
         Effects::new().sets(Matter::Preview.of_entry(self.target))
     }

@@ -2,10 +2,12 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::bots::Bot;
-use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Origin, Scene};
+use crate::chat::consequences::{
+    Act, AuditAction, AuditDetails, Consequences, Effects, Origin, Policy, Scene, Senders,
+};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
-use crate::log::{NameKind, NameRef};
+use crate::log::{Index, NameKind, NameRef};
 
 /// Creates an account for a program, which its author owns. It has no password: give it a token.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
@@ -27,6 +29,11 @@ impl OperationHandler for CreateBot {
         vec![Field::NewName(NameKind::User, "name", &mut self.name)]
     }
 
+    fn check_texts(&self, chat: &ChatState, author: Index) -> Result<(), Refusal> {
+        let is_allowed = chat.may_create_bot(author);
+        if is_allowed && chat.is_promised(&self.name) { Err(Refusal::UserExists) } else { Ok(()) }
+    }
+
     fn is_erased_if_refused(&self) -> bool {
         true
     }
@@ -41,6 +48,10 @@ impl OperationHandler for CreateBot {
 }
 
 impl Consequences for CreateBot {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, _: &NameRef) -> Effects {
         Effects::new().introduces(Origin::Bot, &self.name).confidential()
     }

@@ -2,11 +2,13 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::bots::Bot;
-use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Origin, Scene};
+use crate::chat::consequences::{
+    Act, AuditAction, AuditDetails, Consequences, Effects, Origin, Policy, Scene, Senders,
+};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::programs::tokens::{MAX_TOKENS, Purpose, Token};
 use crate::chat::{ChatState, HOOK_PREFIX, Refusal, TokenDigest};
-use crate::log::{NameKind, NameRef};
+use crate::log::{Index, NameKind, NameRef};
 
 /// Creates a hook: a token with which other programs post to one channel, at `/hooks/TOKEN`. Only the reply has it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
@@ -48,6 +50,12 @@ impl OperationHandler for CreateHook {
         Some((HOOK_PREFIX, &mut self.digest))
     }
 
+    fn check_texts(&self, chat: &ChatState, author: Index) -> Result<(), Refusal> {
+        let channel = self.channel.name().and_then(|name| chat.id_of(NameKind::Channel, name));
+        let is_allowed = channel.is_some_and(|channel| chat.may_manage_hooks(author, channel));
+        if is_allowed && chat.is_promised(&self.name) { Err(Refusal::UserExists) } else { Ok(()) }
+    }
+
     fn is_erased_if_refused(&self) -> bool {
         true
     }
@@ -78,6 +86,10 @@ impl OperationHandler for CreateHook {
 }
 
 impl Consequences for CreateHook {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         Effects::new().introduces(Origin::Hook, &self.name).confidential().allowed_in(&self.channel, author)
     }

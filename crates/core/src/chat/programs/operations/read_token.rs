@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Scene};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Policy, Scene, Senders};
 use crate::chat::operation::{ApplyContext, CreateToken, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal, TokenDigest};
 use crate::log::NameRef;
@@ -53,6 +53,10 @@ impl OperationHandler for CreateReadToken {
 }
 
 impl Consequences for CreateReadToken {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: false, fast_path: false }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         self.keys.effects(author)
     }

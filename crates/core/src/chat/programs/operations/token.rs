@@ -2,7 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Ruling, Scene,
+    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Ruling, Scene, Senders,
 };
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
@@ -86,6 +86,10 @@ impl OperationHandler for CreateToken {
 }
 
 impl Consequences for CreateToken {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: false, fast_path: false }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         let user = self.bot.as_ref().unwrap_or(author);
         let effects = Effects::new()

@@ -4,7 +4,7 @@ use std::time::Duration;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Scene};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
 use crate::chat::messages::operations::target;
 use crate::chat::operation::invalid::{normalize_time, require};
 use crate::chat::operation::{
@@ -193,6 +193,10 @@ impl OperationHandler for ScheduleMessage {
 }
 
 impl Consequences for ScheduleMessage {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
     fn effects(&self, author: &NameRef) -> Effects {
         let effects = Effects::new().yields_to(Matter::BulkDeletion.of_user(author)).confidential();
         match self.0.target {

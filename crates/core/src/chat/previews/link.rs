@@ -1,7 +1,8 @@
 //! Chooses the link of a message that gets a preview.
 
-use papo_core::chat::operation::AddPreview;
 use papo_markup::Node;
+
+use crate::chat::operation::AddPreview;
 
 /// These mark the addresses of a Papo, under whichever name it is reached. Such addresses hold secrets, and have no title of their own.
 const OF_A_CHAT: [&str; 7] =

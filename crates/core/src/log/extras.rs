@@ -1,0 +1,21 @@
+use serde::{Deserialize, Serialize};
+
+use super::Index;
+
+/// What the log knows of a message or an edit besides its released keys. Clients get the record without it.
+///
+/// The log stores fields by position. So a later field goes last, and is left out while it has its default.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[serde(default)]
+#[non_exhaustive]
+pub struct MessageExtras {
+    /// The entry of the `schedule` that the message sends.
+    pub scheduled: Option<Index>,
+    /// Whether this text is to get no preview of a link.
+    pub no_preview: bool,
+}
+
+impl MessageExtras {
+    /// The cluster version from which the log can hold extras.
+    pub const SINCE_VERSION: u32 = 5;
+}
