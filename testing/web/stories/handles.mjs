@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { inspect, inspectInBothSizes } from '../inspect.mjs';
 import { Account } from '../live/account.mjs';
 import { go, join, PHONE, say } from '../people.mjs';
-import { comeBack, conclude, gone, meet, message, openDetails } from '../stage.mjs';
+import { arriveAsAdmin, comeBack, conclude, gone, meet, message, openDetails } from '../stage.mjs';
 
 test('a handle is set, completed and removed, and calls only the members of its channel', async (context) => {
   const [lead, ...others] = await Promise.all(Array.from({ length: 11 }, (_, n) => Account.register(`Artista ${n}`)));
@@ -48,4 +48,15 @@ test('a handle is set, completed and removed, and calls only the members of its 
   await conclude(owner);
   await owner.waitForSelector('[name=edit-handle]:text("Set")');
   assert.deepEqual((await lead.ask('handles')).handles, []);
+
+  await lead.ask('handle', { channel, handle: 'gravura' });
+  const admin = await arriveAsAdmin(context, 'Curadora');
+  await go(admin, '#/administracao/canais');
+  await admin.click('papo-all-handles summary');
+  await admin.waitForSelector(`[data-handle=gravura]:has-text("Um canal privado"):has-text("${lead.user}")`);
+  await inspectInBothSizes(admin, 'handles-administration');
+  await admin.click('[data-handle=gravura] [name=free_handle]');
+  await conclude(admin);
+  await gone(admin, '[data-handle=gravura]');
+  await owner.waitForSelector('[name=edit-handle]:text("Set")');
 });

@@ -1,4 +1,4 @@
-/** The section Channels: which channels newcomers join, and the archived and abandoned ones. */
+/** The section Channels: which channels newcomers join, the archived and abandoned ones, and all handles. */
 import { button, h, redraw } from '../../dom.js';
 import { isolate } from '../../logic/names.js';
 import { t } from '../../settings.js';
@@ -7,6 +7,7 @@ import { ChannelList, nameOf } from '../channel-list.js';
 import { filterField } from '../page.js';
 import { View } from '../view.js';
 import { filterBar } from './filters.js';
+import { AllHandles } from './handles.js';
 
 /** @typedef {import('../../logic/directory.js').Listing} Listing */
 
@@ -51,8 +52,9 @@ class ChannelsSection extends View {
   build() {
     const { client } = this;
     const abandoned = Object.assign(new AbandonedChannels(), { client });
+    const handles = Object.assign(new AllHandles(), { client });
     this.#list.client = client;
-    this.replaceChildren(abandoned, filterField(this.#list, t.browse.search), this.#filters, h('p', { class: 'hint' }, texts.hint), this.#list);
+    this.replaceChildren(abandoned, handles, filterField(this.#list, t.browse.search), this.#filters, h('p', { class: 'hint' }, texts.hint), this.#list);
   }
 
   update() {

@@ -2,7 +2,7 @@ import { AT_SIGN, WORD_LETTER } from '../mentions.js';
 import { withoutCode } from '../outgoing.js';
 import { refresher } from '../refresher.js';
 
-/** As the service `handles` reports it. @typedef {{handle: string, channel?: string, members?: number, joined?: boolean}} Handle */
+/** As the service `handles` reports it. @typedef {{handle: string, channel?: string, members?: number, joined?: boolean, by?: string}} Handle */
 
 /** The events after which there may be other handles, or others that call the user. */
 const CHANGES = ['team_changed', 'joined', 'left', 'caught_up', 'restored'];

@@ -16,8 +16,17 @@ export default {
   callText: (handles, n) => `With ${handles}, this message calls up to ${n.toLocaleString('en')} people.`,
   more: 'More people were not notified.',
   outside: (name, handle) => `${name} belongs to ${handle}, but is not in this conversation, and was not notified.`,
+  all: {
+    title: 'Handles',
+    hint: 'No person or bot can have the name of a handle. Free the handle if somebody needs its name.',
+    hidden: 'A private channel',
+    setBy: (name) => `set by ${name}`,
+    free: 'Free',
+    freeText: 'The channel loses its handle, and the name can be used again. The channel and its messages stay.',
+  },
   refusals: {
-    handle_taken: 'An account or another channel has this name already.',
+    no_such_handle: 'No channel has this handle any more.',
+    handle_taken: 'An account, an invitation or another channel has this name already.',
     too_many_handles: 'The chat has 1,000 handles already. Remove one first.',
   },
 };

@@ -19,8 +19,18 @@ export default {
   more: 'Outras pessoas também não receberam notificação.',
   /** @param {string} name @param {string} handle */
   outside: (name, handle) => `${name} faz parte de ${handle}, mas não está nesta conversa, e não recebeu notificação.`,
+  all: {
+    title: 'Nomes para menções',
+    hint: 'Nenhuma pessoa ou bot pode ter um destes nomes. Libere o nome se alguém precisar dele.',
+    hidden: 'Um canal privado',
+    /** @param {string} name */
+    setBy: (name) => `definido por ${name}`,
+    free: 'Liberar',
+    freeText: 'O canal perde o nome para menções, que pode ser usado de novo. O canal e as mensagens ficam.',
+  },
   refusals: {
-    handle_taken: 'Uma conta ou outro canal já usa este nome.',
+    no_such_handle: 'Nenhum canal tem mais este nome para menções.',
+    handle_taken: 'Uma conta, um convite ou outro canal já usa este nome.',
     too_many_handles: 'Já há 1.000 canais com um nome para menções. Remova algum antes.',
   },
 };

@@ -43,7 +43,7 @@ export default {
   reasons: {
     restored: 'The chat was restored, so it is held back. Check whether it was sent before you send it again.',
     archived: 'That channel is archived.',
-    sessions_ended: 'An administrator ended all your sessions, so it is held back. Send it only if you wrote it.',
+    sessions_ended: 'Your password was changed or all your sessions were ended, so it is held back. Send it only if you wrote it.',
     denied: 'You may no longer post there.',
     not_a_member: 'You are no longer in that channel.',
     no_such_channel: 'You can no longer see that channel.',

@@ -52,7 +52,7 @@ export default {
   reasons: {
     restored: 'O chat foi restaurado, por isso ela ficou retida. Veja se já foi enviada antes de enviar de novo.',
     archived: 'Esse canal está arquivado.',
-    sessions_ended: 'Quem administra o chat encerrou todas as suas sessões, por isso ela ficou retida. Só a envie se foi você quem escreveu.',
+    sessions_ended: 'Sua senha mudou ou todas as suas sessões foram encerradas, por isso ela ficou retida. Só a envie se foi você quem escreveu.',
     denied: 'Você não pode mais publicar lá.',
     not_a_member: 'Você não está mais nesse canal.',
     no_such_channel: 'Você não tem mais acesso a esse canal.',
