@@ -49,8 +49,8 @@ impl Received {
         Ok(())
     }
 
-    /// Makes the request a message of its hook, in the hook's channel. Otherwise a hook can only ask for `features`, which
-    /// shows a gateway that the token is valid.
+    /// Makes the request a message of its hook, in the hook's channel, or the preview of one. Otherwise a hook can only ask for
+    /// `features`, which shows a gateway that the token is valid.
     pub(crate) fn prove_hook(&mut self, chat: &ChatState) -> Result<(), Reason> {
         let hook = self.session.as_deref().and_then(|token| chat.verify_hook(token));
         match (hook, &mut self.0.body) {
@@ -58,6 +58,11 @@ impl Received {
                 if message.extensions.reply_to.is_none() =>
             {
                 message.channel = channel.into();
+                (self.author, self.authenticated_user) = (Some(chat.account_name(user)), Some(user));
+                Ok(())
+            }
+            // Only a gateway may request this, and only for a message of the same author.
+            (Some((user, _)), Body::Write(Operation::AddPreview(_))) => {
                 (self.author, self.authenticated_user) = (Some(chat.account_name(user)), Some(user));
                 Ok(())
             }

@@ -29,7 +29,11 @@ pub(in crate::chat) fn locate_record(
             // A deleted channel has a placeholder without a key.
             let name = channel.name().filter(|name| !name.key.is_empty());
             let id = name.and_then(|name| chat.id_of(NameKind::Channel, name));
-            let may_read = id.is_some_and(|id| chat.may_read(chat.id_of(NameKind::User, user), id));
+            let asker = chat.id_of(NameKind::User, user);
+            // A hook is no member, but a gateway adds previews in its name.
+            let may_read = id.is_some_and(|id| {
+                chat.may_read(asker, id) || asker.is_some_and(|hook| chat.has_hook(id, hook))
+            });
             may_read.then(|| (Some(channel.clone()), None))
         }
         Some(ConversationRef::User(dst)) if me == Some(&message.from) => Some((None, Some(dst.clone()))),

@@ -23,6 +23,9 @@ pub struct ListPreviews {
 pub struct PreviewList {
     /// In the order of the targets.
     pub previews: Vec<LinkPreview>,
+    /// The targets whose present text is to get no preview. A gateway does not fetch their links.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub declined: Vec<Index>,
 }
 
 /// What a linked page said about itself when its link was sent.
@@ -67,14 +70,17 @@ impl QueryHandler for ListPreviews {
         let user = asker.user()?;
         let wanted: Vec<_> =
             self.targets.iter().filter_map(|message| asker.chat.preview_of(*message)).collect();
-        let read = move |tables: &dyn Tables| -> Vec<Entry> {
-            wanted.into_iter().filter_map(|it| tables.entry(it)).collect()
+        let mut declined = self.targets.clone();
+        declined.retain(|message| asker.chat.is_preview_declined(*message));
+        let read = move |tables: &dyn Tables| -> [Vec<Entry>; 2] {
+            [wanted, declined].map(|list| list.into_iter().filter_map(|index| tables.entry(index)).collect())
         };
-        Ok(Plan::read(read, move |entries, chat, _| {
+        Ok(Plan::read(read, move |[entries, declined], chat, _| {
             let is_readable =
                 |entry: &&Entry| conversation_of(entry, user).is_some_and(|it| chat.may_open(user, it));
             let previews = entries.iter().filter(is_readable).filter_map(LinkPreview::of).collect();
-            Ok(QueryReply::ListPreviews(Box::new(PreviewList { previews })))
+            let declined = declined.iter().filter(is_readable).map(|message| message.index).collect();
+            Ok(QueryReply::ListPreviews(Box::new(PreviewList { previews, declined })))
         }))
     }
 }

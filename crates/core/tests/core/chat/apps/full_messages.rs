@@ -85,3 +85,14 @@ fn details_count_towards_the_size_of_a_page() {
         assert_eq!(list(&read(chat, service, &targets)["messages"]).len(), targets.len(), "{service}");
     }
 }
+
+#[test]
+fn only_readers_learn_that_a_preview_is_declined() {
+    let chat = &mut team();
+    let targets = ["um", "dois"].map(|text| say(chat, "ana", "cofre", text));
+    chat.must("ana", "remove_preview", json!({"target": targets[0]}));
+    for (user, declined) in [("bia", json!([targets[0]])), ("caio", Value::Null)] {
+        let list = chat.ask(user, "previews", json!({"targets": targets})).expect("anybody may ask");
+        assert_eq!(list["declined"], declined, "{user}");
+    }
+}
