@@ -30,6 +30,7 @@ const OF_WEB_API: &[&str] = &[
     "timestamp",
     "thread_ts",
     "reply_broadcast",
+    "unfurl_links",
     "name",
     "filename",
     "length",

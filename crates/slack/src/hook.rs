@@ -78,3 +78,15 @@ pub(crate) fn message(arguments: &Map<String, Value>) -> Option<Message> {
         color: color::worst(get("color"), attachments, get("blocks")),
     })
 }
+
+/// Whether the message's link is to get a preview. By default Slack unfurls the links of a text, but no web pages in a layout.
+pub fn unfurls_links(arguments: &Map<String, Value>) -> bool {
+    let get = |key: &str| arguments.get(key).unwrap_or(&Value::Null);
+    match Hook.text(get("unfurl_links")).trim().to_ascii_lowercase().as_str() {
+        "" => {
+            let layouts = [get("blocks"), get("attachments"), &get("props")["attachments"]];
+            layouts.into_iter().all(|layout| Hook.items(layout).len() == 0)
+        }
+        value => matches!(value, "true" | "1"),
+    }
+}

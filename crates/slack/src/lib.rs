@@ -35,6 +35,7 @@ use thiserror::Error;
 use crate::body::VALUES;
 pub use crate::body::arguments;
 pub use crate::encoding::decompress;
+pub use crate::hook::unfurls_links;
 pub use crate::ids::{mentioned_ids, replace_ids};
 pub use crate::interactive::{Interactive, stored_blocks};
 pub use crate::outgoing::{channel_names, to_mrkdwn};

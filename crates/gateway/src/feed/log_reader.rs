@@ -12,7 +12,8 @@ use std::time::Duration;
 
 use papo_client::query::{Lookup, PAGE_ITEMS, QueryReply, Unread};
 use papo_client::{
-    Answer, Ask, ConversationName, Event, Failure, Reason, Record, RequestId, RequestOutcome, Saved, Signal,
+    Answer, Ask, ConversationName, Event, Failure, Reason, Record, RequestExtras, RequestId, RequestOutcome,
+    Saved, Signal,
 };
 use papo_core::chat::{InteractionState, TOKEN_PREFIX};
 use papo_core::clock::WallTime;
@@ -91,7 +92,11 @@ pub(crate) struct LogReader {
 async fn log_in(person: &mut Person, bearer: &str) -> Result<(String, u32, Index), Failure> {
     let saved = Some(Saved { token: bearer.to_owned(), ..Saved::default() });
     let login = Ask::Login { user: String::new(), saved, password: None, invitation: None, register: false };
-    match person.settle(RequestId::random(), login).await.map(|answered| (answered.outcome, answered.index)) {
+    match person
+        .settle(RequestId::random(), login, RequestExtras::default())
+        .await
+        .map(|answered| (answered.outcome, answered.index))
+    {
         Some((RequestOutcome::Stored(Answer::Done(_, done)), index)) => {
             Ok((done.user.unwrap_or_default(), digest(&done.cluster.unwrap_or_default()), index))
         }

@@ -15,7 +15,7 @@ use papo_core::clock::{Lamport, WallTime};
 use papo_service::Metrics;
 use papo_transport::ZmqContext;
 use papo_wire::reply::{Failure, Reason, Reply};
-use papo_wire::request::{Body, Request};
+use papo_wire::request::{Body, Request, RequestExtras};
 use prometheus_client::metrics::gauge::Gauge;
 use tokio::runtime;
 use tokio::sync::oneshot;
@@ -112,9 +112,17 @@ impl People {
 
     /// Sends a request with its own credentials, without a login. It is retried through an election, and takes effect once.
     pub fn call(&self, request: Request) -> impl Future<Output = Reply> + use<> {
+        self.call_with_extras(request, RequestExtras::default())
+    }
+
+    pub(crate) fn call_with_extras(
+        &self,
+        request: Request,
+        extras: RequestExtras,
+    ) -> impl Future<Output = Reply> + use<> {
         let (service, web, (sender, reply)) = (request.service(), self.web.clone(), oneshot::channel());
         let version = self.version.clone();
-        self.client.call(request, CALL, move |reply| {
+        self.client.call_with_extras(request, extras, CALL, move |reply| {
             match &reply.answer {
                 Ok(answer) => version.note_answer(answer),
                 Err(failure) => version.note_failure(failure),
@@ -153,7 +161,11 @@ async fn reply_to(service: Service, reply: oneshot::Receiver<Reply>) -> Reply {
 impl Person {
     /// Sends a request under this id. The result arrives as an [`Event::Answered`].
     pub fn ask(&self, id: RequestId, ask: Ask) {
-        self.people.client.ask_as(self.session, id, ask, None);
+        self.ask_with_extras(id, ask, RequestExtras::default());
+    }
+
+    pub(crate) fn ask_with_extras(&self, id: RequestId, ask: Ask, extras: RequestExtras) {
+        self.people.client.ask_with_extras(self.session, id, ask, extras, None);
     }
 
     /// Waits for the next event. Returns `None` if the connection was too slow and its queue overflowed.
@@ -172,8 +184,8 @@ impl Person {
     }
 
     /// Sends a request and waits for its result. Drops all other events until then.
-    pub async fn settle(&mut self, id: RequestId, ask: Ask) -> Option<Answered> {
-        self.ask(id.clone(), ask);
+    pub async fn settle(&mut self, id: RequestId, ask: Ask, extras: RequestExtras) -> Option<Answered> {
+        self.ask_with_extras(id.clone(), ask, extras);
         loop {
             match self.next().await? {
                 Event::Answered(answered) if answered.request == id => return Some(answered),

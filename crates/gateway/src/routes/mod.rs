@@ -23,6 +23,7 @@ mod login;
 mod mcp;
 mod naming;
 mod page;
+mod posting;
 mod previews;
 mod refused;
 mod scim;

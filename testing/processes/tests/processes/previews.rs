@@ -55,7 +55,8 @@ impl Site {
 }
 
 fn title(gateway: &Gateway, bearer: &str, message: &Value) -> Value {
-    gateway.call(bearer, "previews", &json!({ "targets": [message] })).ok()["previews"][0]["title"].clone()
+    let found = gateway.call(bearer, "lookup", &json!({ "targets": [message] })).ok();
+    found["messages"][0]["preview"]["title"].clone()
 }
 
 #[track_caller]
@@ -77,6 +78,8 @@ fn a_preview_is_fetched_once_shown_only_to_readers_and_erased_with_its_text() {
     let message = write("publish", json!({ "channel": "sigilo", "message": site.link("pontes") }));
     await_title(&gateway, &ana, &message, "Sobre pontes");
     assert_eq!(title(&gateway, &bia, &message), Value::Null);
+    let released = gateway.call(&ana, "previews", &json!({ "targets": [message] })).ok();
+    assert_eq!(released["previews"][0]["title"], "Sobre pontes");
     write("invite", json!({ "channel": "sigilo", "user": "bia" }));
     assert_eq!(title(&gateway, &bia, &message), "Sobre pontes");
 
@@ -97,6 +100,7 @@ fn a_preview_is_fetched_once_shown_only_to_readers_and_erased_with_its_text() {
     assert_eq!(send(), retried);
     write("edit", json!({ "target": edited, "message": format!("Veja {}", site.link("pontes")) }));
     let declined = write("message", json!({ "dst": "bia", "message": site.link("nada"), "preview": false }));
+    write("edit", json!({ "target": declined, "message": format!("Veja {}", site.link("nada")) }));
 
     assert!(!telling(&cluster.data("servidor-1"), &["Sobre pontes"]).is_empty());
     for text in [site.link("portos"), format!("Veja {}", site.link("portos"))] {
@@ -152,4 +156,41 @@ fn only_writers_make_a_gateway_fetch_and_nobody_makes_up_a_preview() {
     assert!(unlisted.visits().is_empty());
     let mut links = (0..).map(|number| site.link(&format!("{number}")));
     until("the rate is limited", PATIENCE, || preview(links.next()?).is_null().then_some(()));
+}
+
+#[test]
+fn hooks_and_slacks_methods_get_previews_as_unfurl_links_says() {
+    let (cluster, site) = (small_cluster(), Site::start());
+    let gateway = Gateway::start(&cluster, "gateway", &["--link-previews", &site.setting()]);
+    let ana = gateway.session("ana");
+    gateway.call(&ana, "channel", &json!({ "channel": "sigilo", "private": true })).ok();
+    let hook = gateway.call(&ana, "hook", &json!({ "channel": "sigilo", "name": "alertas" })).ok();
+    let hook = format!("/hooks/{}", hook["token"].as_str().expect("a token"));
+    let post = |path: &str, mut keys: Value| {
+        keys["channel"] = "sigilo".into();
+        let bearer = format!("authorization: Bearer {ana}");
+        let answer = gateway.send(&format!("POST {path}"), &[&bearer], keys.to_string().as_bytes());
+        assert!(answer.status == 200 && answer.body["ok"] != false, "{}", answer.body);
+        answer.body["ts"].clone()
+    };
+    let await_last = |expected: &str| {
+        until(expected, PATIENCE, || {
+            let page = gateway.call(&ana, "messages", &json!({ "channel": "sigilo", "limit": 1 })).ok();
+            (page["messages"][0]["preview"]["title"] == expected).then_some(())
+        });
+    };
+    for path in [hook.as_str(), "/api/chat.postMessage"] {
+        post(path, json!({ "text": site.link("nada"), "unfurl_links": false }));
+        post(path, json!({ "text": site.link("nada"), "unfurl_links": 0 }));
+        post(path, json!({ "attachments": [{ "text": site.link("nada") }] }));
+        post(path, json!({ "text": site.link("rios") }));
+        await_last("Sobre rios");
+        post(path, json!({ "attachments": [{ "text": site.link("pontes") }], "unfurl_links": true }));
+        await_last("Sobre pontes");
+    }
+    let ts = post("/api/chat.postMessage", json!({ "text": "Um momento" }));
+    post("/api/chat.update", json!({ "ts": ts, "text": site.link("nada") }));
+    post("/api/chat.update", json!({ "ts": ts, "text": site.link("portos"), "unfurl_links": true }));
+    await_last("Sobre portos");
+    assert_eq!(site.visits(), ["rios", "pontes", "rios", "pontes", "portos"]);
 }

@@ -9,9 +9,10 @@ use axum::http::request::Parts;
 use axum::response::{IntoResponse, Response};
 use papo_client::query::{Audience, Query};
 use papo_client::{Answer, Failure, Operation, Reason, Refusal, Service};
+use papo_core::chat::HOOK_PREFIX;
 use papo_wire::json::Bounds;
 use papo_wire::reply::Reply;
-use papo_wire::request::{Body, Registration, Request};
+use papo_wire::request::{Body, Registration, Request, RequestExtras};
 use papo_wire::{json, text};
 use serde_json::{Map, Value};
 
@@ -23,7 +24,7 @@ use crate::admission::visit::{Visit, Visitor};
 use crate::feed::people::People;
 use crate::routes::credentials::{bearer, owner, prove, succeeded};
 use crate::routes::login::second_factor;
-use crate::routes::previews::messages::Pending;
+use crate::routes::posting::Additions;
 use crate::routes::refused::Refused;
 use crate::routes::{Web, full_reads};
 
@@ -99,18 +100,9 @@ pub(super) async fn answer(
         if request.new.is_some() || request.password.is_some() || request.code.is_some() {
             web.limits.admit_login(visitor.home)?;
         }
-        let mut preview = request.body.operation().and_then(|it| Pending::start(web, bearer, it, body));
-        if let Some(preview) = &mut preview {
-            preview.before_sending().await;
-        }
-        match attempt.send(&web.people, bearer).await {
+        match attempt.send(web, bearer, &Additions::read(body)).await {
             Err(refused) => Err(Box::pin(files::name_limit(web, bearer, refused)).await),
-            Ok(reply) => {
-                if let Some(preview) = preview {
-                    preview.stored(reply.index);
-                }
-                Ok((attempt.request, reply))
-            }
+            Ok(reply) => Ok((attempt.request, reply)),
         }
     };
     match reply {
@@ -145,7 +137,7 @@ pub(in crate::routes) async fn read(
 ) -> Result<Value, Refused> {
     let bearer = bearer(&head.headers)?;
     let request = request(service, keys.clone(), bearer)?;
-    let mut answer = json::reply(&call(people, request.clone(), bearer).await?);
+    let mut answer = json::reply(&call(people, request.clone(), RequestExtras::default(), bearer).await?);
     warnings::add(&mut answer, head, keys, Some(&request));
     Ok(answer)
 }
@@ -258,10 +250,11 @@ async fn log_in(web: &Web, service: Service, data: Map<String, Value>) -> Result
 pub(in crate::routes) async fn call(
     people: &People,
     request: Request,
+    extras: RequestExtras,
     bearer: &str,
 ) -> Result<Reply, Refused> {
     let (names_author, conversation) = (request.author.is_some(), sending::conversation(&request));
-    match call_proven(people, request, bearer).await {
+    match call_proven(people, request, extras, bearer).await {
         // Servidores do not tell an invalid session from that of somebody else.
         Err(refused) if names_author && refused.failure.reason == Reason::InvalidSession => {
             prove(people, bearer, None).await?;
@@ -272,9 +265,10 @@ pub(in crate::routes) async fn call(
             ))
         }
         Ok(mut reply) => {
-            // A servidor names no link if this repeats a request of long ago.
+            // A servidor names no link if this repeats a request of long ago. A hook may not read it.
             if let (Ok(Answer::Done(_, done)), Some(of)) = (&mut reply.answer, conversation)
                 && done.link.is_none()
+                && !bearer.starts_with(HOOK_PREFIX)
             {
                 done.link = sending::stored(people, bearer, of, reply.index).await.map(|it| it.link());
             }
@@ -285,7 +279,12 @@ pub(in crate::routes) async fn call(
 }
 
 /// Sends a request. The bearer is checked separately only where a servidor might not demand it.
-async fn call_proven(people: &People, mut request: Request, bearer: &str) -> Result<Reply, Refused> {
+async fn call_proven(
+    people: &People,
+    mut request: Request,
+    extras: RequestExtras,
+    bearer: &str,
+) -> Result<Reply, Refused> {
     let reply = match &request.body {
         Body::Write(Operation::Login(_) | Operation::SetPassword(_)) => {
             prove_before_setup(people, bearer, &request).await?;
@@ -308,7 +307,7 @@ async fn call_proven(people: &People, mut request: Request, bearer: &str) -> Res
             }
             people.call(request).await
         }
-        Body::Write(_) | Body::Invitation { .. } => people.call(request).await,
+        Body::Write(_) | Body::Invitation { .. } => people.call_with_extras(request, extras).await,
         // Servidores check its session themselves, and no other proof could be had without a majority.
         Body::Read(Query::ClusterHealth(_)) => people.call(request).await,
         // Without keys, servidores cannot tell a gateway from an operator's tool.

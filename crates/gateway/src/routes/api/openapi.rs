@@ -13,7 +13,7 @@ use serde_json::{Map, Value, json};
 use super::calls::{LOGIN, OFFERED, successor, takes_present_password};
 use super::files::{self, PART_BYTES};
 use super::{PREFIX, call_room, event_schemas, link_preview, mail, manifest};
-use crate::routes::previews::messages as previews;
+use crate::routes::posting;
 
 /// The statuses of failures, each with the name and the description of its response.
 const FAILURES: [(&str, &str, &str); 11] = [
@@ -209,9 +209,10 @@ pub(super) fn request(service: Service) -> Value {
             secret("The end of the link that `papo setup` prints, after `#convite=`.");
         request["required"] = json!(["invitation"]);
     }
-    if previews::SERVICES.contains(&service.as_str()) {
+    if posting::SERVICES.contains(&service.as_str()) {
         let description = "With `false`, the text's first link is not fetched, and gets no preview.";
-        request["properties"][previews::KEY] = json!({ "type": "boolean", "description": description });
+        request["properties"][posting::PREVIEW_KEY] =
+            json!({ "type": "boolean", "description": description });
     }
     if ["publish", "message"].contains(&service.as_str()) {
         let thread =

@@ -12,6 +12,8 @@ use serde_json::{Map, Value};
 
 use super::calls;
 use crate::feed::people::People;
+use crate::routes::Web;
+use crate::routes::posting::{self, Additions};
 use crate::routes::refused::Refused;
 
 /// A request, and what it can do without.
@@ -36,7 +38,13 @@ impl Attempt {
         Ok(Self { request, has_thread: thread.is_some(), has_named_color })
     }
 
-    pub(super) async fn send(&mut self, people: &People, bearer: &str) -> Result<Reply, Refused> {
+    pub(super) async fn send(
+        &mut self,
+        web: &Web,
+        bearer: &str,
+        additions: &Additions,
+    ) -> Result<Reply, Refused> {
+        let people = &web.people;
         // Servidores would drop the colour too, but without a word.
         if let Body::Write(Operation::EditMessage(edit)) = &mut self.request.body
             && edit.color != ColorChange::Keep
@@ -49,7 +57,8 @@ impl Attempt {
             }
         }
         loop {
-            let result = calls::call(people, self.request.clone(), bearer).await;
+            let sent = posting::send(web, bearer, self.request.clone(), additions.clone());
+            let result = sent.await.map(|sent| sent.reply);
             let reason = match &result {
                 Ok(reply) if self.missed_its_thread(people, bearer, reply.index).await => Reason::IdReused,
                 Ok(_) => return result,

@@ -12,7 +12,7 @@ use serde_json::{Map, Value};
 
 use super::calls::{LOGIN, OFFERED};
 use crate::routes::language::Language;
-use crate::routes::previews::messages as previews;
+use crate::routes::posting;
 
 /// The most keys that an answer names, and the most characters of each.
 const MOST: usize = 50;
@@ -88,7 +88,7 @@ fn cause(key: &str, given: &Map<String, Value>, request: &Request, sent: &Value)
         _ if key == author => None,
         ("clock", _) => None,
         ("register", _) if service == LOGIN => None,
-        (previews::KEY, _) if previews::SERVICES.contains(&service) => {
+        (posting::PREVIEW_KEY, _) if posting::SERVICES.contains(&service) => {
             (!value.is_boolean()).then_some(Cause::Unusable)
         }
         ("admin", _) if service == "invitation" => None,

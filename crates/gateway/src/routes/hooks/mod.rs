@@ -20,6 +20,7 @@ use papo_wire::request::{self, Request};
 
 pub(super) use self::wrong_tokens::WrongTokens;
 use super::language::Language;
+use super::posting::{self, Additions};
 use super::{Web, status};
 use crate::admission::body::{self, NO_MEMORY, Unread};
 use crate::admission::visit::Visitor;
@@ -117,10 +118,10 @@ async fn deliver(
     body: Bytes,
 ) -> Result<(), Refused> {
     let head = headers.clone();
-    let message =
+    let (message, additions) =
         body::parse_in_turn(&web.memory, move || read(&head, &body)).await.map_err(Refused::Chat)??;
     let request = publication(token, headers, message);
-    match web.people.call(request).await.answer {
+    match posting::send(web, token, request, additions).await.map_err(|refused| refused.failure) {
         Ok(_) => {
             web.wrong_tokens.trust(token);
             Ok(())
@@ -130,9 +131,13 @@ async fn deliver(
     }
 }
 
-fn read(headers: &HeaderMap, body: &[u8]) -> Result<Message, Refused> {
+fn read(headers: &HeaderMap, body: &[u8]) -> Result<(Message, Additions), Refused> {
     let header = |name| headers.get(name).and_then(|value| value.to_str().ok()).unwrap_or_default();
-    let message = |body: &[u8]| Message::from_arguments(&papo_slack::arguments(body, header(CONTENT_TYPE))?);
+    let message = |body: &[u8]| {
+        let arguments = papo_slack::arguments(body, header(CONTENT_TYPE))?;
+        let additions = Additions { no_preview: !papo_slack::unfurls_links(&arguments), controls: None };
+        Ok((Message::from_arguments(&arguments)?, additions))
+    };
     let coding = header(CONTENT_ENCODING).to_ascii_lowercase();
     let is_known = matches!(coding.as_str(), "gzip" | "x-gzip" | "deflate");
     match is_known.then(|| papo_slack::decompress(body, BODY + 1)).flatten() {

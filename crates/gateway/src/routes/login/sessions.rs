@@ -13,7 +13,7 @@ use papo_client::{
 };
 use papo_core::chat::{PAGE_LOGIN, SessionClaims, check_new_password};
 use papo_wire::limits::REQUEST_ID_BYTES;
-use papo_wire::request::{Body, Registration, Request};
+use papo_wire::request::{Body, Registration, Request, RequestExtras};
 use serde::Deserialize;
 use serde_json::{Value, json};
 use tokio::time::timeout;
@@ -23,6 +23,7 @@ use super::greeting;
 use crate::admission::body::decoding;
 use crate::admission::visit::Visitor;
 use crate::feed::people::Person;
+use crate::feed::version::REQUEST_EXTRAS;
 use crate::routes::Web;
 
 /// How long a browser without a cookie waits for the chat's id and rules. It can show the login form without them.
@@ -120,7 +121,7 @@ pub(super) async fn begin(
     let cookies = Cookies::read(&headers);
     // Checked first, because an invitation that resets a password ends that session.
     let is_older_valid = resume(&web, cookies.of_older_gateway()).await?.is_some();
-    let id = page_id(&request_id);
+    let id = page_id(&web, &request_id).await?;
     let done = if code.is_some() {
         let keys = json!({
             "user": user, "password": password, "invitation": invitation, "register": register, "code": code, "request_id": id.as_str(),
@@ -129,7 +130,7 @@ pub(super) async fn begin(
     } else {
         let ask =
             Ask::Login { user: user.clone(), saved: None, password: Some(password), invitation, register };
-        settle(&mut web.people.join(false), id, ask).await?
+        settle(&mut web.people.join(false), id, ask, from_page()).await?
     };
     let proof =
         Proof { user: done.user.clone().unwrap_or(user), token: done.session.clone().unwrap_or_default() };
@@ -149,7 +150,7 @@ pub(super) async fn change(
     let current = current.ok_or_else(|| Refused::by("password", Reason::PasswordRequired))?;
     check_new_password(&user, password.reveal()).map_err(|why| Refused::by("password", why.into()))?;
     check_password(&web, &user, &current).await?;
-    let id = page_id(RequestId::random().as_str());
+    let id = page_id(&web, RequestId::random().as_str()).await?;
     let keys = json!({
         "user": user, "session": token, "password": current, "new": password, "code": code, "request_id": id.as_str(),
     });
@@ -162,7 +163,7 @@ pub(super) async fn change(
 async fn check_password(web: &Web, user: &str, password: &Secret) -> Result<(), Refused> {
     let password = Some(password.clone());
     let ask = Ask::Login { user: user.to_owned(), saved: None, password, invitation: None, register: false };
-    match settle(&mut web.people.join(false), RequestId::random(), ask).await {
+    match settle(&mut web.people.join(false), RequestId::random(), ask, RequestExtras::default()).await {
         Err(Refused(why)) if why.reason != Refusal::CodeRequired.into() => Err(Refused(why)),
         // Only a right password is asked for a code.
         _ => Ok(()),
@@ -170,10 +171,19 @@ async fn check_password(web: &Web, user: &str, password: &Secret) -> Result<(), 
 }
 
 /// The id of a request for a page's session. The browser's id is hashed, since it may leave no room for the prefix.
-fn page_id(id: &str) -> RequestId {
-    let mut id = format!("{PAGE_LOGIN}{}", blake3::hash(id.as_bytes()));
+async fn page_id(web: &Web, id: &str) -> Result<RequestId, Refused> {
+    // Servidores of 0.4.0 ignore `from_page`, and know such a request only by this prefix.
+    let prefix =
+        if web.people.has_version(REQUEST_EXTRAS, None).await.map_err(Refused)? { "" } else { PAGE_LOGIN };
+    let mut id = format!("{prefix}{}", blake3::hash(id.as_bytes()));
     id.truncate(REQUEST_ID_BYTES);
-    RequestId::from(id.as_str())
+    Ok(RequestId::from(id.as_str()))
+}
+
+fn from_page() -> RequestExtras {
+    let mut extras = RequestExtras::default();
+    extras.from_page = true;
+    extras
 }
 
 /// Ends the session.
@@ -189,7 +199,7 @@ pub(super) async fn end(
     let (own, resumed) = enter(&web, &cookies).await?;
     if let Some(Resumed { mut person, .. }) = resumed {
         let logout = Logout { all: all.is_some(), session_id: 0 };
-        match settle(&mut person, RequestId::random(), logout.into()).await {
+        match settle(&mut person, RequestId::random(), logout.into(), RequestExtras::default()).await {
             Err(Refused(why)) if why.reason != Reason::InvalidSession => return Err(Refused(why)),
             // The session has ended, now or just before.
             _ => {}
@@ -228,7 +238,8 @@ async fn enter(web: &Web, cookies: &Cookies) -> Result<(OwnCookies, Option<Resum
 async fn resume(web: &Web, proof: Option<&Proof>) -> Result<Option<Resumed>, Refused> {
     let Some(mut proof) = proof.cloned() else { return Ok(None) };
     let mut person = web.people.join(false);
-    match settle(&mut person, page_id(RequestId::random().as_str()), proof.ask(Saved::default())).await {
+    let id = page_id(web, RequestId::random().as_str()).await?;
+    match settle(&mut person, id, proof.ask(Saved::default()), from_page()).await {
         Ok(done) => {
             proof.token = done.session.clone().unwrap_or(proof.token);
             Ok(Some(Resumed { person, proof, done }))
@@ -241,7 +252,9 @@ async fn resume(web: &Web, proof: Option<&Proof>) -> Result<Option<Resumed>, Ref
 
 /// Asks each time, because a restore from a backup changes the id while the gateway runs.
 async fn chat_id(web: &Web) -> Result<String, Refused> {
-    match answer(&mut web.people.join(false), RequestId::random(), Ask::Status).await? {
+    match answer(&mut web.people.join(false), RequestId::random(), Ask::Status, RequestExtras::default())
+        .await?
+    {
         Answer::Status(status) if !status.cluster.is_empty() => Ok(status.cluster),
         _ => Err(Refused::unavailable()),
     }
@@ -273,21 +286,31 @@ async fn call(web: &Web, service: &str, keys: Value) -> Result<OperationReply, R
     let (service, keys) = Service::parse(service).zip(keys.as_object()).expect("a service and its keys");
     let decoded = decoding(|| papo_wire::json::request(service, keys)).map_err(Refused)?;
     let request = decoded.map_err(|bad| Refused(Failure::from(&bad)))?;
-    match web.people.call(request).await.answer.map_err(Refused)? {
+    match web.people.call_with_extras(request, from_page()).await.answer.map_err(Refused)? {
         Answer::Done(_, done) => Ok(done),
         _ => Err(Refused::unavailable()),
     }
 }
 
-async fn settle(person: &mut Person, id: RequestId, ask: Ask) -> Result<OperationReply, Refused> {
-    match answer(person, id, ask).await? {
+async fn settle(
+    person: &mut Person,
+    id: RequestId,
+    ask: Ask,
+    extras: RequestExtras,
+) -> Result<OperationReply, Refused> {
+    match answer(person, id, ask, extras).await? {
         Answer::Done(_, done) => Ok(done),
         _ => Err(Refused::unavailable()),
     }
 }
 
-async fn answer(person: &mut Person, id: RequestId, ask: Ask) -> Result<Answer, Refused> {
-    match person.settle(id, ask).await.ok_or_else(Refused::unavailable)?.outcome {
+async fn answer(
+    person: &mut Person,
+    id: RequestId,
+    ask: Ask,
+    extras: RequestExtras,
+) -> Result<Answer, Refused> {
+    match person.settle(id, ask, extras).await.ok_or_else(Refused::unavailable)?.outcome {
         RequestOutcome::Stored(answer) => Ok(answer),
         RequestOutcome::Refused(why) | RequestOutcome::Unknown(why) | RequestOutcome::Failed(why) => {
             Err(Refused(why))

@@ -58,8 +58,8 @@ use crate::memory::figures::{COPIES, UNSENT, USUAL_STATE};
 use crate::memory::{Admitted, Held, Lease};
 use crate::routes::login::cookie::{Cookies, Proof};
 use crate::routes::login::sessions;
+use crate::routes::posting::{Additions, Posting};
 use crate::routes::previews::drafts;
-use crate::routes::previews::messages::Pending;
 use crate::routes::previews::page::PagePreviews;
 use crate::routes::{Web, full_reads};
 
@@ -312,8 +312,8 @@ impl Page {
             }
             let request = tokio::select! {
                 next = self.events.next(&mut self.person) => {
-                    self.hear(next.ok_or(Some((code::TOO_SLOW, "too much has happened")))?, admitted)?;
-                    heard = self.hear_waiting(admitted);
+                    self.hear(web, next.ok_or(Some((code::TOO_SLOW, "too much has happened")))?, admitted)?;
+                    heard = self.hear_waiting(web, admitted);
                     continue;
                 }
                 answer = self.previews.next(web) => {
@@ -341,10 +341,10 @@ impl Page {
             let answer = match take(web, bearer, &self.person, &mut self.relay, &request) {
                 Taken::Forwarded => continue,
                 Taken::Answered(event) => event,
-                Taken::WithLink(id, ask, mut preview) => {
-                    Box::pin(preview.before_sending()).await;
-                    self.previews.await_write(id.clone(), preview);
-                    self.person.ask(id, *ask);
+                Taken::Posted(id, ask, mut posting) => {
+                    let extras = Box::pin(posting.before_sending()).await;
+                    self.previews.await_write(id.clone(), posting);
+                    self.person.ask_with_extras(id, *ask, extras);
                     continue;
                 }
                 Taken::Draft(keys) => match self.previews.ask(web, bearer, &keys) {
@@ -360,7 +360,7 @@ impl Page {
         }
     }
 
-    fn hear(&mut self, next: Upcoming, admitted: &mut Admitted) -> Result<(), End> {
+    fn hear(&mut self, web: &Web, next: Upcoming, admitted: &mut Admitted) -> Result<(), End> {
         let Upcoming { event, found, held } = next;
         match &event {
             Event::Answered(answered) if self.login.take_if(|id| *id == answered.request).is_some() => {
@@ -370,7 +370,7 @@ impl Page {
                     _ => Err(Some((code::TOO_SLOW, "nobody answers"))),
                 };
             }
-            Event::Answered(answered) => self.previews.answered(answered),
+            Event::Answered(answered) => self.previews.answered(web, answered),
             Event::CaughtUp { .. } => self.turn = None,
             Event::Message(shown) if !shown.missed => self.share = Some(held),
             Event::SessionRejected(_) => return Err(LOG_IN_AGAIN),
@@ -388,12 +388,12 @@ impl Page {
     }
 
     /// Takes further events that are ready, so that they share one write. A login brings one for each channel.
-    fn hear_waiting(&mut self, admitted: &mut Admitted) -> Result<(), End> {
+    fn hear_waiting(&mut self, web: &Web, admitted: &mut Admitted) -> Result<(), End> {
         while self.share.is_none()
             && self.unsent.iter().map(|text| text.len()).sum::<usize>() < UNSENT
             && let Some(Some(next)) = self.events.next(&mut self.person).now_or_never()
         {
-            self.hear(next, admitted)?;
+            self.hear(web, next, admitted)?;
         }
         Ok(())
     }
@@ -465,8 +465,8 @@ enum Taken {
     Answered(String),
     /// The keys of `slack_manifest`, whose parsing must wait for its turn.
     Manifest(Value),
-    /// A write that gets a preview, and has yet to be forwarded.
-    WithLink(RequestId, Box<Ask>, Pending),
+    /// A message or an edit with additions, which has yet to be forwarded.
+    Posted(RequestId, Box<Ask>, Box<Posting>),
     /// The keys of `link_preview`.
     Draft(Value),
 }
@@ -484,9 +484,10 @@ fn take(web: &Web, bearer: &str, person: &Person, relay: &mut Relay, text: &str)
                     size_of::<papo_wire::request::Request>() + text.len() + text.split(',').count() * VALUE;
                 person.backlog.await_answer(id.clone(), bytes, None);
                 if let Ask::Do(operation) = &ask
-                    && let Some(preview) = Pending::start(web, bearer, operation, text.as_bytes())
+                    && let Some(posting) =
+                        Posting::start(web, bearer, operation, Additions::read(text.as_bytes()))
                 {
-                    return Taken::WithLink(id, Box::new(ask), preview);
+                    return Taken::Posted(id, Box::new(ask), posting);
                 }
                 let ask = match ask {
                     Ask::Read(query) if web.people.version.is_at_least(FULL_MESSAGES) => {

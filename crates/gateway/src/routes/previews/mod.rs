@@ -19,13 +19,13 @@ pub(super) use self::sites::Sites;
 use super::Web;
 
 /// Returns the link of a text that may get a preview. There is none while previews are off.
-fn link_in(web: &Web, text: &str) -> Option<String> {
+pub(super) fn link_in(web: &Web, text: &str) -> Option<String> {
     web.sites.as_ref()?;
     let link = contain_panic("markdown", || papo_preview::first_link(text))??;
     let is_call = web.call_url.as_ref().is_some_and(|calls| calls.has_room(&link));
     (!is_call).then_some(link)
 }
 
-fn proven(body: Body, bearer: &str) -> Request {
+pub(super) fn proven(body: Body, bearer: &str) -> Request {
     Request { session: Some(bearer.to_owned()), ..Request::new(body) }
 }

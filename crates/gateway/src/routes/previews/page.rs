@@ -10,8 +10,8 @@ use serde_json::{Value, json};
 use tokio::task::JoinHandle;
 
 use super::drafts::{self, NAME};
-use super::messages::Pending;
 use crate::routes::Web;
+use crate::routes::posting::Posting;
 use crate::routes::refused::Refused;
 
 /// The most drafts that one page waits for. Further ones get no preview.
@@ -23,7 +23,7 @@ const MOST_WRITES: usize = 16;
 #[derive(Default)]
 pub(in crate::routes) struct PagePreviews {
     drafts: Vec<(String, JoinHandle<Result<Value, Refused>>)>,
-    writes: Vec<(RequestId, Pending)>,
+    writes: Vec<(RequestId, Box<Posting>)>,
 }
 
 impl PagePreviews {
@@ -55,17 +55,17 @@ impl PagePreviews {
         })
     }
 
-    /// Keeps a preview until the write with this id is answered.
-    pub(in crate::routes) fn await_write(&mut self, id: RequestId, preview: Pending) {
+    /// Keeps a posting until the write with this id is answered.
+    pub(in crate::routes) fn await_write(&mut self, id: RequestId, posting: Box<Posting>) {
         if self.writes.len() < MOST_WRITES {
-            self.writes.push((id, preview));
+            self.writes.push((id, posting));
         }
     }
 
-    pub(in crate::routes) fn answered(&mut self, answered: &Answered) {
-        for (_, preview) in self.writes.extract_if(.., |(id, _)| *id == answered.request) {
+    pub(in crate::routes) fn answered(&mut self, web: &Web, answered: &Answered) {
+        for (_, posting) in self.writes.extract_if(.., |(id, _)| *id == answered.request) {
             if matches!(answered.outcome, RequestOutcome::Stored(_)) {
-                preview.stored(answered.index);
+                posting.stored(web, answered.index);
             }
         }
     }

@@ -21,6 +21,7 @@ pub(super) struct Arguments {
     /// The text, blocks and attachments, or the comment of an upload.
     pub(super) message: Option<Message>,
     pub(super) has_attachments: bool,
+    pub(super) unfurls_links: bool,
     pub(super) interactive: Option<Interactive>,
     /// What the bot gets back with a press.
     pub(super) blocks: Option<String>,
@@ -58,13 +59,24 @@ impl Arguments {
             message => Some(message?),
         };
         let has_attachments = all.get("attachments").is_some_and(|it| !it.is_null());
+        let unfurls_links = papo_slack::unfurls_links(&all);
         let content = ["text", "markdown_text", "blocks", "attachments"].map(|key| all.remove(key));
         let linked = ids::linked_files(content.iter().flatten());
         // One more than fits, so that the chat refuses them.
         let files = all.get("files").and_then(Value::as_array).into_iter().flatten().take(MAX_FILES + 1);
         let files = files.map(|file| file["id"].as_str().unwrap_or_default().to_owned()).collect();
         let scalars = all.into_iter().filter_map(|(key, value)| Some((key, scalar(value)?))).collect();
-        Ok(Self { scalars, message, has_attachments, interactive, blocks, mentioned, files, linked })
+        Ok(Self {
+            scalars,
+            message,
+            has_attachments,
+            unfurls_links,
+            interactive,
+            blocks,
+            mentioned,
+            files,
+            linked,
+        })
     }
 
     /// Go's clients send an empty text for what is absent.

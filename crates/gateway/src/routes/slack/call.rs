@@ -22,6 +22,7 @@ use crate::admission::visit::{Visit, Visitor};
 use crate::routes::Web;
 use crate::routes::api::{calls, files};
 use crate::routes::credentials::{after_slack_prefix, as_bearer, bearer, bearer_as_sent, prove};
+use crate::routes::posting::{self, Additions, Sent};
 use crate::routes::refused::Refused;
 
 /// The sender of a request, or the bot of a socket.
@@ -117,18 +118,23 @@ impl<'a> Call<'a> {
         Place::find(self, self.arguments.require("channel")?).await
     }
 
-    /// Like [`Caller::ask`], under the sender's `Idempotency-Key`. Each `variant` of a refused request needs an id of its own.
+    /// Like [`Caller::ask`], under the sender's `Idempotency-Key`.
     pub(super) async fn write(
         &self,
         service: &str,
         mut data: Value,
         variant: usize,
     ) -> Result<Value, Refused> {
+        data["request_id"] = self.request_id(service, variant)?.into();
+        self.ask(service, data).await
+    }
+
+    /// Each `variant` of a refused request needs an id of its own.
+    pub(super) fn request_id(&self, service: &str, variant: usize) -> Result<Option<String>, Refused> {
         let id = |key| blake3::hash(format!("{service} {variant} {key}").as_bytes()).to_string();
         // A file is sent only once, so its id is as good as a key.
         let key = calls::idempotency_key(self.headers)?.or_else(|| self.arguments.files.first().cloned());
-        data["request_id"] = key.map(id).into();
-        self.ask(service, data).await
+        Ok(key.map(id))
     }
 }
 
@@ -150,11 +156,22 @@ impl Caller {
 
     /// Makes a request of Papo's API, without the keys that are null.
     pub(super) async fn ask(&self, service: &str, data: Value) -> Result<Value, Refused> {
+        Ok(papo_wire::json::reply(&self.send(service, data, Additions::default()).await?.reply))
+    }
+
+    /// The same for a message or an edit.
+    pub(super) async fn send(
+        &self,
+        service: &str,
+        data: Value,
+        additions: Additions,
+    ) -> Result<Sent, Refused> {
         let service = calls::offered(service).ok_or_else(Refused::unknown_service)?;
         let mut data = if let Value::Object(data) = data { data } else { Map::new() };
         data.retain(|_, value| !value.is_null());
-        match calls::call(&self.web.people, calls::request(service, data, &self.token)?, &self.token).await {
-            Ok(reply) => Ok(papo_wire::json::reply(&reply)),
+        let request = calls::request(service, data, &self.token)?;
+        match posting::send(&self.web, &self.token, request, additions).await {
+            Ok(sent) => Ok(sent),
             Err(refused) => Err(files::name_limit(&self.web, &self.token, refused).await),
         }
     }

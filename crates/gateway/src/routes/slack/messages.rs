@@ -1,5 +1,6 @@
 //! `chat.postMessage`, `chat.update`, `chat.delete`, `chat.getPermalink`, `reactions.add` and `reactions.remove`.
 
+use papo_client::operation::SetControls;
 use papo_client::{Failure, Reason, Refusal};
 use papo_markup::OMISSION;
 use papo_slack::PayloadError;
@@ -11,6 +12,7 @@ use super::error::Error;
 use super::ids::{Conversation, Timestamp};
 use super::names::Place;
 use super::{shapes, uploads};
+use crate::routes::posting::{Additions, Controls};
 use crate::routes::refused::Refused;
 
 pub(super) async fn post(call: &Call<'_>) -> Result<Value, Error> {
@@ -39,8 +41,9 @@ pub(super) async fn send(call: &Call<'_>, place: &Place, files: &[String]) -> Re
             None => warnings.push("thread_not_found"),
         }
     }
-    let sent = loop {
-        let refused = match call.write(service, data.clone(), warnings.len()).await {
+    let (sent, warning) = loop {
+        let written = write_text(call, service, data.clone(), warnings.len(), arguments.unfurls_links);
+        let refused = match written.await {
             Ok(sent) => break sent,
             Err(refused) => refused,
         };
@@ -55,7 +58,7 @@ pub(super) async fn send(call: &Call<'_>, place: &Place, files: &[String]) -> Re
         }
         warnings.push(warning);
     };
-    warnings.extend(add_controls(call, &sent["index"], &sent["index"]).await);
+    warnings.extend(warning);
     let mut answer = describe(place, &sent, data["message"].as_str().unwrap_or_default());
     if !data["reply_to"].is_null() {
         answer["message"]["thread_ts"] = arguments.get("thread_ts").into();
@@ -71,20 +74,29 @@ fn with_warnings(mut answer: Value, warnings: &[&str]) -> Value {
     answer
 }
 
-/// Gives a message the call's buttons and menus, and returns any warning. `revision` is the entry with its text.
-///
-/// After an error, Slack's clients would post the message again. A plain token gets no warning either, as from earlier releases.
-async fn add_controls(call: &Call<'_>, target: &Value, revision: &Value) -> Option<&'static str> {
-    let interactive = call.arguments.interactive.as_ref()?;
-    let keys = json!({
-        "target": target,
-        "revision": revision,
-        "controls": json!(interactive.controls).to_string(),
-        "caption": interactive.caption,
-        "blocks": call.arguments.blocks,
+/// Posts or edits a message, with the call's buttons and menus. Returns the chat's answer, and any warning about those.
+async fn write_text(
+    call: &Call<'_>,
+    service: &str,
+    mut data: Value,
+    variant: usize,
+    unfurls_links: bool,
+) -> Result<(Value, Option<&'static str>), Refused> {
+    let interactive = call.arguments.interactive.as_ref();
+    let request_id = call.request_id("controls", 0)?;
+    let controls = interactive.map(|interactive| {
+        let mut operation = SetControls::new(0, &[]);
+        operation.controls = Some(json!(interactive.controls).to_string().into());
+        operation.caption = Some(interactive.caption.as_str().into());
+        operation.blocks = call.arguments.blocks.as_deref().map(Into::into);
+        Controls { operation, request_id }
     });
-    let is_whole = call.write("controls", keys, 0).await.is_ok() && !interactive.is_cut;
-    (call.has_slack_ids && !is_whole).then_some("controls_left_out")
+    data["request_id"] = call.request_id(service, variant)?.into();
+    let sent = call.send(service, data, Additions { no_preview: !unfurls_links, controls }).await?;
+    // After an error, Slack's clients would post the message again. A plain token gets no warning either, as from earlier releases.
+    let lacks_controls = interactive.is_some_and(|interactive| interactive.is_cut || !sent.has_controls);
+    let warning = (call.has_slack_ids && lacks_controls).then_some("controls_left_out");
+    Ok((papo_wire::json::reply(&sent.reply), warning))
 }
 
 pub(super) async fn update(call: &Call<'_>) -> Result<Value, Error> {
@@ -100,9 +112,9 @@ pub(super) async fn update_at(call: &Call<'_>, place: &Place, ts: &str) -> Resul
     // Attachments with nothing but a colour leave the text as it is.
     let text = target["message"].as_str().filter(|_| message.text == OMISSION).unwrap_or(&message.text);
     let edit = json!({ "target": target["index"], "message": text, "color": color });
-    let edited =
-        call.write("edit", edit, 0).await.map_err(Error::naming(Refusal::Denied, "cant_update_message"))?;
-    let warning = add_controls(call, &target["index"], &edited["index"]).await;
+    // Slack's updates have no `unfurl_links`, so a bot that has declined previews in its post does not repeat that.
+    let edited = write_text(call, "edit", edit, 0, call.arguments.is_set("unfurl_links")).await;
+    let (_, warning) = edited.map_err(Error::naming(Refusal::Denied, "cant_update_message"))?;
     let mut answer = describe(place, &target, text);
     answer["text"] = text.into();
     Ok(with_warnings(answer, warning.as_slice()))

@@ -1,0 +1,130 @@
+//! The one way to post or edit a message. Whatever goes with a message, or follows it, is attached here.
+//!
+//! The API, hooks and Slack's methods call [`send`]. A page's writes must keep their order, so its socket sends them through its own
+//! session, between the same two steps of a [`Posting`].
+
+use papo_client::operation::SetControls;
+use papo_client::{Operation, RequestExtras};
+use papo_core::log::Index;
+use papo_wire::json::Bounds;
+use papo_wire::reply::Reply;
+use papo_wire::request::{Body, Request};
+
+use super::Web;
+use super::api::calls;
+use super::previews::messages::Pending;
+use super::previews::{link_in, proven};
+use super::refused::Refused;
+
+/// A request of the page or the API in which this key is `false` gets no preview.
+pub(super) const PREVIEW_KEY: &str = "preview";
+/// The services that post or edit a message.
+pub(super) const SERVICES: [&str; 3] = ["publish", "message", "edit"];
+
+/// What the sender wants beside the text.
+#[derive(Clone, Default)]
+pub(super) struct Additions {
+    pub(super) no_preview: bool,
+    pub(super) controls: Option<Controls>,
+}
+
+/// The write that gives a message its buttons and menus. It gets its target once the text is stored.
+#[derive(Clone)]
+pub(super) struct Controls {
+    pub(super) operation: SetControls,
+    pub(super) request_id: Option<String>,
+}
+
+impl Additions {
+    /// Reads them from the JSON of a request of the page or the API.
+    pub(super) fn read(request: &[u8]) -> Self {
+        let request = request.strip_prefix("\u{feff}".as_bytes()).unwrap_or(request);
+        let keys = Bounds { keys: Some(&[PREVIEW_KEY]), ..Bounds::REQUEST }.parse(request);
+        Self { no_preview: !keys.is_ok_and(|keys| keys[PREVIEW_KEY] != false), controls: None }
+    }
+}
+
+/// A message or an edit on its way. Dropping this cancels its additions.
+pub(super) struct Posting {
+    edited: Option<Index>,
+    extras: RequestExtras,
+    preview: Option<Pending>,
+    controls: Option<Request>,
+}
+
+impl Posting {
+    /// Returns `None` if the operation writes no message's text, or nothing goes with that text.
+    pub(super) fn start(
+        web: &Web,
+        bearer: &str,
+        operation: &Operation,
+        additions: Additions,
+    ) -> Option<Box<Self>> {
+        let (text, edited) = match operation {
+            Operation::EditMessage(edit) => (&edit.message, Some(edit.target)),
+            _ => (operation.text()?, None),
+        };
+        let link = link_in(web, text.as_str()?);
+        if link.is_none() && additions.controls.is_none() {
+            return None;
+        }
+        let mut extras = RequestExtras::default();
+        extras.no_preview = additions.no_preview && link.is_some();
+        let wanted = link.filter(|_| !additions.no_preview);
+        let preview = wanted.and_then(|link| Pending::start(web, bearer, link, edited));
+        let controls = additions.controls.map(|Controls { operation, request_id }| Request {
+            request_id,
+            ..proven(Body::Write(operation.into()), bearer)
+        });
+        Some(Box::new(Self { edited, extras, preview, controls }))
+    }
+
+    /// Waits until the write may be sent, and returns the keys to send with it.
+    pub(super) async fn before_sending(&mut self) -> RequestExtras {
+        if let Some(preview) = &mut self.preview {
+            preview.before_sending().await;
+        }
+        self.extras
+    }
+
+    /// Starts the additions, once the write has succeeded at `index`. They go on whether or not the reply to the controls is awaited.
+    pub(super) fn stored(self, web: &Web, index: Index) -> Option<impl Future<Output = Reply> + use<>> {
+        if let Some(preview) = self.preview {
+            preview.stored(index);
+        }
+        let mut request = Request { seen: index, ..self.controls? };
+        if let Body::Write(Operation::SetControls(controls)) = &mut request.body {
+            controls.target = self.edited.unwrap_or(index);
+            controls.revision = Some(index);
+        }
+        Some(web.people.call(request))
+    }
+}
+
+/// A request that has succeeded.
+pub(super) struct Sent {
+    pub(super) reply: Reply,
+    /// Whether the controls among its additions are stored too.
+    pub(super) has_controls: bool,
+}
+
+/// Sends a request. If it posts or edits a message, that gets the additions.
+pub(super) async fn send(
+    web: &Web,
+    bearer: &str,
+    request: Request,
+    additions: Additions,
+) -> Result<Sent, Refused> {
+    let mut posting =
+        request.body.operation().and_then(|operation| Posting::start(web, bearer, operation, additions));
+    let extras = match &mut posting {
+        Some(posting) => posting.before_sending().await,
+        None => RequestExtras::default(),
+    };
+    let reply = calls::call(&web.people, request, extras, bearer).await?;
+    let has_controls = match posting.and_then(|posting| posting.stored(web, reply.index)) {
+        Some(controls) => controls.await.answer.is_ok(),
+        None => false,
+    };
+    Ok(Sent { reply, has_controls })
+}
