@@ -150,7 +150,7 @@ fn each_policy_agrees_with_its_handler_about_gateways_and_servidores() {
     use crate::chat::operation::Requester::{Gateway, Servidor};
     for operation in samples() {
         let requester = Some(operation.handler().requester()).filter(|who| matches!(who, Gateway | Servidor));
-        assert_eq!(crate::chat::Operation::requester_of(operation.wire_name()), requester, "{operation:?}");
+        assert_eq!(Operation::requester_of(operation.wire_name()), requester, "{operation:?}");
     }
 }
 

@@ -156,7 +156,7 @@ fn it_returns_when_its_author_ends_all_sessions_and_not_with_one() {
         // The logs of 0.4.0 must give the same outcomes as they did.
         (4, "logout", json!({"all": true}), true),
     ] {
-        let chat = &mut MemoryChat::of_version(version, papo_fuzz::samples::TIME);
+        let chat = &mut MemoryChat::of_version(version, TIME);
         chat.invite("bia", false);
         schedule(chat, json!({"dst": "bia"})).unwrap();
         let due = due_in_an_hour(chat);
