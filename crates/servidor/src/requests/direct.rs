@@ -3,13 +3,14 @@
 
 use std::time::Duration;
 
+use papo_access::Received;
 use papo_core::chat::operation::Requester;
 use papo_core::clock::Now;
 use papo_core::log::RequestId;
 use papo_core::replica::Replica;
 use papo_transport::Frames;
 use papo_wire::reply::{Failure, Reason};
-use papo_wire::request::{Access, BadRequest, Body, Request, Sender};
+use papo_wire::request::{Access, BadRequest, Body, Sender};
 use papo_wire::{admin, peer};
 
 use super::{ClientRequests, Origin, Outgoing, Pending};
@@ -71,7 +72,7 @@ impl<B> ClientRequests<B> {
         now: Now,
         replica: &mut Replica,
         envelope: Frames,
-        mut request: Request,
+        mut request: Received,
     ) -> Option<Outgoing<B>> {
         request.access =
             Access { sender: Sender::Operator, registration: self.registration, is_gateway: false };
