@@ -154,7 +154,8 @@ pub(crate) fn recall_former_handles(
     }
     let Some((text, readers)) = Readers::of(chat, Some(author), operation) else { return };
     let is_explained = |meant: &Meant| match meant {
-        Meant::User(name) | Meant::Handle(name) => others.contains(name),
+        // A name that is newer than the message may be that of a former handle, taken again.
+        Meant::User(name) | Meant::Handle(name) => *name < target.index && others.contains(name),
         Meant::Crowd(..) | Meant::Ambiguous(_) => true,
     };
     let unexplained = |text: &str| {

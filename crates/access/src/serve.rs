@@ -175,7 +175,8 @@ impl Received {
         author: Index,
         fallback: &RequestId,
     ) -> Option<Verdict> {
-        let earlier = chat.recall(&RequestKey::of_user(author, &self.id(fallback)))?;
+        let is_import = matches!(self.body, Body::Import { .. } | Body::Restore(_));
+        let earlier = chat.recall_attempt(RequestKey::of_user(author, &self.id(fallback)), is_import)?;
         Some(Verdict::Written { outcome: earlier.outcome, index: earlier.index })
     }
 

@@ -96,14 +96,17 @@ fn an_administrator_traces_and_frees_the_handle_of_a_hidden_channel() {
 fn the_call_of_a_former_handle_lasts_while_the_text_has_its_word() {
     let renamed = json!({"channel": "oculto", "handle": "ux"});
     let removed = json!({"channel": "oculto", "remove": true});
-    for (change, shown) in [(renamed, json!(["ux"])), (removed, json!([]))] {
+    for (change, is_taken_again) in [(renamed, false), (removed, true)] {
         let (chat, _) = &mut team();
         hide_handle(chat);
         ask(chat, "mara", "publish", json!({"channel": "geral", "message": "@carla vjea"})).unwrap();
         let target = chat.state.last_applied();
         ask(chat, "eva", "handle", change).unwrap();
         let found = chat.ask("mara", "lookup", json!({"targets": [target]})).unwrap();
-        assert_eq!(found["messages"][0].get("mentions").unwrap_or(&json!([])), &shown);
+        assert_eq!(found["messages"][0].get("mentions").unwrap_or(&json!([])), &json!([]));
+        if is_taken_again {
+            chat.invite("carla", false);
+        }
 
         for (text, calls) in [("@carla veja", 1), ("@olga e @Carla, vejam", 1), ("@olga e @outra, vejam", 0)]
         {

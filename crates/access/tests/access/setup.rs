@@ -4,8 +4,9 @@ use std::time::Duration;
 
 use papo_core::chat::operation::SetUp;
 use papo_core::chat::{Refusal, SETUP_LINK_LIFETIME};
+use papo_core::log::{Payload, RequestId};
 use papo_fuzz::MemoryChat;
-use papo_fuzz::samples::{TIME, name};
+use papo_fuzz::samples::{TIME, name, operation_at};
 use papo_wire::reply::Reason;
 use serde_json::{Value, json};
 
@@ -158,4 +159,17 @@ fn only_the_holder_of_an_open_invitation_learns_the_name_of_the_team() {
         assert_eq!(greeting(chat, &invitation), json!({"empty": false}), "{user}");
     }
     assert_eq!(greeting(chat, &Value::Null), json!({"empty": false}));
+}
+
+#[test]
+fn the_id_of_an_imported_record_does_not_pass_for_a_retry() {
+    let chat = &mut MemoryChat::new(TIME);
+    chat.invite("ana", false);
+    let operation = operation_at(1, "message", "geral", "ana", "oi");
+    let imported = Payload::Imported { operation, time: TIME, clock: chat.state.lamport() };
+    chat.append(Some(&name("ana")), false, Some(RequestId::Client("import-7".to_owned())), imported).unwrap();
+    assert_eq!(
+        ask(chat, "ana", "setup", json!({"request_id": "import-7"})),
+        Err(Refusal::InvitationUsed.into())
+    );
 }

@@ -79,7 +79,7 @@ impl ChatState {
             view_update: None,
             is_discarded: false,
         };
-        if let Some(known) = key.and_then(|key| self.recall_attempt(key, &entry.payload)) {
+        if let Some(known) = key.and_then(|key| self.recall_attempt(key, entry.payload.is_imported())) {
             let RecordedOutcome { index, outcome } = known;
             // Nothing refers to this copy, so nothing else would erase it.
             let is_discarded = entry

@@ -25,7 +25,7 @@ use super::retention::Retention;
 use super::schedule::Schedule;
 use super::views::Change;
 use crate::clock::{Lamport, WallTime};
-use crate::log::{Bootstrap, Entry, ErasableData, Index, Name, NameKind, NameRef, Payload, RequestId};
+use crate::log::{Bootstrap, Entry, ErasableData, Index, Name, NameKind, NameRef, RequestId};
 
 /// The newest cluster version that this build supports. It cannot apply a log that needs a newer one.
 pub const CLUSTER_VERSION: u32 = 5;
@@ -166,7 +166,8 @@ impl ChatState {
     pub fn record(&self, entry: &Entry) -> Option<Record> {
         let mut operation = entry.payload.operation()?.clone();
         if let Some((_, mentions, _)) = operation.handler_mut().mentions_mut() {
-            self.update_former_handles(mentions);
+            // The name of a former handle is erased, and the reader may have no right to know its successor.
+            mentions.0.retain(|name| self.channel_of_former_handle(name.id(0)).is_none());
         }
         Some(self.record_with(entry, operation))
     }
@@ -213,17 +214,21 @@ impl ChatState {
     /// The outcome of a [user's](RequestKey::of_user) request, if it got one within the last 24 hours of log
     /// time (and up to an hour more).
     pub fn recall(&self, key: &RequestKey) -> Option<RecordedOutcome> {
-        self.dedup_table.recall(*key)
+        self.recall_attempt(*key, false)
     }
 
     /// The outcome of an earlier attempt of a write. From cluster version 5 on, imports have request ids of their own, so that no
     /// client can use one up.
-    pub(crate) fn recall_attempt(&self, key: RequestKey, payload: &Payload) -> Option<RecordedOutcome> {
-        if self.cluster_version() >= 5 {
-            self.dedup_table.recall_apart(key, payload.is_imported())
-        } else {
-            self.dedup_table.recall(key)
+    pub fn recall_attempt(&self, key: RequestKey, is_import: bool) -> Option<RecordedOutcome> {
+        if self.cluster_version() < 5 {
+            return self.dedup_table.recall(key);
         }
+        // Cluster version 1 remembered imports among the other requests.
+        let of_version_1 = || {
+            let earlier = is_import.then(|| self.dedup_table.recall_apart(key, false))?;
+            earlier.filter(|earlier| !self.cluster.is_tracked(earlier.index))
+        };
+        self.dedup_table.recall_apart(key, is_import).or_else(of_version_1)
     }
 
     /// The index from which on every request is remembered.

@@ -89,7 +89,7 @@ impl StateMachine for Chat {
             (user, _) => Some(user.unwrap_or(0)),
         };
         let key = id.map(|id| RequestKey::of_user(id, &request_id));
-        let is_recorded = |key| self.state.recall_attempt(key, &payload).is_some();
+        let is_recorded = |key| self.state.recall_attempt(key, payload.is_imported()).is_some();
         if key.is_some_and(|key| is_recorded(key) || self.in_flight.contains(&key)) {
             return None;
         }

@@ -39,6 +39,6 @@ impl WriteRequest {
             (None, Some(name)) => chat.id_of(NameKind::User, name)?,
             (None, None) => 0,
         };
-        chat.recall_attempt(RequestKey::of_user(author, &self.request_id), &self.payload)
+        chat.recall_attempt(RequestKey::of_user(author, &self.request_id), self.payload.is_imported())
     }
 }

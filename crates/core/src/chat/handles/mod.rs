@@ -18,7 +18,7 @@ use super::ending::Ending;
 use super::operation::Mentions;
 use super::views::Change;
 use super::{ChatState, ConversationId};
-use crate::log::{ErasableData, Index, Name, NameRef};
+use crate::log::{ErasableData, Index, Name};
 
 /// The most handles of the chat. All of them fit into one reply.
 const MAX_HANDLES: usize = 1000;
@@ -58,17 +58,6 @@ impl ChatState {
         self.handles.former.get(&handle).copied()
     }
 
-    /// Replaces each former handle by the one that its channel has now, or leaves it out.
-    pub(super) fn update_former_handles(&self, mentions: &mut Mentions) {
-        for name in std::mem::take(&mut mentions.0) {
-            let present = match self.channel_of_former_handle(name.id(0)) {
-                Some(channel) => self.handle_of(channel).map(NameRef::ById),
-                None => Some(name),
-            };
-            mentions.0.extend(present.filter(|name| !mentions.0.contains(name)));
-        }
-    }
-
     /// Colleagues can call a team whose channel is private. A guest knows of no channels but their own.
     fn may_use_handle(&self, user: Index, channel: Index) -> bool {
         !self.is_guest(user) || self.is_member(user, channel)
@@ -76,8 +65,10 @@ impl ChatState {
 
     /// The handles that call the user, and the newest of those that their channels had before.
     pub(super) fn handles_of(&self, user: Index) -> impl Iterator<Item = Index> {
-        let all = self.handles.channels.iter().chain(self.handles.former.iter().rev().take(MAX_HANDLES));
-        all.filter(move |(_, channel)| self.is_member(user, **channel)).map(|(handle, _)| *handle)
+        let joined =
+            move |(handle, channel): (&Index, &Index)| self.is_member(user, *channel).then_some(*handle);
+        let former = self.handles.former.iter().rev().filter_map(joined).take(MAX_HANDLES);
+        self.handles.channels.iter().filter_map(joined).chain(former)
     }
 
     fn handle_of(&self, channel: Index) -> Option<Index> {
