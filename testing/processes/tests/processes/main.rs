@@ -15,6 +15,7 @@ mod bad_input;
 mod bad_installation;
 mod benchmark;
 mod bucket;
+mod bugs;
 mod clocks;
 mod conversations;
 mod custom_emoji;
