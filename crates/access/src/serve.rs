@@ -300,7 +300,9 @@ impl Received {
 
     /// Whether the sender may have lost the right to something that a read found, which began after the entry `began`.
     pub fn may_have_lost_access(&self, chat: &ChatState, now: WallTime, began: Index) -> bool {
-        let has_ended = |session: &str| chat.verify_session(session, now).is_none();
+        let has_ended = |session: &str| {
+            chat.verify_session(session, now).is_none() && chat.verify_hook(session).is_none()
+        };
         self.lacks_key(chat)
             || chat.access_narrowed_at(self.authenticated_user) > began
             || self.authenticated_user.is_some() && self.session.as_deref().is_some_and(has_ended)
