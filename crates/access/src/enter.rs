@@ -111,11 +111,12 @@ impl Received {
     /// Returns what the request's invitation allows, if it is valid for the author's name. An invitation
     /// without a name is not valid for a name that is in use.
     pub(crate) fn invitation_grant(&self, chat: &ChatState, now: WallTime) -> Option<InvitationGrant> {
-        let author = self.author();
-        let single = chat.invitation_grant(self.invitation.as_ref()?.reveal(), &author, now);
+        // A login with a session need not name anybody. Its account would get the number that stands for operators.
+        let author = self.author.as_ref()?;
+        let single = chat.invitation_grant(self.invitation.as_ref()?.reveal(), author, now);
         single
             .or_else(|| self.link_grant(chat, now))
-            .filter(|grant| grant.is_named() || !chat.is_taken(&author))
+            .filter(|grant| grant.is_named() || !chat.is_taken(author))
     }
 
     /// Returns what the request's invitation allows, if it is an open link. Administrators make links, so these end when

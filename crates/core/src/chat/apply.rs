@@ -243,6 +243,10 @@ impl ChatState {
             Requester::Gateway => false,
             Requester::Authenticated => true,
             Requester::AuthenticatedOrOperator => author != OPERATOR,
+            // Up to 0.4.0, a login without a name could give that number a password.
+            Requester::Anybody | Requester::Servidor if author == OPERATOR && self.cluster_version() >= 5 => {
+                false
+            }
             Requester::Anybody | Requester::Named | Requester::Servidor => self.accounts.is_protected(author),
         }
     }

@@ -5,6 +5,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::accounts::roles::OPERATOR;
 use super::operation::{ApplyContext, Field, Operation};
 use super::outcome::Refusal;
 use super::record::Record;
@@ -123,6 +124,10 @@ impl ChatState {
     /// Returns a copy of the entry with the operation that a backup holds for it, if any.
     fn for_backup(&self, entry: &Entry) -> Option<Entry> {
         let operation = entry.payload.operation().filter(|operation| operation.policy().in_backups)?;
+        // Up to 0.4.0, a login could register no name at all. Nobody can enter that account, and no import takes it.
+        if matches!(operation, Operation::Login(_)) && entry.author.id(entry.index) == OPERATOR {
+            return None;
+        }
         let mut copy = entry.clone();
         if let Operation::FreeHandle(free) = operation {
             copy.payload = Payload::Chat(free.for_backup(self)?.into());

@@ -183,3 +183,18 @@ fn a_record_of_another_system_is_not_an_operators_for_lacking_an_author() {
         assert!(team().append(None, false, None, body.payload().expect("a write")).is_err(), "{service}");
     }
 }
+
+#[test]
+fn a_released_login_without_a_name_spoils_no_backup_and_stops_no_servidor_after_the_upgrade() {
+    let mut chat = team_in(MemoryChat::of_version(4));
+    let write = |chat: &mut MemoryChat, service| {
+        let payload = chat.authorize("", samples::operation(service, "geral", "bia", "oi")).expect(service);
+        chat.append(None, false, None, payload)
+    };
+    write(&mut chat, "login").expect("the log has always taken it");
+    write(&mut chat, "audit_note").expect_err("a released log must replay as it did");
+    import(&mut MemoryChat::new(), &stream(exported(&mut chat))).expect("the backup is whole");
+
+    chat.append(None, false, None, Payload::RaiseClusterVersion(5)).expect("the upgrade is finished");
+    write(&mut chat, "audit_note").expect("a servidor needs no password");
+}
