@@ -6,7 +6,7 @@ use std::io;
 
 use papo_core::chat::Operation;
 use papo_core::chat::consequences::{Decision, Matter, Ruling};
-use papo_core::log::{Entry, Index, NameRef};
+use papo_core::log::{Entry, ErasableData, Index, NameRef};
 use papo_store::StoppedLog;
 
 use crate::replay::Replay;
@@ -46,12 +46,13 @@ impl Replay {
         let effects =
             entry.payload.operation().map(|operation| operation.consequences().effects(&entry.author));
         let decision = effects.as_ref().and_then(|effects| effects.decisions.first());
-        if decision.is_some_and(|decision| !existed_at(decision, self.report.last)) {
+        let target = entry.payload.operation().and_then(|operation| operation.handler().target_entry());
+        let last = self.report.last;
+        if target > Some(last) || decision.is_some_and(|decision| !existed_at(decision, last)) {
             return Ok(());
         }
         let withdrawal = self.state.withdrawal(&entry);
-        let is_repeatable =
-            may_apply && decision.is_some_and(deletes) && !matches!(entry.author, NameRef::New(_));
+        let is_repeatable = may_apply && decision.is_some_and(deletes) && !brings_words(&entry);
         if is_repeatable && self.apply(&Entry { index: self.state.last_applied() + 1, ..entry })? {
             self.report.deletions += 1;
         } else if let Some(withdrawal) = withdrawal {
@@ -91,6 +92,11 @@ impl Replay {
             payload: operation.into(),
         }
     }
+}
+
+/// Whether an entry has a new name or a text, which a still later entry may have deleted.
+fn brings_words(entry: &Entry) -> bool {
+    matches!(entry.author, NameRef::New(_)) || entry.holds(ErasableData::Text(entry.index))
 }
 
 fn deletes(decision: &Decision) -> bool {

@@ -1,6 +1,8 @@
 //! Opens the folder that an operator has named, or says which one to name instead.
 
+use std::fmt::Display;
 use std::fs;
+use std::io::ErrorKind;
 use std::path::Path;
 
 use papo_service::Failure;
@@ -17,7 +19,7 @@ pub(crate) fn open(folder: &Path) -> Result<StoppedLog, Failure> {
             dir.display()
         )),
         OpenError::NotWritable { path, detail } => {
-            Failure::disk(format!("{}: {detail}. Run this command as its owner", path.display()))
+            Failure::disk(not_permitted(&path, detail))
         }
         OpenError::Corrupt { path, detail } | OpenError::Io { path, detail } => Failure::disk(format!(
             "{} cannot be read: {detail}. Try the folder of another servidor",
@@ -27,9 +29,16 @@ pub(crate) fn open(folder: &Path) -> Result<StoppedLog, Failure> {
     })
 }
 
+fn not_permitted(path: &Path, detail: impl Display) -> String {
+    format!("{}: {detail}. Run this command as its owner", path.display())
+}
+
 fn without_log(folder: &Path) -> String {
-    let problem =
-        fs::read_dir(folder).map_or_else(|error| error.to_string(), |_| "it has no log.db".to_owned());
+    let problem = match fs::read_dir(folder) {
+        Ok(_) => "it has no log.db".to_owned(),
+        Err(error) if error.kind() == ErrorKind::PermissionDenied => return not_permitted(folder, error),
+        Err(error) => error.to_string(),
+    };
     let examples = logs_within(folder).unwrap_or_else(|| "papo-data/servidor-1".to_owned());
     format!("{}: {problem}. Give the folder of one servidor, such as {examples}", folder.display())
 }

@@ -112,7 +112,7 @@ impl fmt::Display for Report {
                 "The deletion of all messages of a person could not be finished. Repeat it after the import."
             )?;
         }
-        self.withdrawals.write(f, "The backup lacks these later requests. Repeat those that should hold")?;
+        self.withdrawals.write(f, "The backup lacks these later requests, which may include refused ones. Repeat those that should hold")?;
         self.lost_files.write(f, "These files are missing, but their messages are saved")?;
         if committed < last {
             writeln!(

@@ -8,7 +8,7 @@ use papo_core::chat::CLUSTER_VERSION;
 use papo_core::log::{Blob, Entry, Index};
 use rusqlite::Connection;
 
-use crate::directory::{FILES, LOCK, LOG, MARK};
+use crate::directory::{FILES, LOCK, LOG, MARK, beside};
 use crate::disk_error::DiskError;
 use crate::error::{OpenError, ReadError};
 use crate::log::{Chunks, LogReader, Stamp, values};
@@ -42,7 +42,9 @@ impl StoppedLog {
         let lock = share_lock(dir)?;
         let path = dir.join(LOG);
         // SQLite does not say why it cannot open a file.
-        File::open(&path).map_err(|error| OpenError::io(&path, error))?;
+        for file in [&path, &beside(&path, "-wal")].into_iter().filter(|file| file.exists()) {
+            File::open(file).map_err(|error| OpenError::io(file, error))?;
+        }
         let connection = sqlite::open_untouched(&path).map_err(|error| OpenError::new(&path, &error))?;
         // The entries can be read even if these values are damaged.
         if let Ok(found) = meta::require(&connection, &values::SCHEMA)

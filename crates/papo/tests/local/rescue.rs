@@ -1,6 +1,19 @@
 //! `papo export --from-disk`.
 
+use papo_kit::s3::S3;
+
 use super::*;
+
+const SAMPLE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../testing/releases/6275897/backup.jsonl.gz");
+
+/// Imports the sample, and returns the chat's export once that no longer changes.
+fn fill(chat: &Local) -> String {
+    papo_says(&["import", SAMPLE, "--no-retention", &chat.broker(), &chat.keys()]);
+    until("the conversation of two deleted accounts is erased", PATIENCE, || {
+        let exported = papo_says(&["export", "-", &chat.broker(), &chat.keys()]);
+        (!exported.contains("entre dois que se foram")).then_some(exported)
+    })
+}
 
 /// The name and the checksum of each file.
 fn checksums(folder: &Path) -> String {
@@ -11,11 +24,9 @@ fn checksums(folder: &Path) -> String {
 #[test]
 fn the_disk_of_a_killed_servidor_gives_the_backup_of_the_running_chat() {
     let [home, other] = [(); 2].map(|()| tempfile::tempdir().expect("a directory"));
-    let sample = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../testing/releases/6275897/backup.jsonl.gz");
     let mut chat = Local::new(&home, lowest_port(), &["--servidores=1"]);
     chat.start();
-    papo_says(&["import", text(&sample), &chat.broker(), &chat.keys()]);
-    let exported = papo_says(&["export", "-", &chat.broker(), &chat.keys()]);
+    let exported = fill(&chat);
     let folder = chat.data.join("servidor-1");
     let rescue = ["export", "--from-disk", text(&folder)];
     let ends_with = |arguments: &[&str], code, words| {
@@ -56,4 +67,26 @@ fn the_disk_of_a_killed_servidor_gives_the_backup_of_the_running_chat() {
     let restored = papo_says(&["export", "-", &chat.broker(), &chat.keys()]);
     assert_eq!(restored.matches("\"publish\"").count(), exported.matches("\"publish\"").count());
     chat.stop();
+}
+
+#[test]
+fn files_in_a_bucket_are_saved_or_named() {
+    let Some(server) = S3::start() else { return };
+    let home = tempfile::tempdir().expect("a directory");
+    let bucket = format!("--files-bucket={}", server.address("files"));
+    let mut chat = Local::new(&home, lowest_port(), &["--servidores=1", &bucket]);
+    server.variables().iter().for_each(|(name, value)| chat.papo.set_variable(name, value));
+    chat.start();
+    fill(&chat);
+    chat.stop();
+    let folder = chat.data.join("servidor-1");
+    for (flag, code, words) in
+        [(Some(&bucket), 0, "with 9 files"), (None, 65, "--files-bucket was not given")]
+    {
+        let mut rescue = Command::new(env!("CARGO_BIN_EXE_papo"));
+        rescue.args(["export", "--from-disk", text(&folder)]).args(flag).envs(server.variables());
+        let output = rescue.output().expect("it runs");
+        let said = String::from_utf8_lossy(&output.stderr);
+        assert!(output.status.code() == Some(code) && said.contains(words), "{}: {said}", output.status);
+    }
 }

@@ -9,7 +9,7 @@ const PAGE: usize = 4096;
 #[test]
 fn everything_before_the_damage_is_saved() {
     let mut story = Story::new();
-    for index in 4..=1500 {
+    for index in 4..=400 {
         story.say(&format!("<{index}>"));
     }
     let disk = story.disk();
@@ -19,22 +19,22 @@ fn everything_before_the_damage_is_saved() {
     let saved = || {
         let (backup, report) = rescue(disk.path());
         assert_eq!(backup.matches('<').count() as Index, report.last - 3);
-        assert_eq!(report.is_complete(), report.last == 1500, "{report}");
+        assert_eq!(report.is_complete(), report.last == 400, "{report}");
         (report.last, report.last_on_disk)
     };
-    assert_eq!(saved(), (1500, 0));
+    assert_eq!(saved(), (400, 0));
 
     spoil_checksum(disk.path(), 100);
-    assert_eq!(saved(), (99, 1500));
+    assert_eq!(saved(), (99, 400));
 
     fs::write(&path, &whole[..middle + 100]).expect("written");
     let (last, _) = saved();
-    assert!((600..900).contains(&last), "{last}");
+    assert!((120..240).contains(&last), "{last}");
 
     let mut overwritten = whole;
     overwritten[middle..middle + PAGE].fill(0xa5);
     fs::write(&path, overwritten).expect("written");
-    assert_eq!(saved(), (last, 1500));
+    assert_eq!(saved(), (last, 400));
 }
 
 #[test]

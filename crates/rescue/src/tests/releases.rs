@@ -85,3 +85,12 @@ fn a_lost_end_is_noticed() {
     let (_, report) = rescue(&folder);
     assert!(!report.is_complete() && report.to_string().contains("its WAL, was lost"), "{report}");
 }
+
+#[test]
+fn withdrawals_after_the_damage_are_named_if_they_concern_the_backup() {
+    let disks = disks("f5c4fc9");
+    let folder = disks.path().join("servidor-1");
+    spoil_checksum(&folder, 127);
+    let report = rescue(&folder).1.to_string();
+    assert!(report.contains("expulsa was deactivated") && !report.contains("message 135"), "{report}");
+}
