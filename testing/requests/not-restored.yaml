@@ -1,0 +1,43 @@
+# What may differ after a restore: a whole `service`, a `service.key`, or a `.key` of any reply. See docs/operating/backups.md.
+
+# These describe one install, or places in its log.
+- cluster
+- people_changes
+- people_updates
+- notices.number
+- push.key
+- sync.upto
+- unread.upto
+- .request_id
+- .topic
+- .topics
+- .inbox
+# A backup has only a part of the audit trail.
+- audit
+- audit_trail
+# Invitations for one person are lost, and so are mails.
+- named_invitations
+- mail_status
+# Scheduled messages return to their authors.
+- scheduled.refused
+# Bots get no events from before the restore.
+- bot_events
+- bot_status.behind
+- bot_status.behind_since
+- bot_status.connected
+# Uploads that were never sent are lost.
+- storage.account_used
+- storage.accounts
+- storage.chat_used
+# A backup does not say why a message has no preview.
+- previews.declined
+
+# These reads change something, or draw a new secret each time.
+- read
+- typing
+- presence
+- save_markers
+- show_ephemeral
+- setup_link
+- second_factor.secret
+- second_factor.uri

@@ -1,0 +1,131 @@
+# What drawn requests are made of. A key that is not listed here gets a name, an index, or what its schema lists.
+
+# Every seed begins with these services, and draws them more often than the others.
+common: [login, login, invitation, login, role, channel, bot, token, channel, join, invite, join, publish, message, upload, chunk, publish]
+
+# After one of these has succeeded, the services beside it are likely to follow.
+sequels:
+  invitation: [login]
+  invitation_link: [login, accept_invitation, invitations, mail_invitation]
+  invitations: [revoke_invitation]
+  setup_link: [login, setup]
+  mail_invitation: [login]
+  request_email: [confirm_email]
+  confirm_email: [forgot_password, message, stop_mail]
+  email: [forgot_password, message, stop_mail, sso_claims, refused_logins, connect_login, dismiss_login]
+  forgot_password: [login]
+  enable_second_factor: [login]
+  sso_claims: [sso_login]
+  provision: [sso_claims]
+  upload: [chunk]
+  chunk: [publish]
+  bot: [token]
+  token: [publish]
+  listen: [bot_socket, publish]
+  sso_login: [drop_password]
+  refused_logins: [connect_login, dismiss_login]
+  hook: [publish]
+  handle: [publish]
+  command: [listen, run_command]
+  controls: [listen, press]
+  run_command: [interaction_state, show_ephemeral, acknowledge]
+  add_emoji: [react, remove_emoji]
+  add_preview: [remove_preview]
+  schedule: [unschedule]
+
+# People, bots, hooks, handles and channels share these names. `%` stands for a small number.
+names: [ana, bia, caio, dora, suporte, geral, obra, zé]
+odd_names: [Ana, ZÉ, (conta apagada), "(conta apagada):%", (conta apagada) %, (conta apagada) ex %, suporte-2, grupo-%, papo_%, hook_%,
+            convite, import-%, scheduled-%, "page:%", "user:ana", servers, here, all, "%", ""]
+
+# The first rule that lists a `key` or a `service.key` gives its values: fixed ones, or what earlier requests and their replies had under
+# the keys in `seen`. `chance` is how often an optional key is sent, in percent. `$in N` is the time in N seconds.
+rules:
+  - keys: [request_id, of]
+    values: [import-2027-01-%, import-2027-%, import-%, import-000000000000000000000000000000ab-%, scheduled-%, scheduled-%-1, "page:%",
+             "page:import-%", papo_%, "%", ana]
+  - {keys: [seen], chance: 2}
+  - {keys: [register], chance: 5}
+  - {keys: [no_preview], chance: 15}
+  - {keys: [require_second_factor.remove], chance: 85}
+
+  - {keys: [password, new], values: [um bom segredo], chance: 90}
+  - {keys: [code], values: [$code], seen: [recovery_codes], chance: 80}
+  - {keys: [secret], values: [$secret], chance: 95}
+  - {keys: [login.invitation], seen: [invitation], chance: 55}
+  - {keys: [setup.invitation], seen: [setup_link.invitation], chance: 95}
+  - {keys: [accept_invitation.invitation], seen: [invitation_link.invitation], chance: 95}
+  - {keys: [confirm_email.invitation], seen: [confirmation], chance: 95}
+  - {keys: [invitation], seen: [invitation], chance: 1}
+  - {keys: [greeting.link], seen: [invitation]}
+  - {keys: [stop_mail.link], seen: [stop]}
+  - {keys: [proof], seen: [proof], chance: 10}
+
+  - {keys: [login.user], values: [$name], seen: [for, addressee], chance: 95}
+  - {keys: [free_handle.handle], seen: [handle.handle]}
+  - {keys: [for, handle], values: [$name], seen: [bot.name, hook.name, handle.handle], chance: 79}
+  - {keys: [channel.channel], values: [$name]}
+  - {keys: [command.name], values: [deploy, ana]}
+  - {keys: [run_command.name], seen: [command.name]}
+  - {keys: [name, title, display_name, user_name], values: [$name], chance: 80}
+  - {keys: [guest_of], seen: [channel.channel], chance: 65}
+  - {keys: [channel, channels], seen: [channel, rename.title], chance: 65}
+  - {keys: [bot], seen: [bot.name], chance: 60}
+  - {keys: [user, users, dst, with, person, other, to, actor, account], seen: [user, bot.name, provision.name, hook.name, handle.handle]}
+
+  - {keys: [schedule.target, unschedule.target], seen: [schedule.index]}
+  - {keys: [press.target], seen: [controls.target], chance: 90}
+  - {keys: [target, targets, reply_to, thread, upto, around], seen: [publish.index, message.index], chance: 25}
+  - {keys: [interaction], seen: [run_command.index, press.index]}
+  - {keys: [section], seen: [section.index]}
+  - {keys: [revision], chance: 10}
+  - {keys: [link, links], seen: [link], chance: 15}
+  - {keys: [revoke_invitation.id, link_id], seen: [invitations.id, named_invitations.id]}
+  - {keys: [id, ids], seen: [id]}
+
+  - {keys: [chunk.file, cancel_upload.file], seen: [upload.file]}
+  - {keys: [detach.file], seen: [publish.files, message.files]}
+  - {keys: [remove_emoji.file], seen: [add_emoji.file]}
+  - {keys: [file], seen: [chunk.file], chance: 80}
+  - {keys: [files], seen: [chunk.file], chance: 35}
+  - {keys: [thumbnail], seen: [chunk.file], chance: 15}
+  - {keys: [data], values: ["GIF89a\x02\0\x01\0\0\0\0;"], chance: 95}
+  - {keys: [size], values: [14], chance: 80}
+  - {keys: [offset, position], values: [0]}
+
+  - {keys: [sso_login.subject], values: ["1", "2", "3"], chance: 95}
+  - {keys: [issuer, page], values: ["https://papo.example/"], chance: 95}
+  - {keys: [connect_login.identity, dismiss_login.identity], seen: [refused_logins.identity]}
+  - {keys: [identity], values: [$identity 1, $identity 2, $identity 3], chance: 80}
+  - {keys: [email], values: [ana@example.org, Ana@example.org, bia@example.org, suporte@example.org], chance: 85}
+  - {keys: [attributes], values: ["{}"]}
+  - {keys: [source], values: ["07070707070707070707070707070707"]}
+
+  - keys: [message, text, subject, caption, description]
+    values: [oi %, "oi @$name", "oi @$name e @$name", "oi @all", "oi @$name https://example.org/obra", "https://example.org/obra"]
+    chance: 95
+  - {keys: [address], values: ["https://example.org/obra"], chance: 95}
+  - {keys: [query], values: [oi, "oi from:$name", "in:$name", "has:file"]}
+  - {keys: [emoji], values: [👍, 👍🏽, ":$name:"]}
+  - {keys: [color], values: ["#a30200"], chance: 10}
+  - {keys: [controls], values: ['[{"action_id": "ok", "block_id": "b1", "label": "Aprovar"}]'], chance: 90}
+  - {keys: [action_id], values: [ok]}
+  - {keys: [block_id, option], values: [b1], chance: 10}
+  - {keys: [blocks], values: ["[]"]}
+
+  - {keys: [guest_until], values: [$in %00], chance: 20}
+  - {keys: [at, until, remind_at, audit.since, audit_trail.since], values: [$in %, $in %00, $in %0000], chance: 55}
+  - {keys: [seconds, expires_in, session_seconds], values: [60, 3600, 864000], chance: 70}
+  - {keys: [uses], values: [1, 5]}
+  - {keys: [days, socket], values: [0, 1, 2, 5], chance: 70}
+  - {keys: [start, end], values: ["09:00", "18:00", "23:30"], chance: 90}
+  - {keys: [time_zone], values: [America/Sao_Paulo, UTC], chance: 80}
+  - {keys: [language], values: [pt, en]}
+  - {keys: [admin], values: [true, true, false], chance: 50}
+
+  - {keys: [endpoint], values: ["https://push.example.org/1", "https://push.example.org/2"], chance: 90}
+  - {keys: [p256dh], values: [BCVxsr7N_eNgVRqvHtD0zTZsEc6-VV-JvLexhqUzORcxaOzi6-AYWXvTBHm4bjyPjs7Vd8pZGH6SRpkNtoIAiw4]}
+  - {keys: [auth], values: [BTBZMqHH6r4Tts7J_aSIgg]}
+
+# The services that need not succeed in any of CI's seeds.
+may_always_fail: []
