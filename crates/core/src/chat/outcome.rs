@@ -316,8 +316,8 @@ refusals! {
     AccountInUse = 92, "account_in_use", "Esta conta já está em uso, e não precisa de convite.",
         "This account is in use already, and needs no invitation.";
     /// A scheduled message is held back, because a thief may have written it. No request gets this answer.
-    SessionsEnded = 93, "sessions_ended", "Todas as suas sessões foram encerradas. Agende esta mensagem de novo, se ela for sua.",
-        "All your sessions were ended. Schedule this message again if it is yours.";
+    SessionsEnded = 93, "sessions_ended", "Um administrador encerrou todas as suas sessões. Agende esta mensagem de novo, se ela for sua.",
+        "An administrator has ended all your sessions. Schedule this message again if it is yours.";
     /// An invitation is for the name of a bot, a hook or a handle. Only a servidor says so, never the log.
     NotAPerson = 94, "not_a_person", "Este nome é de um bot, de um webhook ou das menções de um canal. Uma pessoa precisa de um convite para outro nome.",
         "This name belongs to a bot, a webhook or the handle of a channel. A person needs an invitation for another name.";

@@ -45,6 +45,7 @@ pub(super) fn of(reason: Reason) -> StatusCode {
             StatusCode::INSUFFICIENT_STORAGE
         }
         Reason::RateLimited | Reason::Refused(Refusal::TooManyCodes) => StatusCode::TOO_MANY_REQUESTS,
+        Reason::Refused(Refusal::Bug) => StatusCode::INTERNAL_SERVER_ERROR,
         Reason::Refused(Refusal::BucketFailed) => StatusCode::SERVICE_UNAVAILABLE,
         // `BotLoop` and `TooManyInteractions` get no 429: a retry would keep the loop alive, or run a command late.
         // `Other` is a refusal of a later release.

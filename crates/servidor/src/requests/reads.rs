@@ -169,9 +169,6 @@ impl<B> ClientRequests<B> {
     }
 
     /// Asks a query how it is answered.
-    ///
-    /// A few queries change `Live`. They can only call its methods, of which each sets one marker, lease or signal as a whole. So a
-    /// panic of the query leaves nothing half changed, like a request whose answer was lost.
     pub(super) fn plan(
         &mut self,
         now: Now,
@@ -181,7 +178,9 @@ impl<B> ClientRequests<B> {
     ) -> Result<Plan, Reason> {
         let time = replica.agreed_time(now);
         let asker = Asker { chat: replica.chat(), live: &mut self.live, now: now.instant, time, user };
-        contain("plan", Service::of_query(query), || query.handler().plan(asker))?.map_err(Reason::from)
+        let plan = contain("plan", Service::of_query(query), || query.handler().plan(asker));
+        assert!(!self.live.is_poisoned(), "a query has panicked while it changed the state outside the log");
+        plan?.map_err(Reason::from)
     }
 
     fn follow(

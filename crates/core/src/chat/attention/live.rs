@@ -188,9 +188,23 @@ pub struct Live {
     pub(in crate::chat) mail: MailHealth,
     signals: Vec<(ConversationTopic, Signal)>,
     notices: Vec<(ConversationTopic, Index)>,
+    is_poisoned: bool,
 }
 
 impl Live {
+    /// Makes the change of a query. A servidor survives the panic of a query, unless that interrupts a change.
+    pub(in crate::chat) fn change<T>(&mut self, change: impl FnOnce(&mut Self) -> T) -> T {
+        self.is_poisoned = true;
+        let result = change(self);
+        self.is_poisoned = false;
+        result
+    }
+
+    /// Whether a panic has left it half changed.
+    pub const fn is_poisoned(&self) -> bool {
+        self.is_poisoned
+    }
+
     /// Advances a marker.
     pub(super) fn mark(&mut self, user: Index, place: Place, upto: Index) {
         let marker = self.markers.entry(user).or_default().entry(place).or_insert_with(|| {

@@ -16,7 +16,7 @@ use super::{PREFIX, call_room, event_schemas, link_preview, mail, manifest};
 use crate::routes::posting;
 
 /// The statuses of failures, each with the name and the description of its response.
-const FAILURES: [(&str, &str, &str); 11] = [
+const FAILURES: [(&str, &str, &str); 12] = [
     ("400", "BadRequest", "The body is not a JSON object, or a key or a header is missing or not valid."),
     (
         "401",
@@ -30,6 +30,7 @@ const FAILURES: [(&str, &str, &str); 11] = [
     ("413", "TooLarge", "The body or the file is too large, or exceeds the account's quota."),
     ("422", "KeyReused", "The Idempotency-Key was used for another request."),
     ("429", "TooManyRequests", "Too many requests, streams, transfers or wrong codes. Nothing has happened."),
+    ("500", "Bug", "The request has met a bug of Papo, and would meet it again."),
     (
         "503",
         "Unavailable",

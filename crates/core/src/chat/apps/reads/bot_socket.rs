@@ -42,9 +42,10 @@ impl QueryHandler for LeaseSocket {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let bot = asker.chat.require_bot(asker.user()?)?;
         if self.release {
-            asker.live.sockets.release(bot, self.socket, asker.now);
+            asker.live.change(|live| live.sockets.release(bot, self.socket, asker.now));
         }
-        let granted = !self.release && asker.live.sockets.lease(bot, self.socket, asker.now);
+        let granted =
+            !self.release && asker.live.change(|live| live.sockets.lease(bot, self.socket, asker.now));
         let lease = SocketLease { granted, position: asker.chat.position_of(bot) };
         Ok(Plan::Reply(QueryReply::LeaseSocket(Box::new(lease))))
     }

@@ -108,7 +108,7 @@ impl QueryHandler for ShowEphemeral {
             proof: self.controls.as_ref().and_then(|_| chat.sign_offer(&offer)),
             controls: offer.controls,
         };
-        asker.live.signal(chat, ConversationId::User(user), signal);
+        asker.live.change(|live| live.signal(chat, ConversationId::User(user), signal));
         Ok(Plan::Reply(QueryReply::ShowEphemeral(Box::default())))
     }
 }

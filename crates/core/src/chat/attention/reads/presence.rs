@@ -37,7 +37,7 @@ impl QueryHandler for Presence {
 
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, me) = (asker.chat, asker.user()?);
-        asker.live.heartbeat(me, asker.now);
+        asker.live.change(|live| live.heartbeat(me, asker.now));
         let wanted: Vec<Index> = match &self.users {
             Some(names) => {
                 names.iter().filter_map(|name| chat.user_names().find_listed(name.name()?)).collect()

@@ -44,9 +44,10 @@ impl QueryHandler for MarkRead {
         }
         // Nobody has read what is not written yet.
         let (thread, upto) = (self.thread, self.upto.min(chat.last_applied()));
-        asker.live.mark(user, (conversation, thread), upto);
+        asker.live.change(|live| live.mark(user, (conversation, thread), upto));
         let (channel, with) = chat.conversation_keys(conversation);
-        asker.live.signal(chat, ConversationId::User(user), Signal::Read { channel, with, thread, upto });
+        let signal = Signal::Read { channel, with, thread, upto };
+        asker.live.change(|live| live.signal(chat, ConversationId::User(user), signal));
         Ok(Plan::Reply(QueryReply::MarkRead(Box::default())))
     }
 }

@@ -45,7 +45,8 @@ impl QueryHandler for Typing {
         }
         let (user, (channel, _)) =
             (chat.user_names().display(user).to_owned(), chat.conversation_keys(conversation));
-        asker.live.signal(chat, conversation, Signal::Typing { user, channel, thread: self.thread });
+        let signal = Signal::Typing { user, channel, thread: self.thread };
+        asker.live.change(|live| live.signal(chat, conversation, signal));
         Ok(Plan::Reply(QueryReply::Typing(Box::default())))
     }
 }
