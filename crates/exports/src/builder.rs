@@ -135,6 +135,9 @@ impl<'a> Builder<'a> {
             Some(known) if known.audience == Audience::Public && new.audience != Audience::Public => {
                 *known = new;
             }
+            Some(known) if known.audience != Audience::Direct && known.members != new.members => {
+                self.notes.left_out.add("further listings of a channel, with other members", &known.name);
+            }
             Some(_) => {}
         }
         id
@@ -147,6 +150,16 @@ impl<'a> Builder<'a> {
             let cause = if what == TIMELESS { Emptiness::Unreadable } else { Emptiness::OnlyNotices };
             self.contents.conversations[id].suspect(cause);
         }
+    }
+
+    /// How many messages and omissions there are so far.
+    pub(crate) fn results(&self) -> u64 {
+        self.count + self.notes.left_out.iter().map(|(_, case)| case.count).sum::<u64>()
+    }
+
+    /// Fails unless a record has added to the [results](Self::results) that there were `before` it.
+    pub(crate) fn require_result(&self, before: u64, place: &str) -> Result<(), Error> {
+        if self.results() > before { Ok(()) } else { Err(Error::Unaccounted(place.to_owned())) }
     }
 
     /// Blames messages that belong nowhere for the conversations of which the export has no trace.

@@ -30,6 +30,9 @@ pub enum Error {
     /// A part, and what is wrong with it.
     #[error("{0} is damaged: {1}. Download or copy the export again")]
     Damaged(String, String),
+    /// The place of a record that has neither become a message nor been named in the notes.
+    #[error("a record in {0} would be lost without a reason. Nothing was imported: please report this bug")]
+    Unaccounted(String),
     /// The system does not give a file.
     #[error("cannot read {0}: {1}")]
     Unreadable(String, io::Error),

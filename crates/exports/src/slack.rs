@@ -185,7 +185,11 @@ impl Reader<'_, '_> {
         };
         let is_whole =
             json::each_item(self.to.container.text(path, entry)?, path, |item| match &conversation {
-                Ok(conversation) => self.message(*conversation, item, &place),
+                Ok(conversation) => {
+                    let before = self.to.results();
+                    self.message(*conversation, item, &place)?;
+                    self.to.require_result(before, &place)
+                }
                 Err((what, place)) => {
                     self.to.notes.left_out.add(what, place);
                     Ok(())

@@ -21,6 +21,11 @@ pub trait Chat {
     /// Whether the requests are sent with an operator's key.
     fn has_keys(&self) -> bool;
 
+    /// What the display of progress calls a restore into this chat.
+    fn activity(&self) -> &'static str {
+        "importing"
+    }
+
     /// Sends requests, which may take effect in any order, and returns the reply to each.
     fn replies(&mut self, requests: Vec<Request>) -> Vec<Result<Reply, Failure>>;
 

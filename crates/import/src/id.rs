@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use papo_core::chat::{FileId, Record};
+use papo_core::chat::{Disguise, FileId, IdOf, Provenance, Record};
 use papo_core::clock::{Lamport, WallTime};
 use papo_core::log::Index;
 use papo_service::Failure;
@@ -49,12 +49,18 @@ impl Id {
     }
 
     /// The id that a record of the chat has in its backups.
-    pub(crate) fn of_record(record: &Record) -> Self {
-        let imported = record.request_id.as_deref().and_then(Self::read);
+    pub(crate) fn of_record(record: &Record, provenance: &Provenance) -> Self {
+        let imported = Self::imported(record.request_id.as_deref(), Some(provenance));
         imported.unwrap_or_else(|| Self::of_place(record.time, record.clock, record.index, None))
     }
 
-    fn of_place(time: WallTime, clock: Lamport, index: Index, line: Option<(&str, usize)>) -> Self {
+    /// The id of a record that was first written at this index.
+    pub(crate) fn of_place(
+        time: WallTime,
+        clock: Lamport,
+        index: Index,
+        line: Option<(&str, usize)>,
+    ) -> Self {
         Self::of(&(time.as_nanos(), clock.get(), index, line))
     }
 
@@ -63,7 +69,21 @@ impl Id {
         deletion.map_or_else(|| self.to_string(), |index| format!("{self}-{index}"))
     }
 
-    /// Parses the request id of an import. Returns `None` for any other.
+    /// The id under which a record of an export was imported, unless a client has written the record.
+    ///
+    /// Up to 0.4.0, an export does not tell every record of a client from those of the old system. So an id never identifies a
+    /// record without its time and its clock, neither in a [key](Self::key) nor in the request of a restore.
+    pub(crate) fn imported(request_id: Option<&str>, provenance: Option<&Provenance>) -> Option<Self> {
+        let stated = provenance.filter(|provenance| !provenance.ids.is_empty());
+        // The records of the old system count as authenticated and as read.
+        if stated.is_some_and(|of| !of.restored && (of.tracked || !of.authenticated)) {
+            return None;
+        }
+        let Disguise::Import(id) = Disguise::read(IdOf::UncertainRecord(request_id?))? else { return None };
+        Some(Self(id))
+    }
+
+    /// Parses a text that an import has taken for an id.
     pub(crate) fn read(id: &str) -> Option<Self> {
         Record::import_id(id).map(Self)
     }
@@ -73,6 +93,14 @@ impl Id {
     pub(crate) fn at(time: WallTime, clock: Lamport) -> Self {
         let micros = u128::from(time.as_nanos().unsigned_abs() / 1000);
         Self(u128::from(clock.get()) << 64 | micros)
+    }
+
+    /// The keys under which a record is matched with what is left of it in a deleted channel. The second does without the id, which
+    /// releases up to 0.4.0 may have made of a client's request id.
+    pub(crate) fn keys_of_copies(self, service: &str, time: WallTime, clock: Lamport) -> Vec<[u8; 24]> {
+        let has_moment = clock.get() > 0 && time > WallTime::UNIX_EPOCH;
+        let by_moment = has_moment.then(|| Self::at(time, clock).child(service));
+        [self].into_iter().chain(by_moment).map(|id| id.key(time, clock)).collect()
     }
 
     /// Its key in a [`Table`]. It begins with the record's second and clock, because records come in about that order.

@@ -24,6 +24,7 @@ mod run;
 mod scratch;
 mod send;
 mod tally;
+mod trial;
 
 use std::fmt;
 
@@ -53,6 +54,9 @@ pub struct Scope {
     pub no_retention: bool,
 }
 
+/// Ends the error of an import that can be continued.
+const STOPPED: &str = "; stopped here: run the same command again to continue";
+
 fn stopped(place: impl fmt::Display, why: &dyn fmt::Display) -> Failure {
-    Failure::failed(format!("{place}: {why}; stopped here: run the same command again to continue"))
+    Failure::failed(format!("{place}: {why}{STOPPED}"))
 }

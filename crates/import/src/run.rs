@@ -14,9 +14,10 @@ use crate::restore::Restore;
 use crate::restore::comeback::{Channels, Comeback};
 use crate::send::Sender;
 use crate::tally::Tally;
-use crate::{Scope, old_system};
+use crate::trial::Trial;
+use crate::{STOPPED, Scope, old_system};
 
-/// Checks that a source is whole, and has the channels of `scope`.
+/// Checks that a source is whole, can be restored, and has the channels of `scope`.
 pub fn check(source: &Source, scope: &Scope) -> Result<(), Failure> {
     let inspection = verify(source)?;
     inspection.require_whole()?;
@@ -24,6 +25,11 @@ pub fn check(source: &Source, scope: &Scope) -> Result<(), Failure> {
     let chosen = (!scope.channel.is_empty())
         .then(|| Channels::read(source, &inspection, &scope.channel))
         .transpose()?;
+    if inspection.is_backup() {
+        try_restore(source, &inspection, scope).map_err(|why| {
+            Failure::failed(format!("the backup is readable, but cannot be restored whole: {why}"))
+        })?;
+    }
     let verdict = if inspection.has_end() {
         "the backup is whole"
     } else {
@@ -37,6 +43,18 @@ pub fn check(source: &Source, scope: &Scope) -> Result<(), Failure> {
         print_line(stdout(), format_args!("channel {:?}: {} messages", channel.title, channel.messages));
     }
     Ok(())
+}
+
+/// Restores the records of a backup into an empty chat in memory.
+fn try_restore(source: &Source, inspection: &Inspection, scope: &Scope) -> Result<(), String> {
+    let scope = Scope { no_files: true, ..scope.clone() };
+    let tallies = source.files().into_iter().map(|file| (file, Tally::default())).collect();
+    take_all(&mut Trial::new(), source, inspection, &scope, &tallies)
+        .map_err(|failure| failure.to_string().replace(STOPPED, ""))?;
+    match tallies.values().map(|tally| tally.failed.get()).sum::<u64>() {
+        0 => Ok(()),
+        failed => Err(format!("a chat would refuse {failed} of its records")),
+    }
 }
 
 /// Imports a source. It is checked before `connect` is called.
@@ -73,6 +91,10 @@ pub fn import<C: Chat>(
             }
             _ => print_line(stdout(), format_args!("{file}: {}", tallies[file])),
         }
+    }
+    // Programs read the lines of standard output.
+    for line in tallies.values().flat_map(Tally::details) {
+        print_line(stderr(), line);
     }
     for note in notes? {
         print_line(stdout(), note);

@@ -54,9 +54,12 @@ impl Reader<'_, '_> {
         }
         let thread = Thread { conversation, team, place };
         let replies = json::member(record, "replies").filter(|it| !matches!(*it, "null" | "[]"));
+        let before = self.to.results();
         let root = self.post(&thread, post, Draft { has_replies: replies.is_some(), ..Draft::default() })?;
+        self.to.require_result(before, place)?;
         let Some(replies) = replies else { return Ok(()) };
         let is_list = json::each_item(replies.as_bytes(), place, |reply| {
+            let before = self.to.results();
             if let Some(reply) =
                 json::object(&String::from_utf8_lossy(reply), Some(KEYS), place, &mut self.to.notes)
                 && self.post(&thread, reply, Draft { root, ..Draft::default() })?.is_some()
@@ -67,7 +70,7 @@ impl Reader<'_, '_> {
                     .changed
                     .add("replies to something that is left out, which are messages here", place);
             }
-            Ok(())
+            self.to.require_result(before, place)
         })?;
         if !is_list {
             self.to.notes.left_out.add(json::ODD, place);

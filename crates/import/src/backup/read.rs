@@ -34,6 +34,8 @@ pub(crate) struct Saved {
     pub(crate) index: Index,
     /// The id under which it was imported into that log, if it was.
     pub(crate) id: Option<Id>,
+    /// The id under which releases up to 0.4.0 restored it, if they took a client's request id for an import's.
+    pub(crate) mistaken_id: Option<Id>,
     pub(crate) provenance: Option<Provenance>,
 }
 
@@ -41,6 +43,11 @@ impl Saved {
     /// The ids of its names. They count only if all records of the backup have them.
     pub(crate) fn ids(&self, has_ids: bool) -> &[Index] {
         self.provenance.as_ref().filter(|_| has_ids).map_or(&[], |provenance| &provenance.ids)
+    }
+
+    /// See [`Id::keys_of_copies`].
+    pub(crate) fn keys_of_copies(&self) -> Vec<[u8; 24]> {
+        Id::of_saved(self).keys_of_copies(self.old.operation.wire_name(), self.old.time, self.old.clock)
     }
 
     pub(crate) fn meaning(&self, has_ids: bool) -> Meaning {
@@ -177,6 +184,7 @@ pub(crate) fn inspect(source: &Source) -> Result<Inspection, Failure> {
 fn inspect_values(source: &Source, values: impl Iterator<Item = Item<Value>>) -> Result<Inspection, Failure> {
     let (mut found, mut checksum) = (Inspection::default(), Checksum::default());
     let mut stage = Stage::new("checking", "records");
+    let mut unnamed = 0;
     for Item { place, record } in values {
         if found.end.is_some() {
             found
@@ -194,16 +202,19 @@ fn inspect_values(source: &Source, values: impl Iterator<Item = Item<Value>>) ->
             }
             Ok(())
         });
-        if let Err(why) = read
-            && found.damage.len() < MAX_NAMED
-        {
-            found.damage.push(format!("{place} is damaged: {why}"));
+        match read {
+            Ok(()) => {}
+            Err(why) if found.damage.len() < MAX_NAMED => {
+                found.damage.push(format!("{place} is damaged: {why}"));
+            }
+            Err(_) => unnamed += 1,
         }
         if found.has_files() && matches!(source, Source::Stream(..)) {
             break;
         }
     }
     source.require_read()?;
+    found.damage.extend((unnamed > 0).then(|| format!("further damaged records: {unnamed}")));
     let has = checksum.records;
     let damage = match &found.end {
         Some(End { format: Some(format), .. }) if *format > FORMAT => {
@@ -237,6 +248,24 @@ pub(crate) fn records(source: &Source) -> Result<impl Iterator<Item = Saved>, Fa
     Ok(values.take_while(|(_, value)| !is_end(value)).filter_map(|(place, value)| saved(place, &value).ok()))
 }
 
+/// The records that have no line of their own, which readers of the first format miss.
+pub(crate) fn carried_records(source: &Source) -> Result<impl Iterator<Item = Saved>, Failure> {
+    let lines = match source {
+        Source::Stream(name, stored) => Some(files::lines(name, stored.read()?)),
+        Source::Directory(dir) => files::values(dir, REST)?,
+    };
+    let mut lines = lines.into_iter().flatten();
+    let mut has_ended = false;
+    let carried = std::iter::from_fn(move || {
+        let Item { place, record } = if has_ended { None } else { lines.next() }?;
+        let line = record.unwrap_or_default();
+        has_ended = is_end(&line);
+        let values = line[ALSO].as_array().into_iter().flatten();
+        Some(values.filter_map(|value| saved(place, value).ok()).collect::<Vec<_>>())
+    });
+    Ok(carried.flatten())
+}
+
 /// Whether files follow the records of a backup, by what the line that ends them says.
 pub(crate) fn announces_files(source: &Source) -> Result<bool, Failure> {
     let end = values(source)?.filter_map(|item| item.record.ok()).find(is_end);
@@ -267,7 +296,10 @@ fn saved(place: SourceLocation, value: &Value) -> Result<Saved, String> {
         _ => shape::any_operation(service, value),
     }?;
     let provenance = Option::deserialize(&value["provenance"]).map_err(|error| error.to_string())?;
-    Ok(Saved { place, old, index, id: value["request_id"].as_str().and_then(Id::read), provenance })
+    let request_id = value["request_id"].as_str();
+    let id = Id::imported(request_id, provenance.as_ref());
+    let mistaken_id = request_id.filter(|_| id.is_none()).and_then(Id::read);
+    Ok(Saved { place, old, index, id, mistaken_id, provenance })
 }
 
 /// All records and the last line. The files of a directory are merged by index.

@@ -9,6 +9,7 @@ use papo_wire::names;
 
 use super::decisions::Stamp;
 use super::{Here, Logged, Purpose, User};
+use crate::id::Id;
 use crate::named::Named;
 
 #[derive(Clone, Default)]
@@ -37,6 +38,13 @@ pub(crate) struct Channel {
     pub(crate) is_default: Option<bool>,
     is_renamed: bool,
     has_guest_link: bool,
+}
+
+/// A record that has made a channel which is still here, or has merged another with it.
+pub(crate) struct Creation {
+    pub(crate) channel: Index,
+    pub(crate) import_id: Option<Id>,
+    pub(crate) stamp: Stamp,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -138,6 +146,13 @@ impl Here {
             && let Some(alias) = meaning.find(NameKind::Channel, id)
         {
             self.channel_mut(alias).alias_of = Some(named.id);
+        }
+        if self.purpose == Purpose::Backup && meaning.makes_a_channel() {
+            self.creations.push(Creation {
+                channel: named.id,
+                import_id: logged.import_id(),
+                stamp: logged.stamp(),
+            });
         }
         let needs_members = self.purpose == Purpose::OtherChat;
         let channel = self.channel_mut(named);

@@ -8,12 +8,11 @@ use papo_core::log::Index;
 use papo_wire::names;
 
 use super::{Channel, Here, Logged, Membership, is_deleted};
-use crate::id::Id;
 
 #[derive(Default)]
 pub(crate) struct DeletedChannels {
-    /// The ids of the records that made them.
-    pub(crate) creations: HashSet<Id>,
+    /// The [keys](crate::id::Id::keys_of_copies) of the records that made them.
+    pub(crate) creations: HashSet<[u8; 24]>,
     /// By the index of somebody's first login, or of a guest's use of a further link, the channels that it has joined.
     pub(crate) joined_at: HashMap<Index, Vec<Index>>,
     /// The private channels that somebody has inherited, and then deleted.
@@ -35,7 +34,7 @@ impl DeletedChannels {
     pub(super) fn add_remnant(&mut self, mut logged: Logged) {
         self.has_remnants = true;
         if logged.meaning.makes_a_channel() {
-            self.creations.insert(Id::of_record(&logged.record));
+            self.creations.extend(logged.keys_of_copies());
         }
         if let Some(channel) = logged.meaning.channel() {
             self.open.entry(channel.id).or_default().add(&mut logged);
@@ -71,7 +70,9 @@ impl Here {
         if let Some(id) = logged.import_id().filter(|_| meaning.makes_a_channel())
             && record.request_id == Some(id.request_id(None))
         {
-            deleted.creations.remove(&id);
+            for key in logged.keys_of_copies() {
+                deleted.creations.remove(&key);
+            }
         }
         let key = names::key(&record.from);
         let author = self.users.get(&key);

@@ -56,6 +56,7 @@ pub(crate) struct Here {
     /// By the keys of all names that are in use.
     pub(crate) users: HashMap<String, User>,
     pub(crate) channels: HashMap<String, Channel>,
+    pub(crate) creations: Vec<channels::Creation>,
     /// The records that give an account its name, without repeated single sign-ons, which grow with the years.
     pub(crate) logins: BTreeMap<Index, Login>,
     /// The users of whom `logins` has a single sign-on.
@@ -96,7 +97,16 @@ impl Logged {
     }
 
     fn import_id(&self) -> Option<Id> {
-        self.record.request_id.as_deref().and_then(Id::read)
+        Id::imported(self.record.request_id.as_deref(), Some(&self.provenance))
+    }
+
+    fn keys_of_copies(&self) -> Vec<[u8; 24]> {
+        let Self { record, provenance, .. } = self;
+        Id::of_record(record, provenance).keys_of_copies(
+            record.operation.wire_name(),
+            record.time,
+            record.clock,
+        )
     }
 
     /// The author, unless the chat has written the record in their name, and the other people of a new group.

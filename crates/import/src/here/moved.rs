@@ -81,7 +81,8 @@ impl Moved {
 impl Here {
     pub(super) fn add_moved(&mut self, logged: &Logged) -> Result<(), Failure> {
         let record = &logged.record;
-        let is_imported = !logged.provenance.tracked && self.records.add_ids(record)?;
+        let is_imported =
+            !logged.provenance.tracked && self.records.add_ids(record, Some(&logged.provenance))?;
         if record.operation.text().is_some() {
             self.moved.add_message(record, is_imported);
         } else if let Some(id) = logged.made() {

@@ -3,11 +3,13 @@
 //! They may be from earlier imports, or have been written here, since a backup may return to the chat that it is from. The
 //! servidores themselves remember request ids for a day at most, and only the latest of imports.
 
+use papo_core::chat::operation::Requester;
 use papo_core::chat::{Operation, Provenance, Record};
 use papo_core::clock::{Lamport, WallTime};
 use papo_core::log::Index;
 use papo_service::Failure;
 
+use super::decisions::Moment;
 use crate::backup::read::Saved;
 use crate::id::Id;
 use crate::scratch::Table;
@@ -17,7 +19,7 @@ use crate::send::Import;
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Found {
     pub(crate) index: Index,
-    /// Whether it is a message without a text.
+    /// Whether it is a message without a text, or a scheduled one that waits no longer.
     pub(crate) is_erased: bool,
     /// Whether that text was erased without a record that deletes the message.
     pub(crate) has_expired: bool,
@@ -28,7 +30,8 @@ impl Found {
     fn of(record: &Record) -> Self {
         Self {
             index: record.index,
-            is_erased: record.operation.text().is_some() && record.text().is_none(),
+            is_erased: record.operation.text().is_some() && record.text().is_none()
+                || matches!(&record.operation, Operation::ScheduleMessage(scheduled) if scheduled.0.message.is_none()),
             has_expired: record.operation.extensions().is_some_and(|it| it.expired),
             is_reply: record.thread().is_some(),
         }
@@ -56,6 +59,7 @@ pub(crate) struct Records {
     /// Imported records by their ids, and all others by [`Id::at`].
     by_id: Table,
     /// By [`Id::at`], the records that were imported under an id of their content, as earlier releases restored backups.
+    /// It also has all imported records by their [`likeness`].
     by_moment: Table,
 }
 
@@ -67,19 +71,29 @@ impl Records {
         provenance: &Provenance,
         is_for_backup: bool,
     ) -> Result<(), Failure> {
-        let at = Id::at(record.time, record.clock).key(record.time, record.clock);
-        if !self.add_ids(record)? {
-            self.remember(&at, Found::of(record))?;
-        } else if is_for_backup && !provenance.restored {
-            self.by_moment.set(&at, Found::of(record).pack())?;
+        let Record { time, clock, .. } = *record;
+        let at = Id::at(time, clock);
+        if !self.add_ids(record, Some(provenance))? {
+            // Another program may have imported it without a clock.
+            let id = if clock.get() > 0 { at } else { Id::of_record(record, provenance) };
+            self.remember(&id.key(time, clock), Found::of(record))?;
+        } else if is_for_backup {
+            let likeness = likeness(&record.from, &record.operation, Some(provenance), (time, clock));
+            for id in likeness.into_iter().chain((!provenance.restored).then_some(at)) {
+                self.by_moment.set(&id.key(time, clock), Found::of(record).pack())?;
+            }
         }
         Ok(())
     }
 
     /// Adds what an import may have written. Returns whether the record has the id of an import.
-    pub(crate) fn add_ids(&mut self, record: &Record) -> Result<bool, Failure> {
+    pub(crate) fn add_ids(
+        &mut self,
+        record: &Record,
+        provenance: Option<&Provenance>,
+    ) -> Result<bool, Failure> {
         let Record { time, clock, .. } = *record;
-        let id = record.request_id.as_deref().and_then(Id::read);
+        let id = Id::imported(record.request_id.as_deref(), provenance);
         let login =
             matches!(record.operation, Operation::Login(_)).then(|| login_id(&record.from, time, clock));
         for id in id.into_iter().chain(login) {
@@ -114,13 +128,19 @@ impl Records {
         let (time, clock) = (saved.old.time, saved.old.clock);
         let user = saved.old.author.as_deref().filter(|_| matches!(saved.old.operation, Operation::Login(_)));
         let written = (clock.get() > 0).then(|| Id::at(time, clock));
-        let ids = [Some(Id::of_saved(saved)), written, user.map(|user| login_id(user, time, clock))];
-        match (self.first_of(ids, time, clock)?, written) {
-            (None, Some(at)) if saved.id.is_none() => {
-                Ok(self.by_moment.get(&at.key(time, clock))?.map(Found::unpack))
-            }
-            (found, _) => Ok(found),
+        // If a client has chosen the id, a later backup has the record without it.
+        let other_id =
+            saved.mistaken_id.or_else(|| saved.id.map(|_| Id::of_place(time, clock, saved.index, None)));
+        let ids =
+            [Some(Id::of_saved(saved)), written, user.map(|user| login_id(user, time, clock)), other_id];
+        if let Some(found) = self.first_of(ids, time, clock)? {
+            return Ok(Some(found));
         }
+        let author = saved.old.author.as_deref().unwrap_or_default();
+        let likeness = likeness(author, &saved.old.operation, saved.provenance.as_ref(), (time, clock));
+        let mut ids = written.filter(|_| saved.id.is_none()).into_iter().chain(likeness);
+        let found = ids.find_map(|id| self.by_moment.get(&id.key(time, clock)).transpose()).transpose()?;
+        Ok(found.map(Found::unpack))
     }
 
     fn first_of(
@@ -131,6 +151,27 @@ impl Records {
     ) -> Result<Option<Found>, Failure> {
         ids.into_iter().flatten().find_map(|id| self.get(&id.key(time, clock)).transpose()).transpose()
     }
+}
+
+/// Matches two copies of a record of which one has a [mistaken id](Saved::mistaken_id) from an earlier restore.
+///
+/// The records of other systems may share their time and clock. Their messages are never tracked, and the rest differ in content.
+fn likeness(
+    author: &str,
+    operation: &Operation,
+    provenance: Option<&Provenance>,
+    (time, clock): Moment,
+) -> Option<Id> {
+    if clock.get() == 0 || operation.handler().requester() == Requester::Servidor {
+        return None;
+    }
+    let at = Id::at(time, clock);
+    if operation.text().is_some() {
+        return provenance?.tracked.then(|| at.child("message"));
+    }
+    let mut operation = operation.clone();
+    operation.handler_mut().references_mut().into_iter().for_each(|index| *index = 0);
+    Some(at.child((author, operation)))
 }
 
 /// Earlier releases exported no id of a login, and those of another system may have neither a time nor a clock.

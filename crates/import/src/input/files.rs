@@ -233,7 +233,7 @@ fn split(
         let record = match line.as_deref().map(|line| without_mark(line).trim_ascii()) {
             Ok([]) => return None,
             Ok(line) => serde_json::from_slice(line).map_err(|error| error.to_string()),
-            Err(error) => Err(error.clone()),
+            Err(error) => Err(format!("{error}; nothing after it can be read")),
         };
         Some(Item { place: SourceLocation { file, unit, number }, record })
     }))

@@ -153,7 +153,7 @@ impl Run<'_> {
         let records = records.filter(|_| !places[conversation].as_ref().is_some_and(is_deleted));
         match first {
             Some(found) if found.is_erased => {
-                self.report.notes.left_out.add("messages that were deleted or have expired here", "");
+                self.report.omit(Some(kind), "messages that were deleted or have expired here", "");
                 return Ok(false);
             }
             Some(found) => {
@@ -164,7 +164,7 @@ impl Run<'_> {
                 }
             }
             None if records.is_none() => {
-                self.report.notes.left_out.add("messages of accounts or channels that were deleted here", "");
+                self.report.omit(Some(kind), "messages of accounts or channels that were deleted here", "");
             }
             None => {}
         }
@@ -198,6 +198,9 @@ impl Run<'_> {
                     place.destination.label()
                 })?;
                 item.queue_in(outbox);
+            } else {
+                let what = "further parts of messages that have grown since an earlier import";
+                self.report.omit(None, what, &place.destination.label());
             }
         }
         let (people, target) = (&self.job.export.contents.people, Some(key(id, time)));
@@ -209,6 +212,7 @@ impl Run<'_> {
             .pin
             .map(|pin| item(id.child("pin"), &records.author, pin.into(), Some(Kind::Pins), target));
         for item in reactions.chain(pin) {
+            self.report.expected += 1;
             let found = if first.is_some() { self.here.records.get(&item.key())? } else { None };
             match found.zip(item.note.kind) {
                 Some((found, kind)) => self.report.count(kind, found.index),
@@ -221,7 +225,7 @@ impl Run<'_> {
     fn is_overruled(&mut self, item: &Item, place: &Place) -> Result<bool, Failure> {
         let Some(thing) = self.here.objection(&item.waiting.import)? else { return Ok(false) };
         let what = format!("records that a newer decision here overrules ({})", thing.matter);
-        self.report.notes.left_out.add(&what, &place.destination.label());
+        self.report.omit(item.note.kind, &what, &place.destination.label());
         Ok(true)
     }
 
@@ -264,7 +268,7 @@ impl Run<'_> {
                 }
                 Err(refused) if concerns_one_record(refused.reason) => {
                     let what = format!("records that the chat has refused ({refused})");
-                    self.report.notes.left_out.add(&what, &place.destination.label());
+                    self.report.omit(note.kind, &what, &place.destination.label());
                 }
                 Err(refused) => return Err(stopped(place.destination.label(), &refused)),
             }
@@ -291,7 +295,7 @@ impl Run<'_> {
             return Ok(found.index > self.here.last || !self.is_overruled(item, place)?);
         } else {
             let what = "reactions and pins whose message is not in the same conversation here";
-            self.report.notes.left_out.add(what, &place.destination.label());
+            self.report.omit(item.note.kind, what, &place.destination.label());
             return Ok(false);
         }
         Ok(true)

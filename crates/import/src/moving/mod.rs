@@ -181,6 +181,7 @@ impl Run<'_> {
         self.import_pictures(&people)?;
         self.import_messages(&people, &places)?;
         self.tell_of_empty(&places);
-        self.archive_channels(&places)
+        self.archive_channels(&places)?;
+        self.report.require_all()
     }
 }

@@ -5,9 +5,11 @@ use std::fmt;
 
 use papo_core::log::Index;
 use papo_exports::{Cases, Format, Notes};
+use papo_service::Failure;
 use strum::VariantArray;
 
 use super::Job;
+use crate::tally::require_sum;
 
 #[derive(Clone, Copy, PartialEq, Eq, strum::Display, VariantArray)]
 #[strum(serialize_all = "lowercase")]
@@ -37,6 +39,10 @@ pub(super) struct Report {
     began: Index,
     /// For each kind, how many the chat had, and how many are new.
     counts: [[u64; 2]; Kind::VARIANTS.len()],
+    /// How many messages, reactions and pins must get a result. Those of a message that is left out go with it.
+    pub(super) expected: u64,
+    /// How many of those are left out.
+    omitted: u64,
     pub(super) notes: Notes,
     pub(super) warnings: Cases,
     /// The conversations in which history lands after newer messages.
@@ -54,6 +60,8 @@ impl Report {
             is_check: job.is_check,
             began,
             counts: Default::default(),
+            expected: job.export.contents.messages,
+            omitted: 0,
             notes: job.export.notes.clone(),
             warnings: job.export.notes.warnings.clone(),
             late: BTreeSet::new(),
@@ -64,6 +72,19 @@ impl Report {
 
     pub(super) const fn is_new(&self, index: Index) -> bool {
         index > self.began
+    }
+
+    /// Names a message, a reaction or a pin that is left out. A further part of a message has no `kind`.
+    pub(super) fn omit(&mut self, kind: Option<Kind>, what: &str, example: &str) {
+        self.omitted += u64::from(kind.is_some());
+        self.notes.left_out.add(what, example);
+    }
+
+    /// Fails unless each message, reaction and pin is counted or named.
+    pub(super) fn require_all(&self) -> Result<(), Failure> {
+        let kinds = [Kind::Messages, Kind::Reactions, Kind::Pins];
+        let counted: u64 = kinds.into_iter().flat_map(|kind| self.counts[kind as usize]).sum();
+        require_sum(self.expected, counted + self.omitted)
     }
 
     /// Counts something that the chat has since the entry `index`.

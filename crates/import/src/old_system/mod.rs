@@ -12,7 +12,7 @@ use papo_service::Failure;
 use papo_service::stage::Stage;
 use papo_wire::reply::{Failure as Refused, Reason};
 
-use crate::backup::{Inspection, REST};
+use crate::backup::{Inspection, REST, read};
 use crate::chat::Chat;
 use crate::here::Here;
 use crate::id::Ids;
@@ -21,7 +21,7 @@ use crate::input::shape::Old;
 use crate::input::source::Source;
 use crate::send::{Original, Outbox, Sender, Sent, Waiting};
 use crate::stopped;
-use crate::tally::Tally;
+use crate::tally::{Omission, Tally};
 use fit::Fitting;
 
 /// Returns the names that were changed, one sentence each.
@@ -34,7 +34,8 @@ pub(crate) fn import(
     tallies: &BTreeMap<&str, Tally>,
 ) -> Result<Vec<String>, Failure> {
     let stage = Stage::new("importing", "records").with_total(inspection.records);
-    let mut importer = Importer { here, sender, ids: Ids::default(), fitting: Fitting::default(), stage };
+    let mut importer =
+        Importer { here, sender, ids: Ids::default(), fitting: Fitting::default(), stage, records: 0 };
     for file in source.files().into_iter().filter(|file| *file != REST) {
         let items = match source {
             Source::Stream(_, stored) => Some(files::stream(file, stored.read()?)),
@@ -44,7 +45,19 @@ pub(crate) fn import(
             importer.take(items, chat, &tallies[file])?;
         }
     }
+    if inspection.is_backup() {
+        for saved in read::carried_records(source)? {
+            importer.records += 1;
+            tallies[saved.place.file].omit(
+                saved.place,
+                saved.old.operation.wire_name(),
+                Omission::NeedsUpgrade,
+            );
+        }
+    }
     source.require_read().map_err(|failure| stopped("import", &failure))?;
+    // The inspection has counted only the readable records.
+    Tally::require_all(tallies, importer.records.max(inspection.records))?;
     Ok(importer.fitting.names.changed().to_vec())
 }
 
@@ -55,6 +68,8 @@ struct Importer {
     ids: Ids,
     fitting: Fitting,
     stage: Stage,
+    /// How many were read, including the damaged ones.
+    records: u64,
 }
 
 impl Importer {
@@ -65,7 +80,15 @@ impl Importer {
             if item.record.is_ok() {
                 self.stage.advance();
             }
-            for Item { place, record } in self.fitting.fit(item) {
+            self.records += 1;
+            let place = item.place;
+            let service = item.record.as_ref().map_or("", |old| old.operation.wire_name());
+            let fitted = self.fitting.fit(item);
+            match fitted.len() {
+                0 => tally.omit(place, service, Omission::Foreign),
+                count => tally.expect_added(count as u64 - 1),
+            }
+            for Item { place, record } in fitted {
                 let import = match record {
                     Ok(import) => import,
                     Err(why) => {

@@ -82,7 +82,7 @@ impl Handles {
                 set.handle = Some(name.clone().into());
             }
             // The chat remembers the refusal under the last request id.
-            let deletion = Some(attempt << 48 | waiting.original.deletion.unwrap_or(0));
+            let deletion = Some((attempt << 48) ^ waiting.original.deletion.unwrap_or(0));
             let original = Original { deletion, ..waiting.original };
             let group = std::slice::from_ref(waiting);
             sent = sender.send(chat, known, group, |it| request(&import, it.id, &original))?.remove(0)?;

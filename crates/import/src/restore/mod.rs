@@ -12,11 +12,12 @@ mod survey;
 #[cfg(test)]
 mod tests;
 mod uploads;
+mod vanished;
 mod verdict;
 
 use std::collections::BTreeMap;
 
-use papo_core::chat::operation::{Ban, CreateBot, DeleteAccount, Field, Leave, Login};
+use papo_core::chat::operation::{Ban, CreateBot, DeleteAccount, Field, Leave, Login, Unschedule};
 use papo_core::chat::{InvitationGrant, Operation, Refusal, Reservation};
 use papo_core::log::{Index, Name, NameKind, NameRef};
 use papo_service::Failure;
@@ -34,12 +35,13 @@ use crate::id::Id;
 use crate::input::files::SourceLocation;
 use crate::input::source::Source;
 use crate::send::{Import, Original, Outbox, Sender, Waiting, introduction, request, reservation_of};
-use crate::tally::Tally;
+use crate::tally::{Omission, Tally};
 use crate::{Scope, stopped};
 use comeback::Comeback;
 use deleted::DeletedAccounts;
 use survey::{Party, PartyId, Survey, parties_of};
 use uploads::Uploads;
+use vanished::Vanished;
 
 /// What backups of the first format do not say.
 const LACKING: &str = "This backup is from an earlier release, or lacks its end. It does not hold:
@@ -145,10 +147,35 @@ impl<'a> Restore<'a> {
         if self.survey.has_news || self.survey.parties.values().any(awaits_deletion) {
             self.send_missing(chat, tallies, &mut uploads, scope)?;
         } else {
-            self.survey.settled.iter().for_each(|(file, tally)| tallies[file].add(tally));
+            for (file, tally) in std::mem::take(&mut self.survey.settled) {
+                tallies[file].replace(tally);
+            }
         }
         self.files = uploads.finish()?;
-        self.delete_remaining_accounts(chat)
+        if !scope.channel.is_empty() {
+            // Nothing but those channels may change.
+            self.survey.vanished = Vanished::default();
+        }
+        self.end_sent_messages(chat)?;
+        self.delete_remaining_accounts(chat)?;
+        self.comeback.added().for_each(|added| tallies[added.place.file].expect_added(1));
+        Tally::require_all(tallies, self.records)
+    }
+
+    /// Ends the waiting copies of scheduled messages. The messages themselves must have arrived, and taken their files.
+    fn end_sent_messages(&self, chat: &mut dyn Chat) -> Result<(), Failure> {
+        for sent in self.survey.vanished.sent.values() {
+            let party = &self.survey.parties[&(NameKind::User, sent.author)];
+            // Deleting an account erases its scheduled messages without sending them.
+            if party.is_deleted {
+                continue;
+            }
+            let operation = Unschedule::new(sent.index_here).into();
+            let import =
+                Import { operation, time: sent.time, ..introduction(NameKind::User, party.name.clone()) };
+            require(chat, party, request(&import, sent.id, &Original::authenticated()))?;
+        }
+        Ok(())
     }
 
     /// Reads the backup once more, and sends the records that the chat lacks.
@@ -160,31 +187,34 @@ impl<'a> Restore<'a> {
         scope: &Scope,
     ) -> Result<(), Failure> {
         let mut outbox = Outbox::new(chat.in_flight(), self.sender.keeps_order);
-        let mut stage = Stage::new("importing", "records").with_total(self.records);
+        let mut stage = Stage::new(chat.activity(), "records").with_total(self.records);
         for mut saved in self.comeback.records(self.source)? {
             stage.advance();
             let here = self.here.records.find_saved(&saved)?.map(|found| found.index);
+            let service = saved.old.operation.wire_name();
+            if here.is_none() && !files_in(&saved.old.operation).is_empty() {
+                uploads.lacking.insert(saved.index);
+            }
             if here.is_none() && !self.comeback.amend(&mut saved)? {
+                tallies[saved.place.file].omit(saved.place, service, self.comeback.omission(&saved));
                 self.skipped(saved.index)?;
                 continue;
             }
             if let Operation::SetRetention(setting) = &mut saved.old.operation {
                 setting.replaced |= scope.no_retention;
             }
-            let is_withheld =
-                self.survey.judge.verdict(saved.index).is_some_and(|it| it.is_left_out || it.is_erased);
-            if is_withheld && !files_in(&saved.old.operation).is_empty() {
-                uploads.withheld.insert(saved.index);
-            }
             let leaving = self.leaving_after(&saved);
             let Saved { place, index: in_backup, .. } = saved;
             if let Some(index) = here {
                 self.arrived(tallies, place, in_backup, index)?;
-            } else if let Some(waiting) = self.translate(saved) {
-                outbox.push_logged(waiting);
             } else {
-                self.skipped(in_backup)?;
-                tallies[place.file].obsolete.update(|count| count + 1);
+                match self.translate(saved) {
+                    Ok(waiting) => outbox.push_logged(waiting),
+                    Err(why) => {
+                        self.skipped(in_backup)?;
+                        tallies[place.file].omit(place, service, why);
+                    }
+                }
             }
             leaving.into_iter().for_each(|waiting| outbox.push_logged(waiting));
             while let Some((group, _)) = outbox.pop_if_full() {
@@ -240,8 +270,8 @@ impl<'a> Restore<'a> {
                     .count(place, Err("the backup lacks the message that it refers to".to_owned()));
             }
         }
-        for Waiting { import, original, .. } in group.iter().filter(|it| it.import.has_files()) {
-            uploads.prepare(chat, original.index, import)?;
+        for Waiting { place, import, original, .. } in group.iter().filter(|it| it.import.has_files()) {
+            uploads.prepare(chat, *place, original.index, import)?;
         }
         // An edit needs a key. Without one only its mark is lost, because the message has just arrived with its last text.
         let has_keys = chat.has_keys();
@@ -263,11 +293,16 @@ impl<'a> Restore<'a> {
             if !sent.as_ref().is_err_and(|refused| refused.reason.is_worth_a_retry()) {
                 uploads.settle(chat, &import, sent.as_ref().is_ok_and(|index| *index > last))?;
             }
+            let omit = |why| tallies[place.file].omit(place, import.operation.wire_name(), why);
             match sent {
-                Ok(_) if original.index == 0 => {}
+                Ok(_) if !original.is_counted => {}
                 Ok(index) => self.arrived(tallies, place, original.index, index)?,
                 // It had left already, or this is the retry of a deletion.
-                Err(refused) if is_gone(&import.operation, refused.reason) => {}
+                Err(refused) if is_gone(&import.operation, refused.reason) => {
+                    if original.is_counted {
+                        omit(Omission::NothingToEnd);
+                    }
+                }
                 // Later records rely on this one: private messages must not go to a stranger's channel of that name.
                 Err(refused)
                     if import.changes_state() && !is_limit(refused.reason)
@@ -277,7 +312,7 @@ impl<'a> Restore<'a> {
                 }
                 Err(_) if is_optional(&import.operation) => {
                     self.skipped(original.index)?;
-                    tallies[place.file].obsolete.update(|count| count + 1);
+                    omit(Omission::NeedsKey);
                 }
                 Err(refused) => tallies[place.file].count(place, Err(refused.to_string())),
             }
@@ -347,22 +382,28 @@ impl<'a> Restore<'a> {
         if party.is_deleted_here() { Id::of(&(step, key, self.here.last)) } else { Id::of(&(step, key)) }
     }
 
-    /// Gives a record the names that its people and channels have here; `None` if it is left out.
-    fn translate(&mut self, saved: Saved) -> Option<Waiting> {
+    /// Gives a record the names that its people and channels have here, or says why it is left out.
+    fn translate(&mut self, saved: Saved) -> Result<Waiting, Omission> {
         let meaning = self.survey.identify(&saved);
         let (author, named) = parties_of(&meaning);
-        let deletion = self.comeback.deletion(&saved);
+        // Several records of a backup may have one id, if clients have chosen it. Their clocks differ.
+        let clock = saved.old.clock.get();
+        let deletion = self.comeback.deletion(&saved).map(|index| index.rotate_left(32) ^ clock);
+        let deletion = deletion.or((clock > 0).then_some(clock));
         let verdict = self.survey.judge.verdict(saved.index);
         let (parties, id) = (&self.survey.parties, Id::of_saved(&saved));
         let Saved { place, mut old, index, provenance, .. } = saved;
         let is_lifted = matches!(old.operation, Operation::Ban(Ban { channel: None, .. }))
             && parties[&named[0]].expelled_at != Some(index)
             && !provenance.as_ref().is_some_and(|provenance| provenance.binding);
-        if is_lifted || verdict.is_some_and(|it| it.is_left_out) || self.survey.is_void(&meaning) {
-            return None;
+        if verdict.is_some_and(|verdict| verdict.is_left_out) {
+            return Err(Omission::Overruled);
+        }
+        if let Some(why) = self.survey.why_void(&meaning).or(is_lifted.then_some(Omission::Replaced)) {
+            return Err(why);
         }
         if !self.survey.fit_scheduled(&mut old.operation) {
-            return None;
+            return Err(Omission::NothingToEnd);
         }
         if let Some(verdict) = verdict {
             verdict.amend(&mut old.operation);
@@ -386,18 +427,18 @@ impl<'a> Restore<'a> {
             Operation::CreateInvitationLink(link) => {
                 link.guest_of.iter_mut().for_each(|channels| channels.retain(|it| *it != NameRef::NONE));
             }
-            _ if named.iter().any(is_gone) => return None,
+            _ if named.iter().any(is_gone) => return Err(Omission::DeletedChannel),
             _ => {}
         }
         let author = author.map(|id| parties[&id].name.clone());
         let import = Import { author, operation: old.operation, time: old.time, clock: old.clock };
         let is_tracked = provenance.as_ref().is_some_and(|provenance| provenance.tracked);
         let is_authenticated = provenance.is_none_or(|provenance| provenance.authenticated);
-        Some(Waiting {
+        Ok(Waiting {
             place,
             id,
             import,
-            original: Original { index, is_authenticated, is_tracked, deletion },
+            original: Original { index, is_counted: true, is_authenticated, is_tracked, deletion },
         })
     }
 
@@ -413,7 +454,7 @@ impl<'a> Restore<'a> {
                 place: saved.place,
                 id: Id::of(&("leave", Id::of_saved(saved).to_string())),
                 import: Import { author: Some(user.name.clone()), operation, time, clock },
-                original: Original::default(),
+                original: Original { deletion: Some(clock.get()), ..Original::default() },
             })
         };
         last_traces.filter_map(leave).collect()
@@ -434,6 +475,7 @@ impl<'a> Restore<'a> {
         let mut notes: Vec<String> = self.files.iter().chain(self.survey.names.changed()).cloned().collect();
         notes.extend(self.survey.handles.renamed.iter().cloned());
         notes.extend(self.survey.judge.report.lines());
+        notes.extend(self.survey.vanished.notes(self.here));
         notes.extend(self.survey.parties.values().filter(|party| party.becomes_public).map(|party| {
             format!("The backup makes #{} public, including what was written in it here.", party.name.display)
         }));

@@ -12,12 +12,13 @@ use papo_wire::names;
 use super::comeback::Comeback;
 use super::handles::Handles;
 use super::judge::{Case, Judge};
+use super::vanished::Vanished;
 use crate::backup::read::Saved;
 use crate::here::{Found, Here};
 use crate::named::{Meaning, Named};
 use crate::names::Names;
 use crate::scratch::Table;
-use crate::tally::Tally;
+use crate::tally::{Omission, Tally};
 
 /// A user or a channel of a backup.
 #[derive(Debug, Default)]
@@ -145,6 +146,7 @@ pub(super) struct Survey {
     pub(super) handles: Handles,
     /// The scheduled messages that the chat has or gets.
     pub(super) scheduled: HashSet<Index>,
+    pub(super) vanished: Vanished,
     pub(super) names: Names,
     pub(super) required_version: u32,
     /// By their files, the records that the chat has, and those that no chat gets.
@@ -165,6 +167,8 @@ impl Survey {
             survey.handles.note(&saved, has_ids);
             let found = here.records.find_saved(&saved)?;
             if found.is_none() && !comeback.amend(&mut saved)? {
+                let tally = survey.settled.entry(saved.place.file).or_default();
+                tally.omit(saved.place, saved.old.operation.wire_name(), comeback.omission(&saved));
                 continue;
             }
             for index in saved.old.operation.handler_mut().references_mut() {
@@ -174,10 +178,11 @@ impl Survey {
             survey.note_participants(&mut saved.old.operation, &meaning);
             survey.recognize(&meaning, found, here, comeback);
             survey.count(&saved, &meaning, found);
+            survey.vanished.note(&saved, &meaning, found);
             if let Some(found) = found {
                 survey.judge.share(&saved, found, here)?;
             }
-            if survey.is_void(&meaning)
+            if survey.why_void(&meaning).is_some()
                 || found.is_none() && !survey.admits(&saved, &mut meaning, here, comeback)?
                 || !survey.fit_scheduled(&mut saved.old.operation)
             {
@@ -207,12 +212,12 @@ impl Survey {
     }
 
     fn count(&mut self, saved: &Saved, meaning: &Meaning, found: Option<Found>) {
-        let is_void = self.is_void(meaning);
+        let omission = self.why_void(meaning);
         let tally = self.settled.entry(saved.place.file).or_default();
-        match found {
-            Some(_) => tally.count(saved.place, Ok(false)),
-            None if is_void => tally.obsolete.update(|count| count + 1),
-            None => self.has_news = true,
+        match (found, omission) {
+            (Some(_), _) => tally.count(saved.place, Ok(false)),
+            (None, Some(why)) => tally.omit(saved.place, saved.old.operation.wire_name(), why),
+            (None, None) => self.has_news = true,
         }
     }
 
@@ -287,11 +292,14 @@ impl Survey {
         })
     }
 
-    /// Whether a record is left out whatever follows it.
-    pub(super) fn is_void(&self, meaning: &Meaning) -> bool {
+    /// Why a record is left out whatever follows it, if it is.
+    pub(super) fn why_void(&self, meaning: &Meaning) -> Option<Omission> {
+        if meaning.effects.is_obsolete {
+            return Some(Omission::Replaced);
+        }
         // Without ids, all deleted accounts are one, which is deleted at the end. Nor has such a backup anything that a logout ends.
         let needs_ids = deleted_account(meaning).is_some() || meaning.decision(Matter::Sessions).is_some();
-        meaning.effects.is_obsolete || needs_ids && !self.has_ids
+        (needs_ids && !self.has_ids).then_some(Omission::LacksIds)
     }
 
     fn party(&mut self, id: PartyId) -> &mut Party {

@@ -4,14 +4,16 @@ use std::collections::HashSet;
 use std::iter::Peekable;
 
 use papo_core::chat::operation::{CancelUpload, StartUpload, UploadChunk};
-use papo_core::chat::{CHUNK_BYTES, FileId, Refusal};
+use papo_core::chat::{CHUNK_BYTES, FileId, Operation, Refusal};
 use papo_core::log::Index;
 use papo_service::Failure;
+use papo_service::stage::note;
 
 use crate::backup::attachments::Pieces;
 use crate::backup::downloads::{describe, files_in};
 use crate::backup::file_lines::{FileCount, Header, Piece, mebibytes};
 use crate::chat::Chat;
+use crate::input::files::SourceLocation;
 use crate::input::source::Source;
 use crate::send::{Import, send_upload};
 use crate::stopped;
@@ -30,8 +32,8 @@ pub(super) struct Uploads<'a> {
     present: u64,
     /// Files of restored messages that were not restored.
     left_out: u64,
-    /// The records whose files a decision of the chat keeps out.
-    pub(super) withheld: HashSet<Index>,
+    /// The records with files that the chat lacks, until those are sent.
+    pub(super) lacking: HashSet<Index>,
 }
 
 impl<'a> Uploads<'a> {
@@ -46,13 +48,19 @@ impl<'a> Uploads<'a> {
             taken,
             present: 0,
             left_out: 0,
-            withheld: HashSet::new(),
+            lacking: HashSet::new(),
         }
     }
 
     /// Uploads the files of the record that had this index. Those of earlier records are skipped: the chat has their messages,
     /// and so has the files or has deleted them.
-    pub(super) fn prepare(&mut self, chat: &mut dyn Chat, index: Index, of: &Import) -> Result<(), Failure> {
+    pub(super) fn prepare(
+        &mut self,
+        chat: &mut dyn Chat,
+        place: SourceLocation,
+        index: Index,
+        of: &Import,
+    ) -> Result<(), Failure> {
         while let Some(mut header) = self.next_file(index)? {
             if header.index < index {
                 self.skip(&header);
@@ -63,9 +71,17 @@ impl<'a> Uploads<'a> {
                 self.unsent.push(header);
             }
         }
-        if of.operation.text().is_some() {
-            self.left_out +=
-                files_in(&of.operation).into_iter().filter(|id| !self.is_unsent(*id)).count() as u64;
+        self.lacking.remove(&index);
+        // A backup has no bytes of the pictures that were replaced.
+        if of.operation.text().is_some() || matches!(of.operation, Operation::ScheduleMessage(_)) {
+            let mut missing = files_in(&of.operation);
+            missing.retain(|id| !self.is_unsent(*id));
+            self.left_out += missing.len() as u64;
+            for id in missing.iter().filter(|_| self.pieces.is_some()) {
+                note(format_args!(
+                    "{place}: file {id} is left out, because the backup lacks its bytes, or its id is taken here"
+                ));
+            }
         }
         Ok(())
     }
@@ -98,7 +114,7 @@ impl<'a> Uploads<'a> {
     }
 
     fn skip(&mut self, file: &Header) {
-        if self.withheld.contains(&file.index) {
+        if self.lacking.contains(&file.index) {
             self.left_out += 1;
         } else {
             self.present += 1;

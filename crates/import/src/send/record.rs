@@ -53,6 +53,8 @@ pub(crate) fn introduction(kind: NameKind, name: Name) -> Import {
 pub(crate) struct Original {
     /// Its index in the backup; 0 if the restore has added it.
     pub(crate) index: Index,
+    /// Whether the summary counts it. A record of an edited backup may have no index either.
+    pub(crate) is_counted: bool,
     pub(crate) is_authenticated: bool,
     pub(crate) is_tracked: bool,
     /// The index here at which its channel was last deleted, or another number that gives it a new request id.

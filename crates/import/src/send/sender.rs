@@ -11,6 +11,7 @@ use std::time::{Duration, SystemTime};
 
 use papo_core::log::Index;
 use papo_service::Failure;
+use papo_wire::Service;
 use papo_wire::reply::{Failure as Refused, Reason};
 use papo_wire::request::Request;
 
@@ -89,7 +90,7 @@ impl Sender {
                 for (sent, index) in open.into_iter().zip(requests).zip(indices) {
                     match index {
                         0 => unexplained.push(sent),
-                        index => results[sent.0] = Some(Ok(Ok(self.note_own(index)))),
+                        index => results[sent.0] = Some(Ok(self.note_own(index))),
                     }
                 }
                 (open, requests) = unexplained.into_iter().take(chat.in_flight()).unzip();
@@ -99,7 +100,9 @@ impl Sender {
                     Ok(reply) if reply.answer.as_ref().is_err_and(|it| it.reason == Reason::Behind) => {
                         read_to = read_to.max(Some(reply.index));
                     }
-                    Ok(reply) => results[at] = Some(Ok(reply.answer.map(|_| self.note_own(reply.index)))),
+                    Ok(reply) => {
+                        results[at] = Some(Ok(reply.answer.and_then(|_| self.note_own(reply.index))));
+                    }
                     Err(failure) => results[at] = Some(Err(failure)),
                 }
             }
@@ -114,11 +117,13 @@ impl Sender {
         Ok(results.into_iter().flatten().collect())
     }
 
-    fn note_own(&mut self, index: Index) -> Index {
-        if index > self.upto {
-            self.own.insert(index);
+    /// An index that is known to be another record's is only the answer that the chat remembers for the request id.
+    fn note_own(&mut self, index: Index) -> Sent {
+        if index > self.upto && self.own.insert(index) {
+            Ok(index)
+        } else {
+            Err(Refused::new(Service::IMPORT, Reason::IdReused))
         }
-        index
     }
 
     /// Reads the rest of the log, at least up to `index`.
@@ -126,14 +131,16 @@ impl Sender {
         self.read_at = SystemTime::now();
         let mut pages = Pages::new(self.upto, index);
         while let Some(page) = pages.next(chat)? {
-            for record in page.entries.iter().filter(|record| !self.own.contains(&record.index)) {
+            for (at, record) in
+                page.entries.iter().enumerate().filter(|(_, record)| !self.own.contains(&record.index))
+            {
                 if self.stops_at_freed_name
                     && Meaning::of(&record.from, &record.operation, &[]).frees_a_name()
                 {
                     self.has_stopped = true;
                     return Err(Failure::failed("an account or a channel was deleted"));
                 }
-                known.add_ids(record)?;
+                known.add_ids(record, page.provenance.get(at))?;
             }
         }
         self.upto = pages.after;

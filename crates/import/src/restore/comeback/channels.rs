@@ -10,7 +10,7 @@ use papo_service::stage::Stage;
 use papo_wire::names;
 
 use crate::backup::read::{self, Inspection, Saved};
-use crate::id::Id;
+use crate::here::Here;
 use crate::input::source::Source;
 use crate::named::Named;
 
@@ -30,8 +30,8 @@ pub(crate) struct Channel {
 }
 
 impl Channel {
-    pub(super) fn id(&self) -> Option<Id> {
-        self.creation.as_ref().map(Id::of_saved)
+    pub(super) fn is_deleted(&self, here: &Here) -> bool {
+        self.creation.iter().flat_map(Saved::keys_of_copies).any(|key| here.deleted.creations.contains(&key))
     }
 
     pub(super) fn is_public(&self) -> bool {

@@ -21,6 +21,7 @@ use crate::chat::Chat;
 use crate::here::Here;
 use crate::input::source::Source;
 use crate::named::{Named, id_of_name};
+use crate::tally::Omission;
 use sequel::{Sequel, Withdrawn};
 
 pub(crate) use channels::Channels;
@@ -54,9 +55,7 @@ impl Comeback {
             return Ok(Self::default());
         }
         let mut channels = Channels::read(source, inspection, wanted)?;
-        channels
-            .by_id
-            .retain(|_, it| is_selective || it.id().is_some_and(|id| here.deleted.creations.contains(&id)));
+        channels.by_id.retain(|_, channel| is_selective || channel.is_deleted(here));
         if channels.by_id.is_empty() {
             return Ok(Self::default());
         }
@@ -85,6 +84,19 @@ impl Comeback {
             std::iter::once(saved).chain(sequel)
         };
         Ok(read::records(source)?.flat_map(with_sequel).chain(after(Index::MAX)))
+    }
+
+    /// Those of the [records](Self::records) that the backup does not have.
+    pub(crate) fn added(&self) -> impl Iterator<Item = &Saved> {
+        self.sequel.after.values().flatten()
+    }
+
+    /// Why [`Self::amend`] has left a record out.
+    pub(crate) fn omission(&self, saved: &Saved) -> Omission {
+        let meaning = saved.meaning(self.has_ids);
+        let is_chosen =
+            meaning.channel().is_some_and(|channel| self.channels.by_id.contains_key(&channel.id));
+        if is_chosen { Omission::NoComeback } else { Omission::NotChosen }
     }
 
     /// Prepares a record that the chat lacks. Returns false if it is left out.

@@ -95,10 +95,17 @@ impl Sequel {
         let Some(place): Option<SourceLocation> = place else { return Ok(reader.sequel) };
         each_page(chat, Pages::new(0, here.last), "reading deleted channels", |page| {
             for Logged { record, provenance, meaning, is_remnant } in Logged::all_of(page) {
-                let id = Some(Id::of_record(&record));
+                let id = Some(Id::of_record(&record, &provenance));
                 let author = Some(record.from).filter(|name| !name.is_empty());
                 let old = Old { author, operation: record.operation, time: record.time, clock: record.clock };
-                let ours = Saved { place, old, index: record.index, id, provenance: Some(provenance) };
+                let ours = Saved {
+                    place,
+                    old,
+                    index: record.index,
+                    id,
+                    mistaken_id: None,
+                    provenance: Some(provenance),
+                };
                 if is_remnant {
                     reader.note_remnant(ours, &meaning, channels)?;
                 } else {
@@ -146,7 +153,7 @@ struct Course {
 #[derive(Default)]
 struct Reader {
     sequel: Sequel,
-    /// The index of each record of the backup, by its [`key`].
+    /// The index of each record of the backup, by its [keys](Id::keys_of_copies).
     saved: Table,
     /// The channel of each, by its index.
     channel_at: Table,
@@ -160,7 +167,8 @@ struct Reader {
     users: HashMap<Index, Named>,
     /// By the ids here, until their deletion.
     courses: BTreeMap<Index, Course>,
-    added: HashSet<Id>,
+    /// The [`key`] of each record that was added.
+    added: HashSet<[u8; 24]>,
     /// By the channel and the user, when the backup has ended a membership that nothing has granted again.
     departures: HashMap<(Index, Index), WallTime>,
 }
@@ -176,7 +184,9 @@ impl Reader {
         if let Some(message) = meaning.ended(Matter::Existence).and_then(|thing| thing.entry) {
             self.sequel.withdraw(message, Withdrawn::Deleted)?;
         }
-        self.saved.set(&key(saved), saved.index)?;
+        for key in saved.keys_of_copies() {
+            self.saved.set(&key, saved.index)?;
+        }
         self.channel_at.set(&saved.index.to_be_bytes(), channel.id)?;
         if !files_in(&saved.old.operation).is_empty() {
             self.with_files.set(&saved.index.to_be_bytes(), 0)?;
@@ -196,7 +206,7 @@ impl Reader {
         channels: &Channels,
     ) -> Result<(), Failure> {
         let Some(channel) = meaning.channel().map(|it| it.id) else { return Ok(()) };
-        let index = self.saved.get(&key(&here))?;
+        let index = self.index_in_backup(&here)?;
         if let Some(index) = index {
             self.note_match(&here, &meaning.named, index)?;
             if !self.courses.contains_key(&channel)
@@ -211,12 +221,16 @@ impl Reader {
         self.sequel.unerased.extend(files_in(&here.old.operation).pop().map(|file| (channel, file)));
         let channel = course.in_backup.clone();
         if index.is_none()
-            && !self.added.contains(&Id::of_saved(&here))
+            && !self.added.contains(&key(&here))
             && self.adapt(&mut here.old.operation, meaning, channel.id)?
         {
             self.add(here, &channel, Index::MAX)?;
         }
         Ok(())
+    }
+
+    fn index_in_backup(&self, here: &Saved) -> Result<Option<Index>, Failure> {
+        here.keys_of_copies().iter().find_map(|key| self.saved.get(key).transpose()).transpose()
     }
 
     /// Learns from a remnant that the backup has at `index`.
@@ -334,7 +348,7 @@ impl Reader {
     /// Gives a record the backup's names and ids, and puts it behind the record `after`.
     fn add(&mut self, mut here: Saved, channel: &Named, after: Index) -> Result<(), Failure> {
         here.index = self.next_index();
-        if self.saved.get(&key(&here))?.is_some() || !self.added.insert(Id::of_saved(&here)) {
+        if self.saved.get(&key(&here))?.is_some() || !self.added.insert(key(&here)) {
             return Ok(());
         }
         let theirs = |ours: Named| match (ours.kind, self.users.get(&ours.id)) {
@@ -388,7 +402,7 @@ fn implied(cause: &Saved, id: Id, user: &Named, operation: Operation) -> Saved {
     let provenance = Some(Provenance { ids: vec![user.id; 3], authenticated: true, ..Provenance::default() });
     let old =
         Old { author: Some(user.name.clone()), operation, time: cause.old.time, clock: Lamport::default() };
-    Saved { place: cause.place, old, index: 0, id: Some(id), provenance }
+    Saved { place: cause.place, old, index: 0, id: Some(id), mistaken_id: None, provenance }
 }
 
 fn key(saved: &Saved) -> [u8; 24] {

@@ -6,7 +6,7 @@ use super::*;
 
 /// Imports twice, and returns the notes of the first time.
 #[track_caller]
-fn merge(chat: &mut MemoryChat, original: &mut MemoryChat) -> String {
+pub(super) fn merge(chat: &mut MemoryChat, original: &mut MemoryChat) -> String {
     let backup = stream(exported(original));
     let notes = import(chat, &backup).expect("it is imported");
     let last = chat.state.last_applied();
@@ -15,7 +15,7 @@ fn merge(chat: &mut MemoryChat, original: &mut MemoryChat) -> String {
     notes
 }
 
-fn restore(original: &mut MemoryChat) -> MemoryChat {
+pub(super) fn restore(original: &mut MemoryChat) -> MemoryChat {
     let mut restored = MemoryChat::new();
     merge(&mut restored, original);
     restored

@@ -1,3 +1,4 @@
+mod accounting;
 mod apps;
 mod chat;
 mod comeback;
@@ -10,8 +11,10 @@ mod newer_wins;
 mod operator;
 mod people;
 mod public_channels;
+mod request_ids;
 mod retention;
 mod separate_ways;
+mod vanished;
 
 use std::io::Write;
 use std::path::Path;
@@ -40,6 +43,17 @@ fn stream(bytes: impl AsRef<[u8]>) -> Source {
     let mut file = tempfile::tempfile().expect("a file");
     file.write_all(bytes.as_ref()).expect("there is room");
     Stored::file(file).into()
+}
+
+fn in_first_format(backup: &str) -> String {
+    let first_format = |line: &str| {
+        let mut line: serde_json::Map<String, Value> = serde_json::from_str(line).expect("JSON");
+        line.retain(|key, _| {
+            !["provenance", "also", "format", "records", "checksum"].contains(&key.as_str())
+        });
+        format!("{}\n", json!(line))
+    };
+    backup.lines().map(first_format).collect()
 }
 
 /// Imports as the command does, and returns its notes or its error.
@@ -124,6 +138,7 @@ proptest! {
             stream(exported(&mut original))
         };
 
+        crate::check(&backup, &Scope::default()).expect("it can be restored");
         let mut restored = MemoryChat::new();
         restored.answers_left = crash;
         let _ = import(&mut restored, &backup);
@@ -286,15 +301,7 @@ fn a_backup_without_ids_restores_the_last_state_and_names_what_it_lacks() {
         original.must("ana", "remove", json!({"user": user}));
     }
     original.invite("caio", false);
-    let first_format = |line: &str| {
-        let mut line: serde_json::Map<String, Value> = serde_json::from_str(line).expect("JSON");
-        line.retain(|key, _| {
-            !["provenance", "also", "format", "records", "checksum"].contains(&key.as_str())
-        });
-        format!("{}\n", json!(line))
-    };
-    let backup: String =
-        String::from_utf8(exported(&mut original)).expect("text").lines().map(first_format).collect();
+    let backup = in_first_format(&String::from_utf8(exported(&mut original)).expect("text"));
     let mut restored = MemoryChat::new();
     let notes = import(&mut restored, &stream(backup)).expect("it is restored");
     assert!(notes.contains("does not hold"), "{notes}");
