@@ -38,7 +38,7 @@ fn before_and_after_the_finish_everything_is_as_the_release_left_it() {
     assert_bot_continues(&mut chat);
     until("the overdue message is sent", PATIENCE, || sent_to_dora(&mut chat).pop());
     assert_eq!(cluster_versions(&chat.cluster), [4; 3]);
-    finish_upgrade(&chat.cluster);
+    assert_finish_brings_details(&mut chat);
     assert_as_left(&mut chat);
     assert_usable(&mut chat);
     assert_eq!(sent_to_dora(&mut chat), [OVERDUE]);
@@ -140,6 +140,21 @@ fn assert_usable(chat: &mut OldChat) {
     let token = RELEASE.json("tokens.json")["read_only"].take();
     let write = json!({ "session": token, "channel": "geral", "message": "só leio" });
     assert_eq!(chat.client.settle("publish", &write).reason(), "read_only_token");
+}
+
+/// Finishes the upgrade under a running gateway.
+fn assert_finish_brings_details(chat: &mut OldChat) {
+    let gateway = Gateway::start(&chat.cluster, "upgraded-gateway", &[]);
+    let bia = chat.session("bia");
+    let details = || {
+        let found = gateway.call(&bia, "lookup", &json!({ "targets": [143, 50] })).ok()["messages"].take();
+        json!([found[0]["index"], found[0]["preview"]["title"], found[1]["controls"][0]["label"]])
+    };
+    assert_eq!(details(), json!([143, null, null]));
+    finish_upgrade(&chat.cluster);
+    until("messages have details", PATIENCE, || {
+        (details() == json!([143, "A planta", "Aprovar"])).then_some(())
+    });
 }
 
 fn assert_previews_controls_and_commands(chat: &mut OldChat) {

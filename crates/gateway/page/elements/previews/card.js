@@ -36,6 +36,6 @@ export function drawLinkPreview({ entry, preview, mayRemovePreview }, client) {
     /** @type {Element} */ (currentTarget).closest('article')?.focus({ preventScroll: true });
     if (await confirm({ title: `${texts.remove}?`, text: texts.removeText, action: texts.remove })) client.linkPreviews.remove(entry);
   };
-  const close = !!mayRemovePreview && iconButton('close', texts.remove, remove, { name: 'remove-preview', tabIndex: -1 });
+  const close = !!mayRemovePreview && iconButton('close', texts.remove, null, { name: 'remove-preview', tabIndex: -1, onclick: remove });
   return h('div', { class: 'message-preview', 'aria-live': 'off' }, drawCard(preview, close));
 }
