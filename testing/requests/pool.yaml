@@ -1,7 +1,7 @@
 # What drawn requests are made of. A key that is not listed here gets a name, an index, or what its schema lists.
 
 # Every seed begins with these services, and draws them more often than the others.
-common: [login, login, invitation, login, role, channel, bot, token, channel, join, invite, join, publish, message, upload, chunk, publish]
+common: [login, login, invitation, login, role, channel, bot, token, channel, join, invite, join, publish, message, upload, chunk, invitation]
 
 # After one of these has succeeded, the services beside it are likely to follow.
 sequels:
@@ -71,7 +71,8 @@ rules:
   - {keys: [guest_of], seen: [channel.channel], chance: 65}
   - {keys: [channel, channels], seen: [channel, rename.title], chance: 65}
   - {keys: [bot], seen: [bot.name], chance: 60}
-  - {keys: [user, users, dst, with, person, other, to, actor, account], seen: [user, bot.name, provision.name, hook.name, handle.handle]}
+  - {keys: [other], values: [$name]}
+  - {keys: [user, users, dst, with, person, to, actor, account], seen: [user, bot.name, provision.name, hook.name, handle.handle]}
 
   - {keys: [schedule.target, unschedule.target], seen: [schedule.index]}
   - {keys: [press.target], seen: [controls.target], chance: 90}
@@ -126,6 +127,3 @@ rules:
   - {keys: [endpoint], values: ["https://push.example.org/1", "https://push.example.org/2"], chance: 90}
   - {keys: [p256dh], values: [BCVxsr7N_eNgVRqvHtD0zTZsEc6-VV-JvLexhqUzORcxaOzi6-AYWXvTBHm4bjyPjs7Vd8pZGH6SRpkNtoIAiw4]}
   - {keys: [auth], values: [BTBZMqHH6r4Tts7J_aSIgg]}
-
-# The services that need not succeed in any of CI's seeds.
-may_always_fail: []

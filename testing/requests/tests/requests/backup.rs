@@ -6,6 +6,7 @@ use std::sync::LazyLock;
 use std::time::Duration;
 
 use papo_core::chat::query::Query;
+use papo_core::clock::WallTime;
 use papo_core::log::{Index, Name};
 use papo_import::{Chat, Scope, Stored};
 use papo_service::{Failure, MessageReserve};
@@ -49,7 +50,8 @@ pub(crate) fn check(original: &mut Servidor) {
     for _ in 0..5 {
         original.wait(Duration::from_secs(61));
     }
-    let restored = restore(original);
+    let backup = export(original);
+    let restored = restore(&backup, original.time());
     let users: Vec<String> = original.chat().users().map(str::to_owned).collect();
     // Reading takes most of a run's time, so only the first administrator, the first member and the newest account do.
     let mut readers: Vec<Name> = users.iter().map(|user| names::refer(user).expect("it is a name")).collect();
@@ -61,20 +63,28 @@ pub(crate) fn check(original: &mut Servidor) {
     for reader in &readers {
         chats.read_everything(Some(reader), &users);
     }
+    // A name may have its lasting id from what it wrote before it had an account, in a channel that no backup holds.
+    if backup.contains("delete_channel") {
+        chats.differences.retain(|place, _| place != "ids.id" && place != "ids.team");
+    }
     if let Some(place) = chats.differences.keys().next() {
         let all: Vec<&str> = chats.differences.values().map(String::as_str).collect();
         fail(format!("a restore changes {place}"), all.join("\n"));
     }
 }
 
-fn restore(mut original: &mut Servidor) -> Servidor {
+fn export(mut original: &mut Servidor) -> String {
     let mut backup = Vec::new();
     if let Err(failure) = papo_import::backup::stream(&mut original, &mut backup, true, Failure::failed) {
         fail("the export fails", failure);
     }
+    String::from_utf8(backup).expect("a backup is text")
+}
+
+fn restore(backup: &str, time: WallTime) -> Servidor {
     let mut file = tempfile::tempfile().expect("a file");
-    file.write_all(&backup).expect("there is room");
-    let mut restored = Servidor::start(2, Registration::Open, original.time());
+    file.write_all(backup.as_bytes()).expect("there is room");
+    let mut restored = Servidor::start(2, Registration::Open, time);
     let source = Stored::file(file).into();
     let chat = &mut restored;
     if let Err(failure) =

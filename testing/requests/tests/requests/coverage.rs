@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::pool::{POOL, SERVICES};
+use crate::pool::SERVICES;
 use crate::script::{Player, Request, Step};
 
 /// Each must have been in a request that succeeded.
@@ -64,10 +64,8 @@ impl Coverage {
 
     /// The services and credentials that have not succeeded yet.
     pub(crate) fn missing(&self) -> Vec<&'static str> {
-        let is_reached = |subject: &str| {
-            let may_fail = POOL.may_always_fail.iter().any(|service| service == subject);
-            self.0.get(subject).is_some_and(|results| may_fail || results.contains_key("ok"))
-        };
+        let is_reached =
+            |subject: &str| self.0.get(subject).is_some_and(|results| results.contains_key("ok"));
         SERVICES.keys().copied().chain(CREDENTIALS).filter(|subject| !is_reached(subject)).collect()
     }
 }

@@ -99,7 +99,11 @@ impl Drawer {
     fn keys(&mut self, service: &str) -> Value {
         let mut data = json!({});
         for key in &SERVICES[service] {
-            if key.is_required || self.chance(key.rule.chance.unwrap_or(35)) {
+            let chance = key.rule.chance.unwrap_or(35);
+            let mut seen = key.rule.seen.iter().filter_map(|key| self.seen.get(key)?.last());
+            // What the related request has just given is worth a second chance.
+            let is_fresh = seen.any(|(number, _)| Some(*number) == self.related);
+            if key.is_required || self.chance(chance) || is_fresh && self.chance(chance) {
                 let value = self.value(&key.rule, &key.schema);
                 if let Some(value) = value.or_else(|| key.is_required.then(|| self.any_value(&key.schema))) {
                     data[&key.name] = value;
@@ -120,7 +124,8 @@ impl Drawer {
         }
         let seen = rule.seen.iter().filter_map(|key| self.seen.get(key));
         let seen: Vec<&Seen> = seen.flat_map(|values| values.iter().rev().take(12)).collect();
-        let related = seen.iter().find(|(number, _)| Some(*number) == self.related);
+        let related: Vec<_> = seen.iter().filter(|(number, _)| Some(*number) == self.related).collect();
+        let related = self.random.choice(related);
         if let Some((_, value)) = related.filter(|_| self.random.u8(..100) < 85) {
             return Some(value.clone());
         }

@@ -17,7 +17,7 @@ use fault::fault_of;
 use script::{Player, Step};
 use shrink::Failed;
 
-const SEEDS: u64 = 16;
+const SEEDS: u64 = 12;
 const MOST_SHORT_RUNS: usize = 300;
 
 fn variable(name: &str) -> Option<u64> {

@@ -21,7 +21,7 @@ pub(crate) struct Pool {
     pub(crate) sequels: BTreeMap<String, Vec<String>>,
     pub(crate) names: Vec<String>,
     pub(crate) odd_names: Vec<String>,
-    pub(crate) may_always_fail: Vec<String>,
+
     rules: Vec<Rule>,
 }
 
