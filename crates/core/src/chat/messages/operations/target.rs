@@ -49,8 +49,10 @@ pub(in crate::chat) fn locate_record(
 /// Whether the user wrote the message. A person who registers the name of a former hook did not write its messages.
 pub(in crate::chat) fn is_author(chat: &ChatState, user: &Name, message: &Record) -> bool {
     let is_of_bot = message.operation.extensions().is_some_and(|extensions| extensions.bot);
-    chat.user(user) == Some(&message.from)
-        && (!is_of_bot || chat.user_names().find(user).is_some_and(|user| chat.is_bot(user)))
+    let id = chat.user_names().find(user);
+    // The names of hooks are not listed among the users.
+    let hook = id.filter(|id| is_of_bot && chat.is_hook(*id)).map(|id| chat.user_names().display(id));
+    chat.user(user).or(hook) == Some(&message.from) && (!is_of_bot || id.is_some_and(|id| chat.is_bot(id)))
 }
 
 pub(in crate::chat) fn fields<'a>(
