@@ -47,16 +47,27 @@ impl Replay {
             entry.payload.operation().map(|operation| operation.consequences().effects(&entry.author));
         let decision = effects.as_ref().and_then(|effects| effects.decisions.first());
         let target = entry.payload.operation().and_then(|operation| operation.handler().target_entry());
+        let mut matters =
+            effects.iter().flat_map(|effects| &effects.decisions).map(|decision| decision.thing.matter);
+        let changes_rights =
+            matters.any(|matter| matches!(matter, Matter::Role | Matter::Owner | Matter::FullMembership));
+        // The right to delete a message is checked before the log. Other deletions may have been refused by rights that are missing here.
+        let is_doubtful = self.lacks_rights && target.is_none();
+        self.lacks_rights |= changes_rights;
         let last = self.report.last;
         if target > Some(last) || decision.is_some_and(|decision| !existed_at(decision, last)) {
             return Ok(());
         }
         let withdrawal = self.state.withdrawal(&entry);
-        let is_repeatable = may_apply && decision.is_some_and(deletes) && !brings_words(&entry);
-        if is_repeatable && self.apply(&Entry { index: self.state.last_applied() + 1, ..entry })? {
-            self.report.deletions += 1;
-        } else if let Some(withdrawal) = withdrawal {
-            self.report.withdrawals.add(withdrawal);
+        let is_repeatable =
+            may_apply && !is_doubtful && decision.is_some_and(deletes) && !brings_words(&entry);
+        let is_repeated =
+            is_repeatable && self.apply(&Entry { index: self.state.last_applied() + 1, ..entry })?;
+        self.report.deletions += usize::from(is_repeated);
+        match withdrawal {
+            Some(withdrawal) if is_repeated => self.report.repeated.add(withdrawal),
+            Some(withdrawal) => self.report.withdrawals.add(withdrawal),
+            None => {}
         }
         Ok(())
     }

@@ -29,6 +29,8 @@ pub(crate) struct Replay {
     pub(crate) state: ChatState,
     pub(crate) copy: ScratchLog,
     pub(crate) report: Report,
+    /// Whether an entry that is left out has changed who may delete what.
+    pub(crate) lacks_rights: bool,
     progress: Arc<Progress>,
 }
 
@@ -36,7 +38,14 @@ impl Replay {
     pub(crate) fn run(plan: Plan, progress: Arc<Progress>) -> Result<(Self, StoppedLog), Failure> {
         let mut log = folder::open(&plan.folder)?;
         let copy = ScratchLog::new().map_err(Failure::disk)?;
-        let mut replay = Self { plan, state: ChatState::new(), copy, report: Report::default(), progress };
+        let mut replay = Self {
+            plan,
+            state: ChatState::new(),
+            copy,
+            report: Report::default(),
+            lacks_rights: false,
+            progress,
+        };
         replay.read(&mut log).map_err(Failure::disk)?;
         replay.report.set_aside = folder::logs_within(&replay.plan.folder);
         if replay.report.last == 0 {

@@ -66,6 +66,8 @@ pub struct Report {
     pub(crate) committed: Index,
     /// How many deletions were added to the replayed entries.
     pub(crate) deletions: usize,
+    /// Those of them that repeat a later entry.
+    pub(crate) repeated: Lines,
     pub(crate) has_unfinished_deletion: bool,
     pub(crate) withdrawals: Lines,
     pub(crate) lost_files: Lines,
@@ -106,6 +108,7 @@ impl fmt::Display for Report {
         if deletions > 0 {
             writeln!(f, "Later or unfinished deletions that are carried out in the backup: {deletions}.")?;
         }
+        self.repeated.write(f, "Among them are")?;
         if self.has_unfinished_deletion {
             writeln!(
                 f,

@@ -209,7 +209,9 @@ impl Metrics {
     }
 
     pub(crate) fn answered(&self, service: Service, result: &'static str) {
-        self.answers.get_or_create(&[("service", service.as_str()), ("result", result)]).inc();
+        // Gateways ask `full_search` in place of `search`, and so on. Operators' alerts know the released names.
+        let service = service.as_str().trim_start_matches("full_");
+        self.answers.get_or_create(&[("service", service), ("result", result)]).inc();
     }
 
     pub(crate) fn bad_request(&self, reason: &'static str) {

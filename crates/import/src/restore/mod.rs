@@ -156,7 +156,10 @@ impl<'a> Restore<'a> {
             // Nothing but those channels may change.
             self.survey.vanished = Vanished::default();
         }
-        self.end_sent_messages(chat)?;
+        // If any record is missing, a waiting copy may be the only one.
+        if !scope.partial && tallies.values().all(|tally| tally.failed.get() == 0) {
+            self.end_sent_messages(chat)?;
+        }
         self.delete_remaining_accounts(chat)?;
         self.comeback.added().for_each(|added| tallies[added.place.file].expect_added(1));
         Tally::require_all(tallies, self.records)

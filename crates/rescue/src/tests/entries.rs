@@ -1,7 +1,9 @@
 //! Entries that cannot be applied, and deletions that the disk has not carried out.
 
 use papo_core::chat::ApplyResult;
-use papo_core::chat::operation::{DeleteChannel, DeleteMessage, DeleteMessages, EditMessage};
+use papo_core::chat::operation::{
+    DeleteChannel, DeleteMessage, DeleteMessages, EditMessage, Join, TransferChannel,
+};
 use papo_core::log::ErasableData;
 
 use super::*;
@@ -105,4 +107,25 @@ fn a_channel_whose_deletion_is_lost_stays_out() {
     let (backup, report) = rescue(story.disk().path());
     assert!(!backup.contains("engano"), "{backup}");
     assert_eq!(report.deletions, 1);
+}
+
+#[test]
+fn a_later_deletion_is_only_named_if_its_author_may_have_lost_the_right() {
+    let mut story = Story::new();
+    story.say("fica");
+    let channel = || name("geral").into();
+    story.append(Some(&name("bia")), Payload::Chat(Login::default().into()));
+    story.append(Some(&name("bia")), Payload::Chat(Join { channel: channel() }.into()));
+    let stop = story.act(TransferChannel { channel: channel(), user: name("bia").into() });
+    let transfer = story.entries.last().expect("there is one").clone();
+    let Payload::Chat(Operation::TransferChannel(TransferChannel { channel, .. })) = transfer.payload.clone()
+    else {
+        panic!("it is the transfer");
+    };
+    let payload = Payload::Chat(DeleteChannel { channel }.into());
+    story.entries.push(Entry { index: stop + 1, lamport: transfer.lamport.tick(), payload, ..transfer });
+    let disk = story.disk();
+    let plan = Plan { stop: Some((stop, Cause::Asked)), ..plan(disk.path()) };
+    let (backup, report) = try_rescue(plan, PATIENCE).expect("a backup");
+    assert!(backup.contains("fica") && report.to_string().contains("#geral was deleted"), "{report}");
 }

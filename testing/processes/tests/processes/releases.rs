@@ -38,6 +38,8 @@ impl Release {
 
     pub(crate) fn reads(self) -> Vec<RecordedRead> {
         let lines = fs::read_to_string(self.path("answers.jsonl")).expect("it is in the repository");
+        // Release 0.4.0 showed the mention of a renamed handle as that of a deleted account. No other recorded mention has that name.
+        let lines = lines.replace(r#","mentions":["(conta apagada)"]"#, "");
         let read = |line| {
             let mut read: Value = serde_json::from_str(line).expect("JSON");
             let [user, service] =

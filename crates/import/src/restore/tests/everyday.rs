@@ -1,5 +1,8 @@
 //! Handles, scheduled messages and previews in backups.
 
+use papo_core::chat::operation::EditMessage;
+use papo_core::log::{NameKind, NameRef};
+
 use super::comeback::{bring_back, delete};
 use super::facts::stored_texts;
 use super::*;
@@ -67,6 +70,25 @@ fn replaced_and_removed_handles_have_called_the_same_people_and_leave_no_account
     let restored = restore(&mut chat);
     assert_eq!(restored.state.name_memory(), chat.state.name_memory());
     assert!(restored.records().all(|it| it.operation.wire_name() != "forget"));
+}
+
+#[test]
+fn a_freed_handle_stays_free_and_an_edit_keeps_its_call() {
+    let mut chat = team();
+    chat.invite("ana", true);
+    call(&mut chat, "equipe");
+    let mut edit = EditMessage::new(chat.state.last_applied(), "vejam!".into());
+    edit.channel = Some(samples::name("geral").into());
+    edit.mentions.0.extend(chat.state.id_of(NameKind::User, &samples::name("equipe")).map(NameRef::ById));
+    let mut earlier = restore(&mut chat);
+    chat.must("ana", "free_handle", json!({"handle": "equipe"}));
+    chat.append(Some(&samples::name("ana")), true, None, Payload::Chat(edit.into()))
+        .expect("it is her message");
+    merge(&mut earlier, &mut chat);
+    for mut restored in [restore(&mut chat), earlier] {
+        assert_eq!(handles(&mut restored), [""; 0]);
+        assert_eq!(calls(&mut restored), 1);
+    }
 }
 
 #[test]
