@@ -112,8 +112,10 @@ impl Comparison<'_> {
     fn read_everything(&mut self, reader: Option<&Name>, users: &[String]) {
         let sessions = [&*self.original, &self.restored]
             .map(|servidor| servidor.chat().sign_session(reader?, servidor.time(), 1));
-        // Whoever had no password must be invited again.
-        if reader.is_some_and(|name| sessions[1].is_none() && self.original.chat().password(name).is_none()) {
+        // A name without a password may have an account in only one of the chats.
+        if reader
+            .is_some_and(|name| sessions.contains(&None) && self.original.chat().password(name).is_none())
+        {
             return;
         }
         self.shown = BTreeMap::from([("query", vec![json!("oi")]), ("since", vec![json!(0)])]);

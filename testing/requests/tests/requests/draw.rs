@@ -93,6 +93,15 @@ impl Drawer {
         // Without a clock, only the request ids of `papo import` keep an account's lasting id through a restore.
         record["clock"] = self.requests.len().into();
         self.name_author(service, &mut record);
+        // A restore lists the owner of a private channel, so that they can be invited. `papo import` lists them beforehand.
+        if record["private"] == true {
+            record["user"] = self
+                .seen
+                .get("login.user")
+                .and_then(|users| users.last())
+                .map(|(_, user)| user.clone())
+                .into();
+        }
         record
     }
 
