@@ -105,6 +105,12 @@ impl Marks {
             _ if chat.cluster_version() < 3 => {}
             Operation::EditMessage(edit) => {
                 self.mention(chat, edit.target, &ids(&edit.mentions, edit.mentions_all), at);
+                // A name makes a follower also of somebody whom a handle had called before.
+                if let Some(root) = edit.thread {
+                    for named in &edit.mentions.0 {
+                        self.follows.entry((root, id(named, 0))).or_insert(true);
+                    }
+                }
             }
             Operation::MentionNewcomer(mention) => {
                 self.mention_newcomer(chat, mention.target, id(&mention.user, 0), at);

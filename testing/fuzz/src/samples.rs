@@ -666,6 +666,14 @@ pub fn write_requests(version: u32) -> Vec<WriteRequest> {
     }
     if version >= 5 {
         all.extend(with_extras(version));
+        // The sample's message has lost a preview, and takes another only after an edit.
+        for (author, service) in [("bia", "free_handle"), ("dora", "edit"), ("dora", "add_preview")] {
+            let mut operation = operation(service, "Geral", "dora", "depois");
+            if let Operation::AddPreview(preview) = &mut operation {
+                preview.0.revision = None;
+            }
+            all.push((Some(name(author)), RequestId::Client(format!("{service}-5")), operation.into()));
+        }
     }
     last.reverse();
     let write_request = |((author, request_id, payload), number): ((Option<Name>, _, _), u8)| WriteRequest {

@@ -6,7 +6,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::accounts::roles::OPERATOR;
-use super::operation::{ApplyContext, Field, Operation};
+use super::operation::{ApplyContext, Field, Operation, Provision, SetDirectoryEntry};
 use super::outcome::Refusal;
 use super::record::Record;
 use super::state::ChatState;
@@ -145,6 +145,14 @@ impl ChatState {
         {
             let channel = logged.channel.as_ref().map(|channel| channel.id(index));
             exported.replaced = !self.retention.is_in_force(channel, index);
+        }
+        if let Operation::SetDirectoryEntry(SetDirectoryEntry { user, user_name: Some(user_name), .. })
+        | Operation::Provision(Provision { name: user, user_name: Some(user_name), .. }) =
+            &mut record.operation
+            && user_name.as_str().is_none()
+        {
+            // An erased text is exported like an absent one, but having had a `user_name` says that a directory manages the account.
+            *user_name = user.display().into();
         }
         // A login that is repeated under its id is answered with the session, so the id is as secret as a password.
         if entry.payload.gives_a_session() {

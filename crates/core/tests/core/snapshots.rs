@@ -235,7 +235,7 @@ fn the_layout_changes_only_with_the_version() {
     let found = (snapshot_of(&log).state[0], &hasher.finalize().to_hex()[..16]);
     assert_eq!(
         found,
-        (14, "793c379040c8b583"),
+        (15, "185e6cede1b68857"),
         "if the state's fields have changed since the last release, raise VERSION in replica/snapshot.rs"
     );
 }

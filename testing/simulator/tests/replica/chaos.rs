@@ -87,7 +87,11 @@ fn holds_among_busy_people(files: bool, wanted: &[Happening]) {
 /// Runs a few plans, in which each of `wanted` must happen several times.
 fn holds_often(wanted: &[Happening], plan: impl Fn(u64) -> Plan) {
     let (seeds, mut coverage) = (seeds(6), Coverage::default());
-    for seed in 0..seeds {
+    // Any new operation changes all that is drawn, so further seeds make up for unlucky ones.
+    for seed in 0..3 * seeds {
+        if seed >= seeds && (seeds < 6 || wanted.iter().all(|happening| coverage.of(*happening) >= 5)) {
+            break;
+        }
         let plan = plan(seed);
         match verdict(&plan, false) {
             Ok(happened) => coverage.merge(&happened),

@@ -111,7 +111,9 @@ fn what_a_request_came_to_can_be_recalled_until_it_is_forgotten() {
 /// The last entry before `entry` that settled the same request.
 fn settled_before<'a>(entry: &Entry, settling: &[&'a Entry]) -> Option<&'a Entry> {
     let author = |entry: &Entry| entry.author.id(entry.index);
-    let same = |other: &&&Entry| author(other) == author(entry) && other.request_id == entry.request_id;
+    // Imports have request ids of their own.
+    let request = |entry: &Entry| (author(entry), entry.request_id.clone(), entry.payload.is_imported());
+    let same = |other: &&&Entry| request(other) == request(entry);
     entry.request_id.as_ref().and_then(|_| settling.iter().rev().find(same).copied())
 }
 
