@@ -77,7 +77,7 @@ fn a_change_costs_one_read_for_all_pages_and_counts_cost_none() {
     for page in &mut pages {
         assert_eq!(record(page, &root)["changed"][0]["message"], "oi");
     }
-    assert_eq!(answers(&cluster, "full_lookup"), 0);
+    assert_eq!(answers(&cluster, "lookup"), 0);
     let edited = all_get(&mut pages, &write("edit", json!({ "target": root, "message": "**oi**, @ana" })));
     assert_eq!(edited["changed"][0]["tree"][0]["children"][0]["type"], "strong");
     let pinned = all_get(&mut pages, &write("pin", json!({ "target": root })));
@@ -86,13 +86,15 @@ fn a_change_costs_one_read_for_all_pages_and_counts_cost_none() {
         (&json!(true), &json!(["ana"]))
     );
     let reply = write("publish", json!({ "message": "e você, @bia?", "reply_to": root }));
-    assert_eq!(all_get(&mut pages, &reply)["changed"][1]["repliers"], json!(["ana"]));
+    let replied = all_get(&mut pages, &reply);
+    assert_eq!(replied["changed"][1]["replies"], 1);
+    assert_eq!(replied["changed"][1]["repliers"], json!(["ana"]));
     let reacted = all_get(&mut pages, &write("react", json!({ "target": reply, "emoji": "👍" })));
     assert_eq!(reacted["changed"][0]["reactions"], json!({ "👍": ["ana"] }));
     let deleted = all_get(&mut pages, &write("delete", json!({ "target": earlier })));
     assert_eq!((&deleted["changed"], &deleted["removed"]), (&json!([]), &json!([earlier])));
     // One for each of the five changes. A slow answer is requested again, but never once for each page.
-    assert!((5..8).contains(&answers(&cluster, "full_lookup")));
+    assert!((5..8).contains(&answers(&cluster, "lookup")));
 
     await_counts(&mut pages[0], [1, 0, 1]);
     await_counts(&mut pages[1], [1, 0, 0]);
