@@ -3,9 +3,9 @@
 use papo_core::chat::query::Election;
 use serde::{Deserialize, Serialize};
 
-use super::ArchiveStatus;
 #[cfg(doc)]
 use super::Status;
+use super::{ArchiveStatus, ClockStatus};
 use crate::codec::Opened;
 use crate::limits::Limits;
 
@@ -29,6 +29,10 @@ pub struct StatusDetails {
     /// Why the mail server takes no mails, if this servidor coordinates and has found that.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub mail_problem: Option<String>,
+    /// Whether the path of its data folder no longer leads to its log.
+    pub folder_gone: bool,
+    /// The effects of a wrong clock.
+    pub clock: ClockStatus,
 }
 
 /// The last report of one process of `papo archive`.

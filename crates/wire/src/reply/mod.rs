@@ -3,6 +3,7 @@
 //! Every reply has the servidor's time, its Lamport clock, and the log index that it reflects. A failure has a reason
 //! for programs ([`Reason`]) and a sentence for people, the latter under both keys that old clients read.
 
+mod clock;
 mod codec;
 mod details;
 mod failure;
@@ -10,6 +11,7 @@ mod features;
 mod page;
 mod status;
 
+pub use clock::ClockStatus;
 pub use codec::BadReply;
 pub use details::{ArchiverReport, StatusDetails};
 pub use failure::{Failure, Reason};
