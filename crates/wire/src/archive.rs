@@ -47,6 +47,10 @@ pub struct LogPage {
     pub cluster_version: u32,
     /// Whether the chat has recorded the request's place since its last restore, and has not retired it.
     pub is_known_place: bool,
+    /// The time by which ages may be judged for erasing. After a step of the clock it stays behind until the chat's wait has
+    /// ended. Releases up to 0.4.0 tell none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub settled: Option<WallTime>,
 }
 
 impl LogRequest {

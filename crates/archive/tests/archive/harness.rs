@@ -153,6 +153,7 @@ impl Source for Servidor<'_> {
             time: self.chat.time,
             cluster_version: state.cluster_version(),
             is_known_place: self.knows_place,
+            settled: Some(self.chat.time),
         })
     }
 
