@@ -131,6 +131,12 @@ pub fn operation(operation: &mut Operation, origin: Origin) -> Result<(), BadPar
     let may_be_empty = may_be_empty || matches!(operation, Operation::SetControls(_));
     match operation {
         Operation::StartUpload(start) => return upload(start, origin),
+        Operation::UploadChunk(chunk)
+            if origin == Origin::Backup && chunk.is_lost() && chunk.len as usize <= CHUNK_BYTES =>
+        {
+            *chunk = UploadChunk::lost(chunk.file, chunk.offset, chunk.len, chunk.last);
+            return Ok(());
+        }
         Operation::UploadChunk(chunk) => {
             let data = chunk.data.take().filter(|data| data.0.len() <= CHUNK_BYTES);
             let Blob(bytes) = data.ok_or(BadPart::Key("data"))?;

@@ -326,6 +326,9 @@ refusals! {
         "This request has met a bug in Papo. Tell the operator of the chat.";
     /// No channel has that handle.
     NoSuchHandle = 96, "no_such_handle", "Nenhum canal tem este nome para menções.", "No channel has this handle.";
+    /// No servidor has a good copy of a chunk, or the bucket has lost it. Only a servidor says so, never the log.
+    FileLost = 97, "file_lost", "Este arquivo se perdeu: o chat não tem mais uma cópia intacta. Ele precisa ser enviado de novo.",
+        "This file is lost: the chat no longer has a good copy. It must be sent again.";
 }
 
 /// An outcome as one byte. It is part of the state's digest.

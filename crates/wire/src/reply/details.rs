@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 #[cfg(doc)]
 use super::Status;
-use super::{ArchiveStatus, ClockStatus};
+use super::{ArchiveStatus, ClockStatus, FileHealth};
 use crate::codec::Opened;
 use crate::limits::Limits;
 
@@ -33,6 +33,8 @@ pub struct StatusDetails {
     pub folder_gone: bool,
     /// The effects of a wrong clock.
     pub clock: ClockStatus,
+    /// The files of which it has no good copy.
+    pub files: FileHealth,
 }
 
 /// The last report of one process of `papo archive`.

@@ -8,6 +8,7 @@ mod codec;
 mod details;
 mod failure;
 mod features;
+mod files;
 mod page;
 mod status;
 
@@ -16,6 +17,7 @@ pub use codec::BadReply;
 pub use details::{ArchiverReport, StatusDetails};
 pub use failure::{Failure, Reason};
 pub use features::Features;
+pub use files::FileHealth;
 pub use page::{ExportPage, HistoryPage, Message, SyncPage, fitting, size_bound};
 pub use status::{ArchiveStatus, MemberStatus, PeerStatus, RestoredStatus, Role, Status};
 

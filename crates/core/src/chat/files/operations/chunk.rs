@@ -19,7 +19,7 @@ pub struct UploadChunk {
     /// Whether it ends a file whose size was not known.
     #[serde(default)]
     pub last: bool,
-    /// The bytes. An entry lacks them if they are erased, in the bucket, or not read from the disk.
+    /// The bytes. An entry lacks them if they are erased, in the bucket, lost, or not read from the disk.
     pub data: Option<Blob>,
     /// Their number. Set by the servidor, like all that follows; a client's value is ignored.
     #[serde(default)]
@@ -38,6 +38,9 @@ pub struct UploadChunk {
     pub media: Option<Media>,
 }
 
+/// The seal of a chunk that was lost before it came into this chat. No bytes have this digest.
+const LOST: &str = "lost";
+
 fn unsealed() -> Text {
     "".into()
 }
@@ -51,6 +54,16 @@ impl UploadChunk {
         let bytes = bytes.into();
         let (len, data) = (u32::try_from(bytes.len()).unwrap_or(u32::MAX), Some(Blob(bytes)));
         Self { file, offset, last, data, len, in_bucket: false, seal: unsealed(), media: None }
+    }
+
+    /// Stands for `len` bytes that a backup or an archive lacks. Its file is lost from the start.
+    pub fn lost(file: FileId, offset: u64, len: u32, last: bool) -> Self {
+        Self { file, offset, last, data: None, len, in_bucket: false, seal: LOST.into(), media: None }
+    }
+
+    /// Whether [`UploadChunk::lost`] has made it.
+    pub fn is_lost(&self) -> bool {
+        self.data.is_none() && self.seal.as_str() == Some(LOST)
     }
 
     /// The digest of the bytes, if the disks of the servidores hold them.
@@ -73,7 +86,7 @@ impl Hash for UploadChunk {
 
 impl OperationHandler for UploadChunk {
     fn since_version(&self) -> u32 {
-        2
+        if self.is_lost() { 5 } else { 2 }
     }
 
     fn requester(&self) -> Requester {

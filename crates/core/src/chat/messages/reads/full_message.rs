@@ -7,7 +7,7 @@ use super::messages::find::Stored;
 use super::messages::show;
 use crate::chat::operation::SetControls;
 use crate::chat::query::{LinkPreview, PresentMessage};
-use crate::chat::{ChatState, Control, Operation, Record};
+use crate::chat::{ChatState, FileId, Control, Operation, Record};
 use crate::log::{Index, Text};
 
 /// A message as it is now, with everything that is shown beside it.
@@ -39,6 +39,9 @@ pub struct MessageDetails {
     /// is unfinished. The preview and the controls are then unknown too.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub repliers: Option<Vec<String>>,
+    /// Those of its files and their thumbnails that are known to be lost.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub lost_files: Vec<FileId>,
 }
 
 impl FullMessage {
@@ -105,6 +108,8 @@ impl MessageForm for FullMessage {
             controls: controls.map(SetControls::parsed).unwrap_or_default(),
             caption: controls.and_then(|set| set.caption.as_ref()).and_then(Text::as_str).map(str::to_owned),
             repliers: Some(repliers.collect()),
+            // Only the servidor knows them.
+            lost_files: Vec::new(),
         };
         Some(Self { present, details })
     }
