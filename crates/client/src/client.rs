@@ -8,6 +8,7 @@ use std::time::Duration;
 
 use papo_transport::{Lookup, Net, OpenError, Resolver, Waker, ZmqContext, ZmqNet};
 use papo_wire::Secret;
+use papo_wire::gateway::GatewayReport;
 use papo_wire::reply::Reply;
 use papo_wire::request::{Request, RequestExtras};
 use thiserror::Error;
@@ -179,6 +180,11 @@ impl Handle {
             request.request_id = Some(RequestId::random().to_string());
         }
         self.order(Command::Call { request, extras, patience, on_reply: OnReply(Box::new(on_reply)) });
+    }
+
+    /// For gateways: sends a report once through every broker. Each of its echoes is told to `echoed`.
+    pub fn report_gateway(&self, report: GatewayReport, echoed: Sender<()>) {
+        self.order(Command::Report { report, echoed });
     }
 
     /// Closes a session. No more events arrive for it.

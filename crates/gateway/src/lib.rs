@@ -16,6 +16,7 @@ mod feed;
 mod memory;
 mod pulse;
 mod random;
+mod reports;
 mod routes;
 mod settings;
 
@@ -56,7 +57,10 @@ fn serve(boot: Boot<GatewaySettings>) -> Result<(), Failure> {
     let listener = std::net::TcpListener::bind(listening_address(settings.listen))
         .map_err(|error| Failure::config(format!("listen: cannot listen on {}: {error}", settings.listen)))?;
     let address: SocketAddr = listener.local_addr()?;
+    let client = people.direct_client.clone();
+    let mut reporter = None;
     let listening = || {
+        reporter = Some(reports::start(client, address.port(), runtime.handle().clone(), shutdown.clone()));
         tracing::info!(page = %address, most_pages = capacity.pages, "listening");
         health.set_started();
         health.set_ready();
@@ -66,7 +70,11 @@ fn serve(boot: Boot<GatewaySettings>) -> Result<(), Failure> {
         let server = WebServer::new(&settings, Arc::clone(&memory), &shutdown);
         let router = routes::router(&settings, memory, &server, people, transfers)?;
         server.serve(listener, &settings, router, listening).await
-    })
+    })?;
+    if let Some(reporter) = reporter {
+        reporter.join().expect("a panic ends the process");
+    }
+    Ok(())
 }
 
 fn capacity(settings: &GatewaySettings) -> Capacity {

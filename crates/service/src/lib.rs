@@ -76,7 +76,7 @@ pub use local_chat::LocalChat;
 pub use log_limiter::{LogLimiter, LogLine};
 pub use memory::{memory_limit, size};
 pub use metrics::Metrics;
-pub use panics::{EntryAdvice, advise_on_entries, contain_panic};
+pub use panics::{EntryAdvice, advise_on_entries, contain_panic, contained_panics};
 pub use ports::Ports;
 pub use print_line::print_line;
 pub use program::{Boot, run, run_from, run_tool, run_tool_from, service_command, tool_command};

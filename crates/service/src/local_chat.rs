@@ -25,13 +25,19 @@ pub struct LocalChat {
     ports: Option<u16>,
     /// The --data of `papo local`, for its keys [default: ./papo-data, or else /var/lib/papo if no address is given]
     #[arg(id = DATA, long = "data", global = true, value_name = "DIR")]
-    _data: Option<PathBuf>,
+    data: Option<PathBuf>,
 }
 
 impl LocalChat {
     /// The ports of `papo local`.
     pub fn ports(&self) -> Ports {
         self.ports.map_or(Ports::USUAL, Ports::new)
+    }
+
+    /// The folder of `papo local`: the one that was given, or else a usual one that exists.
+    pub fn folder(&self) -> Option<&Path> {
+        let usual = || ["papo-data", INSTALLED].map(Path::new).into_iter().find(|folder| folder.is_dir());
+        self.data.as_deref().or_else(usual)
     }
 
     /// Whether `--ports` was given. Then no other chat on this machine may be asked.

@@ -19,8 +19,7 @@ pub type EntryAdvice = dyn Fn(Index) -> String + Send + Sync;
 /// The name of the service that this process is. Tools and tests have none.
 static SERVICE: OnceLock<String> = OnceLock::new();
 static ADVICE: Mutex<Option<Weak<EntryAdvice>>> = Mutex::new(None);
-/// How many panics the process has survived.
-pub(crate) static CONTAINED: AtomicU64 = AtomicU64::new(0);
+static CONTAINED: AtomicU64 = AtomicU64::new(0);
 
 thread_local! {
     /// Whether a panic of this thread would be caught now.
@@ -42,6 +41,11 @@ impl Activity {
     pub fn contain_panic<T>(self, work: impl FnOnce() -> T) -> Option<T> {
         self.run(|| if SERVICE.get().is_some() { catch(AssertUnwindSafe(work)) } else { Some(work()) })
     }
+}
+
+/// Returns how many panics the process has survived.
+pub fn contained_panics() -> u64 {
+    CONTAINED.load(Ordering::Relaxed)
 }
 
 fn catch<T>(work: impl FnOnce() -> T + UnwindSafe) -> Option<T> {

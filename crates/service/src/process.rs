@@ -3,7 +3,6 @@
 use std::fmt;
 use std::fs;
 use std::path::Path;
-use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use prometheus_client::collector::Collector;
@@ -14,7 +13,7 @@ use prometheus_client::metrics::info::Info;
 use prometheus_client::registry::Unit;
 use rustix::process::{Resource, getrlimit};
 
-use crate::panics::CONTAINED;
+use crate::panics::contained_panics;
 
 /// Reports the build, contained panics and, on Linux only, memory, CPU time and open descriptors.
 #[derive(Debug)]
@@ -37,7 +36,7 @@ impl Collector for ProcessCollector {
             None,
             info.metric_type(),
         )?)?;
-        let panics = ConstCounter::new(CONTAINED.load(Ordering::Relaxed));
+        let panics = ConstCounter::new(contained_panics());
         panics.encode(encoder.encode_descriptor(
             "papo_contained_panics",
             "Panics after which the process went on",

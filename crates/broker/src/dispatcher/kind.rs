@@ -1,12 +1,17 @@
 use papo_core::chat::query::ClusterHealth;
 use papo_service::Activity;
 use papo_wire::Service;
+use papo_wire::gateway::GatewayReport;
 use papo_wire::reply::{Failure, Reason};
 use papo_wire::request::{self, BadRequest};
 
 /// Reads the service of a request. Returns `None` if that panics, and leaves the answer to a servidor.
 pub(super) fn service_of(payload: &[u8]) -> Option<Result<Service, BadRequest>> {
     Activity::Job("decode").contain_panic(|| request::service_of(payload))
+}
+
+fn is_report(payload: &[u8]) -> bool {
+    Activity::Job("decode").contain_panic(|| GatewayReport::decode(payload)).flatten().is_some()
 }
 
 /// What a broker must know of a request to admit and place it.
@@ -21,6 +26,8 @@ pub(crate) enum Kind {
     Live,
     /// A read of the cluster's health. The coordinator knows it best, but even a servidor that cannot serve tells what it knows.
     Health,
+    /// A gateway's report to the coordinator. Nobody waits for its answer.
+    Report,
     /// A read whose answer carries a chunk of a file.
     Download,
     /// Any other read, or a malformed request.
@@ -33,6 +40,7 @@ impl Kind {
         match service {
             Ok(Service::CHUNK | Service::RESTORE) => Self::Chunk,
             Ok(Service::DOWNLOAD) => Self::Download,
+            Ok(Service::FEATURES) if is_report(payload) => Self::Report,
             Ok(Service::FILE | Service::STORAGE | Service::FEATURES) => Self::Live,
             Ok(service) if service.as_str() == ClusterHealth::WIRE_NAME => Self::Health,
             Ok(service) if service.is_write() => Self::Write,

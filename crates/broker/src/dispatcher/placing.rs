@@ -65,11 +65,12 @@ impl Dispatcher {
             return self.place_behind(now, key, before);
         }
         let request = self.requests.get(key).expect("only open requests are placed");
-        let usual = if request.kind.may_write() || matches!(request.kind, Kind::Live | Kind::Health) {
-            self.links.coordinator()
-        } else {
-            None
-        };
+        let usual =
+            if request.kind.may_write() || matches!(request.kind, Kind::Live | Kind::Health | Kind::Report) {
+                self.links.coordinator()
+            } else {
+                None
+            };
         let usual = usual.filter(|link| self.links.takes(now, *link) && !request.excludes(*link));
         let excluded = |link| request.excludes(link);
         let chosen = usual.or_else(|| self.links.choose(now, Room::Any, excluded));
@@ -78,6 +79,8 @@ impl Dispatcher {
         match chosen.or_else(|| self.links.withdrawn(now, excluded).filter(|_| request.kind == Kind::Health))
         {
             Some(link) => self.send(now, key, link),
+            // The next report follows in a second, and a waiting one would delay the broker's shutdown.
+            None if request.kind == Kind::Report => drop(self.close(key)),
             None if request.was_refused() => {
                 let pause = FIRST_PAUSE * 2u32.pow(request.rounds.min(MOST_DOUBLINGS));
                 self.pausing.insert((now + pause, key));

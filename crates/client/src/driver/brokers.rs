@@ -52,6 +52,14 @@ impl Brokers {
         None
     }
 
+    /// Sends on every connection that accepts the message.
+    pub(super) fn send_to_all(&mut self, net: &mut impl Net, now: Instant, frames: &Frames) {
+        for (address, socket) in self.links.iter() {
+            self.silent.entry(address).or_insert(now);
+            let _away = net.send(socket, frames.clone());
+        }
+    }
+
     pub(super) fn is_link(&self, socket: SocketId) -> bool {
         self.links.address(socket).is_some()
     }

@@ -14,12 +14,13 @@ mod subscriptions;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::sync::mpsc::{Receiver, TryRecvError};
+use std::sync::mpsc::{Receiver, Sender, TryRecvError};
 use std::time::{Duration, SystemTime};
 
 use papo_core::clock::{Instant, Now, WallTime};
 use papo_transport::{Frames, Net, OpenError, Resolver, SocketId, TargetId};
 use papo_wire::Secret;
+use papo_wire::gateway::GatewayReport;
 use papo_wire::publication::Publication;
 use papo_wire::reply::Reply;
 use papo_wire::request::{Request, RequestExtras};
@@ -68,6 +69,10 @@ pub(crate) enum Command {
         extras: RequestExtras,
         patience: Duration,
         on_reply: OnReply,
+    },
+    Report {
+        report: GatewayReport,
+        echoed: Sender<()>,
     },
     Close(SessionId),
     Stop,
@@ -188,6 +193,7 @@ impl<N: Net> Driver<N> {
     /// Returns the number of sessions that follow the topic.
     fn deliver(&mut self, frames: &Frames) -> Result<usize, DriverEnd> {
         let now = self.now();
+        self.subscriptions.note_echo(frames);
         let Some((publication, followers)) = self.subscriptions.read(frames) else { return Ok(0) };
         let (readers, followers) = (followers.len(), followers.to_vec());
         match publication {
@@ -261,6 +267,13 @@ impl<N: Net> Driver<N> {
                 Ok(Command::Call { request, extras, patience, on_reply }) => {
                     let now = self.now();
                     self.stateless.add(now, request, extras, patience, on_reply);
+                }
+                Ok(Command::Report { report, echoed }) => {
+                    self.subscriptions.await_echo(&mut self.net, report.echo_topic(), echoed);
+                    // No call has a correlation of one byte, so the answers are ignored.
+                    let frames = vec![vec![0], Vec::new(), report.encode()];
+                    let now = self.now().instant;
+                    self.brokers.send_to_all(&mut self.net, now, &frames);
                 }
                 Ok(Command::Close(id)) => {
                     self.with(id, Session::leave_all)?;

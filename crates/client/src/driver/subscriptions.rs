@@ -1,6 +1,7 @@
 //! One socket that subscribes, at all proxies, to new coordinators and to every topic that any session follows.
 
 use std::collections::HashMap;
+use std::sync::mpsc::Sender;
 use std::time::Duration;
 
 use papo_core::chat::ConversationTopic;
@@ -21,6 +22,8 @@ pub(super) struct Subscriptions {
     followers: HashMap<Vec<u8>, Vec<SessionId>>,
     /// Before this time it does not reconnect.
     kept_until: Instant,
+    /// The topic on which a gateway's reports are echoed, and who waits for that.
+    echo: Option<(Vec<u8>, Sender<()>)>,
 }
 
 impl Subscriptions {
@@ -29,7 +32,7 @@ impl Subscriptions {
         let socket = net.open(Kind::Subscribe, &options)?;
         let proxies = FanOut::new(socket);
         net.subscribe(socket, &Topic::Servers.to_bytes());
-        Ok(Self { socket, proxies, followers: HashMap::new(), kept_until: Instant::ZERO })
+        Ok(Self { socket, proxies, followers: HashMap::new(), kept_until: Instant::ZERO, echo: None })
     }
 
     pub(super) fn socket(&self) -> SocketId {
@@ -64,6 +67,22 @@ impl Subscriptions {
                 self.followers.remove(&topic);
                 net.unsubscribe(self.socket, &topic);
             }
+        }
+    }
+
+    pub(super) fn await_echo(&mut self, net: &mut impl Net, of: ConversationTopic, echoed: Sender<()>) {
+        let topic = Topic::Tips(of).to_bytes();
+        if self.echo.as_ref().is_none_or(|(known, _)| *known != topic) {
+            net.subscribe(self.socket, &topic);
+        }
+        self.echo = Some((topic, echoed));
+    }
+
+    pub(super) fn note_echo(&self, frames: &Frames) {
+        if let Some((topic, echoed)) = &self.echo
+            && frames.first() == Some(topic)
+        {
+            let _stopped = echoed.send(());
         }
     }
 

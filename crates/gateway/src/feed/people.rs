@@ -42,6 +42,8 @@ const CALL: Duration = Duration::from_secs(9);
 #[derive(Clone, Debug)]
 pub struct People {
     client: Handle,
+    /// The same client, for other threads. It is woken at once, even if the web server is stuck.
+    pub(crate) direct_client: Handle,
     web: WebThread,
     present: Backlogs,
     connected: Gauge,
@@ -84,8 +86,9 @@ impl People {
             }
             distribution.deliver(session, event);
         })?;
+        let direct_client = client.clone();
         let client = client.map_waker(|waker| handover::deferred(waker, runtime));
-        Ok(Self { client, web, present, connected, version })
+        Ok(Self { client, direct_client, web, present, connected, version })
     }
 
     /// Opens a session. With `progress` it also reports its positions.

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 #[cfg(doc)]
 use super::Status;
-use super::{ArchiveStatus, ClockStatus, FileHealth};
+use super::{ArchiveStatus, ClockStatus, FileHealth, Reachability};
 use crate::codec::Opened;
 use crate::limits::Limits;
 
@@ -33,6 +33,11 @@ pub struct StatusDetails {
     pub folder_gone: bool,
     /// The effects of a wrong clock.
     pub clock: ClockStatus,
+    /// What it hears of brokers and gateways. Release 0.4.0 does not tell.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub reach: Option<Reachability>,
+    /// How many panics its process has survived.
+    pub panics: u64,
     /// The files of which it has no good copy.
     pub files: FileHealth,
 }

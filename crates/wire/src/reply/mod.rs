@@ -10,6 +10,7 @@ mod failure;
 mod features;
 mod files;
 mod page;
+mod reach;
 mod status;
 
 pub use clock::ClockStatus;
@@ -19,6 +20,7 @@ pub use failure::{Failure, Reason};
 pub use features::Features;
 pub use files::FileHealth;
 pub use page::{ExportPage, HistoryPage, Message, SyncPage, fitting, size_bound};
+pub use reach::{HeardGateway, Reachability};
 pub use status::{ArchiveStatus, MemberStatus, PeerStatus, RestoredStatus, Role, Status};
 
 use papo_core::chat::ChannelInfo;

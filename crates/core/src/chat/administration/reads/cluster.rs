@@ -34,8 +34,11 @@ pub struct HealthReport {
     /// The places to which the chat is archived. A servidor that has lost the majority leaves them out, and their problems too.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub archives: Option<Vec<PlaceHealth>>,
-    /// What makes `papo status --check` fail.
+    /// What makes `papo status --check` fail, the first cause first.
     pub needs_operator: Vec<HealthProblem>,
+    /// What is worth knowing but fails nothing, such as `unprotected` or `clock_waits`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub notes: Vec<HealthProblem>,
 }
 
 /// One servidor. If it has not answered, only its name and its rank are known.
@@ -116,7 +119,7 @@ pub struct PlaceHealth {
     pub verified: String,
 }
 
-/// Something that needs an operator. Later releases may add kinds.
+/// Something that needs an operator, or a note. Later releases may add kinds.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[non_exhaustive]
 pub struct HealthProblem {
@@ -139,12 +142,30 @@ pub struct HealthProblem {
     /// What its archiver says.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
-    /// How long ago its archiver was last heard.
+    /// How long ago its archiver, or the gateway, was last heard.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub silent_ms: Option<u64>,
     /// How long ago it was last known to have everything.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub behind_ms: Option<u64>,
+    /// The gateway that it concerns, as its host and port.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub gateway: Option<String>,
+    /// How many files or bugs it concerns.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub count: Option<u64>,
+    /// The ids of the first lost files.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub files: Vec<String>,
+    /// How far new timestamps are ahead of the machines' clocks.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub ahead_ms: Option<u64>,
+    /// The size of the step of the clock that has caused a wait.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub step_ms: Option<u64>,
+    /// When that wait ends.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub until: Option<String>,
 }
 
 impl QueryHandler for ClusterHealth {
