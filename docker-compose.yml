@@ -166,6 +166,7 @@ services:
       <<: *environment
       # For `docker compose exec broker papo …`, which reaches everything from here.
       PAPO_FROM: servidor:5570
+      PAPO_SERVIDOR: servidor:5570
       PAPO_MESSAGE_RESERVE: ${PAPO_MESSAGE_RESERVE:-}
       PAPO_PAGE_URL: &page-url ${PAPO_PAGE_URL:-http${PAPO_DOMAIN:+s}://${PAPO_DOMAIN:-127.0.0.1:8080}}
     # `papo import` keeps its temporary files in /var/tmp. Otherwise they would take the broker's memory.
@@ -199,6 +200,8 @@ services:
     environment:
       <<: [*environment, *s3]
       RESTORE: *restore
+      # Set it to `false` if you run no gateway.
+      PAPO_EXPECT_GATEWAY: ${PAPO_EXPECT_GATEWAY:-true}
       # Who may enter: `open` (everybody) or `invite`. Empty is `open`.
       PAPO_REGISTRATION: &registration ${PAPO_REGISTRATION:-${PAPO_DOMAIN:+invite}}
       # Web Push: `on` or `off`. See `servidor --help` for these four; empty is the default.

@@ -15,6 +15,7 @@ mod direct;
 mod elections;
 mod expiry;
 mod files;
+mod gateways;
 mod health;
 mod lookup;
 mod mail;
@@ -49,6 +50,7 @@ use crate::metrics::Metrics;
 pub use archivers::Archivers;
 pub use elections::Elections;
 pub(crate) use files::{BucketAction, BucketJob, FileSettings, Purpose};
+pub use gateways::Gateways;
 pub use lookup::{Lookup, ReadDone, Views};
 pub use passwords::{Cost, Hashed, Hashing};
 pub use reads::{Job, JobDone};
@@ -102,12 +104,18 @@ pub struct About {
     pub refusals: papo_transport::Refusals,
     /// What archivers have last told.
     pub archivers: Archivers,
+    /// What it hears of brokers and gateways.
+    pub gateways: Gateways,
     /// The recent elections.
     pub elections: Elections,
     /// Whether brokers are told to send clients here.
     pub is_serving: bool,
     /// Whether its log has no room to grow.
     pub is_disk_full: bool,
+    /// Whether the path of its data folder no longer leads to its log.
+    pub is_folder_gone: bool,
+    /// Whether it started with an empty log, because its data was set aside.
+    pub was_set_aside: bool,
 }
 
 #[derive(Debug)]
@@ -263,6 +271,7 @@ impl<B> ClientRequests<B> {
         let registration = if request.register { self.registration } else { Registration::Closed };
         request.access = Access { sender, registration, is_gateway: dispatch.trust == Trust::Gateway };
         let service = request.service();
+        self.about.gateways.hear_request(now.instant, dispatch.trust, service, payload);
         let seen = request.seen.max(dispatch.seen);
         let fallback = RequestId::Broker { incarnation: dispatch.incarnation, counter: dispatch.counter };
         let deadline = now.instant + std::time::Duration::from_millis(dispatch.deadline_ms.into());
@@ -522,6 +531,10 @@ impl<B> ClientRequests<B> {
     /// Sets whether its disk is full, for `status`.
     pub(crate) fn know_disk_full(&mut self, is_full: bool) {
         self.about.is_disk_full = is_full;
+    }
+
+    pub(crate) fn know_folder_gone(&mut self, is_gone: bool) {
+        self.about.is_folder_gone = is_gone;
     }
 
     /// Sets the progress of catching up, for `status`.

@@ -10,7 +10,7 @@ mod outputs;
 
 use std::collections::BTreeSet;
 use std::net::SocketAddr;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::{Arc, mpsc};
 use std::time::{Duration, Instant};
 
@@ -39,7 +39,7 @@ use crate::proxies::Proxies;
 use crate::pushes::Pushes;
 use crate::recover::{Recovered, recover};
 use crate::registration::Registration;
-use crate::requests::{About, ClientRequests, JobDone, Outgoing, salts};
+use crate::requests::{About, ClientRequests, Gateways, JobDone, Outgoing, salts};
 use crate::rewrites::Rewrites;
 use crate::settings::Servidor;
 use crate::snapshots::Snapshots;
@@ -82,6 +82,7 @@ pub(crate) struct Server<N> {
     probes: Probes,
     unreadable: LogLimiter,
     disk: Measured,
+    data: PathBuf,
     /// Sockets on which brokers have sent requests. A shutdown flushes the answers on them.
     asked_through: BTreeSet<SocketId>,
     store_events: mpsc::Receiver<StoreEvent>,
@@ -131,7 +132,7 @@ impl<N: Net> Server<N> {
         let waker = net.waker();
         let bucket = Bucket::start(&settings.bucket, waker.clone())?;
         let (events, store_events) = mpsc::channel();
-        let Recovered { replica, advice, store, peers, snapshot } =
+        let Recovered { replica, advice, store, peers, snapshot, was_set_aside } =
             recover(name, data, &settings.genesis, || clocks.now(), events, waker.clone(), &boot.health)?;
 
         let StoreThreads { views, snapshots, reader, writer, .. } = store;
@@ -158,7 +159,9 @@ impl<N: Net> Server<N> {
         let metrics = Metrics::new(&boot.metrics);
         let disk = watch_disk(data, &boot.health, boot.shutdown.clone())?;
         let (started, refusals) = (clocks.now().instant, boot.context.refusals().clone());
-        let about = About { own, disk: disk.clone(), started, refusals, ..About::default() };
+        let gateways = Gateways::new(settings.expect_gateway);
+        let about =
+            About { own, gateways, disk: disk.clone(), started, refusals, was_set_aside, ..About::default() };
         let mut requests = ClientRequests::new(about, settings.registration, salts(), metrics.clone())
             .with_memory_limit(papo_service::memory_limit())
             .with_push(settings.push.guard())
@@ -195,6 +198,7 @@ impl<N: Net> Server<N> {
             probes: Probes::new(boot.health.clone()),
             unreadable: LogLimiter::new(intake::log_unreadable),
             disk,
+            data: data.to_owned(),
             asked_through: BTreeSet::new(),
             store_events,
             done,
@@ -318,14 +322,24 @@ impl<N: Net> Server<N> {
                 StoreEvent::Stalled { error } => {
                     tracing::error!(error, "the disk is full: nothing is acknowledged until there is room");
                     self.disk_full(true);
-                    self.replica.handle(self.clocks.now(), Input::DiskFull(true));
                 }
                 StoreEvent::Recovered => {
                     tracing::info!("the disk accepts writes again");
                     self.disk_full(false);
-                    self.replica.handle(self.clocks.now(), Input::DiskFull(false));
                 }
-                StoreEvent::Failed { error, kind } => return Err(disk_failed(&error, kind)),
+                StoreEvent::FolderGone { error } => {
+                    tracing::error!(
+                        error,
+                        "the data folder is gone: nothing is acknowledged until it is back. Unless another servidor coordinates, \
+                         run `papo export` before you stop this one (docs/runbooks/folder-gone.md)"
+                    );
+                    self.folder_gone(true);
+                }
+                StoreEvent::FolderBack => {
+                    tracing::info!("the data folder is back");
+                    self.folder_gone(false);
+                }
+                StoreEvent::Failed { error, kind } => return Err(disk_failed(&error, kind, &self.data)),
             }
         }
         // The core applies only what is durable, so this makes it wait for the views.
@@ -405,6 +419,16 @@ impl<N: Net> Server<N> {
         self.probes.disk_full(full);
         self.requests.know_disk_full(full);
         self.metrics.disk_full.set(i64::from(full));
+        self.replica.handle(self.clocks.now(), Input::DiskFull(self.probes.is_disk_stalled()));
+    }
+
+    fn folder_gone(&mut self, is_gone: bool) {
+        self.probes.folder_gone(is_gone);
+        self.disk.pause(is_gone);
+        self.requests.know_folder_gone(is_gone);
+        self.metrics.folder_gone.set(i64::from(is_gone));
+        // The core treats it like a full disk, which can be read but takes no writes.
+        self.replica.handle(self.clocks.now(), Input::DiskFull(self.probes.is_disk_stalled()));
     }
 
     fn available(&mut self, availability: Availability) {
@@ -425,19 +449,19 @@ impl<N: Net> Server<N> {
 fn contradiction(coordinator: &str, index: u64) -> Failure {
     Failure::disk(format!(
         "the history up to entry {index} differs from that of {coordinator}: were disks restored from copies of different ages? \
-         Restore copies of one moment everywhere. Or keep a copy of this disk, which may have messages that the others lack, and move its \
-         data aside: the servidor then joins with an empty disk and copies the log from the others"
+         Restore copies of one moment everywhere. Or save this disk with `papo export --from-disk`, because it may have messages that \
+         the others lack, and treat it as a damaged one (docs/runbooks/damaged-disk.md)"
     ))
 }
 
-fn disk_failed(error: &str, kind: DiskErrorKind) -> Failure {
+fn disk_failed(error: &str, kind: DiskErrorKind, data: &Path) -> Failure {
     if kind == DiskErrorKind::NewerCluster {
         return Failure::disk(format!(
             "{error}. Keep the disk, and run the release that the other servidores run"
         ));
     }
     Failure::disk(format!(
-        "{error} ({kind:?}). Acknowledged messages are not lost: the other servidores have them. Repair the disk, or move its \
-         data aside: the servidor then joins with an empty disk and copies the log from the others"
+        "{error} ({kind:?}). Repair the disk if you can. {}",
+        papo_store::damage_advice(data)
     ))
 }

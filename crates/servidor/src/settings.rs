@@ -65,6 +65,9 @@ pub(crate) struct Servidor {
     /// Addresses of the proxies; if a name resolves to several, all are used
     #[arg(long, value_name = "HOST:PORT,...", value_delimiter = ',', default_value = "proxy:5555")]
     pub(crate) proxy: Vec<HostPort>,
+    /// A gateway is deployed, so `papo status --check` fails while none reports, even if none ever has
+    #[arg(long)]
+    pub(crate) expect_gateway: bool,
     /// Address of the referencia
     #[arg(long, value_name = "HOST:PORT", default_value = "referencia:5560")]
     pub(crate) referencia: HostPort,

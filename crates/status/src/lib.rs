@@ -5,18 +5,22 @@
 
 mod elections;
 mod members;
+mod notes;
 mod places;
 mod problems;
+mod reach;
 mod releases;
 mod report;
 mod sentences;
 
-use papo_wire::reply::{Status, StatusDetails};
+use papo_wire::reply::{Role, Status, StatusDetails};
 
 pub use elections::merge_elections;
 pub use members::{expected_names, known_peers};
+pub use notes::{Note, notes};
 pub use places::{Flaw, Place, is_live, places, worst};
-pub use problems::{Problem, judge};
+pub use problems::{Problem, judge, lacks_key};
+pub use reach::{GATEWAY_SILENCE_MS, running_gateways};
 pub use releases::{OLDEST_PEER_VERSION, too_old};
 pub use report::report;
 pub use sentences::{place_name, sentence};
@@ -36,4 +40,10 @@ impl<'a> Servidor<'a> {
     pub const fn new(status: &'a Status, details: Option<&'a StatusDetails>) -> Self {
         Self { status, details }
     }
+}
+
+/// The coordinator of the highest epoch, if one has answered.
+fn coordinator<'a>(servidores: &[Servidor<'a>]) -> Option<Servidor<'a>> {
+    let coordinators = servidores.iter().filter(|servidor| servidor.status.role == Role::Coordinator);
+    coordinators.max_by_key(|servidor| servidor.status.epoch).copied()
 }

@@ -4,12 +4,14 @@ use papo_wire::reply::{Role, Status};
 use serde::Serialize;
 use strum::IntoStaticStr;
 
-use crate::{Flaw, Servidor, places};
+use crate::{Flaw, Servidor, coordinator, places, reach};
 
 /// The same limit as that of the alert `PapoDiskFillsUp`.
 const LEAST_FREE_PERCENT: u128 = 15;
 /// Builds that support this cluster version send details to everybody with a key.
 const DETAILS_VERSION: u32 = 4;
+/// Timestamps may be this far ahead of the machines' clocks.
+const MOST_AHEAD_MS: u64 = 60_000;
 
 /// Something that needs an operator. The list is exhaustive, so that a program which lacks the words for one does not compile.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, IntoStaticStr)]
@@ -37,24 +39,106 @@ pub enum Problem {
     NotReady { servidor: String },
     /// The chat is a restored copy that was not promoted.
     Rehearsal,
-    /// The servidores tell nothing about archives, because the asker has no key.
+    /// Nothing can be judged, because the asker has no operator's key.
     NoKey,
+    /// Nothing can be judged, because the asker's key is refused.
+    WrongKey,
+    /// The path of a servidor's data no longer leads to its log.
+    FolderGone { servidor: String },
+    /// The data of a servidor was set aside, and there is no coordinator to copy from.
+    SetAside { servidor: String },
+    /// No servidor hears a broker.
+    NoBroker,
+    /// No gateway hears what the coordinator publishes.
+    NoProxy,
+    /// A gateway should run, but none reports.
+    NoGateway,
+    /// The web server of a gateway does not get on.
+    GatewayStuck { gateway: String },
+    /// A gateway hears no publications, although another one does.
+    GatewayCutOff { gateway: String },
+    /// Nobody has a good copy of some files. `files` has the ids of the first ones.
+    FilesLost { count: u64, files: Vec<String> },
+    /// A servidor has failed to repair its copies of some files.
+    FilesUnmended { servidor: String, count: u64 },
+    /// A servidor no longer repairs some files, because its copies keep vanishing.
+    FilesGivenUp { servidor: String, count: u64 },
+    /// The disk of a servidor refuses to remove deleted files.
+    FilesUnerased { servidor: String },
+    /// New messages get timestamps in the future.
+    ClockAhead { ahead_ms: u64 },
     /// The mail server takes no mails. `reason` is what the last attempt has shown.
     Mail { reason: String },
     /// A place of the archive has a flaw. `reason` is what its archiver says.
     Archive { place: String, flaw: Flaw, reason: String, silent_ms: u64, behind_ms: u64 },
 }
 
-/// Lists what needs an operator. `missing` names the servidores that should have answered too.
+/// The order in which problems are listed.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Urgency {
+    /// A restart, which other problems suggest, would lose data.
+    DataAtRisk,
+    Cause,
+    Outage,
+    Other,
+}
+
+impl Problem {
+    const fn urgency(&self) -> Urgency {
+        match self {
+            Self::FolderGone { .. } | Self::SetAside { .. } => Urgency::DataAtRisk,
+            Self::NoKey
+            | Self::WrongKey
+            | Self::KeysRefused { .. }
+            | Self::Diverged { .. }
+            | Self::DiskFull { .. } => Urgency::Cause,
+            Self::NoAnswer
+            | Self::NoCoordinator
+            | Self::NoBroker
+            | Self::NoProxy
+            | Self::NoGateway
+            | Self::GatewayStuck { .. }
+            | Self::GatewayCutOff { .. } => Urgency::Outage,
+            Self::Missing { .. }
+            | Self::CutOff { .. }
+            | Self::NotReady { .. }
+            | Self::DiskFillsUp { .. }
+            | Self::FilesLost { .. }
+            | Self::FilesUnmended { .. }
+            | Self::FilesGivenUp { .. }
+            | Self::FilesUnerased { .. }
+            | Self::ClockAhead { .. }
+            | Self::Rehearsal
+            | Self::Mail { .. }
+            | Self::Archive { .. } => Urgency::Other,
+        }
+    }
+}
+
+/// Whether the servidores have answered as they answer strangers.
+pub fn lacks_key(servidores: &[Servidor<'_>]) -> bool {
+    servidores
+        .iter()
+        .any(|servidor| servidor.details.is_none() && servidor.status.supported_version >= DETAILS_VERSION)
+}
+
+/// Lists what needs an operator, the first cause first. `missing` names the servidores that should have answered too.
 pub fn judge(servidores: &[Servidor<'_>], missing: &[&str]) -> Vec<Problem> {
     let Some(furthest) = servidores.iter().max_by_key(|it| it.status.applied) else {
         return vec![Problem::NoAnswer];
     };
-    let mut problems = Vec::new();
-    let has_coordinator = servidores.iter().any(|it| it.status.role == Role::Coordinator);
-    if !has_coordinator {
+    if lacks_key(servidores) {
+        return vec![Problem::NoKey];
+    }
+    let coordinator = coordinator(servidores);
+    let has_coordinator = coordinator.is_some();
+    let mut problems: Vec<_> =
+        servidores.iter().filter_map(|servidor| folder_problem(servidor, has_coordinator)).collect();
+    let have_folders_cost_the_majority = 2 * problems.len() >= servidores.len() + missing.len();
+    if !has_coordinator && !have_folders_cost_the_majority {
         problems.push(Problem::NoCoordinator);
     }
+    problems.extend(reach::problems(servidores));
     problems.extend(missing.iter().map(|name| Problem::Missing { servidor: (*name).to_owned() }));
     for (position, Servidor { status, .. }) in servidores.iter().enumerate() {
         if let Some(other) = servidores[..position].iter().find(|it| have_diverged(status, it.status)) {
@@ -62,17 +146,25 @@ pub fn judge(servidores: &[Servidor<'_>], missing: &[&str]) -> Vec<Problem> {
                 .push(Problem::Diverged { servidor: status.name.clone(), other: other.status.name.clone() });
         }
     }
-    for servidor in servidores {
+    // Without its folder, a servidor is not ready and misses its files.
+    let with_folder =
+        || servidores.iter().filter(|servidor| servidor.details.is_none_or(|details| !details.folder_gone));
+    for servidor in with_folder() {
         problems.extend(disk_problem(servidor));
         problems.extend(cluster_problem(servidor, servidores, has_coordinator));
+    }
+    problems.extend(lost_files(with_folder()));
+    problems.extend(with_folder().flat_map(copy_problems));
+    let ahead_ms =
+        coordinator.and_then(|servidor| servidor.details).map_or(0, |details| details.clock.ahead_ms);
+    if ahead_ms > MOST_AHEAD_MS {
+        problems.push(Problem::ClockAhead { ahead_ms });
     }
     if furthest.status.rehearsal {
         problems.push(Problem::Rehearsal);
     }
-    if servidores.iter().any(|it| it.details.is_none() && it.status.supported_version >= DETAILS_VERSION) {
-        problems.push(Problem::NoKey);
-    }
-    problems.extend(places(servidores).into_iter().filter_map(|place| {
+    // Without a coordinator, every archiver waits or goes unheard.
+    problems.extend(places(servidores).into_iter().filter(|_| has_coordinator).filter_map(|place| {
         Some(Problem::Archive {
             flaw: place.flaw?,
             place: place.name,
@@ -83,6 +175,38 @@ pub fn judge(servidores: &[Servidor<'_>], missing: &[&str]) -> Vec<Problem> {
     }));
     let mail = servidores.iter().find_map(|it| it.details?.mail_problem.clone());
     problems.extend(mail.map(|reason| Problem::Mail { reason }));
+    problems.sort_by_key(Problem::urgency);
+    problems
+}
+
+fn folder_problem(&Servidor { status, details }: &Servidor<'_>, has_coordinator: bool) -> Option<Problem> {
+    let servidor = status.name.clone();
+    if details?.folder_gone {
+        return Some(Problem::FolderGone { servidor });
+    }
+    (details?.set_aside && !has_coordinator).then_some(Problem::SetAside { servidor })
+}
+
+/// Each servidor finds the same lost files, at its own pace.
+fn lost_files<'a>(servidores: impl Iterator<Item = &'a Servidor<'a>>) -> Option<Problem> {
+    let health =
+        &servidores.filter_map(|servidor| servidor.details).max_by_key(|details| details.files.lost)?.files;
+    let files = health.lost_files.iter().map(ToString::to_string).collect();
+    (health.lost > 0).then_some(Problem::FilesLost { count: health.lost, files })
+}
+
+fn copy_problems(&Servidor { status, details }: &Servidor<'_>) -> Vec<Problem> {
+    let mut problems = Vec::new();
+    let Some(files) = details.map(|details| &details.files) else { return problems };
+    if files.unmended > 0 {
+        problems.push(Problem::FilesUnmended { servidor: status.name.clone(), count: files.unmended });
+    }
+    if files.given_up > 0 {
+        problems.push(Problem::FilesGivenUp { servidor: status.name.clone(), count: files.given_up });
+    }
+    if files.unerased > 0 {
+        problems.push(Problem::FilesUnerased { servidor: status.name.clone() });
+    }
     problems
 }
 

@@ -1,24 +1,27 @@
 //! The answer to the service `cluster`.
 
 use papo_core::chat::query::{HealthProblem, HealthReport, PlaceHealth, ServidorHealth};
+use papo_core::clock::WallTime;
 use papo_core::log::Index;
-use papo_wire::reply::{Role, Status};
+use papo_wire::reply::Status;
 
-use crate::{Place, Problem, Servidor, expected_names, judge, merge_elections, places, sentence};
+use crate::{
+    Note, Place, Problem, Servidor, coordinator, expected_names, judge, merge_elections, notes, places,
+    sentence,
+};
 
 /// Describes the cluster from the answers of its servidores. Those that are known but not among them count as missing.
-pub fn report(servidores: &[Servidor<'_>]) -> HealthReport {
+pub fn report(servidores: &[Servidor<'_>], now: WallTime) -> HealthReport {
     let statuses: Vec<&Status> = servidores.iter().map(|it| it.status).collect();
     let status_of = |name: &str| statuses.iter().find(|status| status.name == name);
     let names = expected_names(&statuses, &[]);
     let missing: Vec<&str> =
         names.iter().map(String::as_str).filter(|name| status_of(name).is_none()).collect();
-    let coordinators = statuses.iter().filter(|status| status.role == Role::Coordinator);
     let details = servidores.iter().filter_map(|it| it.details);
 
     let mut report = HealthReport::default();
-    if let Some(coordinator) = coordinators.max_by_key(|status| status.epoch) {
-        report.coordinator.clone_from(&coordinator.name);
+    if let Some(coordinator) = coordinator(servidores) {
+        report.coordinator.clone_from(&coordinator.status.name);
     }
     report.commit = statuses.iter().map(|status| status.commit).max().unwrap_or(0);
     report.cluster_version = statuses.iter().map(|status| status.cluster_version).max().unwrap_or(0);
@@ -32,6 +35,7 @@ pub fn report(servidores: &[Servidor<'_>]) -> HealthReport {
     report.elections = merge_elections(details.flat_map(|details| &details.elections));
     report.archives = Some(places(servidores).into_iter().map(place).collect());
     report.needs_operator = judge(servidores, &missing).into_iter().map(problem).collect();
+    report.notes = notes(servidores, now).into_iter().map(note).collect();
     report
 }
 
@@ -78,8 +82,30 @@ fn problem(problem: Problem) -> HealthProblem {
     <&str>::from(&problem).clone_into(&mut shown.kind);
     shown.text = sentence(&problem);
     match problem {
-        Problem::NoAnswer | Problem::NoCoordinator | Problem::Rehearsal | Problem::NoKey => {}
+        Problem::NoAnswer
+        | Problem::NoCoordinator
+        | Problem::Rehearsal
+        | Problem::NoKey
+        | Problem::WrongKey
+        | Problem::NoBroker
+        | Problem::NoProxy
+        | Problem::NoGateway => {}
+        Problem::GatewayStuck { gateway } | Problem::GatewayCutOff { gateway } => {
+            shown.gateway = Some(gateway)
+        }
+        Problem::FilesLost { count, files } => {
+            shown.count = Some(count);
+            shown.files = files;
+        }
+        Problem::FilesUnmended { servidor, count } | Problem::FilesGivenUp { servidor, count } => {
+            shown.servidor = Some(servidor);
+            shown.count = Some(count);
+        }
+        Problem::ClockAhead { ahead_ms } => shown.ahead_ms = Some(ahead_ms),
         Problem::Missing { servidor }
+        | Problem::FolderGone { servidor }
+        | Problem::SetAside { servidor }
+        | Problem::FilesUnerased { servidor }
         | Problem::DiskFull { servidor }
         | Problem::DiskFillsUp { servidor }
         | Problem::KeysRefused { servidor }
@@ -96,6 +122,28 @@ fn problem(problem: Problem) -> HealthProblem {
             shown.silent_ms = Some(silent_ms);
             shown.behind_ms = Some(behind_ms);
         }
+    }
+    shown
+}
+
+fn note(note: Note) -> HealthProblem {
+    let mut shown = HealthProblem::default();
+    <&str>::from(&note).clone_into(&mut shown.kind);
+    shown.text = note.sentence();
+    match note {
+        Note::ErasingWaits { step_ms, until } | Note::ClockWaits { step_ms, until } => {
+            shown.step_ms = Some(step_ms);
+            shown.until = Some(until);
+        }
+        Note::GatewaySilent { gateway, silent_ms } => {
+            shown.gateway = Some(gateway);
+            shown.silent_ms = Some(silent_ms);
+        }
+        Note::Bugs { servidor, count } => {
+            shown.servidor = Some(servidor);
+            shown.count = Some(count);
+        }
+        Note::Unprotected => {}
     }
     shown
 }

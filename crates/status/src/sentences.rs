@@ -7,25 +7,85 @@ use papo_service::span;
 
 use crate::{Flaw, Problem};
 
+const RESTART: &str =
+    "On one machine, restart `papo local`, or use `systemctl restart papo` or `docker compose restart`.";
+const FILES_RUNBOOK: &str = "docs/runbooks/files-damaged.md";
+
 /// The name of a place for people.
 pub fn place_name(name: &str) -> String {
     one_line(name)
 }
 
-fn one_line(text: &str) -> String {
+pub(crate) fn one_line(text: &str) -> String {
     text.replace(char::is_control, " ")
+}
+
+pub(crate) fn log_of(process: &str) -> String {
+    format!(
+        "its log (logs/{process}.log in the folder of `papo local`, or `docker compose logs`, or `kubectl logs`)"
+    )
+}
+
+fn file_count(count: u64) -> String {
+    if count == 1 { "1 file".to_owned() } else { format!("{count} files") }
+}
+
+fn revive(process: &str) -> String {
+    format!("read {}, and get it running again. {RESTART}", log_of(process))
 }
 
 /// Says in English what is wrong, and what to do.
 pub fn sentence(problem: &Problem) -> String {
     match problem {
-        Problem::NoAnswer => "No servidor answers: start the chat, or check the addresses and keys.".to_owned(),
+        Problem::NoAnswer => "No servidor answers: start the chat (`papo local`, `systemctl start papo` or `docker compose up -d`). \
+            If it runs, read its logs, and check the --ports or addresses of this command.".to_owned(),
         Problem::NoCoordinator => {
-            "There is no coordinator: start a majority of the servidores, and let them reach each other.".to_owned()
+            "There is no coordinator: a majority of the servidores must run, and reach each other.".to_owned()
         }
         Problem::Missing { servidor } => {
-            format!("{servidor} does not answer: start it, or see `papo members --help` if it is lost.")
+            format!("{servidor} does not answer: read {}, and follow docs/runbooks/PapoNoServidorToSpare.md.", log_of(servidor))
         }
+        Problem::FolderGone { servidor } => format!(
+            "The folder of {servidor} is gone, so it refuses writes: put it back, or save the chat with \
+             `papo export > backup.jsonl` before you stop anything (docs/runbooks/folder-gone.md)."
+        ),
+        Problem::SetAside { servidor } => format!(
+            "The data of {servidor} was set aside, and there is no coordinator to copy from: keep that data, and see \
+             `papo disk put-back` in docs/runbooks/damaged-disk.md."
+        ),
+        Problem::NoBroker => format!("No broker answers, so nobody can chat: {}", revive("broker")),
+        Problem::NoProxy => format!("No proxy delivers to the gateways, so messages arrive late: {}", revive("proxy")),
+        Problem::NoGateway => format!("No gateway reports, so nobody can use the page: {}", revive("gateway")),
+        Problem::GatewayStuck { gateway } => {
+            format!("The web server of the gateway {} is stuck: {}", one_line(gateway), revive("gateway"))
+        }
+        Problem::GatewayCutOff { gateway } => format!(
+            "The gateway {} hears no proxy, so its messages arrive late: check its --proxy, and the network between them.",
+            one_line(gateway)
+        ),
+        Problem::FilesLost { count, files } => format!(
+            "The chat has lost {} ({}): `papo files lost` tells more, and deleting them ends this alarm ({FILES_RUNBOOK}).",
+            file_count(*count),
+            files.join(", ")
+        ),
+        Problem::FilesUnmended { servidor, count } => format!(
+            "{servidor} cannot repair {}: see that all servidores run and have room, then run `papo files check` ({FILES_RUNBOOK}).",
+            file_count(*count)
+        ),
+        Problem::FilesGivenUp { servidor, count } => format!(
+            "{servidor} keeps losing {}: exclude its folder from the virus scanner, then run `papo files check` ({FILES_RUNBOOK}).",
+            file_count(*count)
+        ),
+        Problem::FilesUnerased { servidor } => {
+            format!("{servidor} cannot erase deleted files: check the permissions of the paths in {}.", log_of(servidor))
+        }
+        Problem::ClockAhead { ahead_ms } => format!(
+            "New messages are dated {} in the future: if the machine's clock is right, wait about {}, or import a backup into an \
+             empty chat, or use `papo restore --until` (docs/operating/clock.md).",
+            span(Duration::from_millis(*ahead_ms)),
+            // The chat's time runs at a tenth of the speed until the clocks have caught up.
+            span(Duration::from_millis(*ahead_ms) * 10 / 9)
+        ),
         Problem::Diverged { servidor, other } => format!(
             "{servidor} and {other} have different histories: stop the one that differs from the majority, and keep its disk."
         ),
@@ -40,14 +100,15 @@ pub fn sentence(problem: &Problem) -> String {
             format!("{servidor} does not hear {other}, which runs: check the network between them.")
         }
         Problem::NotReady { servidor } => {
-            format!("{servidor} runs, but is not ready: wait while it catches up, and otherwise read its log.")
+            format!("{servidor} runs, but is not ready: wait while it catches up, and otherwise read {}.", log_of(servidor))
         }
         Problem::Rehearsal => {
             "A rehearsal sends no pushes: if this chat replaces the original, run `papo promote`.".to_owned()
         }
-        Problem::NoKey => {
-            "Without an operator's key, this status is incomplete: give --keys, or the --data of `papo local`.".to_owned()
-        }
+        Problem::NoKey => "Without an operator's key, this command cannot check the chat: give --keys, or the --data of \
+            `papo local`. If systemd runs it, use sudo.".to_owned(),
+        Problem::WrongKey => "This command's keys are refused, so it cannot check the chat: give the --keys of this chat, or \
+            the --data of its `papo local`.".to_owned(),
         Problem::Mail { reason } => {
             format!("Mails cannot be sent ({}): check the mail server and its settings, then send a test mail.", one_line(reason))
         }

@@ -31,6 +31,9 @@ env:
   - { name: PAPO_DRILL_CUT, value: /tmp/drill-cut }
   {{- end }}
   {{- /* Variables, because older images ignore those that they do not know. */}}
+  {{- if int .Values.gateway.replicas }}
+  - { name: PAPO_EXPECT_GATEWAY, value: "true" }
+  {{- end }}
   {{- if not .Values.push.enabled }}
   - { name: PAPO_PUSH, value: "off" }
   {{- end }}

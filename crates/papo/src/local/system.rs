@@ -192,7 +192,10 @@ impl System<'_> {
         ];
         let options = [&options[..], self.passed_on].concat();
         let listens = vec![("servidores", address), ("replication", replication)];
-        self.program("servidor", &name, &options, listens, StopOrder::First)
+        let mut program = self.program("servidor", &name, &options, listens, StopOrder::First);
+        // Separate programs may be of a release that lacks the flag.
+        program.arguments.extend(self.programs.is_none().then(|| "--expect-gateway".into()));
+        program
     }
 
     fn program(

@@ -142,9 +142,13 @@ pub(super) fn details(now: Now, chat: &ChatState, live: &Live, about: &About) ->
     let mut details = StatusDetails::default();
     details.serving = about.is_serving;
     details.disk_full = about.is_disk_full;
+    details.folder_gone = about.is_folder_gone;
+    details.set_aside = about.was_set_aside && chat.last_applied() == 0;
     details.places = chat.archive_places().map(str::to_owned).collect();
     details.inherited_places = details.places.iter().filter(|it| !chat.is_known_place(it)).cloned().collect();
     details.archivers = about.archivers.reports(now.instant, chat);
+    details.reach = Some(about.gateways.reachability(now.instant));
+    details.panics = papo_service::contained_panics();
     details.elections = about.elections.recent().to_vec();
     details.mail_problem = live.mail_problem().map(str::to_owned);
     details

@@ -78,10 +78,11 @@ impl<B> ClientRequests<B> {
             return None;
         };
         let mut report = report.clone();
-        // The asker's right may have been withdrawn elsewhere. All but the archive and the elections is what `status` tells everybody.
+        // The asker's right may have been withdrawn elsewhere. So it learns no places of the archive, and no ids of files.
         if !self.knows_rights(now, replica) {
             report.archives = None;
-            report.needs_operator.retain(|problem| problem.place.is_none());
+            report.needs_operator.retain(|problem| problem.place.is_none() && problem.files.is_empty());
+            report.notes.clear();
         }
         self.answer(now, replica, token, Ok(QueryReply::ClusterHealth(Box::new(report)).into()))
     }
@@ -147,7 +148,7 @@ impl<B> ClientRequests<B> {
                 .values()
                 .map(|(status, details)| Servidor::new(status, details.as_ref()))
                 .collect();
-            papo_status::report(&servidores)
+            papo_status::report(&servidores, now.wall)
         });
         let Some(report) = report else {
             let refuse = |token| self.answer(now, replica, token, Err(BUG));

@@ -120,7 +120,7 @@ impl<N: Net> Server<N> {
                 let answer = self.requests.dispatched(now, &mut self.replica, socket, dispatch, &payload);
                 self.send_answer(answer);
             }
-            Ok(ToServidor::Welcome { .. }) => {}
+            Ok(ToServidor::Welcome { .. }) => self.requests.hear_broker(self.clocks.now(), &self.replica),
             Err(error) => self.cannot_read(&format!("from a broker: {error}")),
         }
     }

@@ -33,6 +33,9 @@ impl<N: Net> Server<N> {
         for (topic, signal) in self.requests.take_signals() {
             self.proxies.signal(&mut self.net, topic, signal);
         }
+        for topic in self.requests.take_echoes() {
+            self.handle_output(Output::PublishLastIndex { topic, index: 0 });
+        }
         for (topic, index) in self.requests.take_notices() {
             self.handle_output(Output::PublishLastIndex { topic, index });
         }

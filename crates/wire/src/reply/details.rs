@@ -31,6 +31,10 @@ pub struct StatusDetails {
     pub mail_problem: Option<String>,
     /// Whether the path of its data folder no longer leads to its log.
     pub folder_gone: bool,
+    /// Whether its log is empty because its data was set aside. It then waits for the chat, and founds no new one.
+    pub set_aside: bool,
+    /// Whether its log is empty because its data was set aside.
+    pub set_aside: bool,
     /// The effects of a wrong clock.
     pub clock: ClockStatus,
     /// What it hears of brokers and gateways. Release 0.4.0 does not tell.
