@@ -202,7 +202,7 @@ pub(crate) fn of_papo_local(local: &LocalChat) -> Vec<HostPort> {
 }
 
 /// Returns the addresses on which a process listens. Connecting shows that at once, while a request would have to time out.
-fn listening(addresses: impl Iterator<Item = SocketAddr>) -> Vec<HostPort> {
+pub(crate) fn listening(addresses: impl Iterator<Item = SocketAddr>) -> Vec<HostPort> {
     let listens = |at: &SocketAddr| TcpStream::connect_timeout(at, Duration::from_millis(200)).is_ok();
     addresses.filter(listens).map(HostPort::from).collect()
 }
