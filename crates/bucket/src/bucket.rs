@@ -108,6 +108,22 @@ impl Bucket {
         self.run(&self.transfers, get, done);
     }
 
+    /// Finds out whether that object exists. It fetches one byte, because the answer to HEAD does not tell a missing object from
+    /// a missing bucket.
+    pub fn look(
+        &self,
+        folder: String,
+        key: [u8; 32],
+        done: impl FnOnce(Result<(), BucketError>) + Send + 'static,
+    ) {
+        let (store, path) = (self.store.clone(), self.object(folder, &key));
+        let look = async move {
+            store.get_range(&path, 0..1).await?;
+            Ok(())
+        };
+        self.run(&self.transfers, look, done);
+    }
+
     /// Removes every object in `folder`. If time runs out, a second call goes on with what is left.
     pub fn remove(&self, folder: String, done: impl FnOnce(Result<(), BucketError>) + Send + 'static) {
         let (store, path) = (self.store.clone(), self.path(&(folder + "/")));

@@ -27,6 +27,7 @@
 //! | [`log`] | what an entry holds: names, erasable texts, operations |
 //! | [`chat`] | what committed entries mean: names, channels, messages, retries, sessions |
 //! | [`replica`] | how the chat is replicated: its state machine, what is published, snapshots |
+//! | [`mending`] | which copies of files are checked and replaced, and which files are lost |
 //!
 //! [`replica::Replica`] brings them together. [`papo_replica::replica`] explains how to drive it.
 //!
@@ -42,6 +43,7 @@
 pub mod chat;
 mod hash;
 pub mod log;
+pub mod mending;
 pub mod replica;
 
 pub use papo_replica::{clock, voters};

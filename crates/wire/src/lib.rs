@@ -24,6 +24,7 @@ pub mod archive;
 pub mod check;
 mod codec;
 pub mod envelope;
+pub mod files;
 pub mod gateway;
 pub mod json;
 pub mod legacy;

@@ -102,8 +102,8 @@ pub use cluster::fork::{Fork, ForkStep};
 pub use consequences::{AuditAction, LaterAction};
 pub use disguise::{Disguise, IdOf, PAGE_LOGIN};
 pub use files::{
-    AVATAR_BYTES, Attachment, BadFileId, CHUNK_BYTES, ChunkAddress, FileId, FileInfo, FileLimits, FileUpkeep,
-    FileUsage, MAX_FILES, MAX_UNSENT, Media, with_links,
+    AVATAR_BYTES, Attachment, BadFileId, CHUNK_BYTES, ChunkAddress, ChunkId, FileId, FileInfo, FileLimits,
+    FileUpkeep, FileUsage, LostFile, MAX_FILES, MAX_UNSENT, Media, with_links,
 };
 pub use handles::HandleCall;
 pub use logins::invitations::{INVITATION_LIFETIME, InvitationGrant};

@@ -73,6 +73,10 @@ impl LogEntry for Entry {
         self.payload.approximate_size()
     }
 
+    fn version_to_receive(&self) -> u32 {
+        if self.lacks_bytes() { crate::mending::SINCE_VERSION } else { 0 }
+    }
+
     fn erase(&mut self, what: ErasableData) {
         Self::erase(self, what);
     }
@@ -122,7 +126,7 @@ impl Entry {
         Some(&self.chunk()?.data.as_ref()?.0)
     }
 
-    /// Whether it holds a chunk whose bytes were left on the disk. No other servidor may get it like that.
+    /// Whether it holds a chunk whose bytes were left on the disk, or were missing there.
     pub fn lacks_bytes(&self) -> bool {
         self.chunk().is_some_and(|chunk| chunk.digest().is_some() && chunk.data.is_none())
     }

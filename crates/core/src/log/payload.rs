@@ -159,6 +159,7 @@ impl Payload {
     pub fn required_version(&self) -> u32 {
         let own = match self {
             Self::Message { .. } => MessageExtras::SINCE_VERSION,
+            Self::Files(FileUpkeep::Delete(_)) => 5,
             Self::Expire(expiry) if expiry.account.is_some() => 3,
             Self::Fork(_) | Self::ReplaceVoters(_) => 3,
             Self::Restore(_) | Self::Purge { .. } | Self::Files(_) | Self::Expire(_) => 2,

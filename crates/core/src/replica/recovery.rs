@@ -51,7 +51,7 @@ impl Recovery {
     }
 
     /// Completes the entries that stay in memory, if they were replayed without the bytes of their chunks. `read` returns
-    /// the whole entry at an index.
+    /// the entry at an index, with its bytes if the disk has them.
     ///
     /// # Errors
     /// The first one of `read`.

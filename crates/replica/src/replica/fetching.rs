@@ -12,7 +12,7 @@ use super::follower::Follower;
 use super::{LogRead, Message, Output, Replica, RoleChange, RoleState, SharedState};
 use crate::StateMachine;
 use crate::clock::{Instant, Now};
-use crate::log::{Epoch, Index, Position};
+use crate::log::{Epoch, Index, LogEntry, Position};
 use crate::voters::ServerId;
 
 /// The maximum number of entries in one reply to a fetch.
@@ -71,7 +71,7 @@ impl<S: StateMachine> Follower<S> {
 
 impl<S: StateMachine> Replica<S> {
     /// Answers a fetch if this servidor is the coordinator, or voted for the candidate that asks.
-    pub(super) fn on_fetch(&mut self, from: &ServerId, epoch: Epoch, after: Index) {
+    pub(super) fn on_fetch(&mut self, now: Now, from: &ServerId, epoch: Epoch, after: Index) {
         let shared = &mut self.shared;
         let may_serve_log = match &self.role {
             RoleState::Coordinator(_) => true,
@@ -83,17 +83,51 @@ impl<S: StateMachine> Replica<S> {
             }
             RoleState::Candidate(_) => false,
         };
-        if epoch == shared.vote.epoch && may_serve_log && after <= shared.log.last().index {
-            shared.send_log(from, epoch, after);
+        if epoch != shared.vote.epoch || !may_serve_log || after > shared.log.last().index {
+            return;
+        }
+        let asked = LogRead { to: from.clone(), epoch, previous: shared.log.position_at(after) };
+        match shared.log.slice(after + 1, FETCH_ENTRIES, FETCH_BYTES) {
+            Some(entries) => self.send_entries(now, asked, entries),
+            None => shared.read_log(asked),
         }
     }
 
-    /// Sends what the disk has returned. If that is nothing, this copy is damaged, and another servidor should send its own.
-    pub(super) fn on_log_read(&mut self, now: Now, read: u64, entries: Vec<Arc<S::Entry>>) {
+    /// Sends what the disk has returned. If that is nothing, this copy is damaged.
+    pub(super) fn on_log_read(&mut self, now: Now, read: u64, mut entries: Vec<Arc<S::Entry>>) {
+        self.shared.finish_retry(read, &entries);
+        if entries.is_empty() {
+            self.let_another_send(now);
+        }
+        let Some(asked) = self.shared.pending_log_reads.remove(&read) else { return };
+        // Only committed entries are sent from disk; later ones may have been replaced during the read.
+        entries.retain(|entry| entry.header().index <= self.shared.commit);
+        if asked.epoch == self.shared.vote.epoch && !entries.is_empty() {
+            self.send_entries(now, asked, entries);
+        }
+    }
+
+    /// Sends the entries up to the first that the receiver's build would refuse.
+    fn send_entries(
+        &mut self,
+        now: Now,
+        LogRead { to, epoch, previous }: LogRead,
+        mut entries: Vec<Arc<S::Entry>>,
+    ) {
+        let hello = self.shared.peers.get(&to).and_then(|peer| peer.hello.as_ref());
+        let supported = hello.map_or_else(|| self.shared.cluster_version(), |hello| hello.cluster_version);
+        match entries.iter().position(|entry| entry.version_to_receive() > supported) {
+            Some(0) => return self.let_another_send(now),
+            Some(refused) => entries.truncate(refused),
+            None => {}
+        }
+        self.shared.send(&to.name, Message::Fetched { epoch, previous, entries });
+    }
+
+    /// Offers the leadership to another servidor, whose copy of the log may be whole.
+    fn let_another_send(&mut self, now: Now) {
         let shared = &mut self.shared;
-        shared.finish_retry(read, &entries);
         if let RoleState::Coordinator(coordinator) = &mut self.role
-            && entries.is_empty()
             // An offer may fail, or go to a disk that was just emptied. But all copies may be damaged, and each transfer makes writes wait.
             && shared.damage_offer.is_none_or(|last| now.instant >= last.at + last.pause)
         {
@@ -102,7 +136,6 @@ impl<S: StateMachine> Replica<S> {
             shared.may_request_leadership_at = now.instant + AFTER_DAMAGE;
             coordinator.transfer_to_best(shared, now);
         }
-        shared.send_log_read(read, entries);
     }
 
     pub(super) fn on_fetched(
@@ -137,32 +170,21 @@ impl<S: StateMachine> Replica<S> {
 }
 
 impl<S: StateMachine> SharedState<S> {
-    /// Sends the entries after `after`, from memory or by way of the disk.
-    fn send_log(&mut self, to: &ServerId, epoch: Epoch, after: Index) {
-        let previous = self.log.position_at(after);
-        if let Some(entries) = self.log.slice(after + 1, FETCH_ENTRIES, FETCH_BYTES) {
-            self.send(&to.name, Message::Fetched { epoch, previous, entries });
-            return;
-        }
+    /// Has the disk read entries that are no longer in memory.
+    fn read_log(&mut self, asked: LogRead) {
         // The disk may take longer than the other servidor waits before it asks again. If each repeated
         // request restarted the read, no answer would ever be in time.
-        let asked = LogRead { to: to.name.clone(), epoch, previous };
         if self.pending_log_reads.values().any(|read| *read == asked) {
             return;
         }
-        self.pending_log_reads.retain(|_, read| read.to != to.name);
+        self.pending_log_reads.retain(|_, read| read.to.name != asked.to.name);
         let read = self.next_log_read;
         self.next_log_read += 1;
+        self.outputs.push_back(Output::ReadLog {
+            read,
+            from: asked.previous.index + 1,
+            count: FETCH_ENTRIES,
+        });
         self.pending_log_reads.insert(read, asked);
-        self.outputs.push_back(Output::ReadLog { read, from: after + 1, count: FETCH_ENTRIES });
-    }
-
-    fn send_log_read(&mut self, read: u64, mut entries: Vec<Arc<S::Entry>>) {
-        let Some(LogRead { to, epoch, previous }) = self.pending_log_reads.remove(&read) else { return };
-        // Only committed entries are sent from disk; later ones may have been replaced during the read.
-        entries.truncate(usize::try_from(self.commit.saturating_sub(previous.index)).unwrap_or(usize::MAX));
-        if epoch == self.vote.epoch && !entries.is_empty() {
-            self.send(&to, Message::Fetched { epoch, previous, entries });
-        }
     }
 }

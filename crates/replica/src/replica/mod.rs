@@ -209,7 +209,7 @@ struct Peer {
 /// A reply to [`Message::Fetch`] that waits for the disk.
 #[derive(Debug, PartialEq)]
 struct LogRead {
-    to: ServerName,
+    to: ServerId,
     epoch: Epoch,
     previous: Position,
 }
@@ -336,7 +336,7 @@ impl<S: StateMachine> Replica<S> {
             (Message::EpochRejected { epoch }, _) => role_change = self.on_epoch_rejected(now, from, epoch),
             (Message::Batch(batch), _) => self.on_batch(now, from, batch),
             (Message::Heartbeat(heartbeat), _) => self.on_heartbeat(now, from, heartbeat),
-            (Message::Fetch { epoch, after }, _) => self.on_fetch(from, epoch, after),
+            (Message::Fetch { epoch, after }, _) => self.on_fetch(now, from, epoch, after),
             (Message::Fetched { epoch, previous, entries }, _) => {
                 role_change = self.on_fetched(now, from, epoch, previous, &entries);
             }

@@ -10,6 +10,7 @@
 mod emoji;
 mod info;
 mod limits;
+mod losses;
 mod moving;
 pub(super) mod operations;
 pub(super) mod reads;
@@ -21,6 +22,7 @@ use serde::{Deserialize, Serialize};
 
 pub use self::info::{Attachment, BadFileId, FileId, FileInfo, Media, with_links};
 pub use self::limits::{FileLimits, FileUsage};
+pub use self::losses::{ChunkId, LostFile};
 use super::ending::Ending;
 use super::erasable_text::ErasableText;
 use super::operation::ApplyContext;
@@ -54,6 +56,8 @@ pub enum FileUpkeep {
     Expire(WallTime),
     /// Tells that the objects of an ended file are removed from the bucket. The index is that of its upload.
     Swept(FileId, Index),
+    /// Ends a lost file, at an operator's request.
+    Delete(FileId),
 }
 
 /// All files that have not ended.
@@ -350,6 +354,7 @@ impl ChatState {
                     self.end_file(id);
                 }
             }
+            FileUpkeep::Delete(id) => self.delete_lost_file(*id),
             FileUpkeep::Swept(id, upload) => {
                 self.files.unswept.remove(&(*id, *upload));
             }

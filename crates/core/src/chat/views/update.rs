@@ -143,6 +143,9 @@ pub fn index(rows: &mut dyn RowsMut, update: &ViewUpdate) {
             (&Change::Attached { message, upload }, _) => {
                 rows.put(List::Uploads(message), Row::new(upload, 0));
             }
+            (&Change::Detached { message, upload: Some(upload) }, _) => {
+                rows.delete(List::Uploads(message), upload);
+            }
             (&Change::Joined { user, channel }, _) => {
                 rows.put(List::Joined(user), Row::new(channel, at));
                 rows.remove(List::Replies(user, ConversationId::Channel(channel)), ALL);
@@ -251,9 +254,6 @@ impl Conversation<'_> {
             Change::Preview { message } => self.rows.put(List::Details(message), Row::new(PREVIEW_ROW, at)),
             Change::Controls { message } => self.rows.put(List::Details(message), Row::new(CONTROLS_ROW, at)),
             Change::Deleted { message, thread } => self.delete(message, thread),
-            Change::Detached { message, upload: Some(upload) } => {
-                self.rows.delete(List::Uploads(message), upload);
-            }
             Change::Reacted { message, user, ref emoji, remove } => {
                 self.react(at, message, user, emoji, remove);
             }

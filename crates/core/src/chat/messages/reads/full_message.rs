@@ -7,7 +7,7 @@ use super::messages::find::Stored;
 use super::messages::show;
 use crate::chat::operation::SetControls;
 use crate::chat::query::{LinkPreview, PresentMessage};
-use crate::chat::{ChatState, FileId, Control, Operation, Record};
+use crate::chat::{ChatState, Control, FileId, Operation, Record};
 use crate::log::{Index, Text};
 
 /// A message as it is now, with everything that is shown beside it.
