@@ -93,7 +93,11 @@ pub(crate) fn replace_disk_id(data: &Path, new: DiskId) -> Result<DiskId, Failur
     loop {
         match events.recv() {
             Ok(StoreEvent::Durable { up_to: 1.., .. }) => return Ok(old),
-            Ok(StoreEvent::Failed { error, .. } | StoreEvent::Stalled { error }) => {
+            Ok(
+                StoreEvent::Failed { error, .. }
+                | StoreEvent::Stalled { error }
+                | StoreEvent::FolderGone { error },
+            ) => {
                 return Err(Failure::disk(error));
             }
             Ok(_) => {}

@@ -32,6 +32,9 @@ pub const FOLDER: &str = "keys";
 /// Where tools look for keys by default. `papo local` puts them there.
 pub const NEARBY: &str = "papo-data/keys/operators.yaml";
 
+const FOLDER_GONE: &str =
+    ". If the folder of a running `papo local` is gone, do not stop it: its output says how to save the chat";
+
 /// Whether clients need keys.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, clap::ValueEnum)]
 pub enum Mode {
@@ -178,7 +181,11 @@ impl KeyFile {
     /// Reads the file at `path` and returns what `take` extracts from it.
     fn read<T>(path: &Path, take: impl FnOnce(&Self) -> Result<T, KeyError>) -> Result<T, Failure> {
         let wrong = |error: &dyn Display| Failure::config(format!("keys: {}: {error}", path.display()));
-        let text = fs::read_to_string(path).map_err(|error| wrong(&error))?;
+        let text = fs::read_to_string(path).map_err(|error| {
+            let is_of_local = path.ends_with(Path::new(FOLDER).join(OPERATORS));
+            let hint = if is_of_local && error.kind() == io::ErrorKind::NotFound { FOLDER_GONE } else { "" };
+            wrong(&format_args!("{error}{hint}"))
+        })?;
         take(&Self::parse(&text).map_err(|error| wrong(&error))?).map_err(|error| wrong(&error))
     }
 

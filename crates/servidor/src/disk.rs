@@ -6,6 +6,7 @@
 use std::fs::OpenOptions;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::thread;
 use std::time::Duration;
@@ -24,18 +25,33 @@ const PROBE: &str = "probe";
 
 /// How full the disk was when it was last measured. Clones share it.
 #[derive(Clone, Debug, Default)]
-pub struct Measured(Arc<Mutex<Option<DiskUsage>>>);
+pub struct Measured {
+    usage: Arc<Mutex<Option<DiskUsage>>>,
+    is_paused: Arc<AtomicBool>,
+}
 
 impl Measured {
     /// Returns the last measurement, or `None` if there never was one. Never waits for the disk.
     pub(crate) fn last(&self) -> Option<DiskUsage> {
-        *self.0.lock().unwrap_or_else(PoisonError::into_inner)
+        *self.usage.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Stops or resumes measuring and checking. While the data folder is gone, its path says nothing about the disk.
+    pub(crate) fn pause(&self, is_paused: bool) {
+        self.is_paused.store(is_paused, Ordering::Relaxed);
+    }
+
+    fn is_paused(&self) -> bool {
+        self.is_paused.load(Ordering::Relaxed)
     }
 
     fn measure(&self, data: &Path) {
+        if self.is_paused() {
+            return;
+        }
         match disk_usage(data) {
             // Locked only after measuring, so that readers never wait for the disk.
-            Ok(usage) => *self.0.lock().unwrap_or_else(PoisonError::into_inner) = Some(usage),
+            Ok(usage) => *self.usage.lock().unwrap_or_else(PoisonError::into_inner) = Some(usage),
             Err(error) => tracing::warn!(%error, "cannot measure how full the disk is"),
         }
     }
@@ -60,7 +76,8 @@ fn watch(data: &Path, measured: &Measured, pulse: &Pulse, shutdown: &Shutdown) {
     let file = data.join(PROBE);
     let mut failing = false;
     loop {
-        match write(&file) {
+        let written = if measured.is_paused() { Ok(()) } else { write(&file) };
+        match written {
             Ok(()) => {
                 failing = false;
                 pulse.beat();

@@ -57,6 +57,7 @@ pub struct Metrics {
     pub(crate) brokers: Gauge,
     disk_writes: Histogram,
     pub(crate) disk_full: Gauge,
+    pub(crate) folder_gone: Gauge,
     pub(crate) rehearsal: Gauge,
     archive_places: Gauge,
     archive_places_failing: Gauge,
@@ -136,6 +137,8 @@ impl Metrics {
             // 0.1 ms to 3.3 s: anything slower is a stuck disk.
             disk_writes: Histogram::new(exponential_buckets(0.0001, 2.0, 16)),
             disk_full: metrics.gauge("disk_full", "1 while the log has no room to grow"),
+            folder_gone: metrics
+                .gauge("folder_gone", "1 while the path of the data folder does not lead to the log"),
             rehearsal: metrics
                 .gauge("rehearsal", "1 while the chat is a restored copy that was not promoted"),
             archive_places: metrics.gauge("archive_places", "Places of the archive; 0 unless it coordinates"),

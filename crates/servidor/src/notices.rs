@@ -57,7 +57,8 @@ impl Notices {
                     tracing::error!(
                         servidor = id.name,
                         "belongs to another cluster and is not listened to: one of the two has the data of another \
-                         installation; move that data aside, and it joins empty"
+                         installation. Find out which one, and give it its own disk back. Its data may be the last copy of that \
+                         other chat, so keep it"
                     );
                 }
             }

@@ -3,7 +3,8 @@
 //! * **startup**: the log has been replayed. (Set in `lib.rs`.)
 //! * **readiness**: this servidor can serve by itself. It has caught up with a coordinator once, is a voter, is not far behind,
 //!   and its disk accepts writes. It stays ready without a coordinator, without a majority, and with all others gone.
-//! * **liveness**: the event loop turns and the disk responds. A full disk responds, and a restart would not help it.
+//! * **liveness**: the event loop turns and the disk responds. A full disk responds, and a restart would not help it. A restart
+//!   while the data folder is gone could lose the last copy of the chat.
 //!
 //! The death of a peer never makes a servidor unready or dead, so that one failure cannot spread: no check fails because fewer
 //! peers are heard.
@@ -33,10 +34,12 @@ struct Facts {
     /// The number of entries that it is known to lack.
     behind: Index,
     disk_full: bool,
+    folder_gone: bool,
 }
 
 fn readiness(facts: Facts) -> Result<(), &'static str> {
     match facts {
+        Facts { folder_gone: true, .. } => Err("its data folder is gone"),
         Facts { disk_full: true, .. } => Err("its disk is full"),
         Facts { is_voter: false, caught_up: true, .. } => Err("it is no longer a voter"),
         Facts { caught_up: false, .. } => Err("it has not caught up with a coordinator yet"),
@@ -111,6 +114,17 @@ impl Probes {
         self.log_writes.beat();
     }
 
+    /// Notes whether the data folder is gone.
+    pub(crate) fn folder_gone(&mut self, is_gone: bool) {
+        self.work.folder_gone = is_gone;
+        self.log_writes.beat();
+    }
+
+    /// Whether writes wait for room, or for the data folder.
+    pub(crate) fn is_disk_stalled(&self) -> bool {
+        self.work.full || self.work.folder_gone
+    }
+
     /// Notes that clients are served, which means that this servidor has caught up with the coordinator.
     pub(crate) fn serves(&mut self) {
         self.caught_up = true;
@@ -128,8 +142,13 @@ impl Probes {
             return None;
         }
         let is_voter = status.voters.iter().any(|voter| voter.id == status.me);
-        let facts =
-            Facts { is_voter, caught_up: self.caught_up, behind: behind(status), disk_full: self.work.full };
+        let facts = Facts {
+            is_voter,
+            caught_up: self.caught_up,
+            behind: behind(status),
+            disk_full: self.work.full,
+            folder_gone: self.work.folder_gone,
+        };
         let ready = readiness(facts);
         // After a new disk or a change of members it is a learner, and has to catch up again.
         self.caught_up &= is_voter;
@@ -167,6 +186,7 @@ struct DiskWork {
     /// The number of the last write that was reported as stored.
     reported: u64,
     full: bool,
+    folder_gone: bool,
 }
 
 impl DiskWork {
@@ -186,7 +206,7 @@ impl DiskWork {
 
     /// Returns whether the disk is healthy without reporting anything. An idle disk is, and so is a full one, since it responds.
     fn is_well(&self) -> bool {
-        self.last.is_none() || self.full
+        self.last.is_none() || self.full || self.folder_gone
     }
 }
 
@@ -200,7 +220,8 @@ fn behind(status: &Status) -> Index {
 mod tests {
     use super::*;
 
-    const WELL: Facts = Facts { is_voter: true, caught_up: true, behind: 0, disk_full: false };
+    const WELL: Facts =
+        Facts { is_voter: true, caught_up: true, behind: 0, disk_full: false, folder_gone: false };
 
     #[test]
     fn a_voter_that_has_caught_up_is_ready() {
@@ -216,6 +237,7 @@ mod tests {
             (Facts { is_voter: false, ..WELL }, "no longer a voter"),
             (Facts { behind: FAR_BEHIND, ..WELL }, "far behind"),
             (Facts { disk_full: true, ..WELL }, "full"),
+            (Facts { folder_gone: true, ..WELL }, "folder"),
         ] {
             let answer = readiness(facts).expect_err("something is wrong");
             assert!(answer.contains(why), "{facts:?}: {answer}");

@@ -23,6 +23,8 @@ pub(crate) struct Recovered {
     pub(crate) peers: Vec<(String, String)>,
     /// The last entry of the snapshot that it has started from; 0 for none.
     pub(crate) snapshot: Index,
+    /// Whether the log is empty because an earlier one was set aside.
+    pub(crate) was_set_aside: bool,
 }
 
 /// Opens the data directory, checks and replays the log, and starts the threads of the store, which send their events to `events`.
@@ -35,6 +37,11 @@ pub(crate) fn recover(
     waker: Waker,
     health: &Health,
 ) -> Result<Recovered, Failure> {
+    if papo_store::has_lost_log(data) {
+        // A new log would delete the uploaded files, and every sign that there was a chat.
+        let aside = papo_store::set_aside(data).map_err(Failure::disk)?;
+        tracing::warn!(to = %aside.display(), "log.db is missing: the rest of its data was set aside");
+    }
     let store = Store::open(data).map_err(disk_failure)?;
     let settings = Settings {
         name: name.to_owned(),
@@ -44,11 +51,21 @@ pub(crate) fn recover(
         timing: Timing::default(),
         limits: RequestLimits::default(),
     };
-    let hard_state =
+    let mut hard_state =
         HardState { disk: store.disk(), vote: store.vote().clone(), committed: store.committed() };
     let (new, indexed, peers) = (store.is_new(), store.indexed(), store.peers().to_vec());
     let (disk, committed, last) = (hard_state.disk, hard_state.committed, store.last().index);
     tracing::info!(%disk, new, last, committed, "disk opened");
+    let was_set_aside = last == 0 && papo_store::had_earlier_log(data);
+    if was_set_aside {
+        // No cluster is founded with a servidor that has reached an epoch.
+        hard_state.vote.epoch = hard_state.vote.epoch.max(1);
+        tracing::warn!(
+            "this servidor's data was set aside, so it waits for a coordinator, and founds no new chat. If there is none, stop it and \
+             run `papo disk put-back --data {}`, or rescue or restore the chat (docs/runbooks/damaged-disk.md)",
+            data.display()
+        );
+    }
 
     let log = store.reader().map_err(Failure::disk)?;
     let advice = bugs::advise(store.reader().map_err(Failure::disk)?, data);
@@ -67,7 +84,7 @@ pub(crate) fn recover(
     store.snapshots.check_log(snapshot);
     let replica = recovery.finish(now());
     refuse_disk_of_another(&replica.status(now()))?;
-    Ok(Recovered { replica, advice, store, peers, snapshot })
+    Ok(Recovered { replica, advice, store, peers, snapshot, was_set_aside })
 }
 
 /// A voter is a name with its disk. Under another name the disk has no vote, so a few swapped disks could silence the chat.
@@ -80,7 +97,7 @@ fn refuse_disk_of_another(status: &Status) -> Result<(), Failure> {
     let owner = &owner.id.name;
     Err(Failure::disk(format!(
         "this is the disk of {owner}, not of {name}: were disks swapped or copied? Give each servidor its own one back. If {owner} has \
-         its own disk, run `papo disk renew` on this one: it then joins as a new disk"
+         its own disk, and `papo status` shows a coordinator, run `papo disk renew` on this one: it then joins as a new disk"
     )))
 }
 

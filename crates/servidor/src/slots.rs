@@ -45,9 +45,9 @@ pub(crate) fn claim(dir: &Path, prefix: &str, count: usize, patience: Duration) 
 }
 
 fn try_claim(dir: &Path, prefix: &str, count: usize) -> io::Result<Option<Slot>> {
+    fs::create_dir_all(dir)?;
     for number in 1..=count {
         let data = dir.join(number.to_string());
-        fs::create_dir_all(&data)?;
         let lock = File::create(dir.join(format!("{number}.lock")))?;
         match flock(&lock, FlockOperation::NonBlockingLockExclusive) {
             Ok(()) => return Ok(Some(Slot { name: format!("{prefix}-{number}"), data, _lock: lock })),

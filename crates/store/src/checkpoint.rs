@@ -209,12 +209,12 @@ impl Worker {
     }
 }
 
-fn passive(connection: &Connection) -> Result<(), DiskError> {
+pub(crate) fn passive(connection: &Connection) -> Result<(), DiskError> {
     connection.query_row("PRAGMA wal_checkpoint(PASSIVE)", [], |_| Ok(())).map_err(DiskError::Sqlite)
 }
 
 /// Ignores a full disk: the content stays in the WAL, and the next checkpoint moves it.
-fn tolerate_full(result: Result<(), DiskError>) -> Result<(), DiskError> {
+pub(crate) fn tolerate_full(result: Result<(), DiskError>) -> Result<(), DiskError> {
     match result {
         Err(error) if error.is_full() => {
             tracing::warn!(error = %error, "checkpoint failed: the disk is full");

@@ -1,14 +1,16 @@
 //! The data directory: its files, and the lock that lets only one process use it.
 
 use std::fs::{self, File, OpenOptions};
-use std::io;
+use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use rustix::fs::{FlockOperation, flock, statvfs};
+use parking_lot::RwLock;
+use rustix::fs::{FlockOperation, Mode, OFlags, flock, openat, statvfs};
 
-use crate::error::{OpenError, SetAsideError};
+use crate::error::OpenError;
 use crate::log::{Chunks, ReadConnections, copy};
+use crate::presence::LogFiles;
 use crate::snapshot::SnapshotFolder;
 
 pub(crate) const LOCK: &str = "lock";
@@ -31,6 +33,9 @@ pub(crate) const LOG_RESERVE: u64 = 32 << 20;
 pub(crate) struct DataDir {
     path: PathBuf,
     pub(crate) readers: ReadConnections,
+    /// The files that the writer has open. Locked while it replaces them.
+    pub(crate) open_log: RwLock<Option<LogFiles>>,
+    folder: File,
     _lock: File,
 }
 
@@ -49,11 +54,36 @@ impl DataDir {
             Ok(()) => Ok(Arc::new(Self {
                 path: path.to_path_buf(),
                 readers: ReadConnections::default(),
+                open_log: RwLock::default(),
+                folder: File::open(path).map_err(|error| OpenError::io(path, error))?,
                 _lock: lock,
             })),
             Err(rustix::io::Errno::WOULDBLOCK) => Err(OpenError::AlreadyInUse { dir: path.to_path_buf() }),
             Err(errno) => Err(OpenError::io(&file, errno.into())),
         }
+    }
+
+    /// Whether the path no longer leads to the open log. Whatever it leads to instead must be left alone.
+    pub(crate) fn is_gone(&self) -> bool {
+        let open_log = self.open_log.read();
+        open_log.is_some() && *open_log != LogFiles::at(&self.log()).ok()
+    }
+
+    /// Does `work` on files that it finds by their paths. Returns `None` if the directory is gone before or after it.
+    pub(crate) fn while_present<T>(&self, work: impl FnOnce() -> T) -> Option<T> {
+        if self.is_gone() {
+            return None;
+        }
+        let result = work();
+        (!self.is_gone()).then_some(result)
+    }
+
+    /// Reads a file of the directory, also after the directory was moved or covered by a mount.
+    pub(crate) fn read(&self, relative: &Path) -> io::Result<Vec<u8>> {
+        let file = openat(&self.folder, relative, OFlags::RDONLY | OFlags::CLOEXEC, Mode::empty())?;
+        let mut bytes = Vec::new();
+        File::from(file).read_to_end(&mut bytes)?;
+        Ok(bytes)
     }
 
     pub(crate) fn log(&self) -> PathBuf {
@@ -92,7 +122,7 @@ impl DataDir {
 
     /// Makes creations, renames and deletions in the directory survive a crash.
     pub(crate) fn sync(&self) -> io::Result<()> {
-        File::open(&self.path)?.sync_all()
+        self.folder.sync_all()
     }
 }
 
@@ -104,6 +134,14 @@ fn create(path: &Path) -> io::Result<()> {
     match path.parent() {
         Some(parent) if !parent.as_os_str().is_empty() => File::open(parent)?.sync_all(),
         _ => Ok(()),
+    }
+}
+
+/// Creates a folder unless it exists. Its parent must exist, so that a data directory that is gone stays gone.
+pub(crate) fn create_subfolder(path: &Path) -> io::Result<()> {
+    match fs::create_dir(path) {
+        Err(_) if path.is_dir() => Ok(()),
+        created => created,
     }
 }
 
@@ -195,38 +233,4 @@ pub fn refuse_unfinished_restore(dir: &Path) -> Result<(), String> {
         dir.display(),
         dir.join(RESTORING).display()
     ))
-}
-
-/// Moves the databases and files of a data directory into a new subdirectory, named by the time, and returns its path. A servidor that starts on the
-/// directory afterwards has a new disk. The files keep their names, so that SQLite can still open them.
-///
-/// # Errors
-/// If a servidor is using the directory, if there is nothing to move, or if a file cannot be moved.
-pub fn set_aside(dir: impl AsRef<Path>) -> Result<PathBuf, SetAsideError> {
-    let dir = dir.as_ref();
-    if !dir.is_dir() {
-        return Err(SetAsideError::Nothing { dir: dir.to_path_buf() });
-    }
-    let data = DataDir::claim(dir)?;
-    data.discard_log_copy()?;
-    let mut files = Vec::new();
-    files.extend(with_companions(&data.log()));
-    files.extend([data.mark(), data.chunks().0]);
-    files.extend(with_companions(&data.views()));
-    files.push(data.search());
-    files.push(data.snapshot().0);
-    files.retain(|file| file.symlink_metadata().is_ok());
-    if files.is_empty() {
-        return Err(SetAsideError::Nothing { dir: dir.to_path_buf() });
-    }
-    let aside = dir.join(format!("aside-{}", jiff::Timestamp::now().strftime("%Y%m%dT%H%M%S%.6fZ")));
-    fs::create_dir(&aside).map_err(|source| SetAsideError::Io { path: aside.clone(), source })?;
-    for path in files {
-        let name = path.file_name().expect("every file of a data directory has a name");
-        fs::rename(&path, aside.join(name))
-            .map_err(|source| SetAsideError::Io { path: path.clone(), source })?;
-    }
-    let synced = File::open(&aside).and_then(|made| made.sync_all()).and_then(|()| data.sync());
-    synced.map_err(|source| SetAsideError::Io { path: aside.clone(), source })?;
-    Ok(aside)
 }

@@ -28,13 +28,8 @@ pub enum OpenError {
         /// The latest version that this program knows.
         known: u32,
     },
-    /// It is damaged. Set it aside, and let this servidor copy the log from the others.
-    #[error(
-        "{} is damaged: {detail}; nothing was changed. If the other servidores are healthy, move it aside with \
-         `papo disk set-aside --data {}` and start again: this servidor then joins with a new disk and copies the log \
-         from the others",
-        path.display(), dir_of(path).display()
-    )]
+    /// It is damaged. What to do depends on the other servidores.
+    #[error("{} is damaged: {detail}; nothing was changed. {}", path.display(), damage_advice(dir_of(path)))]
     Corrupt {
         /// The damaged file.
         path: PathBuf,
@@ -80,6 +75,16 @@ impl OpenError {
     pub(crate) fn io(path: &Path, error: io::Error) -> Self {
         Self::new(path, &DiskError::Io(error))
     }
+}
+
+/// Says what to do about a data directory that cannot be used. One servidor cannot know what the others have.
+pub fn damage_advice(dir: &Path) -> String {
+    format!(
+        "Keep this data, because it may be the last copy. Only if `papo status` shows that another servidor coordinates, run \
+         `papo disk set-aside --data {}` and start again: this servidor then copies the log from it. Otherwise rescue or restore \
+         the chat (docs/runbooks/damaged-disk.md)",
+        dir.display()
+    )
 }
 
 fn dir_of(path: &Path) -> &Path {
@@ -145,7 +150,7 @@ impl ReadError {
     }
 }
 
-/// Why the files were not moved aside.
+/// Why the files were not moved aside, or back.
 #[derive(Debug, thiserror::Error)]
 pub enum SetAsideError {
     /// The directory could not be claimed.
@@ -157,8 +162,25 @@ pub enum SetAsideError {
         /// The data directory.
         dir: PathBuf,
     },
+    /// There is nothing to put back.
+    #[error("{} has no folder {}* with a log", dir.display(), crate::aside::PREFIX)]
+    NothingAside {
+        /// The data directory.
+        dir: PathBuf,
+    },
+    /// Putting the data back would replace a log with entries.
+    #[error(
+        "{} has a newer log, which is not replaced. `papo export --from-disk {}` reads the one that was set aside",
+        dir.display(), aside.display()
+    )]
+    Occupied {
+        /// The data directory.
+        dir: PathBuf,
+        /// The folder with the earlier log.
+        aside: PathBuf,
+    },
     /// A file could not be moved. Files that were moved before it stay moved; it is safe to try again.
-    #[error("{} cannot be moved aside: {source}", path.display())]
+    #[error("{} cannot be moved: {source}", path.display())]
     Io {
         /// The file.
         path: PathBuf,

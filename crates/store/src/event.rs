@@ -23,6 +23,13 @@ pub enum StoreEvent {
     },
     /// There is space again, and the writes that waited for it are stored. Their [`StoreEvent::Durable`] follows.
     Recovered,
+    /// The path no longer leads to the open log: nothing becomes durable until [`StoreEvent::FolderBack`]. Reads go on.
+    FolderGone {
+        /// What is wrong, for the log.
+        error: String,
+    },
+    /// The path leads to the open log again.
+    FolderBack,
     /// The store has stopped for good: the process must end (exit code 74). Reported at most once.
     Failed {
         /// The error, for the log.

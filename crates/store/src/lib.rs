@@ -28,6 +28,7 @@
 //! * A disk that acknowledges an fsync and then loses the data is noticed only if `log.mark` survived.
 //! * Files that were set aside keep texts that are erased later, until somebody deletes the files.
 
+mod aside;
 mod checkpoint;
 mod directory;
 mod disk_error;
@@ -36,6 +37,7 @@ mod event;
 mod log;
 mod mark;
 mod meta;
+mod presence;
 mod reader_thread;
 mod rewrite;
 #[cfg(feature = "sabotage")]
@@ -48,8 +50,9 @@ mod store;
 mod views;
 mod writer;
 
-pub use directory::{DiskUsage, RESTORING, disk_usage, has_entries, refuse_unfinished_restore, set_aside};
-pub use error::{DiskErrorKind, OpenError, ReadError, SetAsideError};
+pub use aside::{had_earlier_log, has_lost_log, may_have_entries, put_back, set_aside};
+pub use directory::{DiskUsage, RESTORING, disk_usage, has_entries, refuse_unfinished_restore};
+pub use error::{DiskErrorKind, OpenError, ReadError, SetAsideError, damage_advice};
 pub use event::StoreEvent;
 pub use log::LogReader;
 pub use reader_thread::ReaderThread;

@@ -107,7 +107,10 @@ pub(crate) fn checkpoint_on_close(connection: &Connection) -> Result<(), DiskErr
 
 /// Opens an existing database for reading. This never writes to the file or its WAL, whatever they contain.
 pub(crate) fn open_read_only(path: &Path) -> Result<Connection, DiskError> {
-    open(path, OpenFlags::SQLITE_OPEN_READ_ONLY)
+    let connection = open(path, OpenFlags::SQLITE_OPEN_READ_ONLY)?;
+    // SQLite opens the WAL at the first read, by when the folder may be gone.
+    connection.pragma_query_value(None, "schema_version", |_| Ok(()))?;
+    Ok(connection)
 }
 
 /// Opens a database that nobody writes to, with what its WAL holds. Unlike [`open_read_only`], it neither creates nor changes a file

@@ -10,6 +10,7 @@ use crate::disk_error::DiskError;
 use crate::error::{OpenError, ReadError};
 use crate::event::{Reporter, StoreEvent};
 use crate::log::{self, LogReader, OpenLog, words};
+use crate::presence::LogFiles;
 use crate::reader_thread::ReaderThread;
 use crate::snapshot::{SnapshotFolder, SnapshotThread, Snapshots};
 use crate::sqlite::{self, Durability};
@@ -90,6 +91,8 @@ impl Store {
         #[cfg(feature = "sabotage")]
         crate::sabotage::forget(&dir)?;
         let log = log::open(&dir)?;
+        *dir.open_log.write() =
+            Some(LogFiles::at(&dir.log()).map_err(|error| OpenError::io(&dir.log(), error))?);
         let reader = LogReader::open(&dir).map_err(|error| OpenError::new(&dir.log(), &error))?;
         let views = views::open(&dir, &reader)?;
         Ok(Self { log, views, dir })
@@ -154,7 +157,7 @@ impl Store {
         let Self { log, views, dir } = self;
         let checkpoints = Checkpoints::start(&dir.log(), Durability::Synced, reporter.clone())?;
         let (remover, committed) =
-            (Remover::start(dir.chunks(), reporter.clone())?, log.found.stamp.committed);
+            (Remover::start(Arc::clone(&dir), reporter.clone())?, log.found.stamp.committed);
         let snapshots = Snapshots::start(SnapshotThread {
             dir: Arc::clone(&dir),
             log: LogReader::open(&dir)?,

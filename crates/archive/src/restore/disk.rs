@@ -91,10 +91,12 @@ impl Disk {
         {
             match event {
                 StoreEvent::Durable { up_to, .. } => self.durable = up_to,
-                StoreEvent::Stalled { error } | StoreEvent::Failed { error, .. } => {
+                StoreEvent::Stalled { error }
+                | StoreEvent::FolderGone { error }
+                | StoreEvent::Failed { error, .. } => {
                     return Err(failed(error));
                 }
-                StoreEvent::Recovered => {}
+                StoreEvent::Recovered | StoreEvent::FolderBack => {}
             }
         }
         let (Batch { entries, erasures, updates, .. }, committed) =

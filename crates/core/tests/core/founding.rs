@@ -15,8 +15,9 @@ use papo_core::voters::{DiskId, ServerId};
 
 #[test]
 fn a_founder_with_a_lost_disk_never_founds_a_second_cluster() {
-    assert!(!founds(Position { epoch: 3, index: 40 }), "the others have a log");
-    assert!(founds(Position::default()), "all disks are empty");
+    assert!(!founds(Position { epoch: 3, index: 40 }, 0), "the others have a log");
+    assert!(founds(Position::default(), 0), "all disks are empty");
+    assert!(!founds(Position::default(), 1), "the logs of the others were set aside");
 }
 
 #[test]
@@ -26,8 +27,8 @@ fn before_the_founding_status_lists_all_founders_as_desired() {
 }
 
 /// Whether `a`, with an empty disk, founds a cluster while the others greet it for a minute with logs up to
-/// this position.
-fn founds(others: Position) -> bool {
+/// this position, in this epoch.
+fn founds(others: Position, epoch: u64) -> bool {
     let mut founder = founder();
     let mut now = Now { instant: Instant::ZERO, wall: WallTime::UNIX_EPOCH };
     let mut founds = false;
@@ -39,7 +40,7 @@ fn founds(others: Position) -> bool {
             let hello = Hello {
                 rank,
                 last: others,
-                epoch: 0,
+                epoch,
                 cluster_version: CLUSTER_VERSION,
                 incarnation: rank,
                 wall,

@@ -50,8 +50,10 @@ fn wait_for(id: u64, events: &mpsc::Receiver<StoreEvent>) -> Result<(), Cause> {
         match event {
             StoreEvent::Durable { up_to, .. } if up_to >= id => return Ok(()),
             StoreEvent::Stalled { .. } => return Err(Cause::Full),
-            StoreEvent::Failed { error, .. } => return Err(Cause::Io(error)),
-            StoreEvent::Durable { .. } | StoreEvent::Recovered => {}
+            StoreEvent::Failed { error, .. } | StoreEvent::FolderGone { error } => {
+                return Err(Cause::Io(error));
+            }
+            StoreEvent::Durable { .. } | StoreEvent::Recovered | StoreEvent::FolderBack => {}
         }
     }
     Err(Cause::Io("the new log was closed before it was written".to_owned()))

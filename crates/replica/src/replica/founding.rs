@@ -6,6 +6,9 @@
 //!
 //! Servidores that were admitted later may be configured with a different list. No cluster is founded while
 //! any servidor, on the list or not, is known to have a log.
+//!
+//! Nor is one founded while a founder has reached an epoch, which shows that there was a cluster. A servidor whose
+//! log was set aside starts in the first epoch for that reason.
 
 use std::collections::BTreeMap;
 use std::ops::ControlFlow::{Break, Continue};
@@ -403,7 +406,7 @@ impl<S: StateMachine> SharedState<S> {
                 self.peers.iter().filter(|(id, peer)| id.name == *name && peer.heard_within(now, limit));
             let (id, peer) = known.next()?;
             let hello = peer.hello.as_ref()?;
-            let is_ready = known.next().is_none() && hello.last == Position::default();
+            let is_ready = known.next().is_none() && hello.last == Position::default() && hello.epoch == 0;
             cluster_version = cluster_version.min(hello.cluster_version);
             is_ready.then(|| Voter { id: id.clone(), rank: hello.rank })
         };

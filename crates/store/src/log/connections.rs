@@ -13,28 +13,30 @@ use rusqlite::Connection;
 use crate::disk_error::DiskError;
 use crate::sqlite::open_read_only;
 
-/// Locked during a read, which may contain further reads. Empty while the connection is closed.
-type Slot = ReentrantMutex<RefCell<Option<Connection>>>;
-
 /// All reading connections to one log.
 #[derive(Debug, Default)]
-pub(crate) struct ReadConnections(Mutex<Vec<Weak<Slot>>>);
+pub(crate) struct ReadConnections(Mutex<Vec<Weak<ReadConnection>>>);
 
-/// A connection that may be closed between two reads. The next read opens it again.
+/// A connection that may be closed between two reads.
 #[derive(Debug)]
 pub(super) struct ReadConnection {
-    slot: Arc<Slot>,
+    /// Locked during a read, which may contain further reads. Empty while the connection is closed.
+    slot: ReentrantMutex<RefCell<Option<Connection>>>,
     path: PathBuf,
     cache_kib: Option<i32>,
 }
 
 impl ReadConnections {
-    pub(super) fn open(&self, path: PathBuf, cache_kib: Option<i32>) -> Result<ReadConnection, DiskError> {
-        let connection = ReadConnection { slot: Arc::default(), path, cache_kib };
-        let mut slots = self.0.lock();
-        slots.retain(|slot| slot.strong_count() > 0);
-        slots.push(Arc::downgrade(&connection.slot));
-        drop(slots);
+    pub(super) fn open(
+        &self,
+        path: PathBuf,
+        cache_kib: Option<i32>,
+    ) -> Result<Arc<ReadConnection>, DiskError> {
+        let connection = Arc::new(ReadConnection { slot: ReentrantMutex::default(), path, cache_kib });
+        let mut registered = self.0.lock();
+        registered.retain(|connection| connection.strong_count() > 0);
+        registered.push(Arc::downgrade(&connection));
+        drop(registered);
         connection.with(|_| Ok(()))?;
         Ok(connection)
     }
@@ -43,12 +45,20 @@ impl ReadConnections {
     pub(crate) fn while_closed<T>(&self, patience: Duration, work: impl FnOnce() -> T) -> Option<T> {
         let deadline = Instant::now() + patience;
         let registered = self.0.lock();
-        let slots: Vec<_> = registered.iter().filter_map(Weak::upgrade).collect();
-        let locked: Vec<_> = slots.iter().map(|slot| slot.try_lock_until(deadline)).collect::<Option<_>>()?;
+        let connections: Vec<_> = registered.iter().filter_map(Weak::upgrade).collect();
+        let locked: Vec<_> = connections
+            .iter()
+            .map(|connection| connection.slot.try_lock_until(deadline))
+            .collect::<Option<_>>()?;
         for slot in &locked {
             slot.take();
         }
-        Some(work())
+        let result = work();
+        for connection in &connections {
+            // The folder may be gone by the next read. If opening fails now, that read tries again and reports the error.
+            let _ = connection.with(|_| Ok(()));
+        }
+        Some(result)
     }
 }
 

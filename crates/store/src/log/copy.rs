@@ -14,7 +14,7 @@ use rusqlite::{Connection, params_from_iter};
 use super::row::{self, COLUMNS};
 use super::schema::{self, MIGRATIONS};
 use super::{values, words};
-use crate::directory::DataDir;
+use crate::directory::{DataDir, create_subfolder};
 use crate::disk_error::DiskError;
 use crate::meta;
 use crate::sqlite::{self, signed};
@@ -93,7 +93,7 @@ impl LogCopy {
         }
         let file = CopyFile(dir.log_copy());
         discard(&file.0)?;
-        fs::create_dir_all(folder_of(&file.0))?;
+        create_subfolder(folder_of(&file.0))?;
         let mut connection = sqlite::create_disposable(&file.0)?;
         fs::set_permissions(&file.0, original.permissions())?;
         schema::migrate(&mut connection, 0, MIGRATIONS)?;

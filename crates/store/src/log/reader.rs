@@ -17,7 +17,7 @@ use crate::sqlite::signed;
 /// It checks every row, and that the log has no gap: what it returns is what was written.
 #[derive(Debug)]
 pub struct LogReader {
-    connection: ReadConnection,
+    connection: Arc<ReadConnection>,
     path: PathBuf,
     chunks: Chunks,
     /// Keeps the directory locked while the reader exists.

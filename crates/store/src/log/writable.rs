@@ -11,6 +11,7 @@ use crate::checkpoint::Checkpoints;
 use crate::directory::{DataDir, beside};
 use crate::disk_error::DiskError;
 use crate::event::Reporter;
+use crate::presence::LogFiles;
 use crate::sqlite::{self, Durability};
 
 /// How long a replacement waits for reads to end. Nothing is committed meanwhile.
@@ -31,7 +32,7 @@ pub(crate) struct Connections {
 #[derive(Debug)]
 pub(crate) enum Replacement {
     Done,
-    /// A long read, or another program, is using the log. The copy stays.
+    /// A long read, or another program, is using the log, or its folder is gone. The copy stays.
     InUse,
     Failed(DiskError),
 }
@@ -62,6 +63,10 @@ impl WritableLog {
             Err(error) => return Err(error),
         }
         let replaced = dir.readers.while_closed(READ_PATIENCE, || {
+            if dir.is_gone() {
+                return Ok(Replacement::InUse);
+            }
+            let mut open_log = dir.open_log.write();
             sqlite::checkpoint_on_close(&self.get().connection)?;
             self.0 = None;
             if reporter.has_failed() {
@@ -70,6 +75,7 @@ impl WritableLog {
             let replacement = replace_closed(copy, dir)?;
             let connection = sqlite::open_writable(&dir.log(), Durability::Synced)?;
             let checkpoints = Checkpoints::start(&dir.log(), Durability::Synced, reporter.clone())?;
+            *open_log = Some(LogFiles::at(&dir.log())?);
             checkpoints.watch(&connection);
             dir.sync()?;
             *self = Self::new(checkpoints, connection);

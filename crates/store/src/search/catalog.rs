@@ -13,6 +13,7 @@ use rustix::io::Errno;
 
 use super::segment::{self, Header};
 use super::terms::Posting;
+use crate::directory::create_subfolder;
 use crate::disk_error::DiskError;
 use crate::views::ViewsReader;
 
@@ -86,7 +87,7 @@ impl Catalog {
     /// Writes a segment, which replaces all that it overlaps.
     pub(super) fn add(&self, mut header: Header, postings: &[Posting]) -> io::Result<()> {
         let unfinished = self.folder.join(UNFINISHED);
-        fs::create_dir_all(&self.folder)?;
+        create_subfolder(&self.folder)?;
         let written = File::create(&unfinished).and_then(|file| segment::write(file, &mut header, postings));
         let added = written.and_then(|()| {
             let mut segments = self.lock();

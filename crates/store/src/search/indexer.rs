@@ -124,6 +124,9 @@ impl Indexer {
 
     /// Does one step, and returns the pause after it.
     fn turn(&mut self, views: &ViewsReader) -> Result<Duration, Failure> {
+        if views.is_folder_gone() {
+            return Ok(self.interval());
+        }
         if self.reviewed.is_none_or(|(at, _)| at.elapsed() >= self.interval()) {
             self.review(views)?;
         }

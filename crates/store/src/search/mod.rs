@@ -82,6 +82,8 @@ impl Drop for SearchThreads {
 
 fn serve(source: &ViewsSource, catalog: &Catalog, jobs: &Receiver<SearchJob>) {
     let mut reader = None;
+    // The folder may be gone by the first search. If opening fails now, that search tries again.
+    let _ = source.open_once(&mut reader);
     for job in jobs {
         match source.open_once(&mut reader) {
             Ok(reader) => {

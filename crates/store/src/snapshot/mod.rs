@@ -15,6 +15,7 @@ use papo_core::chat::SnapshotSource;
 use papo_core::log::{Entry, Index};
 use papo_core::replica::Snapshot;
 
+use crate::directory::create_subfolder;
 use crate::log::LogReader;
 pub(crate) use thread::SnapshotThread;
 pub use thread::{SnapshotSender, Snapshots};
@@ -54,7 +55,7 @@ impl SnapshotFolder {
 
     /// Replaces the snapshot. The earlier one stays whole until then.
     fn save(&self, snapshot: &Snapshot) -> io::Result<()> {
-        fs::create_dir_all(&self.0)?;
+        create_subfolder(&self.0)?;
         let names = fs::read_dir(&self.0)?.map(|file| Ok(file?.file_name().to_string_lossy().into_owned()));
         let mut unused = names.collect::<io::Result<BTreeSet<_>>>()?;
         for block in &snapshot.blocks {

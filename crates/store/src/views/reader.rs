@@ -110,6 +110,11 @@ impl ViewsReader {
         Ok(self.log.checksum(1)?.zip(self.log.checksum(index)?).map(Into::into))
     }
 
+    /// See [`DataDir::is_gone`].
+    pub(crate) fn is_folder_gone(&self) -> bool {
+        self.source.dir.is_gone()
+    }
+
     /// The space that is left on the disk.
     pub(crate) fn free_bytes(&self) -> io::Result<u64> {
         free_bytes(&self.path)

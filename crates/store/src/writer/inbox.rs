@@ -3,9 +3,6 @@ use std::time::{Duration, Instant};
 
 use papo_core::log::DiskWrite;
 
-/// How long addresses wait for a write to be stored with.
-const PEERS_PATIENCE: Duration = Duration::from_secs(1);
-
 /// A request to the thread.
 #[derive(Debug)]
 pub(super) enum Job {
@@ -40,10 +37,9 @@ impl Inbox {
 
     /// Waits until there is something to do, or for at most `patience`, and returns everything that is queued. `None` means that the
     /// queue is closed and empty.
-    pub(super) fn next(&mut self, patience: Option<Duration>) -> Option<QueuedWrites> {
+    pub(super) fn next(&mut self, patience: Duration) -> Option<QueuedWrites> {
         while self.waiting.writes.is_empty() && self.waiting.rewrite_until.is_none() {
-            let limit = self.waiting.peers.as_ref().map(|_| PEERS_PATIENCE).into_iter().chain(patience).min();
-            if !self.receive(limit) {
+            if !self.receive(patience) {
                 break;
             }
         }
@@ -64,7 +60,7 @@ impl Inbox {
         let end = Instant::now() + span;
         while !self.closed {
             let left = end.saturating_duration_since(Instant::now());
-            if left.is_zero() || !self.receive(Some(left)) {
+            if left.is_zero() || !self.receive(left) {
                 break;
             }
         }
@@ -72,12 +68,8 @@ impl Inbox {
     }
 
     /// Waits for one job. Returns false if none came in time, or none will ever come.
-    fn receive(&mut self, limit: Option<Duration>) -> bool {
-        let received = match limit {
-            None => self.jobs.recv().map_err(|_| RecvTimeoutError::Disconnected),
-            Some(limit) => self.jobs.recv_timeout(limit),
-        };
-        match received {
+    fn receive(&mut self, limit: Duration) -> bool {
+        match self.jobs.recv_timeout(limit) {
             Ok(job) => {
                 self.waiting.add(job);
                 true

@@ -12,6 +12,9 @@
 //! finds that the disk is full (delayed allocation, network file systems), SQLite reports an I/O error, which ends the process like any
 //! other.
 //!
+//! **Nor does a folder that is gone**, because the open files may be the last copy of the chat. The thread checks the path between each
+//! fsync and its report, and while it is idle. It then waits until the path leads to its files again.
+//!
 //! Not done: SQLite does not distinguish an exceeded quota (`EDQUOT`) from other failed writes, so it ends the process.
 
 mod batch;

@@ -1,14 +1,15 @@
 //! Removes the files of erased chunks, in a thread of its own: a large file has thousands, and messages must not wait.
 
-use std::sync::mpsc::{Sender, channel};
+use std::sync::mpsc::{RecvTimeoutError, Sender, channel};
 use std::sync::{Arc, Condvar, Mutex, PoisonError};
 use std::thread::JoinHandle;
 use std::time::Duration;
 
 use papo_core::log::Position;
 
+use crate::directory::DataDir;
 use crate::event::Reporter;
-use crate::log::Chunks;
+use crate::presence::FOLDER_CHECK;
 
 /// How long others wait for the removals.
 const PATIENCE: Duration = Duration::from_secs(10);
@@ -42,14 +43,30 @@ pub(crate) struct Remover {
 }
 
 impl Remover {
-    pub(crate) fn start(chunks: Chunks, reporter: Reporter) -> std::io::Result<Self> {
+    pub(crate) fn start(dir: Arc<DataDir>, reporter: Reporter) -> std::io::Result<Self> {
         let (queue, erased) = channel::<Vec<Position>>();
         let removals = Removals::default();
         let counted = removals.clone();
         let thread = std::thread::Builder::new().name("store-remover".to_owned()).spawn(move || {
-            for positions in erased {
-                match chunks.remove(positions) {
-                    Ok(()) => counted.add(0, 1),
+            let chunks = dir.chunks();
+            while let Ok(mut positions) = erased.recv() {
+                let mut count = 1;
+                let removed = loop {
+                    // In a folder that was moved away, the files would only seem to be removed.
+                    if let Some(removed) = dir.while_present(|| chunks.remove(positions.iter().copied())) {
+                        break removed;
+                    }
+                    match erased.recv_timeout(FOLDER_CHECK) {
+                        Ok(more) => {
+                            positions.extend(more);
+                            count += 1;
+                        }
+                        Err(RecvTimeoutError::Timeout) => {}
+                        Err(RecvTimeoutError::Disconnected) => return,
+                    }
+                };
+                match removed {
+                    Ok(()) => counted.add(0, count),
                     Err(error) => reporter.fail(&chunks.0, &error.into()),
                 }
             }

@@ -7,13 +7,15 @@ use papo_core::log::{DiskWrite, Index};
 use super::batch::{self, Committed, Tail};
 use super::inbox::{Inbox, QueuedWrites};
 use super::remover::Remover;
-use crate::checkpoint::Checkpoints;
+use crate::checkpoint::{Checkpoints, passive, tolerate_full};
 use crate::directory::DataDir;
 use crate::disk_error::DiskError;
 use crate::event::{Reporter, StoreEvent};
+use crate::log::chunks::has_file;
 use crate::log::writable::WritableLog;
 use crate::log::{Chunks, Encoder, OpenLog};
 use crate::mark::Mark;
+use crate::presence::FOLDER_CHECK;
 use crate::rewrite::Rewriter;
 use crate::sqlite;
 
@@ -71,7 +73,11 @@ impl WriterThread {
             if let Some(end) = taken.rewrite_until {
                 self.rewriter.begin_turn(end);
             }
-            let done = if taken.is_empty() { self.checkpoint() } else { self.store(taken, &mut inbox) };
+            let done = if taken.is_empty() {
+                self.wait_for_folder(&mut inbox).and_then(|()| self.checkpoint())
+            } else {
+                self.store(taken, &mut inbox)
+            };
             if done.and_then(|()| self.rewrite()).is_err() {
                 break;
             }
@@ -83,8 +89,35 @@ impl WriterThread {
         }
     }
 
-    fn patience(&mut self) -> Option<Duration> {
-        self.log.get().checkpoints.patience().into_iter().chain(self.rewriter.patience()).min()
+    fn patience(&mut self) -> Duration {
+        self.log
+            .get()
+            .checkpoints
+            .patience()
+            .into_iter()
+            .chain(self.rewriter.patience())
+            .fold(FOLDER_CHECK, Duration::min)
+    }
+
+    /// Returns once the path leads to the open log.
+    fn wait_for_folder(&mut self, inbox: &mut Inbox) -> Result<(), End> {
+        if !self.dir.is_gone() {
+            return Ok(());
+        }
+        let error = format!("{} or its WAL was deleted, moved or replaced", self.path.display());
+        self.reporter.tell(StoreEvent::FolderGone { error });
+        // If only the WAL is gone, this saves its content for the next start.
+        if let Err(error) = tolerate_full(passive(&self.log.get().connection)) {
+            self.reporter.fail(&self.path, &error);
+            return Err(End);
+        }
+        while self.dir.is_gone() {
+            if !inbox.pause(FOLDER_CHECK) {
+                return Err(End);
+            }
+        }
+        self.reporter.tell(StoreEvent::FolderBack);
+        Ok(())
     }
 
     fn rewrite(&mut self) -> Result<(), End> {
@@ -108,7 +141,13 @@ impl WriterThread {
         let mut stalled = false;
         while !self.reporter.has_failed() {
             let began = Instant::now();
-            let Committed { tail, dropped, erased, zeroed } = match self.commit(&taken) {
+            let committed = self.write_chunks(&taken, inbox)?.and_then(|()| self.commit(&taken));
+            let took = began.elapsed();
+            // Any other error must end the process, whatever has become of the folder.
+            if committed.as_ref().err().is_none_or(DiskError::is_full) {
+                self.wait_for_folder(inbox)?;
+            }
+            let Committed { tail, dropped, erased, zeroed } = match committed {
                 Ok(committed) => committed,
                 Err(error) if error.is_full() && self.rewriter.has_copy() => {
                     self.rewriter.abandon(&error);
@@ -136,20 +175,39 @@ impl WriterThread {
             self.tail = tail;
             self.remover.remove(erased);
             // At once, because a later write may bring the same entries back.
-            if let Err(error) = self.chunks.remove(dropped) {
+            if let Err(error) = self.chunks.remove(dropped)
+                && !self.dir.is_gone()
+            {
                 self.reporter.fail(&self.chunks.0, &error.into());
             }
-            return self.stored(taken, &zeroed, began.elapsed());
+            return self.stored(taken, &zeroed, took);
         }
         Err(End)
     }
 
-    fn commit(&mut self, taken: &QueuedWrites) -> Result<Committed, DiskError> {
+    /// Stores the bytes of chunks, and does so again if the folder was gone meanwhile.
+    fn write_chunks(
+        &mut self,
+        taken: &QueuedWrites,
+        inbox: &mut Inbox,
+    ) -> Result<Result<(), DiskError>, End> {
         let appended = taken.writes.iter().flat_map(|write| match write {
             DiskWrite::Append { entries, .. } => &entries[..],
             _ => &[],
         });
-        self.chunks.write(appended.map(|entry| &**entry))?;
+        let entries: Vec<_> = appended.map(|entry| &**entry).filter(|entry| has_file(entry)).collect();
+        if entries.is_empty() {
+            return Ok(Ok(()));
+        }
+        loop {
+            match self.dir.while_present(|| self.chunks.write(entries.iter().copied())) {
+                Some(written) => return Ok(written.map_err(DiskError::from)),
+                None => self.wait_for_folder(inbox)?,
+            }
+        }
+    }
+
+    fn commit(&mut self, taken: &QueuedWrites) -> Result<Committed, DiskError> {
         batch::commit(
             &mut self.log.get().connection,
             &mut self.encoder,

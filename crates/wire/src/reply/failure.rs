@@ -77,7 +77,7 @@ impl Failure {
     /// Creates the failure with that sentence.
     pub fn read_only(service: Option<Service>) -> Self {
         Self::explained(service, Reason::NotOrdered, Self::READ_ONLY)
-            .in_english("For now nothing can be stored (a full disk, or too few servers). Try again later.")
+            .in_english("For now nothing can be stored (a full disk, a data folder that is gone, or too few servers). Try again later.")
     }
 
     /// Whether it has that sentence.
