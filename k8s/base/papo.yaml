@@ -2136,7 +2136,7 @@ metadata:
     app.kubernetes.io/version: dev
   annotations:
     papo/data: claims of 2Gi
-    papo/pod-checksum: 0020bf1da37b5405feaff13c0816f2e6694187995e8cbbc6647a8e29ccc8873e
+    papo/pod-checksum: e5e421c6621aee2acb4cf4c61897d98c5acb5a9327486a04941099f2d12e2849
 spec:
   replicas: 3
   serviceName: papo-servidor
@@ -2239,6 +2239,8 @@ spec:
               value: papo-broker:5557
             - name: PAPO_SERVIDOR
               value: papo-servidor:5570
+            - name: PAPO_EXPECT_GATEWAY
+              value: "true"
             - name: PAPO_KEYS
               value: /keys/services.yaml
           ports:

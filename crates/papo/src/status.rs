@@ -1,6 +1,7 @@
 //! `papo status`: the status of every servidor, side by side.
 
 mod archive;
+mod findings;
 mod table;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -15,7 +16,7 @@ use papo_core::chat::operation::SendToChannel;
 use papo_core::log::Index;
 use papo_service::{Boot, Failure, LocalChat, Settings};
 pub(crate) use papo_status::place_name;
-use papo_status::{OLDEST_PEER_VERSION, Place, Problem, Servidor};
+use papo_status::{Note, OLDEST_PEER_VERSION, Place, Problem, Servidor};
 use papo_transport::{HostPort, KEYS_REMEDY, ZmqContext};
 use papo_wire::names;
 use papo_wire::reply::{Answer, Reason, Role, Status, StatusDetails};
@@ -23,6 +24,7 @@ use papo_wire::request::{Body, Request};
 use serde::Serialize;
 
 use self::archive::Archiving;
+use self::findings::Finding;
 use crate::ask::{Client, hint, resolve};
 use crate::upgrade::FINISH;
 use crate::{members, operator};
@@ -31,7 +33,7 @@ use crate::{members, operator};
 ///
 /// Asks one servidor through a broker, and then directly every servidor that it knows. If no broker answers, it asks
 /// the servidores given by --servidor, or those on this machine. It also shows each place of the archive, and everything
-/// that needs an operator.
+/// that needs an operator, the first cause first. That includes brokers, proxies and gateways that keep people from chatting.
 ///
 /// Exit codes: 0 there is a coordinator and every servidor answered, 1 otherwise, 64 usage, 78 configuration. With --check,
 /// 0 also means that nothing needs an operator.
@@ -51,7 +53,7 @@ pub(crate) struct StatusSettings {
     /// invisible in the chat
     #[arg(long)]
     write: bool,
-    /// Fail if anything needs an operator, such as an archive that is not whole or a full disk
+    /// Fail if anything needs an operator, such as a gateway that hangs, an archive that is not whole or a full disk
     #[arg(long)]
     check: bool,
     /// Fail if the chat has a lower cluster version than this, because an upgrade is unfinished
@@ -94,17 +96,13 @@ struct Overview {
     /// The requests that failed and why, the keys that are refused, and a release that is too old.
     problems: Vec<String>,
     /// What makes `--check` fail.
-    needs_operator: Vec<Finding>,
+    needs_operator: Vec<Finding<Problem>>,
+    /// What is worth knowing, but fails nothing.
+    notes: Vec<Finding<Note>>,
+    /// The gateways that report.
+    gateways: Vec<String>,
     #[serde(skip)]
     are_keys_refused: bool,
-}
-
-/// A problem with its sentence.
-#[derive(Debug, Serialize)]
-struct Finding {
-    #[serde(flatten)]
-    problem: Problem,
-    text: String,
 }
 
 /// A servidor.
@@ -141,16 +139,27 @@ fn show(boot: Boot<StatusSettings>) -> Result<(), Failure> {
     } else {
         print!("{}", table::render(&overview, SystemTime::now()));
     }
-    let hint = if overview.servidores.is_empty() && !overview.are_keys_refused { hint(&context) } else { "" };
+    let is_unexplained = overview.servidores.is_empty() && overview.key_problem().is_none();
+    let hint = if is_unexplained { hint(&context) } else { "" };
     let outdated = || overview.outdated(settings.min_cluster_version?);
-    let checked = || overview.findings().filter(|_| settings.check);
-    let trouble = overview.trouble().or_else(outdated).or_else(checked);
-    trouble.map_or(Ok(()), |trouble| Err(Failure::failed(trouble + hint)))
+    let checked = overview.findings().filter(|_| settings.check);
+    let trouble = checked.or_else(|| Some(overview.trouble()? + hint)).or_else(outdated);
+    trouble.map_or(Ok(()), |trouble| Err(Failure::failed(trouble)))
 }
 
 impl Overview {
+    /// The problem with this command's key. It hides everything else.
+    fn key_problem(&self) -> Option<&Finding<Problem>> {
+        self.needs_operator
+            .first()
+            .filter(|finding| matches!(finding.facts, Problem::NoKey | Problem::WrongKey))
+    }
+
     /// The main problem in one sentence, or `None` if everything is fine.
     fn trouble(&self) -> Option<String> {
+        if let Some(finding) = self.key_problem().filter(|_| !self.healthy) {
+            return Some(finding.to_string());
+        }
         let missing: Vec<&str> =
             self.servidores.iter().filter(|row| !row.answered).map(|row| row.name.as_str()).collect();
         let trouble = match (self.healthy, &missing[..]) {
@@ -170,8 +179,8 @@ impl Overview {
     fn findings(&self) -> Option<String> {
         match &self.needs_operator[..] {
             [] => None,
-            [only] => Some(format!("a problem needs an operator. {}", only.text)),
-            all @ [first, ..] => Some(format!("{} problems need an operator. {}", all.len(), first.text)),
+            [only] => Some(format!("a problem needs an operator. {only}")),
+            all @ [first, ..] => Some(format!("{} problems need an operator. {first}", all.len())),
         }
     }
 
@@ -222,7 +231,14 @@ fn look(context: &ZmqContext, settings: &StatusSettings) -> Overview {
     }
     found.ask_peers(context, settings.timeout);
     found.refused_by = context.refusals().of_our_keys(Duration::MAX);
-    found.overview()
+    if found.answered.is_empty() {
+        found.key_problem = found.shut_out(context, &settings.brokers());
+    }
+    let mut overview = found.overview();
+    if let Some(folder) = settings.local.folder().filter(|_| settings.broker.is_empty()) {
+        findings::add_causes(&mut overview.needs_operator, folder);
+    }
+    overview
 }
 
 /// The places of the archive, as these servidores and their peers know them.
@@ -242,6 +258,8 @@ struct StatusSearch {
     asked: Vec<HostPort>,
     /// The addresses that have refused the keys of this command.
     refused_by: Vec<String>,
+    /// Why nothing has answered, if the cause is this command's key.
+    key_problem: Option<Problem>,
     problems: Vec<String>,
 }
 
@@ -273,6 +291,15 @@ impl StatusSearch {
         }
     }
 
+    /// Tells a chat that does not answer this command from one that does not run.
+    fn shut_out(&self, context: &ZmqContext, brokers: &[HostPort]) -> Option<Problem> {
+        if context.has_keys() {
+            return (!self.refused_by.is_empty()).then_some(Problem::WrongKey);
+        }
+        let addresses = brokers.chunks(1).chain(self.asked.chunks(1)).flat_map(resolve).flatten();
+        (!members::listening(addresses).is_empty()).then_some(Problem::NoKey)
+    }
+
     /// One sentence for each side that refuses keys or is refused.
     fn refusals(&self) -> Vec<String> {
         let mut sides = vec![("the keys of this command are refused by".to_owned(), &self.refused_by)];
@@ -298,7 +325,7 @@ impl StatusSearch {
         unasked.into_values().collect()
     }
 
-    fn overview(self) -> Overview {
+    fn overview(mut self) -> Overview {
         let newest =
             self.answered.values().filter(|status| !status.coordinator.is_empty()).max_by_key(|s| s.epoch);
         let (coordinator, coordinator_since) =
@@ -309,7 +336,7 @@ impl StatusSearch {
         let cluster_version = self.answered.values().map(|status| status.cluster_version).max().unwrap_or(0);
         let builds = self.answered.values().map(|status| (status.supported_version, status.release.clone()));
         let (supported_version, release) = builds.max().unwrap_or_default();
-        let refusals = self.refusals();
+        let refusals = if self.key_problem.is_some() { Vec::new() } else { self.refusals() };
         let is_too_old = |status: &&Status| (1..OLDEST_PEER_VERSION).contains(&status.supported_version);
         let too_old =
             self.answered.values().find(is_too_old).map(|status| papo_status::too_old(&status.name));
@@ -317,8 +344,16 @@ impl StatusSearch {
             self.answered.iter().map(|(name, it)| Servidor::new(it, self.details.get(name))).collect();
         let missing: Vec<_> =
             names.iter().map(String::as_str).filter(|name| !self.answered.contains_key(*name)).collect();
-        let finding = |problem| Finding { text: papo_status::sentence(&problem), problem };
-        let needs_operator = papo_status::judge(&answers, &missing).into_iter().map(finding).collect();
+        if self.key_problem.is_some() || papo_status::lacks_key(&answers) {
+            // Servidores ignore strangers, so these requests were bound to fail.
+            self.problems.clear();
+        }
+        let judged =
+            self.key_problem.map_or_else(|| papo_status::judge(&answers, &missing), |only| vec![only]);
+        let needs_operator = judged.into_iter().map(Finding::from).collect();
+        let notes = papo_status::notes(&answers, papo_service::wall_time());
+        let notes = notes.into_iter().map(Finding::from).collect();
+        let gateways = papo_status::running_gateways(&answers);
         let archiving = Archiving::of(&answers);
         let mut answered = self.answered;
         let servidores: Vec<Row> = names
@@ -342,6 +377,8 @@ impl StatusSearch {
             servidores,
             archiving,
             needs_operator,
+            notes,
+            gateways,
             are_keys_refused: !refusals.is_empty(),
             problems: self.problems.into_iter().chain(refusals).chain(too_old).collect(),
         }

@@ -91,7 +91,7 @@ fn problem(problem: Problem) -> HealthProblem {
         | Problem::NoProxy
         | Problem::NoGateway => {}
         Problem::GatewayStuck { gateway } | Problem::GatewayCutOff { gateway } => {
-            shown.gateway = Some(gateway)
+            shown.gateway = Some(gateway);
         }
         Problem::FilesLost { count, files } => {
             shown.count = Some(count);

@@ -38,7 +38,7 @@ fn revive(process: &str) -> String {
 pub fn sentence(problem: &Problem) -> String {
     match problem {
         Problem::NoAnswer => "No servidor answers: start the chat (`papo local`, `systemctl start papo` or `docker compose up -d`). \
-            If it runs, read its logs, and check the --ports or addresses of this command.".to_owned(),
+            If it runs, read its logs, and check the --ports, --broker or --servidor of this command.".to_owned(),
         Problem::NoCoordinator => {
             "There is no coordinator: a majority of the servidores must run, and reach each other.".to_owned()
         }
@@ -64,7 +64,7 @@ pub fn sentence(problem: &Problem) -> String {
             one_line(gateway)
         ),
         Problem::FilesLost { count, files } => format!(
-            "The chat has lost {} ({}): `papo files lost` tells more, and deleting them ends this alarm ({FILES_RUNBOOK}).",
+            "The chat has lost {} ({}): `papo files lost` tells more, and deleting what is lost ends this alarm ({FILES_RUNBOOK}).",
             file_count(*count),
             files.join(", ")
         ),

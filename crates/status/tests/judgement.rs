@@ -2,8 +2,9 @@
 
 use papo_core::chat::MAX_PLACES;
 use papo_core::chat::query::Election;
-use papo_status::{Flaw, Problem, Servidor, judge, merge_elections, places, worst};
-use papo_wire::reply::{ArchiverReport, PeerStatus, Role, Status, StatusDetails};
+use papo_core::clock::WallTime;
+use papo_status::{Flaw, Note, Problem, Servidor, judge, merge_elections, notes, places, worst};
+use papo_wire::reply::{ArchiverReport, HeardGateway, PeerStatus, Reachability, Role, Status, StatusDetails};
 
 const MINUTE: u64 = 60_000;
 
@@ -40,6 +41,36 @@ impl Chat {
 
     fn problems(&self) -> Vec<Problem> {
         judge(&self.servidores(), &[])
+    }
+
+    fn notes(&self) -> Vec<Note> {
+        notes(&self.servidores(), WallTime::UNIX_EPOCH)
+    }
+
+    /// An archived chat whose coordinator has listened to a broker for a minute.
+    fn listening() -> Self {
+        let mut chat = Self::remembering(&[]);
+        chat.hear("/archive", MINUTE, 0);
+        chat.statuses[0].cluster_version = 5;
+        chat.details[1].reach = Some(Reachability::default());
+        chat.reach().has_broker = true;
+        chat.reach().listening_ms = MINUTE;
+        chat
+    }
+
+    fn reach(&mut self) -> &mut Reachability {
+        self.details[0].reach.get_or_insert_default()
+    }
+
+    /// Gives the coordinator a good report of a further gateway, which is named by its id.
+    fn hear_gateway(&mut self, id: u32, silent_ms: u64) -> &mut HeardGateway {
+        let mut gateway = HeardGateway::default();
+        gateway.report.id = id;
+        gateway.report.name = id.to_string();
+        gateway.report.uptime_ms = 60 * MINUTE;
+        gateway.silent_ms = silent_ms;
+        self.reach().gateways.push(gateway);
+        self.reach().gateways.last_mut().expect("it was pushed")
     }
 
     fn flaws(&self) -> Vec<Option<Flaw>> {
@@ -180,4 +211,128 @@ fn an_election_has_the_time_of_its_first_witness_and_is_a_failover_if_any_says_s
     };
     let reports = [seen(3, 40, false), seen(2, 1, false), seen(3, 8, true), seen(3, 7, false)];
     assert_eq!(merge_elections(&reports), [seen(3, 7, true), seen(2, 1, false)]);
+}
+
+#[test]
+fn each_fault_of_the_only_gateway_is_one_problem() {
+    let after = |fault: fn(&mut HeardGateway)| {
+        let mut chat = Chat::listening();
+        fault(chat.hear_gateway(1, 0));
+        chat.problems()
+    };
+    assert_eq!(after(|gateway| gateway.report.missed_echoes = 3), []);
+    assert_eq!(after(|gateway| gateway.report.has_stopped = true), []);
+    assert_eq!(after(|gateway| gateway.silent_ms = 600 * MINUTE), [Problem::NoGateway]);
+    assert_eq!(after(|gateway| gateway.report.missed_echoes = 10), [Problem::NoProxy]);
+    assert_eq!(
+        after(|gateway| gateway.report.missed_turns = 10),
+        [Problem::GatewayStuck { gateway: "1".into() }]
+    );
+}
+
+#[test]
+fn a_gateway_that_never_came_is_missed_only_if_it_should_and_could_have_reported() {
+    let after = |change: fn(&mut Chat)| {
+        let mut chat = Chat::listening();
+        chat.reach().expects_gateway = true;
+        change(&mut chat);
+        chat.problems()
+    };
+    assert_eq!(after(|_| {}), [Problem::NoGateway]);
+    assert_eq!(after(|chat| chat.hear_gateway(1, 0).report.has_stopped = true), [Problem::NoGateway]);
+    assert_eq!(after(|chat| chat.reach().has_broker = false), [Problem::NoBroker]);
+    assert_eq!(after(|chat| chat.statuses[0].role = Role::Candidate), [Problem::NoCoordinator]);
+    assert_eq!(after(|chat| chat.reach().expects_gateway = false), []);
+    assert_eq!(after(|chat| chat.reach().listening_ms = 1000), []);
+    assert_eq!(after(|chat| chat.reach().has_old_gateway = true), []);
+    assert_eq!(after(|chat| chat.statuses[0].cluster_version = 4), []);
+    assert_eq!(after(|chat| chat.details[0].reach = None), []);
+}
+
+#[test]
+fn a_silent_gateway_beside_a_working_one_is_a_note_until_it_is_replaced_or_forgotten() {
+    let mut chat = Chat::listening();
+    chat.hear_gateway(1, 0);
+    chat.hear_gateway(2, MINUTE);
+    chat.hear_gateway(3, 11 * MINUTE);
+    chat.hear_gateway(4, MINUTE).report.has_stopped = true;
+    assert_eq!(chat.problems(), []);
+    assert_eq!(chat.notes(), [Note::GatewaySilent { gateway: "2".into(), silent_ms: MINUTE }]);
+    chat.hear_gateway(5, 0).report.uptime_ms = 1000;
+    assert_eq!(chat.notes(), []);
+    chat.hear_gateway(6, 0).report.missed_echoes = 10;
+    assert_eq!(chat.problems(), [Problem::GatewayCutOff { gateway: "6".into() }]);
+}
+
+#[test]
+fn a_former_coordinator_remembers_a_frozen_gateway() {
+    let mut chat = Chat::listening();
+    chat.hear_gateway(1, MINUTE);
+    chat.details[1] = chat.details[0].clone();
+    chat.reach().gateways.clear();
+    assert_eq!(chat.problems(), [Problem::NoGateway]);
+    chat.hear_gateway(1, 0);
+    assert_eq!(chat.problems(), []);
+}
+
+#[test]
+fn causes_come_first_and_hide_their_consequences() {
+    let mut chat = Chat::remembering(&["/unheard"]);
+    assert_eq!(judge(&[Servidor::new(&chat.statuses[1], None)], &["a"]), [Problem::NoKey]);
+    let b = || "b".to_owned();
+    chat.statuses[0].role = Role::Candidate;
+    chat.details[1].disk_full = true;
+    assert_eq!(chat.problems(), [Problem::DiskFull { servidor: b() }, Problem::NoCoordinator]);
+    chat.details[1].disk_full = false;
+    chat.details[1].set_aside = true;
+    assert_eq!(chat.problems(), [Problem::SetAside { servidor: b() }]);
+    chat.details[1].folder_gone = true;
+    chat.details[1].files.lost = 3;
+    assert_eq!(chat.problems(), [Problem::FolderGone { servidor: b() }]);
+}
+
+#[test]
+fn a_lost_file_is_named_once_and_a_repair_under_way_not_at_all() {
+    const FILE: &str = "00000000000000ab";
+    let mut chat = Chat::listening();
+    for details in &mut chat.details {
+        details.files.mending = 5;
+        details.files.lost = 1;
+        details.files.lost_files = vec![FILE.parse().expect("an id")];
+    }
+    chat.details[0].files.unmended = 2;
+    chat.details[1].files.given_up = 3;
+    chat.details[1].files.unerased = 4;
+    let expected = [
+        Problem::FilesLost { count: 1, files: vec![FILE.into()] },
+        Problem::FilesUnmended { servidor: "a".into(), count: 2 },
+        Problem::FilesGivenUp { servidor: "b".into(), count: 3 },
+        Problem::FilesUnerased { servidor: "b".into() },
+    ];
+    assert_eq!(chat.problems(), expected);
+}
+
+#[test]
+fn waits_are_notes_and_timestamps_in_the_future_are_a_problem() {
+    let mut chat = Chat::listening();
+    chat.details[1].clock.ahead_ms = 60 * MINUTE;
+    chat.details[0].clock.ahead_ms = MINUTE;
+    chat.details[0].clock.due_waits_ms = 10 * MINUTE;
+    chat.details[0].clock.erasing_waits_ms = 10 * MINUTE;
+    let short = Note::ClockWaits { step_ms: 0, until: "1970-01-01T00:10:00.000000Z".into() };
+    assert_eq!(chat.notes(), std::slice::from_ref(&short));
+    chat.details[0].clock.erasing_waits_ms = 24 * 60 * MINUTE;
+    let long = Note::ErasingWaits { step_ms: 0, until: "1970-01-02T00:00:00.000000Z".into() };
+    assert_eq!(chat.notes(), [long, short]);
+    assert_eq!(chat.problems(), []);
+    chat.details[0].clock.ahead_ms = 2 * MINUTE;
+    assert_eq!(chat.problems(), [Problem::ClockAhead { ahead_ms: 2 * MINUTE }]);
+}
+
+#[test]
+fn a_survived_bug_and_the_lack_of_an_archive_fail_nothing() {
+    let mut chat = Chat::remembering(&[]);
+    chat.details[1].panics = 2;
+    assert_eq!(chat.notes(), [Note::Bugs { servidor: "b".into(), count: 2 }, Note::Unprotected]);
+    assert_eq!(chat.problems(), []);
 }

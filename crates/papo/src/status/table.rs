@@ -16,17 +16,22 @@ pub(super) fn render(overview: &Overview, now: SystemTime) -> String {
     text.push_str("\n\n");
     let furthest = overview.servidores.iter().filter_map(|row| row.status.as_ref()).map(|s| s.commit).max();
     let mut lines = vec![HEADINGS.map(str::to_owned)];
-    lines.extend(overview.servidores.iter().map(|row| cells(row, furthest.unwrap_or(0))));
+    let silence = if overview.key_problem().is_some() { "unknown" } else { "no answer" };
+    lines.extend(overview.servidores.iter().map(|row| cells(row, furthest.unwrap_or(0), silence)));
     text.push_str(&columns(lines));
     text.extend(overview.servidores.iter().filter_map(|row| catching_up(row.status.as_ref()?)));
+    if !overview.gateways.is_empty() {
+        text.push_str(&format!("\nGateways that report: {}\n", overview.gateways.join(", ").escape_debug()));
+    }
     text.push_str(&overview.archiving.render(furthest.unwrap_or(0)));
     if let Some(notice) =
         upgrade::notice(overview.cluster_version, overview.supported_version, upgrade::FINISH)
     {
         text.push_str(&format!("\n{notice}\n"));
     }
-    let findings = overview.needs_operator.iter().map(|finding| &finding.text);
-    let problems: Vec<_> = overview.problems.iter().chain(findings).collect();
+    text.extend(overview.notes.iter().map(|note| format!("\nNote: {note}\n")));
+    let mut problems: Vec<_> = overview.needs_operator.iter().map(ToString::to_string).collect();
+    problems.extend_from_slice(&overview.problems);
     for problem in &problems {
         text.push_str(&format!("\n! {problem}"));
     }
@@ -44,6 +49,9 @@ fn catching_up(status: &Status) -> Option<String> {
 
 fn headline(overview: &Overview, now: SystemTime) -> String {
     let Overview { coordinator, coordinator_since, epoch, .. } = overview;
+    if overview.servidores.is_empty() && overview.key_problem().is_some() {
+        return "The state of the chat is unknown.".to_owned();
+    }
     if coordinator.is_empty() {
         return "No coordinator: nothing can be written until a majority of the servidores agree on one."
             .to_owned();
@@ -56,13 +64,13 @@ fn headline(overview: &Overview, now: SystemTime) -> String {
     format!("{coordinator} coordinates since {coordinator_since}{ago}, in epoch {epoch}.")
 }
 
-fn cells(row: &Row, furthest: u64) -> [String; HEADINGS.len()] {
+fn cells(row: &Row, furthest: u64, silence: &str) -> [String; HEADINGS.len()] {
     let Some(status) = &row.status else {
         let dash = || "-".to_owned();
         return [
             row.name.clone(),
             dash(),
-            "no answer".to_owned(),
+            silence.to_owned(),
             dash(),
             dash(),
             dash(),

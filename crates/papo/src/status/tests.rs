@@ -201,3 +201,17 @@ fn a_refused_stranger_is_named_but_leaves_the_cluster_healthy() {
     let overview = found(all.to_vec()).overview();
     assert_eq!((overview.trouble(), overview.problems.len()), (None, 1));
 }
+
+#[test]
+fn a_missing_or_wrong_key_invents_no_outage() {
+    let public = Status { supported_version: 5, ..status("servidor-1", Role::Follower, 9, 9, &[]) };
+    let refused = StatusSearch { key_problem: Some(Problem::WrongKey), ..StatusSearch::default() };
+    for mut search in [found(vec![public]), refused] {
+        search.problems.push("127.0.0.1:5590: no answer within 2s".to_owned());
+        let overview = search.overview();
+        let text = table::render(&overview, SystemTime::UNIX_EPOCH);
+        assert_eq!(text.matches("\n! ").count(), 1, "{text}");
+        assert!(!text.contains("no answer") && !text.contains("No coordinator"), "{text}");
+        assert!(overview.trouble().is_some_and(|trouble| trouble.contains("--keys")));
+    }
+}

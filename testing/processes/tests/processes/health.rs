@@ -115,3 +115,27 @@ fn a_failing_archive_is_shown_on_the_socket_and_asking_writes_nothing() {
     assert_eq!(report["archives"][0]["flaw"], "unheard");
     assert_eq!(report["needs_operator"][0]["place"], report["archives"][0]["place"]);
 }
+
+#[test]
+fn a_frozen_proxy_or_broker_is_the_only_problem_and_a_stopped_gateway_is_none() {
+    let mut cluster = small_cluster();
+    let mut gateway = Gateway::start(&cluster, "gateway", &[]);
+    let ana = administrator(&cluster, &gateway);
+    cluster.process("proxy-1").stop();
+    agreed(&cluster, &gateway, &ana, &["no_proxy"]);
+    cluster.process("proxy-1").cont();
+    assert_eq!(agreed(&cluster, &gateway, &ana, &[])["notes"][0]["kind"], "unprotected");
+
+    gateway.process().terminate();
+    until("the gateway has left without an alarm", PATIENCE, || {
+        let (status, has_passed) = check(&cluster);
+        (has_passed && status["gateways"] == json!([])).then_some(())
+    });
+
+    cluster.process("broker-1").stop();
+    until("the broker is missed", PATIENCE, || {
+        let (status, has_passed) = check(&cluster);
+        (!has_passed && columns(&status["needs_operator"], &["kind"]) == [["no_broker"]]).then_some(())
+    });
+    cluster.process("broker-1").cont();
+}
