@@ -8,7 +8,7 @@ import { arrive, arriveAsAdmin, gone, meet, SCREENS } from '../stage.mjs';
 
 const HEALTH = '#/servidores';
 const MARK = 'papo-health-mark a';
-const { problems, flaws } = LANGUAGES.en.health;
+const { problems, flaws, notes } = LANGUAGES.en.health;
 
 test('the picture shows a failover, the catching up and a lost majority, and the mark follows an administrator', async (context) => {
   context.after(revive);
@@ -18,6 +18,7 @@ test('the picture shows a failover, the catching up and a lost majority, and the
   await meet('on call', helena, hugo);
   await go(helena, HEALTH);
   await helena.waitForSelector('.health-verdict[data-health=good]');
+  await helena.waitForSelector(`.health-verdict .title:has-text("${texts.caveats.unprotected}")`);
   await inspect(helena, 'health-well');
 
   const lost = await stageFailover(helena);
@@ -57,8 +58,13 @@ function troubled(report) {
   const model = report.servidores.find(({ name }) => name === report.coordinator);
   const follower = (rank, keys) => ({ ...model, name: `far-${rank}`, rank, role: 'follower', ...keys });
   const place = 's3://a-bucket-with-a-rather-long-name/of/the/chat';
+  const facts = {
+    servidor: 'far-7', other: 'far-4', reason: 'connection refused', gateway: 'web-1:8080', count: 1, files: ['00000000000000ab'],
+    silent_ms: 90_000, ahead_ms: 10_800_000, step_ms: 432_000_000, until: '2030-01-02T12:00:00.000000Z',
+  };
   return {
     ...report,
+    notes: Object.keys(notes).map((kind) => ({ kind, ...facts })),
     servidores: [
       model,
       follower(4),
@@ -73,7 +79,7 @@ function troubled(report) {
       { place: '/mnt/other-disk/papo', behind_ms: 400, verified: new Date().toISOString() },
     ],
     needs_operator: [
-      ...Object.keys(problems).map((kind) => ({ kind, servidor: 'far-7', other: 'far-4', reason: 'connection refused' })),
+      ...Object.keys(problems).map((kind) => ({ kind, ...facts })),
       ...Object.keys(flaws).map((flaw) => ({ kind: 'archive', flaw, place, reason: 'access denied.', silent_ms: 90_000, behind_ms: 90_000 })),
       { kind: 'of_a_later_release', text: 'Something new is wrong: read the manual.' },
     ],
@@ -83,15 +89,17 @@ function troubled(report) {
 for (const screen of SCREENS) {
   test(`the picture has room for seven servidores, and words for every problem: ${screen.locale}`, async (context) => {
     const page = await arriveAsAdmin(context, `Heitor ${screen.locale}`, screen);
+    await go(page, HEALTH);
+    await page.waitForSelector('.health-verdict.has-caveat ~ .health-notes [data-kind=unprotected]');
+    await inspect(page, `health-unprotected-${screen.locale}`);
     await page.routeWebSocket('**/chat', (socket) => socket.connectToServer().onMessage((text) => {
       const event = JSON.parse(text);
       socket.send(event.event === 'cluster' && event.coordinator ? JSON.stringify(troubled(event)) : text);
     }));
-    await go(page, HEALTH);
     await page.reload();
     await page.waitForSelector('[data-servidor=far-5][data-condition=catching-up] progress');
-    const sentences = await page.locator('.health-problems li').allTextContents();
-    const known = Object.keys(problems).length + Object.keys(flaws).length;
+    const sentences = await page.locator('.health-problems li, .health-notes li').allTextContents();
+    const known = Object.keys(problems).length + Object.keys(flaws).length + Object.keys(notes).length;
     assert.equal(new Set(sentences).size, known + 1, 'each known problem has its own sentence, and so has that of a later release');
     assert.deepEqual(sentences.filter((sentence) => !/^[^`]+: [^`]+\.$/.test(sentence) || sentence.includes('undefined')), []);
     assert.equal(await page.locator('.health-node').count(), 7);

@@ -1,14 +1,15 @@
 /**
  * The answer to the service `cluster`, which docs/operating/status.md describes.
  * @typedef {{kind: string, text?: string, servidor?: string, other?: string, place?: string, flaw?: string, reason?: string,
- *   silent_ms?: number, behind_ms?: number}} Problem
+ *   silent_ms?: number, behind_ms?: number, gateway?: string, count?: number, files?: string[], ahead_ms?: number, step_ms?: number,
+ *   until?: string}} Problem  A note has the same keys.
  * @typedef {{name: string, answered: boolean, rank: number, role: string, applied: number, behind: number, catch_up_to?: number,
  *   catch_up_seconds?: number, clock_offset_ns: number, clock_bound_ns: number, disk_bytes: number, disk_free_bytes: number,
  *   uptime_ms: number, release: string}} Servidor  One that has not answered has only the first three keys.
  * @typedef {{epoch: number, coordinator: string, timestamp: string, failover: boolean}} Election
  * @typedef {{place: string, of_original: boolean, flaw?: string, index: number, behind_ms: number, verified: string}} Place
  * @typedef {{servidores: Servidor[], coordinator: string, commit: number, cluster_version: number, supported_version: number,
- *   elections: Election[], archives?: Place[], needs_operator: Problem[]}} Report
+ *   elections: Election[], archives?: Place[], needs_operator: Problem[], notes?: Problem[]}} Report
  */
 /**
  * What this page has seen of one servidor.
@@ -67,6 +68,11 @@ export class Health {
   get presentProblems() {
     if (this.state === 'silent') return [{ kind: 'no_answer' }];
     return (this.state === 'live' && this.report?.needs_operator) || [];
+  }
+
+  /** What is worth knowing, but needs nobody. @returns {Problem[]} */
+  get notes() {
+    return (this.state === 'live' && this.report?.notes) || [];
   }
 
   /** Whether a servidor runs, but lacks entries that it needs before it serves. @param {Servidor} servidor @returns {boolean} */

@@ -13,7 +13,7 @@ const UNITS = [['d', 86_400_000], ['h', 3_600_000], ['min', 60_000], ['s', 1000]
 export function problemSentence(problem) {
   const isAboutPlace = problem.kind === 'archive';
   /** @type {Record<string, (facts: import('../../texts/health/pt-BR.js').Facts) => string>} */
-  const sentences = isAboutPlace ? texts.flaws : texts.problems;
+  const sentences = isAboutPlace ? texts.flaws : { ...texts.problems, ...texts.notes };
   const name = (isAboutPlace && problem.flaw) || problem.kind;
   // A later release may know more problems than this page.
   if (!Object.hasOwn(sentences, name)) return problem.text || texts.unknownProblem(name);
@@ -24,6 +24,12 @@ export function problemSentence(problem) {
     reason: (problem.reason ?? '').replace(/\.$/, ''),
     silence: durationText(problem.silent_ms ?? 0),
     behind: durationText(problem.behind_ms ?? 0),
+    gateway: problem.gateway ?? '',
+    count: problem.count ?? 0,
+    files: (problem.files ?? []).join(', '),
+    ahead: durationText(problem.ahead_ms ?? 0),
+    step: durationText(problem.step_ms ?? 0),
+    until: problem.until ? DAY_AND_TIME.format(new Date(problem.until)) : '',
   });
 }
 

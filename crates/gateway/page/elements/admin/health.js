@@ -13,7 +13,10 @@ import { durationText, secondText, problemSentence, withCommands } from './healt
 const texts = t.health;
 const SHOWN_ELECTIONS = 5;
 /** The kinds of problem with which a chat that has a coordinator still takes messages. */
-const BEARABLE = ['missing', 'not_ready', 'cut_off', 'disk_fills_up', 'archive', 'rehearsal', 'no_key', 'mail'];
+const BEARABLE = [
+  'missing', 'not_ready', 'cut_off', 'disk_fills_up', 'archive', 'rehearsal', 'no_key', 'mail',
+  'files_lost', 'files_unmended', 'files_given_up', 'files_unerased', 'clock_ahead',
+];
 
 class HealthView extends View {
   #watch = () => this.client.health.watch(this.isConnected && document.visibilityState === 'visible');
@@ -33,7 +36,11 @@ class HealthView extends View {
     const { health, features } = this.client;
     const { report } = health;
     return [
-      h('div', { class: 'health-overview' }, verdict(health), problemList(health.presentProblems), features.isUpgrading && upgradeHint()),
+      h('div', { class: 'health-overview' },
+        verdict(health),
+        sentenceList(health.presentProblems, 'health-problems', texts.problemsLabel),
+        sentenceList(health.notes, 'health-notes', texts.notesLabel),
+        features.isUpgrading && upgradeHint()),
       report && clusterPicture(health, report),
       report && h('div', { class: 'health-details' }, elections(report.elections), archive(health)),
     ];
@@ -42,31 +49,35 @@ class HealthView extends View {
 
 /** Screen readers announce it, so it has nothing that changes every second. @param {Health} health */
 function verdict(health) {
-  const { tone, title, detail } = summarize(health);
-  const symbol = icon(/** @type {const} */ ({ good: 'check', warning: 'alert', bad: 'alert', unknown: 'pulse' })[tone]);
-  return h('div', { class: 'health-verdict', role: 'status', 'data-health': tone },
+  const { tone, title, detail, hasCaveat } = summarize(health);
+  const symbol = icon(/** @type {const} */ ({ good: 'check', warning: 'alert', bad: 'alert', unknown: 'pulse' })[hasCaveat ? 'warning' : tone]);
+  return h('div', { class: hasCaveat ? 'health-verdict has-caveat' : 'health-verdict', role: 'status', 'data-health': tone },
     h('span', { class: 'health-symbol' }, symbol),
     h('div', null, h('p', { class: 'title' }, title), detail && h('p', { class: 'hint' }, withCommands(detail))));
 }
 
-/** @param {Health} health @returns {{tone: 'good' | 'warning' | 'bad' | 'unknown', title: string, detail?: string}} */
-function summarize({ state, report, presentProblems }) {
+/** @param {Health} health @returns {{tone: 'good' | 'warning' | 'bad' | 'unknown', title: string, detail?: string, hasCaveat?: boolean}} */
+function summarize({ state, report, presentProblems, notes }) {
   if (state === 'silent') return { tone: 'bad', title: texts.down };
   if (state === 'offline') return { tone: 'unknown', ...texts[state] };
   if (state === 'asking' || !report) return { tone: 'unknown', title: texts.asking };
   const answering = texts.answering(report.servidores.filter(({ answered }) => answered).length, report.servidores.length);
   if (!report.coordinator) return { tone: 'bad', title: texts.cannotWrite, detail: answering };
   const detail = `${answering} · ${texts.coordinates(report.coordinator)}`;
-  if (!presentProblems.length) return { tone: 'good', title: texts.well, detail };
+  if (!presentProblems.length) {
+    const caveats = Object.entries(texts.caveats).filter(([kind]) => notes.some((note) => note.kind === kind)).map(([, words]) => words);
+    const hasCaveat = caveats.length > 0;
+    return { tone: 'good', title: hasCaveat ? texts.worksBut(caveats) : texts.well, detail, hasCaveat };
+  }
   const count = texts.problemCount(presentProblems.length);
   const keepsWorking = presentProblems.every(({ kind }) => BEARABLE.includes(kind));
   return { tone: 'warning', title: keepsWorking ? texts.keepsWorking(count) : count, detail };
 }
 
-/** @param {Problem[]} problems */
-function problemList(problems) {
+/** @param {Problem[]} problems @param {string} className @param {string} label */
+function sentenceList(problems, className, label) {
   const item = (/** @type {Problem} */ problem) => h('li', { 'data-kind': problem.kind }, withCommands(problemSentence(problem)));
-  return problems.length > 0 && h('ul', { class: 'health-problems', 'aria-label': texts.problemsLabel }, problems.map(item));
+  return problems.length > 0 && h('ul', { class: className, 'aria-label': label }, problems.map(item));
 }
 
 const upgradeHint = () => h('section', { class: 'card upgrade' }, h('h2', null, t.upgrade.title), h('p', null, t.upgrade.rollBack), howToFinish());

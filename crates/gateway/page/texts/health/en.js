@@ -1,11 +1,17 @@
 /** @param {number} n */
 const entries = (n) => (n === 1 ? '1 entry' : `${n.toLocaleString('en')} entries`);
+/** @param {number} n */
+const fileCount = (n) => (n === 1 ? '1 file' : `${n.toLocaleString('en')} files`);
+const RESTART = 'read its log, and restart it. On one machine, restart Papo';
+const ACCEPT = 'if the date is right, nothing needs doing, and `papo clock accept` ends the wait. Otherwise correct the clock before then';
 const START_ARCHIVER = 'start `papo archive` for it, or give it up with `papo archives retire`';
 
 /** @type {typeof import('./pt-BR.js').default} */
 export default {
   asking: 'Asking the servers…',
   well: 'All is well',
+  worksBut: (caveats) => `The chat works, but ${caveats.join(', and ')}`,
+  caveats: { unprotected: 'no archive protects it', erasing_waits: 'its date has moved by days' },
   problemCount: (n) => (n === 1 ? '1 problem needs attention' : `${n} problems need attention`),
   keepsWorking: (problems) => `The chat keeps working, but ${problems}`,
   cannotWrite: 'Nothing can be written right now',
@@ -16,8 +22,8 @@ export default {
   problemsLabel: 'Problems',
   problems: {
     no_answer: () => 'No server answers: start the servers, or run `papo status` to see what stops them.',
-    no_coordinator: () => 'There is no coordinator: start a majority of the servers, and let them reach each other.',
-    missing: ({ servidor }) => `${servidor} does not answer: start it, or see \`papo members --help\` if it is lost for good.`,
+    no_coordinator: () => 'There is no coordinator: a majority of the servers must run, and reach each other.',
+    missing: ({ servidor }) => `${servidor} does not answer: read its log. On one machine, that is \`logs/${servidor}.log\` in the chat’s folder.`,
     not_ready: ({ servidor }) => `${servidor} runs, but is not ready: wait while it catches up, and otherwise read its log.`,
     cut_off: ({ servidor, other }) => `${servidor} does not hear ${other}, which runs: check the network between them.`,
     keys_refused: ({ servidor }) => `The keys of ${servidor} are refused: give all services key files of the same set.`,
@@ -27,6 +33,26 @@ export default {
     rehearsal: () => 'This chat is the rehearsal of a restore, and sends no notifications: if it replaces the original, run `papo promote`.',
     mail: ({ reason }) => `Mails are not getting out (“${reason}”): check the mail server, and send a test mail under E-mail.`,
     no_key: () => 'Without an operator’s key, the archive cannot be seen: run `papo status` with `--keys`.',
+    folder_gone: ({ servidor }) => `The folder of ${servidor} is gone, so it refuses writes: put it back, or save the chat with \`papo export\` before you stop anything.`,
+    set_aside: ({ servidor }) => `The data of ${servidor} was set aside, and there is no coordinator to copy from: keep that data, and see \`papo disk put-back\`.`,
+    no_broker: () => `No broker answers, so nobody can chat: ${RESTART}.`,
+    no_proxy: () => `No proxy delivers to the gateways, so messages arrive late: ${RESTART}.`,
+    no_gateway: () => `No gateway reports to the servers: ${RESTART}.`,
+    gateway_stuck: ({ gateway }) => `The web server of the gateway ${gateway} is stuck: ${RESTART}.`,
+    gateway_cut_off: ({ gateway }) => `The gateway ${gateway} hears no proxy, so its messages arrive late: check its \`--proxy\`, and the network between them.`,
+    files_lost: ({ count, files }) => `The chat has lost ${fileCount(count)}: \`papo files lost\` tells more about ${files}. Deleting what is lost ends this alarm.`,
+    files_unmended: ({ servidor, count }) => `${servidor} cannot repair ${fileCount(count)}: see that all servers run and have room, then run \`papo files check\`.`,
+    files_given_up: ({ servidor, count }) => `${servidor} keeps losing ${fileCount(count)}: exclude its folder from the virus scanner, then run \`papo files check\`.`,
+    files_unerased: ({ servidor }) => `${servidor} cannot erase deleted files: check the permissions of the paths in its log.`,
+    clock_ahead: ({ ahead }) => `New messages are dated ${ahead} in the future: if the machine’s clock is right, wait about 1.1 times as long, or import a backup into an empty chat, or use \`papo restore --until\`.`,
+  },
+  notesLabel: 'Notes',
+  notes: {
+    erasing_waits: ({ step, until }) => `The clock has moved ${step} ahead, so erasing by age waits until ${until}: ${ACCEPT}.`,
+    clock_waits: ({ step, until }) => `After a pause or a step of the clock of ${step}, what became due, such as scheduled messages and erasing, waits until ${until}: ${ACCEPT}.`,
+    gateway_silent: ({ gateway, silence }) => `The gateway ${gateway} has been silent for ${silence}, while others serve: restart it, unless it was removed.`,
+    bugs: ({ servidor }) => `${servidor} has met a bug, and gone on: report the lines with “panicked” in its log.`,
+    unprotected: () => 'If the disks are lost, only a backup brings the chat back, and Papo cannot tell whether you keep one: set up `papo archive`.',
   },
   flaws: {
     unheard: ({ place }) => `No archiver has reported for the archive ${place}: ${START_ARCHIVER}.`,

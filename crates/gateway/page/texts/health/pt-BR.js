@@ -1,18 +1,23 @@
 /**
- * What a problem names. `silence` and `behind` are durations, and `reason` is what an archiver says.
- * @typedef {{servidor: string, other: string, place: string, reason: string, silence: string, behind: string}} Facts
+ * What a problem names. `silence`, `behind`, `ahead` and `step` are durations, and `reason` is what an archiver says.
+ * @typedef {{servidor: string, other: string, place: string, reason: string, silence: string, behind: string, gateway: string,
+ *   count: number, files: string, ahead: string, step: string, until: string}} Facts
  */
 /** One sentence with the next step. Commands are between backticks. @typedef {(facts: Facts) => string} Sentence */
 
 /** @param {number} n */
 const entries = (n) => (n === 1 ? '1 registro' : `${n.toLocaleString('pt-BR')} registros`);
+/** @param {number} n */
+const fileCount = (n) => (n === 1 ? '1 arquivo' : `${n.toLocaleString('pt-BR')} arquivos`);
+const RESTART = 'leia o log dele e reinicie-o. Em uma só máquina, reinicie o Papo';
+const ACCEPT = 'se a data está certa, não é preciso fazer nada, e `papo clock accept` encerra a espera. Se não, acerte o relógio antes disso';
 const START_ARCHIVER = 'inicie `papo archive` para ele, ou desista dele com `papo archives retire`';
 
 /** By their kinds. @satisfies {Record<string, Sentence>} */
 const problems = {
   no_answer: () => 'Nenhum servidor responde: inicie os servidores, ou veja com `papo status` o que os impede.',
-  no_coordinator: () => 'Não há coordenador: inicie a maioria dos servidores e deixe que se comuniquem.',
-  missing: ({ servidor }) => `${servidor} não responde: inicie-o, ou veja \`papo members --help\` se ele se perdeu de vez.`,
+  no_coordinator: () => 'Não há coordenador: a maioria dos servidores precisa estar no ar e se comunicar.',
+  missing: ({ servidor }) => `${servidor} não responde: leia o log dele. Em uma só máquina, é \`logs/${servidor}.log\`, na pasta do chat.`,
   not_ready: ({ servidor }) => `${servidor} está no ar, mas não está pronto: espere que se atualize e, se demorar, leia o log dele.`,
   cut_off: ({ servidor, other }) => `${servidor} não ouve ${other}, que está no ar: verifique a rede entre os dois.`,
   keys_refused: ({ servidor }) => `As chaves de ${servidor} são recusadas: dê a todos os serviços chaves do mesmo conjunto.`,
@@ -22,6 +27,27 @@ const problems = {
   rehearsal: () => 'Este chat é um ensaio de restauração e não envia notificações: se ele substitui o original, rode `papo promote`.',
   mail: ({ reason }) => `Os e-mails não estão saindo (“${reason}”): verifique o servidor de e-mail e envie um teste em E-mail.`,
   no_key: () => 'Sem a chave de operador, o arquivamento não pode ser visto: rode `papo status` com `--keys`.',
+  folder_gone: ({ servidor }) => `A pasta de ${servidor} sumiu, e ele não grava mais nada: devolva-a ao lugar, ou salve o chat com \`papo export\` antes de parar qualquer coisa.`,
+  set_aside: ({ servidor }) => `Os dados de ${servidor} foram postos de lado, e não há coordenador de quem copiar: guarde esses dados e veja \`papo disk put-back\`.`,
+  no_broker: () => `Nenhum broker responde, e ninguém consegue conversar: ${RESTART}.`,
+  no_proxy: () => `Nenhum proxy entrega aos gateways, e as mensagens atrasam: ${RESTART}.`,
+  no_gateway: () => `Nenhum gateway dá notícias aos servidores: ${RESTART}.`,
+  gateway_stuck: ({ gateway }) => `O servidor web do gateway ${gateway} travou: ${RESTART}.`,
+  gateway_cut_off: ({ gateway }) => `O gateway ${gateway} não ouve nenhum proxy, e as mensagens dele atrasam: verifique o \`--proxy\` dele e a rede entre os dois.`,
+  files_lost: ({ count, files }) => `O chat perdeu ${fileCount(count)}: \`papo files lost\` diz mais sobre ${files}. Apagar o que se perdeu encerra este alerta.`,
+  files_unmended: ({ servidor, count }) => `${servidor} não consegue reparar ${fileCount(count)}: veja se todos os servidores estão no ar e têm espaço, e rode \`papo files check\`.`,
+  files_given_up: ({ servidor, count }) => `${servidor} continua perdendo ${fileCount(count)}: ponha a pasta dele nas exceções do antivírus e rode \`papo files check\`.`,
+  files_unerased: ({ servidor }) => `${servidor} não consegue remover arquivos apagados: verifique as permissões dos caminhos citados no log dele.`,
+  clock_ahead: ({ ahead }) => `As novas mensagens saem com data ${ahead} no futuro: se o relógio da máquina está certo, espere cerca de 1,1 vez esse tempo, importe um backup em um chat vazio ou use \`papo restore --until\`.`,
+};
+
+/** What is worth knowing, but needs nobody. @satisfies {Record<string, Sentence>} */
+const notes = {
+  erasing_waits: ({ step, until }) => `O relógio avançou ${step}, e nada é apagado por idade até ${until}: ${ACCEPT}.`,
+  clock_waits: ({ step, until }) => `Após uma pausa ou um salto do relógio de ${step}, o que venceu, como mensagens agendadas e exclusões, espera até ${until}: ${ACCEPT}.`,
+  gateway_silent: ({ gateway, silence }) => `O gateway ${gateway} está calado há ${silence}, enquanto outros atendem: reinicie-o, a menos que tenha sido removido.`,
+  bugs: ({ servidor }) => `${servidor} encontrou um bug e seguiu em frente: relate as linhas com “panicked” do log dele.`,
+  unprotected: () => 'Se os discos se perderem, só um backup traz o chat de volta, e o Papo não sabe se você guarda um: configure `papo archive`.',
 };
 
 /** The problems of a place of the archive, by their flaws. @satisfies {Record<string, Sentence>} */
@@ -38,6 +64,10 @@ const flaws = {
 export default {
   asking: 'Consultando os servidores…',
   well: 'Tudo em ordem',
+  /** @param {string[]} caveats */
+  worksBut: (caveats) => `O chat funciona, mas ${caveats.join(' e ')}`,
+  /** The notes that the headline names. */
+  caveats: { unprotected: 'nenhum arquivamento o protege', erasing_waits: 'a data dele avançou vários dias' },
   /** @param {number} n */
   problemCount: (n) => (n === 1 ? '1 problema pede atenção' : `${n} problemas pedem atenção`),
   /** @param {string} problems */
@@ -52,6 +82,9 @@ export default {
   problemsLabel: 'Problemas',
   /** @type {Record<keyof typeof problems, Sentence>} */
   problems,
+  notesLabel: 'Avisos',
+  /** @type {Record<keyof typeof notes, Sentence>} */
+  notes,
   /** @type {Record<keyof typeof flaws, Sentence>} */
   flaws,
   /** @param {string} kind */
