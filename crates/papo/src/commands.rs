@@ -4,6 +4,7 @@
 //! variables and from a file.
 
 mod groups;
+mod suggestions;
 
 use std::ffi::OsString;
 use std::process::ExitCode;
@@ -95,7 +96,7 @@ enum Papo {
     Upgrade,
     /// Show the members; admit, dismiss and replace servidores
     Members,
-    /// Move a servidor's unreadable data aside, or give a restored disk a new identity
+    /// Move a servidor's unreadable data aside or back, or give a restored disk a new identity
     Disk,
     /// Create or replace the keys of services, operators and clients
     Keys,
@@ -237,7 +238,8 @@ pub(crate) fn run(mut arguments: Vec<OsString>) -> ExitCode {
     match command.try_get_matches_from(arguments).and_then(|matches| Papo::from_arg_matches(&matches)) {
         Ok(chosen) => (chosen.program().main)(rest),
         // The help, the version, or a mistake.
-        Err(told) => {
+        Err(mut told) => {
+            suggestions::amend(&mut told);
             if let Err(error) = told.print() {
                 tracing::debug!("cannot print: {error}");
             }

@@ -8,7 +8,9 @@ use std::sync::mpsc;
 use papo_core::log::DiskWrite;
 use papo_core::voters::DiskId;
 use papo_service::{Boot, Failure, Settings};
-use papo_store::{OpenError, SetAsideError, Store, StoreEvent};
+use papo_store::{OpenError, SetAsideError, StoppedLog, Store, StoreEvent};
+
+use crate::consent::Consent;
 
 /// Repairs a servidor's data directory. The servidor must be stopped.
 #[derive(clap::Parser)]
@@ -25,43 +27,69 @@ struct Data {
     data: PathBuf,
 }
 
+#[derive(clap::Args)]
+struct Change {
+    #[command(flatten)]
+    of: Data,
+    #[command(flatten)]
+    consent: Consent,
+}
+
 #[derive(clap::Subcommand)]
 enum Action {
     /// Moves a servidor's data into a new directory inside the data directory, and prints its path
     ///
-    /// Use this if the servidor refuses to read its data (exit code 74). It then starts with an empty disk, and copies
-    /// the log from the others before it becomes a voter again. Never do this on a majority of the servidores: their
-    /// disks are the data.
-    SetAside(Data),
+    /// Use this if the servidor refuses to read its data (exit code 74), and `papo status` shows that another one
+    /// coordinates. It then starts with an empty disk, and copies the log before it becomes a voter again. Without a
+    /// coordinator it waits, and founds no new chat: see docs/runbooks/damaged-disk.md.
+    SetAside(Change),
+    /// Moves the data that was last set aside back, unless the servidor has stored anything since
+    PutBack(Data),
     /// Gives a servidor's disk a new identity, because its content was restored
     ///
     /// A restored disk has forgotten its latest votes, so a majority that includes it could lose acknowledged messages.
     /// With a new identity the servidor must catch up with the others before it becomes a voter again. Run this after
     /// restoring a snapshot or a copy, before the servidor starts. Never do this on a majority of the servidores.
-    Renew(Data),
+    Renew(Change),
 }
 
 impl Settings for Disk {}
 
 pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
     papo_service::run_tool_from(arguments, |boot: Boot<Disk>| match boot.settings.action {
-        Action::SetAside(Data { data }) => set_aside(&data),
-        Action::Renew(Data { data }) => {
+        Action::SetAside(Change { of: Data { data }, consent }) => set_aside(&data, consent),
+        Action::PutBack(Data { data }) => {
+            let place = papo_store::put_back(&data).map_err(unmoved)?;
+            println!("moved back from {}", place.display());
+            Ok(())
+        }
+        Action::Renew(Change { of: Data { data }, consent }) => {
+            consent.ask_at_terminal("This disk will have no vote until a majority has taken it back, which the others must form alone.\nRenew it?")?;
             papo_legacy::disk::convert(&data, boot.context.previous_secret().as_deref())?;
             renew(&data)
         }
     })
 }
 
-fn set_aside(data: &Path) -> Result<(), Failure> {
-    match papo_store::set_aside(data) {
-        Ok(place) => {
-            println!("moved to {}", place.display());
-            Ok(())
-        }
-        Err(error @ SetAsideError::Io { .. }) => Err(Failure::disk(error)),
-        Err(SetAsideError::Claim(error)) => Err(unopened(error)),
-        Err(error) => Err(Failure::failed(error)),
+fn set_aside(data: &Path, consent: Consent) -> Result<(), Failure> {
+    consent.ask_at_terminal(
+        "This may be the last copy of the chat, unless `papo status` shows that another servidor coordinates.\nSet it aside?",
+    )?;
+    let place = papo_store::set_aside(data).map_err(unmoved)?;
+    println!("moved to {}", place.display());
+    eprintln!(
+        "This servidor can get the chat back only from a coordinator, so keep that folder until it votes again. \
+         To undo this: papo disk put-back --data {}",
+        data.display()
+    );
+    Ok(())
+}
+
+fn unmoved(error: SetAsideError) -> Failure {
+    match error {
+        SetAsideError::Io { .. } => Failure::disk(error),
+        SetAsideError::Claim(error) => unopened(error),
+        error => Failure::failed(error),
     }
 }
 
@@ -78,14 +106,10 @@ fn renew_disk(data: &Path) -> Result<(DiskId, DiskId), Failure> {
 
 /// Returns the identity that the disk had.
 pub(crate) fn replace_disk_id(data: &Path, new: DiskId) -> Result<DiskId, Failure> {
-    let empty = || Failure::failed(format!("{} holds no database", data.display()));
-    if !data.is_dir() {
-        return Err(empty());
+    if !StoppedLog::is_in(data) {
+        return Err(Failure::failed(format!("{} holds no database", data.display())));
     }
     let store = Store::open(data).map_err(unopened)?;
-    if store.is_new() {
-        return Err(empty());
-    }
     let old = store.disk();
     let (sender, events) = mpsc::channel();
     let running = store.start(move |event| drop(sender.send(event))).map_err(unopened)?;

@@ -6,6 +6,7 @@
 
 mod child;
 mod client;
+mod disks;
 mod files;
 mod first_run;
 mod home;
@@ -39,6 +40,7 @@ use supervisor::Supervisor;
 use system::System;
 
 pub(crate) use child::{CHILD, be_child};
+pub(crate) use home::last_failure;
 pub(crate) use system::servidor_name;
 
 /// Runs the whole chat on this machine: all services, and the client in this terminal
@@ -61,7 +63,7 @@ pub(crate) use system::servidor_name;
 #[derive(clap::Parser)]
 #[command(name = "papo local", version)]
 pub(crate) struct Local {
-    /// Number of servidores, all of them members [default: as many as have data, or else 3]
+    /// Number of servidores, all of them members [default: as many as the chat has, or 3 for a new one]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=MAX_MEMBERS as i64))]
     servidores: Option<u16>,
     /// Number of brokers; number n is 200(n-1) ports above the first
@@ -154,7 +156,7 @@ fn local(boot: Boot<Local>) -> Result<(), Failure> {
     let page = system::page_address(web, certificate.is_some());
     let passed_on = [&settings.push.flags()[..], &settings.files.flags(page)].concat();
     let share_command = sharing::command(web, home.path());
-    let system = System {
+    let mut system = System {
         home: home.path(),
         programs: settings.programs.as_deref(),
         ports,
@@ -171,6 +173,7 @@ fn local(boot: Boot<Local>) -> Result<(), Failure> {
     };
     system.check(!settings.no_client)?;
     let disks: Vec<_> = (1..=found).map(|number| home.path().join(servidor_name(number))).collect();
+    disks::refuse_emptied(&disks)?;
     papo_legacy::disk::convert_all(home.path(), &disks)?;
 
     let screen = Screen::new(!settings.no_client);
@@ -185,13 +188,17 @@ fn local(boot: Boot<Local>) -> Result<(), Failure> {
     let outcome = supervisor.until_answering(&shutdown, &probe, PATIENCE, &screen).and_then(|answered| {
         let Some(answered) = answered else { return Ok(()) };
         has_answered = true;
+        if settings.servidores.is_none() {
+            system.servidores = servidores.max(disks::last_missing_voter(&answered.status));
+            supervisor.add(system.services())?;
+        }
         let took = begun.elapsed();
         screen.welcome(&system, &answered.status, took, &FirstRun::of(&system));
         screen.newcomers(&answered.admitted);
         if !settings.no_client {
             supervisor.attach(&system.client())?;
         }
-        supervisor.watch(&shutdown, &screen)
+        supervisor.watch(&shutdown, &screen, &screen::folder_gone(&system, &home.open_keys()))
     });
     supervisor.stop(&screen, || {
         if has_answered {

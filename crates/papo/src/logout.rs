@@ -11,6 +11,7 @@ use papo_core::chat::operation::EndSessions;
 use papo_service::{Boot, Failure, Settings, print_line};
 use papo_wire::admin::Change;
 
+use crate::consent::Consent;
 use crate::members::Work;
 use crate::operator::{Operator, Servidores, about_account, checked};
 
@@ -21,7 +22,7 @@ const PATIENCE: Duration = Duration::from_secs(60);
 ///
 /// With a name, all sessions, tokens and pushes of that person end. They keep their account and their password.
 ///
-/// Without a name, the sessions of all users end, and the key that signs them is replaced.
+/// Without a name, the sessions of all users end, and the key that signs them is replaced. At a terminal, it asks first.
 /// Users log in again with their passwords. A name without a password is proven by its session only: `papo invite NAME`
 /// returns it to its owner. Tokens and webhooks keep working: `papo revoke` ends them.
 #[derive(clap::Parser)]
@@ -30,6 +31,8 @@ pub(crate) struct Logout {
     /// The name of the account, as `papo people` shows it [default: everybody]
     name: Option<String>,
     #[command(flatten)]
+    consent: Consent,
+    #[command(flatten)]
     servidores: Servidores,
 }
 
@@ -37,10 +40,13 @@ impl Settings for Logout {}
 
 pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
     papo_service::run_tool_from(arguments, |boot: Boot<Logout>| -> Result<(), Failure> {
-        let Logout { name, servidores } = boot.settings;
+        let Logout { name, consent, servidores } = boot.settings;
         if let Some(name) = name {
             return end_sessions(&mut Operator::new(&boot.context, servidores)?, &name);
         }
+        consent.ask_at_terminal(
+            "Everybody will be logged out, and people without a password will need an invitation to return.\nEnd the sessions of all users?",
+        )?;
         let from = servidores.addresses();
         // Two random UUIDs have 244 random bits.
         let key = [uuid::Uuid::new_v4(), uuid::Uuid::new_v4()].map(|part| part.simple().to_string()).concat();

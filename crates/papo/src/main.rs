@@ -9,6 +9,7 @@ mod audit;
 mod backup;
 mod commands;
 mod completions;
+mod consent;
 mod deactivation;
 mod disk;
 mod doubles;

@@ -67,9 +67,5 @@ fn confirm(channel: &str) -> Result<(), Failure> {
     if !stdin().is_terminal() {
         return Err(Failure::usage(format!("nothing has changed. Add --yes to make {channel} public")));
     }
-    eprint!("Make {channel} public? [y/N] ");
-    let mut answer = String::new();
-    stdin().read_line(&mut answer)?;
-    let is_confirmed = matches!(answer.trim().to_lowercase().as_str(), "y" | "yes");
-    if is_confirmed { Ok(()) } else { Err(Failure::failed("nothing has changed")) }
+    crate::consent::ask(&format!("Make {channel} public?"))
 }

@@ -18,6 +18,7 @@ use papo_service::{Boot, Failure, LocalChat, Mistake, Settings};
 use papo_transport::{HostPort, ZmqContext};
 use papo_wire::admin::{Change, Membership};
 
+use crate::consent::Consent;
 use crate::operator::Servidores;
 pub(crate) use work::Work;
 
@@ -99,6 +100,8 @@ enum Action {
         /// Dismiss it even if it is alive
         #[arg(long)]
         alive: bool,
+        #[command(flatten)]
+        consent: Consent,
     },
 }
 
@@ -151,6 +154,12 @@ fn members(boot: Boot<Members>) -> Result<(), Failure> {
         Action::Replace { .. } => 600,
         _ => 60,
     }));
+    // The question comes first, so that the time for an answer does not count towards the timeout.
+    if let Action::Forget { name, consent, .. } = &action {
+        consent.ask_at_terminal(&format!(
+            "A servidor with an empty disk rejoins by itself. Run the chat without {name} instead?"
+        ))?;
+    }
     let mut work = Work::new(boot.context, &servidores.addresses(), timeout)?;
     let now = work.look()?;
     let membership = match action {
@@ -167,7 +176,7 @@ fn members(boot: Boot<Members>) -> Result<(), Failure> {
             admit_successor(&mut work, &now, &old, &new)?;
             work.change([Change::Dismiss(old)], wait)?
         }
-        Action::Forget { name, alive } => forget(&mut work, &now, name, alive, wait)?,
+        Action::Forget { name, alive, .. } => forget(&mut work, &now, name, alive, wait)?,
     };
     if json {
         println!("{}", serde_json::to_string_pretty(&table::Report::of(&membership))?);
@@ -316,7 +325,7 @@ fn cost(before: &Membership, name: &str) -> String {
     let spare = there.saturating_sub(majority);
     format!(
         "Without {name} there are {} members, {there} of them alive; {majority} are needed for every write, so that {spare} more may \
-         fail. What was acknowledged is on a majority of the disks and stays; what only the lost disk had was never acknowledged.",
+         fail. This takes effect only once a majority of the present members agrees, and such a majority has all that was acknowledged.",
         rest.len(),
     )
 }

@@ -8,6 +8,7 @@ use papo_core::chat::operation::SetPasswordRules;
 use papo_core::chat::query::{LoginRules, PasswordRules, QueryReply};
 use papo_service::{Boot, Failure, Settings, print_line};
 
+use crate::consent::Consent;
 use crate::operator::{Operator, Servidores, unexpected};
 
 /// Show the rules for passwords, guard them in all programs, or turn them off
@@ -29,7 +30,7 @@ enum Action {
     /// Let programs set any password again, with only a session
     Relax,
     /// Stop logins with a password, and their sessions. Single sign-on, tokens and `papo invite` keep working
-    Off,
+    Off(Consent),
     /// Accept passwords again
     On,
 }
@@ -44,7 +45,10 @@ pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
             let (guarded, off) = match action {
                 Action::Guard => (Some(true), None),
                 Action::Relax => (Some(false), None),
-                Action::Off => (None, Some(true)),
+                Action::Off(consent) => {
+                    consent.ask_at_terminal("Lock out everybody who has only a password?")?;
+                    (None, Some(true))
+                }
                 Action::On => (None, Some(false)),
             };
             operator.write(SetPasswordRules::new(guarded, off).into(), |_| None)?;

@@ -24,7 +24,7 @@ const APPLY_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// Shows the release of each servidor and whether an upgrade is finished; and finishes it
 ///
-/// Until an upgrade is finished, the earlier release can run on the same disks again, and new features are off.
+/// Until an upgrade is finished, the release just before this one can run on the same disks again, and new features are off.
 /// It asks a servidor (port 5570, or 5580 and so on with `papo local`), never a broker.
 ///
 /// Exit codes: 0 shown or finished, 1 failed, 64 usage, 78 configuration.
@@ -76,11 +76,17 @@ struct Servidor {
 
 /// Explains an unfinished upgrade, if there is one. `finish` is the command to suggest.
 pub(crate) fn notice(in_force: u32, supported: u32, finish: &str) -> Option<String> {
+    // The cluster version does not show which release ran last, because an earlier upgrade may be unfinished too.
+    let way_back = if in_force + 1 == supported {
+        "To roll back, start the release before this one on the same disks (docs/operating/upgrading.md)."
+    } else {
+        "Only a backup leads back, unless you came from the release just before this one (docs/operating/upgrading.md#roll-back)."
+    };
     (1..supported).contains(&in_force).then(|| {
         format!(
             "The upgrade is not finished: the cluster has version {in_force}, and the features of version {supported} are off.\n\
              To finish it for good, once every servidor runs the new release: {finish}\n\
-             To roll back, start the release before this one on the same disks (docs/operating/upgrading.md)."
+             {way_back}"
         )
     })
 }
@@ -213,6 +219,13 @@ mod tests {
             cluster_version: 1,
             supported_version,
         }
+    }
+
+    #[test]
+    fn disks_of_an_older_release_are_promised_no_rollback() {
+        let told = |in_force| notice(in_force, CLUSTER_VERSION, FINISH).expect("it is unfinished");
+        assert!(told(CLUSTER_VERSION - 1).contains("on the same disks"));
+        assert!(told(1).contains("Only a backup") && !told(1).contains("on the same disks"));
     }
 
     #[test]

@@ -154,6 +154,24 @@ mod tests {
         start("servidor-1").expect("it is its own");
     }
 
+    #[test]
+    fn a_servidor_that_had_a_log_greets_with_an_epoch_so_that_no_chat_is_founded() {
+        let temporary = tempfile::tempdir().expect("there is room");
+        let [set_aside, removed, new] =
+            ["set-aside", "removed", "new"].map(|name| temporary.path().join(name));
+        leave_a_log_that_is_in_the_wal_only(&set_aside, &removed);
+        papo_store::set_aside(&set_aside).expect("it is moved");
+        for file in ["log.db", "log.db-wal"] {
+            std::fs::remove_file(removed.join(file)).expect("it is there");
+        }
+        let now = || Now { instant: Instant::ZERO, wall: WallTime::UNIX_EPOCH };
+        for (disk, epoch) in [(&set_aside, 1), (&removed, 1), (&removed, 1), (&new, 0)] {
+            let recovered =
+                recover("servidor-1", disk, &[], now, mpsc::channel().0, Waker::new(|| ()), &Health::new());
+            assert_eq!(recovered.expect("it starts").replica.hello(now()).epoch, epoch, "{disk:?}");
+        }
+    }
+
     fn leave_a_log_that_is_in_the_wal_only(dir: &Path, copy: &Path) {
         let (events, stored) = mpsc::channel();
         let store = Store::open(dir).expect("it is made");

@@ -487,7 +487,7 @@ export default {
 
   upgrade: {
     title: 'The upgrade is not finished',
-    rollBack: 'The chat works, but new features are off. You can still roll back to the earlier release without losing a message.',
+    rollBack: 'The chat works, but new features are off. You can still roll back to the release just before this one without losing a message. Only a backup leads back to an older one.',
     required: 'This page works only once the person who runs the chat has finished its upgrade. Your messages and drafts are safe.',
     waiting: 'Once it is finished, this page continues by itself.',
     finish: 'To finish, run',

@@ -15,7 +15,7 @@ pub(crate) enum Cause {
     #[error("it is in use by another servidor: stop that first")]
     InUse,
     #[error(
-        "it is damaged: {0}. If the other disks are healthy, run `papo disk set-aside` on this one and start again: it then \
+        "it is damaged: {0}. Keep it. Only if a majority of the disks is healthy, run `papo disk set-aside` on this one and start again: it then \
          copies the log from the others"
     )]
     Damaged(String),

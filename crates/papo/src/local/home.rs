@@ -3,6 +3,8 @@
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, Read, Seek, SeekFrom};
 use std::net::SocketAddr;
+use std::os::fd::AsRawFd;
+use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
 
 use papo_service::{Failure, keys};
@@ -15,11 +17,16 @@ use super::system::servidor_name;
 const LONG_LOG: u64 = 16 << 20;
 /// How many bytes at the end of a log are searched for its last lines.
 const TAIL: u64 = 8 << 10;
+/// How many last lines of a log are searched for a failure. The next start may have added some.
+const FAILURE_LINES: usize = 5;
 
 /// The directory, locked by this process.
 #[derive(Debug)]
 pub(super) struct Home {
     path: PathBuf,
+    folder: File,
+    /// Stays open, so that the chat can be exported after the directory was deleted.
+    operator_keys: File,
     _lock: File,
 }
 
@@ -36,19 +43,50 @@ pub(super) fn servidores_in(dir: &Path) -> u16 {
     (1..=9).rev().find(|number| dir.join(servidor_name(*number)).is_dir()).unwrap_or(0)
 }
 
+/// The error with which a service of the `papo local` in `dir` has ended, if that is among the last lines of its log.
+pub(crate) fn last_failure(dir: &Path, name: &str) -> Option<String> {
+    let program = name.split('-').next()?;
+    let marker = format!("{program} ends: ");
+    let lines = last_lines(&log_path(dir, name), FAILURE_LINES);
+    lines.iter().rev().find_map(|line| line.split_once(&marker)).map(|(_, reason)| reason.to_owned())
+}
+
+fn log_path(dir: &Path, name: &str) -> PathBuf {
+    dir.join("logs").join(format!("{name}.log"))
+}
+
+fn last_lines(log: &Path, count: usize) -> Vec<String> {
+    let read = || -> io::Result<Vec<u8>> {
+        let mut log = File::open(log)?;
+        let length = log.metadata()?.len();
+        log.seek(SeekFrom::Start(length.saturating_sub(TAIL)))?;
+        let mut text = Vec::new();
+        log.read_to_end(&mut text)?;
+        Ok(text)
+    };
+    // An unreadable log counts as empty.
+    let text = read().unwrap_or_default();
+    let text = String::from_utf8_lossy(&text);
+    let lines: Vec<&str> = text.lines().collect();
+    lines[lines.len().saturating_sub(count)..].iter().map(|line| (*line).to_owned()).collect()
+}
+
 impl Home {
     /// Creates the directory if necessary, and locks it.
     pub(super) fn open(dir: &Path) -> Result<Self, Failure> {
         let failed = |error: io::Error| Failure::config(format!("data: {}: {error}", dir.display()));
         fs::create_dir_all(dir.join("logs")).map_err(failed)?;
-        // Children may have another working directory.
-        let path = dir.canonicalize().map_err(failed)?;
+        // Children may have another working directory. Symbolic links stay in the path, so that servidores notice a changed one.
+        let path = std::path::absolute(dir).map_err(failed)?;
         let lock = OpenOptions::new().create(true).truncate(false).write(true).open(path.join("papo.lock"));
         let lock = lock.map_err(failed)?;
         match flock(&lock, FlockOperation::NonBlockingLockExclusive) {
             Ok(()) => {
                 keys::create(&path.join(keys::FOLDER))?;
-                Ok(Self { path, _lock: lock })
+                let folder = File::open(&path).map_err(failed)?;
+                let operator_keys =
+                    File::open(path.join(keys::FOLDER).join(keys::OPERATORS)).map_err(failed)?;
+                Ok(Self { path, folder, operator_keys, _lock: lock })
             }
             Err(rustix::io::Errno::WOULDBLOCK) => Err(Failure::config(format!(
                 "data: another `papo local` is using {}; stop it, or choose another --data",
@@ -62,8 +100,26 @@ impl Home {
         &self.path
     }
 
+    /// Whether the path no longer leads to this directory, or the directory was emptied.
+    pub(super) fn is_gone(&self) -> bool {
+        let identity = |found: io::Result<fs::Metadata>| found.ok().map(|file| (file.dev(), file.ino()));
+        identity(self.path.metadata()) != identity(self.folder.metadata())
+            || !self.path.join(keys::FOLDER).exists()
+    }
+
+    /// A path to the operator's keys for when the directory is gone. Only Linux has one to a deleted file.
+    pub(super) fn open_keys(&self) -> PathBuf {
+        if cfg!(target_os = "linux") {
+            format!("/proc/{}/fd/{}", std::process::id(), self.operator_keys.as_raw_fd()).into()
+        } else {
+            Path::new("NEW_FOLDER").join(keys::FOLDER).join(keys::OPERATORS)
+        }
+    }
+
     /// Opens the log of a process for appending.
     pub(super) fn log(&self, name: &str) -> io::Result<File> {
+        // Somebody may have deleted the logs to make room.
+        fs::create_dir_all(self.path.join("logs"))?;
         OpenOptions::new().create(true).append(true).open(self.log_path(name))
     }
 
@@ -78,24 +134,12 @@ impl Home {
     }
 
     pub(super) fn log_path(&self, name: &str) -> PathBuf {
-        self.path.join("logs").join(format!("{name}.log"))
+        log_path(&self.path, name)
     }
 
     /// The last lines of a log.
     pub(super) fn last_lines(&self, name: &str, count: usize) -> Vec<String> {
-        let read = || -> io::Result<Vec<u8>> {
-            let mut log = File::open(self.log_path(name))?;
-            let length = log.metadata()?.len();
-            log.seek(SeekFrom::Start(length.saturating_sub(TAIL)))?;
-            let mut text = Vec::new();
-            log.read_to_end(&mut text)?;
-            Ok(text)
-        };
-        // An unreadable log counts as empty.
-        let text = read().unwrap_or_default();
-        let text = String::from_utf8_lossy(&text);
-        let lines: Vec<&str> = text.lines().collect();
-        lines[lines.len().saturating_sub(count)..].iter().map(|line| (*line).to_owned()).collect()
+        last_lines(&self.log_path(name), count)
     }
 
     /// Writes the list of running processes.
@@ -108,6 +152,9 @@ impl Home {
 
     /// Removes the list of running processes.
     pub(super) fn remove_processes(&self) -> io::Result<()> {
+        if self.is_gone() {
+            return Ok(());
+        }
         match fs::remove_file(self.path.join("processes.json")) {
             Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
             removed => removed,

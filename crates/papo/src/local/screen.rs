@@ -118,6 +118,19 @@ fn welcome(system: &System<'_>, status: &Status, took: Duration, first_run: &Fir
     text
 }
 
+/// What to say once the data folder is gone. `keys` is a path at which the operator's keys can still be read.
+pub(super) fn folder_gone(system: &System<'_>, keys: &Path) -> String {
+    format!(
+        "the folder {} or its keys were deleted, moved or replaced. Servidores without their folder confirm nothing.\n  \
+         Move it back, or save the chat BEFORE you stop it, because a copy may lack the last messages (docs/runbooks/folder-gone.md):\n    \
+         {} export - --ports {} --keys {} > chat.jsonl",
+        shown(system.home),
+        this_program(),
+        system.ports.lowest(),
+        keys.display()
+    )
+}
+
 /// How this program was called, since it need not be on the path.
 fn this_program() -> String {
     std::env::args().next().unwrap_or_else(|| "papo".to_owned())

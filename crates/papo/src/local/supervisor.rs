@@ -8,10 +8,11 @@ use std::sync::mpsc::{Receiver, TryRecvError};
 use std::time::{Duration, Instant};
 
 use papo_service::{Exit, Failure, Shutdown};
+use papo_store::StoppedLog;
 
 use super::child::{Child, describe};
 use super::client::Client;
-use super::home::{Home, RunningProcess};
+use super::home::{Home, RunningProcess, last_failure};
 use super::probe::ProbeAnswer;
 use super::screen::Screen;
 use super::system::{Program, StopOrder};
@@ -38,6 +39,8 @@ pub(super) struct Supervisor<'a> {
     client: Option<Client>,
     grace: Duration,
     next_log_check: Instant,
+    /// Whether the chat has answered, which shows that it exists.
+    has_answered: bool,
 }
 
 #[derive(Debug)]
@@ -60,17 +63,28 @@ enum State {
 impl<'a> Supervisor<'a> {
     /// Starts all services.
     pub(super) fn start(home: &'a Home, programs: Vec<Program>, grace: Duration) -> Result<Self, Failure> {
-        let now = Instant::now();
-        let service = |program| Service {
-            program,
-            state: State::Pausing { until: now },
-            crashes: 0,
-            shown_reason: None,
+        let mut supervisor = Self {
+            home,
+            services: Vec::new(),
+            client: None,
+            grace,
+            next_log_check: Instant::now(),
+            has_answered: false,
         };
-        let services = programs.into_iter().map(service).collect();
-        let mut supervisor = Self { home, services, client: None, grace, next_log_check: now };
-        supervisor.start_due(now)?;
+        supervisor.add(programs)?;
         Ok(supervisor)
+    }
+
+    /// Starts those of the programs that are not among the services yet.
+    pub(super) fn add(&mut self, programs: Vec<Program>) -> Result<(), Failure> {
+        let now = Instant::now();
+        for program in programs {
+            if self.services.iter().all(|service| service.program.name != program.name) {
+                let state = State::Pausing { until: now };
+                self.services.push(Service { program, state, crashes: 0, shown_reason: None });
+            }
+        }
+        self.start_due(now)
     }
 
     /// Waits until the system answers. Returns `None` if it is stopped before.
@@ -87,8 +101,10 @@ impl<'a> Supervisor<'a> {
                 Err(TryRecvError::Empty) => self.tend(screen)?,
                 Err(TryRecvError::Disconnected) => {
                     let logs = self.home.path().join("logs");
-                    let text =
-                        format!("the system did not answer within {patience:?}; see {}", logs.display());
+                    let text = format!(
+                        "the system did not answer within {patience:?}; see {}. If disks are damaged or lost, see docs/runbooks/damaged-disk.md",
+                        logs.display()
+                    );
                     return Err(Failure::failed(text));
                 }
             }
@@ -102,9 +118,20 @@ impl<'a> Supervisor<'a> {
         Ok(())
     }
 
-    /// Keeps everything running until a signal or the end of the client stops it.
-    pub(super) fn watch(&mut self, shutdown: &Shutdown, screen: &Screen) -> Result<(), Failure> {
+    /// Keeps everything running until a signal or the end of the client stops it. `if_gone` is told when the data folder goes.
+    pub(super) fn watch(
+        &mut self,
+        shutdown: &Shutdown,
+        screen: &Screen,
+        if_gone: &str,
+    ) -> Result<(), Failure> {
+        self.has_answered = true;
+        let mut is_gone = false;
         while !shutdown.wait_at_most(TICK) {
+            if self.home.is_gone() != is_gone {
+                is_gone = !is_gone;
+                screen.tell(self.client.as_ref(), if is_gone { if_gone } else { "the data folder is back" });
+            }
             self.tend(screen)?;
             let Some(client) = &mut self.client else { continue };
             if let Some(status) = client.ended()? {
@@ -153,13 +180,19 @@ impl<'a> Supervisor<'a> {
             let service = &mut self.services[at];
             let Some((status, ran)) = service.ended(now)? else { continue };
             let name = service.program.name.clone();
-            if let Some(exit) = hopeless(status) {
+            if let Some(exit) = hopeless(status).filter(|_| !self.home.is_gone()) {
                 service.state = State::Stopped;
                 return Err(self.broken(&name, status, exit));
             }
             let pause = service.pause_after(ran, now);
-            let mut text = format!("{name} ended ({}); it is started again in {pause:?}", describe(status));
-            if let Some(reason) = status.code().and_then(|_| service.new_reason(self.home)) {
+            let reason = status.code().and_then(|_| service.new_reason(self.home));
+            let when = if self.may_start(&name) {
+                format!("in {pause:?}")
+            } else {
+                "once its folder is back".to_owned()
+            };
+            let mut text = format!("{name} ended ({}); it is started again {when}", describe(status));
+            if let Some(reason) = reason {
                 text = format!("{text}\n  | {reason}");
             }
             screen.tell(self.client.as_ref(), &text);
@@ -179,11 +212,24 @@ impl<'a> Supervisor<'a> {
         }
     }
 
+    /// Nothing starts in a data folder that is gone. A servidor starts without its log only if a majority can refill it.
+    fn may_start(&self, name: &str) -> bool {
+        let names = self.services.iter().map(|service| service.program.name.as_str());
+        let (with_log, without_log): (Vec<_>, Vec<_>) = names
+            .filter(|name| name.starts_with("servidor-"))
+            .partition(|name| StoppedLog::is_in(&self.home.path().join(name)));
+        let would_stay_empty =
+            self.has_answered && without_log.contains(&name) && with_log.len() <= without_log.len();
+        !would_stay_empty && !self.home.is_gone()
+    }
+
     /// Starts the services whose pause is over.
     fn start_due(&mut self, now: Instant) -> Result<(), Failure> {
         let mut started = false;
-        for service in &mut self.services {
-            if matches!(service.state, State::Pausing { until } if until <= now) {
+        for at in 0..self.services.len() {
+            let Service { state, program, .. } = &self.services[at];
+            if matches!(state, State::Pausing { until } if *until <= now) && self.may_start(&program.name) {
+                let service = &mut self.services[at];
                 let failed = |error: io::Error| Failure::failed(format!("{}: {error}", service.program.name));
                 let log = self.home.log(&service.program.name).map_err(failed)?;
                 let child = Child::service(&service.program, log).map_err(failed)?;
@@ -262,9 +308,7 @@ impl Service {
 
     /// Returns the error with which the service ended, unless that was shown already.
     fn new_reason(&mut self, home: &Home) -> Option<String> {
-        let marker = format!("{} ends: ", self.program.path.file_name()?.display());
-        let lines = home.last_lines(&self.program.name, SHOWN_LINES);
-        let reason = lines.iter().rev().find_map(|line| line.split_once(&marker))?.1.to_owned();
+        let reason = last_failure(home.path(), &self.program.name)?;
         (self.shown_reason.replace(reason.clone()).as_ref() != Some(&reason)).then_some(reason)
     }
 

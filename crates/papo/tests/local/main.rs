@@ -5,6 +5,7 @@
 mod archives;
 mod backups;
 mod files;
+mod folders;
 mod invitations;
 mod legacy;
 mod places;

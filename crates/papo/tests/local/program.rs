@@ -170,6 +170,18 @@ fn help_shows_the_same_as_the_flag() {
 }
 
 #[test]
+fn no_harmful_command_is_suggested_for_a_harmless_word() {
+    for (word, helpful, harmful) in [
+        ("logs", "papo-data/logs", "logout"),
+        ("login", "logins", "logout"),
+        ("activate", "reactivate", "deactivate"),
+    ] {
+        let told = errors(&papo(&[word]));
+        assert!(told.contains(helpful) && !told.contains(harmful), "{told}");
+    }
+}
+
+#[test]
 fn help_groups_the_commands_by_task() {
     let help = papo_says(&["--help"]);
     let sections: Vec<&str> = help.split("\n\n").filter(|section| section.contains(":\n  ")).collect();

@@ -88,3 +88,27 @@ fn a_terminal_shows_the_setup_link_and_no_file_holds_it() {
     assert!(!local.log().contains("administrator"), "{}", local.log());
     local.stop();
 }
+
+#[test]
+fn harmful_commands_ask_at_a_terminal() {
+    let home = tempfile::tempdir().expect("a directory");
+    let log = home.path().join("log.db");
+    let run = |words: &str| {
+        let mut papo = Command::new(env!("CARGO_BIN_EXE_papo"));
+        papo.args(words.split(' '))
+            .env("PAPO_PORTS", lowest_port().to_string())
+            .env("PAPO_DATA", home.path());
+        Terminal::start(papo, PATIENCE)
+    };
+    std::fs::write(&log, "damaged").expect("written");
+    for words in ["logout", "passwords off", "members forget servidor-3", "disk renew", "disk set-aside"] {
+        let mut terminal = run(words);
+        terminal.see("[y/N] ");
+        terminal.type_in("\r");
+        terminal.see("nothing has changed");
+        assert_eq!(terminal.end().code(), Some(1), "{words}");
+    }
+    assert!(log.exists());
+    assert!(run("disk set-aside --yes").end().success());
+    assert!(!log.exists());
+}

@@ -5,6 +5,7 @@ mod crash;
 mod damage;
 mod disk;
 mod erase;
+mod folder;
 mod golden;
 mod lists;
 mod log;
