@@ -14,9 +14,9 @@ use papo_service::{Exit, Settings, service_command, tool_command};
 
 use self::groups::Group;
 use crate::{
-    archive, archives, audit, backup, completions, deactivation, disk, doubles, export, health, import,
-    invitations, invite, keys, local, logins, logout, make_public, members, others, passwords, people,
-    promote, restore, retention, second_factor, setup, status, tokens, upgrade,
+    archive, archives, audit, backup, completions, deactivation, disk, doubles, export, files, health,
+    import, invitations, invite, keys, local, logins, logout, make_public, members, others, passwords,
+    people, promote, restore, retention, second_factor, setup, status, tokens, upgrade,
 };
 
 /// Runs the whole chat on one machine, and operates a running one
@@ -98,6 +98,8 @@ enum Papo {
     Members,
     /// Move a servidor's unreadable data aside or back, or give a restored disk a new identity
     Disk,
+    /// Check and repair the copies of files; list and delete lost files
+    Files,
     /// Create or replace the keys of services, operators and clients
     Keys,
     /// Query a service's health endpoint, for container health checks
@@ -155,9 +157,13 @@ impl Papo {
             | Self::Audit => Group::Team,
             Self::Passwords | Self::SecondFactor | Self::Logins | Self::Logout => Group::Logins,
             Self::Hook | Self::Bot | Self::Token | Self::Tokens | Self::Revoke => Group::Programs,
-            Self::Upgrade | Self::Members | Self::Disk | Self::Keys | Self::Health | Self::Bench => {
-                Group::Servers
-            }
+            Self::Upgrade
+            | Self::Members
+            | Self::Disk
+            | Self::Files
+            | Self::Keys
+            | Self::Health
+            | Self::Bench => Group::Servers,
             Self::Servidor | Self::Broker | Self::Proxy | Self::Referencia | Self::Gateway => Group::Services,
             Self::Completions | Self::Help => Group::Help,
         }
@@ -172,6 +178,7 @@ impl Papo {
             Self::Setup => tool::<setup::Setup>(setup::run),
             Self::Status => tool::<status::StatusSettings>(status::run),
             Self::Members => tool::<members::Members>(members::run),
+            Self::Files => tool::<files::Files>(files::run),
             Self::Upgrade => tool::<upgrade::Upgrade>(upgrade::run),
             Self::Invite => tool::<invite::Invite>(invite::run),
             Self::Invitations => tool::<invitations::Invitations>(invitations::run),

@@ -14,6 +14,7 @@ mod deactivation;
 mod disk;
 mod doubles;
 mod export;
+mod files;
 mod health;
 mod import;
 mod invitations;

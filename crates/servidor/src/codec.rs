@@ -3,8 +3,11 @@
 //! The first byte of the header is the version of the protocol. It stays 1: released builds drop everything else, greetings
 //! included. So existing messages never change, and a new kind is sent only once the cluster version allows it.
 //! Unreadable messages are counted and dropped: everything important is sent again or arrives by another path.
+//!
+//! The messages of [mending] begin with the byte 2 instead, and go only to servidores whose greeting shows that they know them.
 
 use papo_core::log::ClusterId;
+use papo_core::mending;
 use papo_core::replica::Message;
 use papo_core::voters::{DiskId, ServerId};
 use serde::{Deserialize, Serialize};
@@ -14,6 +17,8 @@ mod validate;
 
 /// The version of the protocol that this release speaks.
 pub(crate) const VERSION: u8 = 1;
+/// The first byte of a message about chunks.
+const MENDING: u8 = 2;
 
 /// The sender of a message.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -84,6 +89,20 @@ pub(crate) fn decode(frames: &[Vec<u8>]) -> Result<PeerMessage, BadPeerMessage> 
         }
         other => Err(BadPeerMessage::Version(other.map_or(0, |(version, _)| *version))),
     }
+}
+
+/// Encodes both frames of a message about chunks.
+pub(crate) fn encode_mending(sender: &Sender, message: &mending::Message) -> Vec<Vec<u8>> {
+    let mut header = sender.encode();
+    header[0] = MENDING;
+    vec![header, rmp_serde::to_vec(message).expect("writing to memory does not fail")]
+}
+
+/// Decodes a message about chunks; `None` for anything else.
+pub(crate) fn decode_mending(frames: &[Vec<u8>]) -> Option<(Sender, mending::Message)> {
+    let [header, body] = frames else { return None };
+    let sender = papo_encoding::decode(header.strip_prefix(&[MENDING])?).ok()?;
+    Some((sender, papo_encoding::decode(body).ok()?))
 }
 
 impl Sender {

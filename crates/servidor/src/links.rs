@@ -248,11 +248,16 @@ impl Links {
 
     /// Sends a message to one servidor. Returns false if it is unknown or its queue is full.
     pub(crate) fn send(&self, net: &mut impl Net, to: &str, header: &[u8], message: &Message) -> bool {
+        self.send_frames(net, to, vec![header.to_vec(), codec::encode(message)])
+    }
+
+    /// The same for a message that is encoded already.
+    pub(crate) fn send_frames(&self, net: &mut impl Net, to: &str, frames: Vec<Vec<u8>>) -> bool {
         if self.cut.severs(to) {
             return true;
         }
         let Some(socket) = self.dealer(to) else { return false };
-        let sent = net.send(socket, vec![header.to_vec(), codec::encode(message)]);
+        let sent = net.send(socket, frames);
         // The rest of this turn may be long, and must delay no heartbeat, vote or acknowledgement.
         net.flush(socket);
         sent.is_ok()

@@ -70,6 +70,10 @@ pub struct Metrics {
     request_ids: Gauge,
     request_id_threshold: Gauge,
     pub(crate) damaged_chunks: Counter,
+    pub(crate) mended_chunks: Counter,
+    lost_files: Gauge,
+    unmended_files: Gauge,
+    unerased_chunks: Gauge,
     pub(crate) expired: Counter,
     offset: Seconds,
     bound: Seconds,
@@ -157,6 +161,13 @@ impl Metrics {
                 .gauge("file_room_bytes", "Bytes that files may still take on the fullest disk"),
             damaged_chunks: metrics
                 .counter("damaged_chunks", "Reads that found a damaged chunk on this disk"),
+            mended_chunks: metrics
+                .counter("mended_chunks", "Chunks that it has replaced by the copy of another servidor"),
+            lost_files: metrics.gauge("lost_files", "Files of which no good copy is left"),
+            unmended_files: metrics
+                .gauge("unmended_files", "Other files that it has failed to repair, or has given up"),
+            unerased_chunks: metrics
+                .gauge("unerased_chunks", "Chunks of deleted files that its disk refuses to remove"),
             expired: metrics.counter(
                 "expired_messages",
                 "Messages, edits and reactions that retention erased while it coordinated",
@@ -246,6 +257,12 @@ impl Metrics {
         self.file_bytes.get_or_create(&[("place", "disks")]).set(int(usage.on_disks));
         self.file_bytes.get_or_create(&[("place", "bucket")]).set(int(usage.in_bucket));
         self.file_room.set(int(room.saturating_sub(usage.on_disks)));
+    }
+
+    pub(crate) fn show_file_health(&self, health: &papo_wire::reply::FileHealth) {
+        self.lost_files.set(int(health.lost));
+        self.unmended_files.set(int(health.unmended + health.given_up));
+        self.unerased_chunks.set(int(health.unerased));
     }
 
     pub(crate) fn show_catch_up(&self, progress: Option<papo_service::Progress>) {

@@ -112,6 +112,8 @@ pub struct About {
     pub is_serving: bool,
     /// Whether its log has no room to grow.
     pub is_disk_full: bool,
+    /// The files of which it has no good copy.
+    pub files: papo_wire::reply::FileHealth,
     /// Whether the path of its data folder no longer leads to its log.
     pub is_folder_gone: bool,
     /// Whether it started with an empty log, because its data was set aside.
@@ -286,6 +288,9 @@ impl<B> ClientRequests<B> {
             Ok(request.ask(replica.chat(), replica.trusted_time(now), seen, &fallback, salt, is_online))
         });
         let client_request = match checked.map_err(|reason| Failure::new(service, reason)).flatten() {
+            Ok(replica::ClientRequest::Write(_)) if !self.has_files_of(replica.chat(), &request) => {
+                replica::ClientRequest::Read { min_index: seen }
+            }
             Ok(client_request) => client_request,
             Err(failure) => return Some(self.reply(now, replica, origin, Err(failure), None)),
         };

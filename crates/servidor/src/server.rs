@@ -6,6 +6,7 @@
 mod hasher;
 mod intake;
 mod log_pages;
+mod mending;
 mod outputs;
 
 use std::collections::BTreeSet;
@@ -23,6 +24,7 @@ use papo_store::{DiskErrorKind, DiskUsage, ReaderThread, StoreEvent, StoreThread
 use papo_transport::{HostPort, Net, Resolver, SocketId};
 
 use self::hasher::Hasher;
+use self::mending::Mending;
 use crate::brokers::Brokers;
 use crate::bucket::Bucket;
 use crate::codec::Sender;
@@ -62,6 +64,7 @@ pub(crate) struct Server<N> {
     /// The last durable write, if the core has not been told of it.
     durable: Option<WriteId>,
     reader: ReaderThread,
+    mending: Mending,
     writer: Writer,
     rewrites: Rewrites,
     links: Links,
@@ -135,7 +138,8 @@ impl<N: Net> Server<N> {
         let Recovered { replica, advice, store, peers, snapshot, was_set_aside } =
             recover(name, data, &settings.genesis, || clocks.now(), events, waker.clone(), &boot.health)?;
 
-        let StoreThreads { views, snapshots, reader, writer, .. } = store;
+        let StoreThreads { views, snapshots, reader, chunks, writer, .. } = store;
+        let mending = Mending::new(chunks, &replica.status(clocks.now()), bucket.as_ref());
         let replication_port = settings.replication_port.unwrap_or(settings.port + 1);
         let links = Links::bind(
             &mut net,
@@ -179,6 +183,7 @@ impl<N: Net> Server<N> {
             _advice: advice,
             durable: None,
             reader,
+            mending,
             writer,
             rewrites: Rewrites::new(&boot.metrics),
             links,
@@ -215,6 +220,7 @@ impl<N: Net> Server<N> {
         for seed in settings.peers.iter().cloned().chain(remembered).collect::<Vec<HostPort>>() {
             server.links.add_seed(&mut server.resolver, &seed);
         }
+        server.resume_mending();
         Ok(server)
     }
 
@@ -223,6 +229,7 @@ impl<N: Net> Server<N> {
         let Boot { shutdown, settings, .. } = boot;
         shutdown.wakes(self.net.waker());
         self.serve_until(&shutdown, settings.grace)?;
+        self.save_mending();
         self.part();
         Ok(())
     }
@@ -288,6 +295,7 @@ impl<N: Net> Server<N> {
         if let Some(failure) = self.contradiction.take() {
             return Err(failure);
         }
+        self.turn_mending();
         self.start_jobs();
         self.snapshots.turn(&self.replica, &mut self.indexing);
         self.indexing.turn();
@@ -387,6 +395,7 @@ impl<N: Net> Server<N> {
         self.links.review(&mut self.net);
         self.asked_through.retain(|socket| self.brokers.owns(*socket));
         let status = self.replica.status(self.clocks.now());
+        self.review_mending(&status);
         let catch_up = self.probes.review(&status);
         self.metrics.show_catch_up(catch_up);
         self.requests.know_catch_up(catch_up);

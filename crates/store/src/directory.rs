@@ -1,11 +1,13 @@
 //! The data directory: its files, and the lock that lets only one process use it.
 
+use std::collections::BTreeSet;
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use parking_lot::RwLock;
+use papo_core::log::Position;
+use parking_lot::{Mutex, RwLock};
 use rustix::fs::{FlockOperation, Mode, OFlags, flock, openat, statvfs};
 
 use crate::error::OpenError;
@@ -35,6 +37,8 @@ pub(crate) struct DataDir {
     pub(crate) readers: ReadConnections,
     /// The files that the writer has open. Locked while it replaces them.
     pub(crate) open_log: RwLock<Option<LogFiles>>,
+    /// The erased chunks whose files the disk has refused to remove. Locked while such a file is removed or replaced.
+    pub(crate) unerased_chunks: Mutex<BTreeSet<Position>>,
     folder: File,
     _lock: File,
 }
@@ -55,6 +59,7 @@ impl DataDir {
                 path: path.to_path_buf(),
                 readers: ReadConnections::default(),
                 open_log: RwLock::default(),
+                unerased_chunks: Mutex::default(),
                 folder: File::open(path).map_err(|error| OpenError::io(path, error))?,
                 _lock: lock,
             })),

@@ -6,7 +6,7 @@
 //!   with one fsync each. Readers ([`LogReader`], [`ReaderThread`]) see only what is durable.
 //! * `views.db` holds indices derived from the log, so that it can be read in pages ([`Views`]). It may be deleted at any time.
 //!
-//! The folder `files` holds the bytes that people have uploaded, which belong to the log. The folders `snapshot`
+//! The folder `files` holds the bytes that people have uploaded, which [`ChunkThread`] checks and replaces. The folders `snapshot`
 //! ([`SnapshotFolder`]) and `search` ([`Views::search`]) are caches.
 //!
 //! The databases are separate because an acknowledgement must wait for as little as possible. The log grows at its end, so a batch of messages is a
@@ -30,6 +30,7 @@
 
 mod aside;
 mod checkpoint;
+mod chunk_thread;
 mod directory;
 mod disk_error;
 mod error;
@@ -51,6 +52,7 @@ mod views;
 mod writer;
 
 pub use aside::{had_earlier_log, has_lost_log, may_have_entries, put_back, set_aside};
+pub use chunk_thread::{ChunkThread, Examined};
 pub use directory::{DiskUsage, RESTORING, disk_usage, has_entries, refuse_unfinished_restore};
 pub use error::{DiskErrorKind, OpenError, ReadError, SetAsideError, damage_advice};
 pub use event::StoreEvent;

@@ -5,6 +5,7 @@ use papo_core::log::{ErasableData, Index, Position, Vote};
 use papo_core::voters::DiskId;
 
 use crate::checkpoint::Checkpoints;
+use crate::chunk_thread::ChunkThread;
 use crate::directory::DataDir;
 use crate::disk_error::DiskError;
 use crate::error::{OpenError, ReadError};
@@ -34,6 +35,8 @@ pub struct StoreThreads {
     pub snapshots: Snapshots,
     /// Reads the log.
     pub reader: ReaderThread,
+    /// Checks and replaces the files of chunks.
+    pub chunks: ChunkThread,
     /// Writes the log. Dropped last, so that it is the last to close `log.db`, and leaves no WAL behind.
     pub writer: Writer,
     /// The committed index that was stored with the last write.
@@ -69,8 +72,14 @@ impl StoreThreads {
             // The previous process may have ended just after it had replaced the file.
             self.dir.sync()?;
             // Only now is it certain which rows a crash of the machine would leave.
-            LogReader::open(&self.dir)?.remove_leftovers(self.committed)?;
-            Ok(self.dir.chunks().remove(chunks)?)
+            match LogReader::open(&self.dir)?.remove_leftovers(self.committed) {
+Err(DiskError::Io(error)) => {
+    let folder = self.dir.chunks().0;
+    tracing::error!(%error, folder = %folder.display(), "cannot remove the chunks that a crash may have left");
+}
+removed => removed?,
+}
+            Ok(self.dir.erase_chunks(&chunks)?)
         });
         secured.map_err(|error| OpenError::new(&path, &error))
     }
@@ -172,7 +181,8 @@ impl Store {
         let views = ViewsThread::new(views, dir.views(), joined, checkpoints, reporter.clone());
         let views = Views::start(views)?;
 
+        let chunks = ChunkThread::start(LogReader::open_with_cache(&dir, Some(256))?, reporter.clone())?;
         let reader = ReaderThread::start(LogReader::open(&dir)?, reporter)?;
-        Ok(StoreThreads { views, snapshots, reader, writer, committed, dir })
+        Ok(StoreThreads { views, snapshots, reader, chunks, writer, committed, dir })
     }
 }

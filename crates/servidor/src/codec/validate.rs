@@ -80,14 +80,14 @@ fn follow(previous: Position, entries: &[Arc<Entry>]) -> bool {
                 && is_a_position(next)
                 && founds == (next.index == 1)
                 && is_numbered(entry)
-                && has_its_bytes(entry)
+                && has_fitting_bytes(entry)
         })
 }
 
-/// Returns whether a chunk that belongs on the disks comes with its bytes, and no other does.
-fn has_its_bytes(entry: &Entry) -> bool {
+/// Returns whether only a chunk that belongs on the disks comes with bytes, and with all of them. The sender may have lost them.
+fn has_fitting_bytes(entry: &Entry) -> bool {
     let expected = entry.chunk().and_then(|chunk| chunk.digest().and(Some(chunk.len as usize)));
-    entry.bytes().map(<[u8]>::len) == expected
+    entry.bytes().is_none_or(|bytes| Some(bytes.len()) == expected)
 }
 
 /// Returns whether an entry holds numbers instead of names, as the coordinator stores them.

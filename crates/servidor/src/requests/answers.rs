@@ -141,6 +141,7 @@ pub(super) fn status(now: Now, replica: &Replica, about: &About, sender: Sender)
 pub(super) fn details(now: Now, chat: &ChatState, live: &Live, about: &About) -> StatusDetails {
     let mut details = StatusDetails::default();
     details.serving = about.is_serving;
+    details.files = about.files.clone();
     details.disk_full = about.is_disk_full;
     details.folder_gone = about.is_folder_gone;
     details.set_aside = about.was_set_aside && chat.last_applied() == 0;

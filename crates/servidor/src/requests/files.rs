@@ -2,6 +2,7 @@
 
 mod downloads;
 mod gate;
+mod mending;
 mod settings;
 mod upkeep;
 mod uploads;
@@ -9,8 +10,9 @@ mod waits;
 
 use std::sync::Arc;
 
-use papo_core::chat::query::QueryReply;
-use papo_core::chat::{FileId, FileInfo, Record};
+use papo_bucket::BucketError;
+use papo_core::chat::query::{FullMessage, QueryReply};
+use papo_core::chat::{ChunkAddress, FileId, FileInfo, Record};
 use papo_core::clock::{Instant, Now};
 use papo_core::log::Index;
 use papo_core::replica::{Replica, RequestToken};
@@ -21,6 +23,7 @@ use self::gate::Gate;
 pub(crate) use self::settings::FileSettings;
 use self::waits::Waits;
 use super::{ClientRequests, Outgoing};
+use crate::bucket::{explain, is_loss};
 
 /// Files may take this part of the servidor's memory.
 const MEMORY_SHARE: u64 = 5;
@@ -37,6 +40,7 @@ pub(super) struct Files {
     puts: Waits,
     gets: Waits,
     upkeep: upkeep::FileDuties,
+    mending: mending::Mending,
 }
 
 /// What the bucket is to do in a folder.
@@ -64,7 +68,7 @@ impl std::fmt::Debug for BucketAction {
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Purpose {
     Upload(RequestToken),
-    Download { token: RequestToken, skip: usize },
+    Download { token: RequestToken, at: ChunkAddress },
     Sweep(FileId, Index),
 }
 
@@ -85,17 +89,17 @@ impl<B> ClientRequests<B> {
         now: Now,
         replica: &mut Replica,
         purpose: Purpose,
-        result: Result<Vec<u8>, String>,
+        result: Result<Vec<u8>, BucketError>,
     ) -> Option<Outgoing<B>> {
         if let Err(error) = &result {
-            self.bucket_failures.happened("bucket", error);
+            self.bucket_failures.happened("bucket", explain(error));
         }
         match purpose {
             Purpose::Upload(token) => self.chunk_is_put(now, replica, token, result.is_ok()),
-            Purpose::Download { token, skip } => {
-                self.files.gets.end(now.instant, token, result.is_ok());
+            Purpose::Download { token, at } => {
+                self.files.gets.end(now.instant, token, result.as_ref().err().is_none_or(is_loss));
                 self.after_read(now, replica, token, |requests, replica| {
-                    requests.chunk_is_got(now, replica, token, skip, result.ok())
+                    requests.chunk_is_got(now, replica, token, at, result)
                 })
             }
             Purpose::Sweep(file, entry) => {
@@ -128,7 +132,12 @@ impl<B> ClientRequests<B> {
         }
     }
 
-    /// Adds what only the settings know: links and limits.
+    fn complete_files(&self, message: &mut FullMessage) {
+        message.present.files.iter_mut().for_each(|file| self.link_file(file));
+        self.mark_lost_files(message);
+    }
+
+    /// Adds what only this servidor knows: links, limits, and which files are lost.
     pub(super) fn add_file_settings(&self, answer: &mut Answer) {
         match answer {
             Answer::History(page) => page.messages.iter_mut().for_each(|it| self.link(&mut it.record)),
@@ -148,11 +157,10 @@ impl<B> ClientRequests<B> {
             }
             Answer::Read(QueryReply::FullMessages(page)) => {
                 let messages = page.messages.iter_mut().chain(&mut page.root);
-                messages.flat_map(|message| &mut message.present.files).for_each(|file| self.link_file(file));
+                messages.for_each(|message| self.complete_files(message));
             }
             Answer::Read(QueryReply::FullSearch(page)) => {
-                let files = page.messages.iter_mut().flat_map(|hit| &mut hit.message.present.files);
-                files.for_each(|file| self.link_file(file));
+                page.messages.iter_mut().for_each(|hit| self.complete_files(&mut hit.message));
             }
             Answer::Read(QueryReply::DescribeFile(state)) => self.link_file(&mut state.info),
             Answer::Read(QueryReply::Storage(storage)) => {
@@ -172,6 +180,6 @@ impl Files {
     }
 
     pub(super) fn is_idle(&self) -> bool {
-        self.gate.is_empty() && self.gets.is_empty()
+        self.gate.is_empty() && self.gets.is_empty() && self.mending.downloads.is_empty()
     }
 }

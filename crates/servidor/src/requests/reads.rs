@@ -441,7 +441,7 @@ impl<B> ClientRequests<B> {
         let Pending { request, fallback, .. } = self.pending.get_mut(&token)?;
         let authorized = contain("authorize", request.service(), || request.authorize(replica.chat(), entry));
         let Err(refusal) = authorized.unwrap_or(Err(Refusal::Bug)).and(limits) else {
-            return self.order(now, replica, token);
+            return self.order_with_files(now, replica, token);
         };
         match request.earlier_verdict(replica.chat(), fallback) {
             Some(verdict) => self.decided(now, replica, token, verdict),

@@ -1,12 +1,15 @@
 //! Passes messages, finished jobs and address changes to the core and to the other parts of the servidor.
 
+use papo_core::mending;
 use papo_core::replica::{Input, Message};
 use papo_service::LogLine;
 use papo_transport::{Change, Frames, HostPort, Net, SocketId};
 use papo_wire::archive::LogRequest;
 use papo_wire::envelope::ToServidor;
+use papo_wire::files::FilesRequest;
 
 use super::Server;
+use super::mending::without_bytes;
 use crate::bucket::Bucket;
 use crate::bugs::decoding;
 use crate::codec;
@@ -57,6 +60,9 @@ impl<N: Net> Server<N> {
         if let Some(request) = body.first().and_then(|payload| decoding(|| LogRequest::decode(payload))?) {
             return self.send_log_page(frames, request);
         }
+        if let Some(request) = body.first().and_then(|payload| decoding(|| FilesRequest::decode(payload))?) {
+            return self.send_files_report(frames, request);
+        }
         let answer = self.requests.asked_directly(self.clocks.now(), &mut self.replica, frames, &body);
         self.send_answer(answer);
     }
@@ -74,6 +80,15 @@ impl<N: Net> Server<N> {
     }
 
     fn take_peer_message(&mut self, frames: &[Vec<u8>]) {
+        if let Some((sender, message)) = codec::decode_mending(frames) {
+            // Another chat, or a restored copy of this one, has other chunks at the same indices.
+            let is_ours =
+                !self.replica.voter_history().is_foreign(self.replica.me(), &sender.id, sender.cluster);
+            if is_ours && !self.links.cut.severs(&sender.id.name) {
+                self.mend(mending::Input::Received { from: sender.id.name, message });
+            }
+            return;
+        }
         let received = match codec::decode(frames) {
             Ok(received) => received,
             Err(error) => return self.cannot_read(&error),
@@ -154,6 +169,9 @@ impl<N: Net> Server<N> {
             self.send_answer(Some(page));
         }
         while let Ok(input) = self.log_reads.try_recv() {
+            if let Input::LogRead { entries, .. } = &input {
+                self.suspect(without_bytes(entries.iter().map(AsRef::as_ref)));
+            }
             self.replica.handle(self.clocks.now(), input);
         }
     }

@@ -4,10 +4,10 @@ use std::sync::Arc;
 
 use papo_core::log::DiskWrite;
 use papo_core::replica::{FETCH_BYTES, Input, Message, Notice, Output, StepDownReason};
-use papo_store::ReadError;
 use papo_transport::{Net, SocketId};
 use papo_wire::envelope::ToBroker;
 
+use super::mending::without_bytes;
 use super::{Server, contradiction};
 use crate::requests::Outgoing;
 
@@ -64,6 +64,9 @@ impl<N: Net> Server<N> {
                     self.snapshots.erased();
                     self.rewrites.note_erasure();
                 }
+                if let DiskWrite::Append { entries, .. } = &write {
+                    self.suspect(without_bytes(entries.iter().map(AsRef::as_ref)));
+                }
                 self.writer.submit(id, write);
             }
             Output::ReadLog { read, from, count } => self.read_log(read, from, count),
@@ -105,15 +108,7 @@ impl<N: Net> Server<N> {
 
     fn read_log(&self, read: u64, from: u64, count: usize) {
         let (done, waker) = (self.log_reads_from.clone(), self.net.waker());
-        let damaged_chunks = self.metrics.damaged_chunks.clone();
         self.reader.read(from, count, FETCH_BYTES, move |entries| {
-            if let Err(ReadError::Chunk(error)) = &entries {
-                damaged_chunks.inc();
-                tracing::error!(
-                    error,
-                    "another servidor must send this chunk: replace this disk once all others are whole"
-                );
-            }
             // After an error the result is empty: the entries are requested again, and the store reports the fault.
             let entries = entries.unwrap_or_default().into_iter().map(Arc::new).collect();
             if done.send(Input::LogRead { read, entries }).is_ok() {

@@ -58,7 +58,7 @@ impl LogReader {
     }
 
     /// Returns consecutive entries from `from` on, with their bytes: at most `max_entries`, and no more than fit in `max_bytes`, but at least one if there is
-    /// one.
+    /// one. An entry whose file is missing, damaged or unreadable comes without its bytes.
     ///
     /// # Errors
     /// When the file is damaged or cannot be read.
@@ -73,8 +73,8 @@ impl LogReader {
             match self.bytes(&entries[at]) {
                 Ok(Some(bytes)) => entries[at].set_bytes(Some(bytes)),
                 Ok(None) if at == 0 => return self.read(from, max_entries, max_bytes),
-                Err(error) if at == 0 => return Err(ReadError::Chunk(error.to_string())),
-                Ok(None) | Err(_) => {
+                Err(_) => {}
+                Ok(None) => {
                     entries.truncate(at);
                     break;
                 }
@@ -105,7 +105,7 @@ impl LogReader {
     }
 
     /// Passes every entry from `from` on to `each`, in order, and returns the position of the last; the default if there is none. A scan
-    /// from 1 checks the whole log. Of a chunk it checks that the file is there, and leaves the bytes out.
+    /// from 1 checks the whole log. It does not look at the files of chunks.
     ///
     /// # Errors
     /// If the file is damaged or cannot be read. Entries passed on before that are sound.
@@ -124,23 +124,12 @@ impl LogReader {
         mut each: impl FnMut(Entry),
     ) -> Result<Position, ReadError> {
         let (mut last, mut left) = (Position::default(), count);
-        loop {
-            let mut without_chunk = None;
-            self.explain(self.walk(from.max(last.index + 1), |entry, _| {
-                if let Err(error) = self.chunks.check(&entry) {
-                    without_chunk = Some((entry, error));
-                    return false;
-                }
-                (last, left) = (entry.position(), left - 1);
-                each(entry);
-                left > 0
-            }))?;
-            let Some((entry, error)) = without_chunk else { return Ok(last) };
-            // Otherwise it was erased after its row was read.
-            if self.explain(self.entry(entry.index))? == Some(entry) {
-                return self.explain(Err(error));
-            }
-        }
+        self.explain(self.walk(from.max(1), |entry, _| {
+            (last, left) = (entry.position(), left - 1);
+            each(entry);
+            left > 0
+        }))?;
+        Ok(last)
     }
 
     /// Makes SQLite check the structure of the file, which [`Store::open`](crate::Store::open) skips if there is a snapshot.
@@ -158,7 +147,7 @@ impl LogReader {
 
     /// The bytes of an entry that has a file; `None` if it was erased or dropped after it was read.
     pub(crate) fn bytes(&self, entry: &Entry) -> Result<Option<Blob>, DiskError> {
-        match self.chunks.read(entry) {
+        match self.dir.read_chunk(entry) {
             Err(_) if self.entry(entry.index)?.as_ref() != Some(entry) => Ok(None),
             read => read.map(Some),
         }

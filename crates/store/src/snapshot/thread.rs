@@ -114,7 +114,8 @@ impl SnapshotThread {
 
     fn save(&self, snapshot: &Snapshot) -> io::Result<()> {
         // A start from the snapshot would not remove the chunks that were erased before it.
-        if !self.removals.wait() || self.reporter.has_failed() || self.dir.is_gone() {
+        let are_removed = self.removals.wait() && self.dir.unerased_chunks.lock().is_empty();
+        if !are_removed || self.reporter.has_failed() || self.dir.is_gone() {
             return Ok(());
         }
         // Views that a power cut leaves behind the snapshot would need a replay of the whole log.

@@ -245,12 +245,7 @@ impl Tables for OpenTables<'_> {
 
     /// A damaged chunk does not end the process: the disk still has everything else.
     fn bytes(&self, entry: &Entry) -> Option<Blob> {
-        let bytes = self.context.log.bytes(entry);
-        bytes
-            .inspect_err(
-                |error| tracing::error!(%error, "a chunk of a file cannot be read: replace this disk"),
-            )
-            .ok()?
+        self.context.log.bytes(entry).ok()?
     }
 }
 

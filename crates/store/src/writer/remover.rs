@@ -53,7 +53,7 @@ impl Remover {
                 let mut count = 1;
                 let removed = loop {
                     // In a folder that was moved away, the files would only seem to be removed.
-                    if let Some(removed) = dir.while_present(|| chunks.remove(positions.iter().copied())) {
+                    if let Some(removed) = dir.while_present(|| dir.erase_chunks(&positions)) {
                         break removed;
                     }
                     match erased.recv_timeout(FOLDER_CHECK) {

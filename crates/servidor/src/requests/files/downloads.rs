@@ -1,15 +1,18 @@
 //! Reads a chunk for a client: from the disk, or by its key from the bucket.
 
-use papo_core::chat::query::{FilePart, QueryReply};
+use papo_bucket::BucketError;
+use papo_core::chat::query::{FilePart, Query, QueryReply};
 use papo_core::chat::views::Tables;
-use papo_core::chat::{ChunkAddress, Refusal};
+use papo_core::chat::{ChunkAddress, ChunkId, Refusal};
 use papo_core::clock::Now;
 use papo_core::log::{Blob, Index};
 use papo_core::replica::{Replica, RequestToken};
+use papo_wire::request::Body;
 
 use super::uploads::RETRY_AFTER;
 use super::{BucketAction, BucketJob, Purpose};
-use crate::requests::{ClientRequests, Outgoing, Pending};
+use crate::bucket::is_loss;
+use crate::requests::{ClientRequests, Outgoing};
 
 /// What the disk has of a chunk.
 pub(in crate::requests) enum Chunk {
@@ -43,8 +46,15 @@ impl<B> ClientRequests<B> {
         now: Now,
         replica: &Replica,
         token: RequestToken,
-        (ChunkAddress { file, skip, .. }, chunk): (ChunkAddress, Chunk),
+        (at, chunk): (ChunkAddress, Chunk),
     ) -> Option<Outgoing<B>> {
+        let ChunkAddress { file, entry, skip } = at;
+        // A backup takes what is left of a lost file. Others should learn of the loss before they have a part.
+        let is_backup = matches!(&self.pending.get(&token)?.request.body, Body::Read(Query::Download(asked)) if asked.backup);
+        if let Some(lost) = self.mender().lost_chunk(file).filter(|_| !is_backup) {
+            self.hold_download(now, replica, token, lost, None);
+            return None;
+        }
         match chunk {
             _ if replica.chat().file_info(file).is_none() => {
                 self.answer(now, replica, token, Err(Refusal::NoSuchFile.into()))
@@ -61,16 +71,14 @@ impl<B> ClientRequests<B> {
                 self.files.bucket_jobs.push(BucketJob {
                     folder,
                     action,
-                    purpose: Purpose::Download { token, skip },
+                    purpose: Purpose::Download { token, at },
                 });
                 None
             }
-            // Only this copy is, so another servidor may answer.
             Chunk::Damaged => {
                 self.metrics.damaged_chunks.inc();
-                let Pending { origin, request, .. } = self.pending.remove(&token)?;
-                self.metrics.answered(request.service(), "elsewhere");
-                self.elsewhere(now, replica, origin, request.service(), false)
+                self.hold_download(now, replica, token, ChunkId { file, entry }, Some(skip));
+                None
             }
         }
     }
@@ -80,16 +88,20 @@ impl<B> ClientRequests<B> {
         now: Now,
         replica: &Replica,
         token: RequestToken,
-        skip: usize,
-        bytes: Option<Vec<u8>>,
+        ChunkAddress { file, entry, skip }: ChunkAddress,
+        got: Result<Vec<u8>, BucketError>,
     ) -> Option<Outgoing<B>> {
-        match bytes {
-            Some(bytes) => self.send_part(now, replica, token, bytes.get(skip..)),
-            None => self.fail_for_bucket(now, replica, token),
+        match got {
+            Ok(bytes) => self.send_part(now, replica, token, bytes.get(skip..)),
+            Err(error) if is_loss(&error) => {
+                self.hold_download(now, replica, token, ChunkId { file, entry }, Some(skip));
+                None
+            }
+            Err(_) => self.fail_for_bucket(now, replica, token),
         }
     }
 
-    fn send_part(
+    pub(super) fn send_part(
         &mut self,
         now: Now,
         replica: &Replica,

@@ -29,7 +29,7 @@ impl<B> ClientRequests<B> {
             Some(Operation::StartUpload(_) | Operation::UploadChunk(_)) => {
                 self.admit_upload(now, replica, token)
             }
-            _ => self.order(now, replica, token),
+            _ => self.order_with_files(now, replica, token),
         }
     }
 
@@ -99,7 +99,8 @@ impl<B> ClientRequests<B> {
         let UploadChunk { file, offset, data, in_bucket, seal, media, .. } = chunk;
         *media =
             data.as_ref().filter(|_| *offset == 0).and_then(|Blob(bytes)| decoding(|| recognise(bytes))?);
-        *in_bucket = chat.is_in_bucket(*file);
+        // A chunk that a backup lacks gets no object.
+        *in_bucket = chat.is_in_bucket(*file) && data.is_some();
         if let Some(Blob(bytes)) = data.take_if(|_| *in_bucket) {
             let mut key = [0; 32];
             key.chunks_mut(16).for_each(|half| half.copy_from_slice(&(self.salts)().0));

@@ -1,0 +1,144 @@
+//! What `papo files` prints.
+
+use std::collections::BTreeMap;
+
+use papo_core::chat::LostFile;
+use papo_core::mending::CheckProgress;
+use papo_service::columns;
+use papo_wire::reply::FileHealth;
+use serde::Serialize;
+
+use super::Servidor;
+
+const ABOUT_LOST: &str = "A backup or the archive may have them (docs/runbooks/files-damaged.md). If not, `papo files delete ID` or \
+    `papo files delete --all` ends the alarm.";
+
+#[derive(Debug, Serialize)]
+pub(super) struct Summary {
+    /// How many the chat has.
+    files: u64,
+    servidores: Vec<Row>,
+    pub(super) lost: Vec<LostFile>,
+    /// What makes the command fail.
+    pub(super) problems: Vec<String>,
+    #[serde(skip)]
+    is_check: bool,
+}
+
+#[derive(Debug, Serialize)]
+struct Row {
+    name: String,
+    answered: bool,
+    check: Option<CheckProgress>,
+    #[serde(flatten)]
+    health: Option<FileHealth>,
+}
+
+impl Summary {
+    pub(super) fn new(servidores: &[Servidor], is_check: bool) -> Self {
+        let lost: BTreeMap<_, _> = servidores.iter().flat_map(|servidor| &servidor.lost).collect();
+        let mut problems = Vec::new();
+        if !lost.is_empty() {
+            problems.push(format!("The chat has lost {}.", count(lost.len() as u64, "file")));
+        }
+        problems.extend(servidores.iter().flat_map(|servidor| problems_of(servidor, is_check)));
+        let row = |Servidor { name, link, report, .. }: &Servidor| Row {
+            name: name.clone(),
+            answered: link.is_ok(),
+            check: report.check.filter(|_| is_check),
+            health: link.is_ok().then(|| report.health.clone()),
+        };
+        Self {
+            files: servidores.iter().map(|servidor| servidor.report.files).max().unwrap_or(0),
+            servidores: servidores.iter().map(row).collect(),
+            lost: lost.into_values().cloned().collect(),
+            problems,
+            is_check,
+        }
+    }
+
+    pub(super) fn render(&self) -> String {
+        let mut parts = Vec::new();
+        if self.is_check {
+            let heading =
+                ["SERVIDOR", "CHUNKS CHECKED", "FILES REPAIRED", "STILL BAD", "LOST"].map(str::to_owned);
+            parts.push(columns([heading].into_iter().chain(self.servidores.iter().map(Row::cells))));
+        }
+        if !self.lost.is_empty() {
+            let heading = ["LOST FILE", "BYTES", "UPLOADED BY", "WHERE", "NAME"].map(str::to_owned);
+            parts.push(columns([heading].into_iter().chain(self.lost.iter().map(cells))));
+            parts.push(ABOUT_LOST.to_owned());
+        }
+        let files = count(self.files, "file");
+        match self.problems.as_slice() {
+            [] if self.is_check => parts.push(format!("The chat has {files}, and every copy is good.")),
+            [] => parts.push(format!(
+                "The chat has {files}, and none is known to be lost. `papo files check` reads them all."
+            )),
+            // The command ends with the first one as its error.
+            [_] => {}
+            all => parts.push(all.join("\n")),
+        }
+        parts.join("\n")
+    }
+}
+
+impl Row {
+    fn cells(&self) -> [String; 5] {
+        let cell = |number: Option<u64>| number.map_or_else(|| "-".to_owned(), |number| number.to_string());
+        [
+            self.name.clone(),
+            cell(self.check.map(|check| check.done.saturating_sub(check.unchecked))),
+            cell(self.check.map(|check| check.mended_files)),
+            cell(self.health.as_ref().map(|health| health.mending + health.unmended + health.given_up)),
+            cell(self.health.as_ref().map(|health| health.lost)),
+        ]
+    }
+}
+
+fn cells(file: &LostFile) -> [String; 5] {
+    let place = match (&file.channel, file.message) {
+        (Some(channel), Some(message)) => format!("#{channel}, message {message}"),
+        (None, Some(message)) => format!("a private conversation, message {message}"),
+        (_, None) => file.place.replace('_', " "),
+    };
+    let name = file.name.as_deref().unwrap_or("-").replace(char::is_control, " ");
+    [file.id.to_string(), file.size.to_string(), file.owner.clone(), place, name]
+}
+
+fn problems_of(Servidor { name, link, report, .. }: &Servidor, is_check: bool) -> Vec<String> {
+    if let Err(why) = link {
+        return vec![format!("{name} {why}, so its copies are unknown.")];
+    }
+    let mut problems = Vec::new();
+    if is_check && !report.check.is_some_and(|check| check.is_finished) {
+        problems.push(format!("{name} has not finished its check: it has restarted, or its disk hangs."));
+    }
+    let cause = if report.bucket_is_in_doubt {
+        "The bucket's address has changed, and no earlier file is there. Correct it, or run `papo files check --trust-bucket`."
+    } else {
+        "Its log has the cause."
+    };
+    let unchecked = report.check.filter(|_| is_check).map_or(0, |check| check.unchecked);
+    let scanner = "Something keeps removing its copies. Keep virus scanners out of its folder, and run `papo files check`.";
+    for (number, verb, noun, advice) in [
+        (unchecked, "could not check", "chunk", cause),
+        (
+            report.health.unmended,
+            "could not repair",
+            "file",
+            "It keeps trying. See its log, and whether all servidores run.",
+        ),
+        (report.health.given_up, "has given up", "file", scanner),
+        (report.health.unerased, "cannot remove", "deleted chunk", "Its log has the cause."),
+    ] {
+        if number > 0 {
+            problems.push(format!("{name} {verb} {}. {advice}", count(number, noun)));
+        }
+    }
+    problems
+}
+
+pub(super) fn count(number: u64, noun: &str) -> String {
+    format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
+}
