@@ -134,7 +134,7 @@ services:
       PAPO_PARTIAL: ${PAPO_PARTIAL:-}
       PAPO_MAX_OUTAGE: ${PAPO_MAX_OUTAGE:-}
       PAPO_FILES_BUCKET: ${PAPO_FILES_BUCKET:-}
-    volumes: ["servidor:/data", "${PAPO_ARCHIVE_DIR:-no-archive}:/archive:ro"]
+    volumes: ["${PAPO_SERVIDOR_DIR:-servidor}:/data", "${PAPO_ARCHIVE_DIR:-no-archive}:/archive:ro"]
     restart: "no"
     deploy: &like-a-servidor
       resources:
@@ -225,7 +225,8 @@ services:
       PAPO_MESSAGE_RESERVE: ${PAPO_MESSAGE_RESERVE:-}
       PAPO_UPLOAD_EXPIRY: ${PAPO_UPLOAD_EXPIRY:-}
       PAPO_FILES_BUCKET: ${PAPO_FILES_BUCKET:-}
-    volumes: ["keys:/keys:ro", "servidor:/data"]
+    # PAPO_SERVIDOR_DIR may name a folder of the host that belongs to user 10001: docs/operating/everyday.md#move-the-data-folder.
+    volumes: ["keys:/keys:ro", "${PAPO_SERVIDOR_DIR:-servidor}:/data"]
     depends_on:
       <<: *after-keys
       restore: { condition: service_completed_successfully }
