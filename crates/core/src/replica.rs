@@ -1,8 +1,10 @@
 //! One servidor of the chat: a [replica](papo_replica::replica) of the state machine [`Chat`].
 //!
-//! This layer adds what only the chat needs: updates of the views, the last indexes of conversations, and snapshots.
+//! This layer adds what only the chat needs: updates of the views, the last indexes of conversations, snapshots, and
+//! readings of the clock.
 
 mod actions;
+mod clock_watch;
 mod recovery;
 mod snapshot;
 mod state_machine;
@@ -55,6 +57,7 @@ pub struct Replica {
     applied_history: VecDeque<(Instant, Index)>,
     /// How long a conversation counts as recently active.
     activity_window: Duration,
+    clock_watch: clock_watch::ClockWatch,
 }
 
 macro_rules! delegate {
@@ -83,6 +86,7 @@ impl Replica {
         fn hello(now: Now) -> Hello;
         fn status(now: Now) -> Status;
         fn agreed_time(now: Now) -> WallTime;
+        fn wall_time(now: Now) -> WallTime;
         fn trusted_time(now: Now) -> Option<WallTime>;
         fn confirmed_time(now: Now) -> WallTime;
     }
@@ -90,6 +94,7 @@ impl Replica {
     /// Processes one input. After one or more of them, call [`Replica::poll_output`] until it returns `None`.
     pub fn handle(&mut self, now: Now, input: Input) {
         self.inner.handle(now, input);
+        self.watch_clock(now);
         // After the next input, a conversation's last index could overtake the message that it belongs to.
         while let Some(output) = self.inner.take_output() {
             self.translate(now, output);

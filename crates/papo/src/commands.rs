@@ -14,7 +14,7 @@ use papo_service::{Exit, Settings, service_command, tool_command};
 
 use self::groups::Group;
 use crate::{
-    archive, archives, audit, backup, completions, deactivation, disk, doubles, export, files, health,
+    archive, archives, audit, backup, clock, completions, deactivation, disk, doubles, export, files, health,
     import, invitations, invite, keys, local, logins, logout, make_public, members, others, passwords,
     people, promote, restore, retention, second_factor, setup, status, tokens, upgrade,
 };
@@ -94,6 +94,7 @@ enum Papo {
 
     /// Show whether an upgrade is finished, and finish it
     Upgrade,
+    Clock,
     /// Show the members; admit, dismiss and replace servidores
     Members,
     /// Move a servidor's unreadable data aside or back, or give a restored disk a new identity
@@ -158,6 +159,7 @@ impl Papo {
             Self::Passwords | Self::SecondFactor | Self::Logins | Self::Logout => Group::Logins,
             Self::Hook | Self::Bot | Self::Token | Self::Tokens | Self::Revoke => Group::Programs,
             Self::Upgrade
+            | Self::Clock
             | Self::Members
             | Self::Disk
             | Self::Files
@@ -208,6 +210,7 @@ impl Papo {
             Self::Archives => tool::<archives::Archives>(archives::run),
             Self::Restore => tool::<restore::Restore>(restore::run),
             Self::Promote => tool::<promote::Promote>(promote::run),
+            Self::Clock => tool::<clock::ClockSettings>(clock::run),
             Self::Keys => tool::<keys::KeySettings>(keys::run),
             Self::Logout => tool::<logout::Logout>(logout::run),
             Self::Health => tool::<health::Health>(health::run),

@@ -7,6 +7,7 @@ mod archives;
 mod ask;
 mod audit;
 mod backup;
+mod clock;
 mod commands;
 mod completions;
 mod consent;

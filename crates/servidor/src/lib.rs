@@ -43,6 +43,7 @@ pub mod requests;
 mod rewrites;
 mod server;
 mod settings;
+mod sleeps;
 mod slots;
 mod snapshots;
 

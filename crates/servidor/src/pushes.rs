@@ -70,7 +70,7 @@ impl Pushes {
         let (chat, time) = (replica.chat(), replica.agreed_time(now));
         // A batch is finished even after a resignation: the successor may count on it.
         if let Ok(done) = self.done.try_recv() {
-            match self.notifier.resume(done, chat, live, now.instant, time) {
+            match self.notifier.resume(done, chat, live, now.instant, replica.wall_time(now)) {
                 NotifierStep::Read(read) => self.read(read, indexing),
                 NotifierStep::Send(notifications) if notifications.is_empty() => {}
                 NotifierStep::Send(withheld) if chat.is_rehearsal() => {

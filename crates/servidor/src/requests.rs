@@ -420,7 +420,7 @@ impl<B> ClientRequests<B> {
     fn moment(&mut self, now: Now, replica: &Replica, checked: Option<Checked>) -> Moment {
         let Salt(random) = (self.salts)();
         let random = u64::from_le_bytes(*random.first_chunk().expect("a salt is longer"));
-        Moment { now: replica.agreed_time(now), random, checked }
+        Moment { now: replica.wall_time(now), random, checked }
     }
 
     fn elsewhere(
@@ -489,8 +489,8 @@ impl<B> ClientRequests<B> {
         let index = replica.chat().last_applied();
         let (time, clock) = self.stamps(now, replica);
         let payload = contain("answer", Service::STATUS, || {
-            let details = (sender >= Sender::Trusted)
-                .then(|| answers::details(now, replica.chat(), &self.live, &self.about));
+            let details =
+                (sender >= Sender::Trusted).then(|| answers::details(now, replica, &self.live, &self.about));
             let mut status = answers::status(now, replica, &self.about, sender);
             status.archive = details.as_ref().and_then(|details| answers::worst_archive(&status, details));
             let reply = Reply { time, clock, index, answer: Ok(Answer::Status(Box::new(status))) };

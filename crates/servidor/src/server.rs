@@ -44,6 +44,7 @@ use crate::registration::Registration;
 use crate::requests::{About, ClientRequests, Gateways, JobDone, Outgoing, salts};
 use crate::rewrites::Rewrites;
 use crate::settings::Servidor;
+use crate::sleeps::Sleeps;
 use crate::snapshots::Snapshots;
 
 /// How often names are resolved again. This bounds how long a new broker or proxy waits for this servidor.
@@ -55,6 +56,7 @@ const REVIEW: Duration = Duration::from_millis(500);
 pub(crate) struct Server<N> {
     net: N,
     clocks: Clock,
+    sleeps: Sleeps,
     replica: Replica,
     // Fields are dropped in this order: the views may wait for a last write.
     indexing: Indexing,
@@ -177,6 +179,7 @@ impl<N: Net> Server<N> {
         let mut server = Self {
             net,
             clocks,
+            sleeps: Sleeps::new(clocks.now()),
             replica,
             indexing: Indexing::new(views, settings.search_erase_within),
             snapshots: Snapshots::new(snapshots, settings.snapshot_entries, snapshot),
@@ -279,6 +282,9 @@ impl<N: Net> Server<N> {
         self.take_changes();
         self.links.cut.refresh();
         let now = self.clocks.now();
+        if let Some(slept) = self.sleeps.take(now) {
+            self.replica.note_sleep(now, slept);
+        }
         if now.instant >= self.replica.deadline() {
             self.replica.handle(now, Input::Tick);
         }

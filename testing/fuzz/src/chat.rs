@@ -26,7 +26,7 @@ pub const CHANNELS: [&str; 4] = ["geral", "cofre", "obras", "sala"];
 /// The names that [`MemoryChat::act`] gives to bots, hooks and tokens.
 const BOTS: [&str; 2] = ["robo", "alertas"];
 /// These are not drawn, because no user can write them.
-const WITHOUT_AUTHOR: [&str; 3] = ["make_public", "record_archive", "retire_archive"];
+const WITHOUT_AUTHOR: [&str; 4] = ["accept_clock", "make_public", "record_archive", "retire_archive"];
 
 /// A founded chat that applies each write at once. Its methods panic if they are given keys that no client could send.
 #[derive(Clone, Debug)]

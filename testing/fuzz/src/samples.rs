@@ -5,8 +5,8 @@ use std::sync::Arc;
 use papo_core::chat::operation::{Extensions, Field, SendToChannel, StartUpload, UploadChunk};
 use papo_core::chat::query::{Query, QueryReply};
 use papo_core::chat::{
-    CLUSTER_VERSION, ChatState, Expiry, FileId, FileLimits, FileUpkeep, ForkStep, Media, NameResolver,
-    Operation, Refusal, Reservation, RestoreStep, Signal, SweptAccount, SweptBlock, Timeline,
+    CLUSTER_VERSION, ChatState, ClockReading, Expiry, FileId, FileLimits, FileUpkeep, ForkStep, Media,
+    NameResolver, Operation, Refusal, Reservation, RestoreStep, Signal, SweptAccount, SweptBlock, Timeline,
 };
 use papo_core::clock::{Lamport, WallTime};
 use papo_core::log::{
@@ -652,6 +652,7 @@ pub fn write_requests(version: u32) -> Vec<WriteRequest> {
         })),
         Payload::Fork(ForkStep::Promote),
         operation("retire_archive", "", "", "").into(),
+        operation("accept_clock", "", "", "").into(),
     ];
     let upkeep = upkeep.into_iter().filter(|payload| payload.required_version() <= version).map(operator);
     let all = operators.into_iter().chain(logins).chain(people).chain(imported).chain(about_others);
@@ -704,6 +705,7 @@ pub fn entries(version: u32) -> Vec<Arc<Entry>> {
         }]),
     ];
     let restored = restored.into_iter().filter(|_| version >= 3).map(|payload| (None, None, payload));
+    let reading = (version >= 5).then_some((None, None, Payload::Clock(ClockReading::new(-2, 1))));
     let entry = |(index, (author, request_id, payload)): (Index, (Option<Name>, _, _))| {
         let salt = Salt(u128::from(index).to_le_bytes());
         let (author, payload) = names.resolve(&chat, index, author.as_ref(), payload, salt);
@@ -723,7 +725,7 @@ pub fn entries(version: u32) -> Vec<Arc<Entry>> {
         }
         Arc::new(entry)
     };
-    (1..).zip(system.chain(asked).chain(restored)).map(entry).collect()
+    (1..).zip(system.chain(asked).chain(restored).chain(reading)).map(entry).collect()
 }
 
 #[cfg(test)]

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use papo_core::chat::{CLUSTER_VERSION, ChatState, NameResolver, Operation};
+use papo_core::chat::{CLUSTER_VERSION, ChatState, ClockReading, NameResolver, Operation};
 use papo_core::clock::{Lamport, WallTime};
 use papo_core::log::{Bootstrap, ClusterId, Entry, Name, Payload, Position, RequestId, Salt};
 use papo_core::replica::WriteRequest;
@@ -105,6 +105,7 @@ fn payload() -> BoxedStrategy<Payload> {
             replaced_by: disk.map(DiskId),
         }),
         1 => any::<u32>().prop_map(Payload::RaiseClusterVersion),
+        1 => any::<(i64, i64)>().prop_map(|(offset, jump)| Payload::Clock(ClockReading::new(offset, jump))),
         6 => asked(),
     ]
     .boxed()

@@ -50,8 +50,8 @@ impl ChatState {
     /// If it is not the next one, or needs a newer cluster version than [this build](super::CLUSTER_VERSION) supports.
     pub fn apply(&mut self, entry: &Entry) -> ApplyResult {
         assert_eq!(entry.index, self.applied.index + 1, "entries are applied one after the other");
-        self.dedup_table.advance(entry.index, entry.time);
-        self.applied.time = entry.time;
+        self.advance_time(entry);
+        self.dedup_table.advance(entry.index, self.steady_time());
         if let NameRef::New(name) = &entry.author {
             self.introduce_user(entry.index, name);
         }
@@ -229,8 +229,8 @@ impl ChatState {
             Payload::ReplaceVoters(voters) => {
                 self.cluster.replace_desired_members(voters.iter().map(|voter| voter.id.name.clone()));
             }
-            // The voters belong to the log, not to this state.
-            Payload::Noop | Payload::AddVoter(_) | Payload::RemoveVoter { .. } => {}
+            // The voters belong to the log, not to this state, and a reading has taken effect with the entry's time.
+            Payload::Noop | Payload::Clock(_) | Payload::AddVoter(_) | Payload::RemoveVoter { .. } => {}
         }
         Ok(())
     }

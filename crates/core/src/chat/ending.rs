@@ -34,6 +34,7 @@ impl ChatState {
             applied,
             dedup_table: _,
             cluster: _,
+            timekeeping: _,
             accounts: _,
             channels: _,
             handles: _,

@@ -75,6 +75,7 @@ pub mod search;
 mod shortlist;
 mod snapshot;
 mod state;
+mod timekeeping;
 pub mod views;
 
 #[cfg(test)]
@@ -134,3 +135,6 @@ pub use retention::{ExpiredEntry, Expiry, SweepRead, SweepReadDone, Sweeper, Swe
 pub use schedule::sending::{DueMessage, DueRead};
 pub use snapshot::SnapshotSource;
 pub use state::{CLUSTER_VERSION, ChatState};
+pub use timekeeping::due_time::DueTime;
+pub(crate) use timekeeping::logged_clock::LoggedClock;
+pub use timekeeping::logged_clock::{ClockReading, ClockState};

@@ -23,6 +23,7 @@ use super::requests::dedup_table::{DedupTable, RecordedOutcome};
 use super::requests::fingerprint::RequestKey;
 use super::retention::Retention;
 use super::schedule::Schedule;
+use super::timekeeping::Timekeeping;
 use super::views::Change;
 use crate::clock::{Lamport, WallTime};
 use crate::log::{Bootstrap, Entry, ErasableData, Index, Name, NameKind, NameRef, RequestId};
@@ -38,6 +39,7 @@ pub struct ChatState {
     pub(super) applied: Applied,
     pub(super) dedup_table: DedupTable,
     pub(super) cluster: Cluster,
+    pub(super) timekeeping: Timekeeping,
     pub(super) accounts: Accounts,
     pub(super) channels: Channels,
     pub(super) handles: Handles,
@@ -100,6 +102,7 @@ impl ChatState {
             },
             dedup_table: DedupTable::default(),
             cluster: Cluster::default(),
+            timekeeping: Timekeeping::default(),
             accounts: Accounts::default(),
             channels: Channels::default(),
             handles: Handles::default(),

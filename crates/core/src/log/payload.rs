@@ -2,7 +2,7 @@ use papo_replica::log::Control;
 use serde::{Deserialize, Serialize};
 
 use super::{Bootstrap, Index, MessageExtras, SaltedPlaintext};
-use crate::chat::{Expiry, FileUpkeep, ForkStep, Operation, RestoreStep};
+use crate::chat::{ClockReading, Expiry, FileUpkeep, ForkStep, Operation, RestoreStep};
 use crate::clock::{Lamport, WallTime};
 use crate::voters::{DiskId, ServerId, ServerName, Voter};
 
@@ -67,6 +67,8 @@ pub enum Payload {
         /// What the log knows besides.
         extras: MessageExtras,
     },
+    /// What the wall clock shows, for the entries from this one on.
+    Clock(ClockReading),
 }
 
 impl Payload {
@@ -160,6 +162,7 @@ impl Payload {
         let own = match self {
             Self::Message { .. } => MessageExtras::SINCE_VERSION,
             Self::Files(FileUpkeep::Delete(_)) => 5,
+            Self::Clock(_) => ClockReading::SINCE_VERSION,
             Self::Expire(expiry) if expiry.account.is_some() => 3,
             Self::Fork(_) | Self::ReplaceVoters(_) => 3,
             Self::Restore(_) | Self::Purge { .. } | Self::Files(_) | Self::Expire(_) => 2,

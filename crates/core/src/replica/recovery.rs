@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use papo_replica::replica::AroundApply;
 
+use super::clock_watch::ClockWatch;
 use super::{Chat, HardState, Replica, Settings};
 use crate::chat::{ApplyResult, CLUSTER_VERSION, ChatState};
 use crate::clock::Now;
@@ -63,6 +64,14 @@ impl Recovery {
     pub fn finish(self, now: Now) -> Replica {
         let Self { inner, activity_window, .. } = self;
         let (outputs, applied_history) = (VecDeque::new(), VecDeque::new());
-        Replica { inner: inner.finish(now), outputs, announced: 0, applied_history, activity_window }
+        let clock_watch = ClockWatch::default();
+        Replica {
+            inner: inner.finish(now),
+            outputs,
+            announced: 0,
+            applied_history,
+            activity_window,
+            clock_watch,
+        }
     }
 }

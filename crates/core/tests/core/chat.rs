@@ -29,6 +29,7 @@ mod subscriptions;
 mod targets;
 mod team;
 mod unread;
+mod wrong_clock;
 
 use papo_core::log::Index;
 use papo_fuzz::MemoryChat;

@@ -9,6 +9,9 @@
 //! more than [`MAX_DISAGREEMENT`]. If the agreed time is behind, it jumps ahead. If it is ahead, it runs
 //! [`SLEW_DIVISOR`] times slower until the clocks have caught up.
 //!
+//! A jump ahead can never be taken back. So the agreed time takes one of more than [`LARGE_STEP_NANOS`] only
+//! when the application [asks for it](AgreedClock::step).
+//!
 //! Limitation: the estimate may go backwards on a follower. Entry timestamps never do; the log enforces that.
 
 use std::time::Duration;
@@ -20,8 +23,24 @@ use super::{Instant, Now, WallTime};
 pub const MAX_DISAGREEMENT: Duration = Duration::from_millis(500);
 
 /// How many times slower the agreed time runs while it is ahead of the voters' clocks. A lead of three hours
-/// is gone after little more than three hours.
-const SLEW_DIVISOR: u32 = 10;
+/// is gone after little more than three hours. Applications replay their logs by it, so it must not change.
+pub const SLEW_DIVISOR: u32 = 10;
+
+/// Five minutes. Clocks that move by more at once may all be wrong.
+pub const LARGE_STEP_NANOS: i64 = 300_000_000_000;
+
+/// Up to this lead, the agreed time counts as the wall time. It is steadier than readings that have crossed the network.
+const SMALL_LEAD_NANOS: i64 = 10_000_000_000;
+
+/// What has happened to a coordinator's agreed time.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ClockNews {
+    /// It was taken over from the log, because this servidor has known no coordinator since its start.
+    pub is_start: bool,
+    /// It has jumped ahead by this many nanoseconds.
+    pub jump: i64,
+}
 
 /// One servidor's idea of the agreed time.
 #[derive(Clone, Debug, Default)]
@@ -31,6 +50,9 @@ pub struct AgreedClock {
     coordinator_clock: Cristian,
     /// The last estimate under an earlier coordinator, kept until the new one has answered.
     inherited: Option<Estimate>,
+    /// The median of the voters' wall clocks at an instant, if enough of them are known.
+    voters_time: Option<(Instant, WallTime)>,
+    news: ClockNews,
 }
 
 /// The agreed time at an instant. From there on it follows the monotonic clock.
@@ -57,6 +79,36 @@ impl AgreedClock {
         self.estimate(now.instant).map_or(now.wall, |estimate| estimate.time)
     }
 
+    /// What the voters' wall clocks show. Unlike the agreed time, it follows their steps at once, in both directions.
+    pub fn wall_time(&self, now: Now) -> WallTime {
+        let agreed = self.now(now);
+        let wall = self.voters_time.map_or(agreed, |(at, time)| time.plus(now.instant.duration_since(at)));
+        let is_near = (-SMALL_LEAD_NANOS..=LARGE_STEP_NANOS).contains(&wall.nanos_after(agreed));
+        if is_near { agreed } else { wall }
+    }
+
+    /// Records the known wall clocks of `voters` voters. The agreed time breaks a tie between them.
+    pub fn observe_voters(&mut self, now: Now, mut walls: Vec<WallTime>, voters: usize) {
+        let is_majority = 2 * walls.len() > voters;
+        if walls.len().is_multiple_of(2) {
+            walls.push(self.now(now));
+        }
+        self.voters_time = is_majority.then(|| (now.instant, median(walls)));
+    }
+
+    /// On a coordinator, lets the agreed time jump ahead to the wall time, however far that is.
+    pub fn step(&mut self, now: Now) {
+        let time = self.wall_time(now).max(self.now(now));
+        if let Some(time_base) = &mut self.time_base {
+            *time_base = TimeBase { since: now.instant, time, is_slewing: false };
+        }
+    }
+
+    /// Returns what has happened since the last call.
+    pub fn take_news(&mut self) -> ClockNews {
+        std::mem::take(&mut self.news)
+    }
+
     /// The offset of the agreed time from this host's wall clock in nanoseconds, and its maximum error. A
     /// coordinator's error is zero by definition. `None` if there is no estimate.
     pub fn offset(&self, now: Now) -> Option<(i64, Duration)> {
@@ -77,9 +129,14 @@ impl AgreedClock {
         let slack = i64::try_from(MAX_DISAGREEMENT.as_nanos()).unwrap_or(i64::MAX);
         walls.push(now.wall);
         // The previous agreed time is included in the median, and breaks a tie between two clocks.
-        walls.extend(self.estimate(now.instant).map(|estimate| estimate.time));
+        let previous = self.estimate(now.instant).map(|estimate| estimate.time);
+        walls.extend(previous);
         let median = median(walls).max(min_time);
-        let time = self.now(now).clamp(median.shifted(-slack), median.shifted(slack)).max(min_time);
+        let reached = previous.unwrap_or(min_time).max(min_time);
+        let near_median = self.now(now).clamp(median.shifted(-slack), median.shifted(slack)).max(min_time);
+        let is_far = near_median.nanos_after(reached) > LARGE_STEP_NANOS;
+        let time = if is_far { reached } else { near_median };
+        self.news = ClockNews { is_start: previous.is_none(), jump: time.nanos_after(reached).max(0) };
         self.time_base = Some(TimeBase { since: now.instant, time, is_slewing: false });
         self.coordinator_clock.reset();
         self.inherited = None;
@@ -95,13 +152,15 @@ impl AgreedClock {
         let median = median(walls);
         let ahead = time.nanos_after(median);
         let slack = i64::try_from(MAX_DISAGREEMENT.as_nanos()).unwrap_or(i64::MAX);
-        let time_base = if ahead < -slack {
+        let jumps = (-LARGE_STEP_NANOS..-slack).contains(&ahead);
+        let time_base = if jumps {
+            self.news.jump = self.news.jump.saturating_sub(ahead);
             TimeBase { since: now.instant, time: median, is_slewing: false }
         } else {
             TimeBase { since: now.instant, time, is_slewing: ahead > if is_slewing { 0 } else { slack } }
         };
         self.time_base = Some(time_base);
-        (ahead < -slack || (time_base.is_slewing && !is_slewing)).then_some(ahead)
+        (jumps || (time_base.is_slewing && !is_slewing)).then_some(ahead)
     }
 
     /// Follows another coordinator. Until it has answered, the agreed time continues from the last estimate.
@@ -161,11 +220,11 @@ mod tests {
     fn one_wrong_clock_is_outvoted() {
         let far = 4_102_444_800;
         let mut clock = AgreedClock::default();
-        clock.take_over(now(1, far), walls(&[1_000, 1_000]), WallTime::UNIX_EPOCH);
-        assert!(clock.now(now(1, far)) <= WallTime::from_nanos(1_001 * S));
+        clock.take_over(now(1, far), walls(&[1_000, 1_000]), WallTime::from_nanos(900 * S));
+        assert_eq!(clock.now(now(1, far)).as_nanos() / S, 1_000);
         let mut pair = AgreedClock::default();
-        pair.take_over(now(1, far), walls(&[1_000]), WallTime::UNIX_EPOCH);
-        assert!(pair.now(now(1, far)) <= WallTime::from_nanos(1_001 * S), "the earlier of two wins");
+        pair.take_over(now(1, far), walls(&[1_000]), WallTime::from_nanos(900 * S));
+        assert_eq!(pair.now(now(1, far)).as_nanos() / S, 1_000, "the earlier of two wins");
     }
 
     #[test]
@@ -189,14 +248,14 @@ mod tests {
     #[test]
     fn a_jump_of_the_wall_clock_has_no_effect_on_a_coordinator() {
         let mut clock = AgreedClock::default();
-        clock.take_over(now(1, 1_000), walls(&[1_000, 1_000]), WallTime::UNIX_EPOCH);
+        clock.take_over(now(1, 1_000), walls(&[1_000, 1_000]), WallTime::from_nanos(900 * S));
         assert_eq!(clock.now(now(11, 5)), WallTime::from_nanos(1_010 * S));
     }
 
     #[test]
     fn a_time_ahead_of_all_clocks_runs_slower_until_they_catch_up() {
         let mut clock = AgreedClock::default();
-        clock.take_over(now(0, 10_900), walls(&[10_900, 10_900]), WallTime::UNIX_EPOCH);
+        clock.take_over(now(0, 10_900), walls(&[10_900, 10_900]), WallTime::from_nanos(10_800 * S));
         // The date is corrected: all clocks were 900 seconds ahead.
         assert_eq!(clock.discipline(now(1, 10_001), walls(&[10_001, 10_001])), Some(900 * S));
         let mut last = clock.now(now(1, 10_001));
@@ -220,8 +279,25 @@ mod tests {
         clock.take_over(now(0, 100), walls(&[100, 100]), WallTime::UNIX_EPOCH);
         assert_eq!(clock.discipline(now(1, 900), walls(&[101, 101])), None);
         assert_eq!(clock.now(now(1, 900)), WallTime::from_nanos(101 * S));
-        assert_eq!(clock.discipline(now(2, 902), walls(&[902, 102])), Some(-800 * S));
-        assert_eq!(clock.now(now(3, 903)), WallTime::from_nanos(903 * S));
+        assert_eq!(clock.discipline(now(2, 302), walls(&[302, 102])), Some(-200 * S));
+        assert_eq!(clock.now(now(3, 303)), WallTime::from_nanos(303 * S));
+    }
+
+    #[test]
+    fn a_large_step_moves_the_wall_time_at_once_and_the_agreed_time_on_request() {
+        let mut clock = AgreedClock::default();
+        clock.take_over(now(0, 100), walls(&[100, 100]), WallTime::UNIX_EPOCH);
+        let later = now(1, 900);
+        for outvoted in [&[900][..], &[900, 101], &[900, 101, 101], &[5, 101]] {
+            clock.observe_voters(later, walls(outvoted), 3);
+            assert_eq!(clock.wall_time(later), WallTime::from_nanos(101 * S), "{outvoted:?}");
+        }
+        clock.observe_voters(later, walls(&[900, 900, 101]), 3);
+        assert_eq!(clock.discipline(later, walls(&[900, 101])), None);
+        assert_eq!(clock.wall_time(later), later.wall);
+        assert_eq!(clock.now(later), WallTime::from_nanos(101 * S));
+        clock.step(later);
+        assert_eq!(clock.now(later), later.wall);
     }
 
     #[test]

@@ -14,7 +14,7 @@ mod lamport;
 pub mod timestamp;
 mod wall;
 
-pub use agreed::{AgreedClock, MAX_DISAGREEMENT, median};
+pub use agreed::{AgreedClock, ClockNews, LARGE_STEP_NANOS, MAX_DISAGREEMENT, SLEW_DIVISOR, median};
 pub use cristian::{Cristian, Estimate};
 pub use instant::{Instant, Now};
 pub use lamport::Lamport;

@@ -25,7 +25,7 @@ const MAX_SERVING_LAG: Index = 10_000;
 const MAX_PERMISSION_AGE: Duration = Duration::from_secs(1);
 
 impl<S: StateMachine> Replica<S> {
-    /// Returns the agreed time if this servidor may decide who a client is. Its last contact must be recent,
+    /// Returns the wall time if this servidor may decide who a client is. Its last contact must be recent,
     /// so that it knows of revoked permissions. Its time must not come from its own clock alone.
     pub fn trusted_time(&self, now: Now) -> Option<WallTime> {
         let is_recent = |at| now.instant.duration_since(at) < MAX_PERMISSION_AGE;
@@ -33,15 +33,15 @@ impl<S: StateMachine> Replica<S> {
             || self.shared.last_contact.is_some_and(is_recent)
             || self.shared.has_missed_nothing(now.instant, is_recent);
         let is_trusted = is_current && self.shared.clock.offset(now).is_some();
-        is_trusted.then(|| self.agreed_time(now))
+        is_trusted.then(|| self.wall_time(now))
     }
 
-    /// Returns a time that the agreed time and the clocks of a majority of the voters have all reached. One clock that
+    /// Returns a time that the wall time and the clocks of a majority of the voters have all reached. One clock that
     /// is ahead can move the agreed time for a moment, but never this.
     pub fn confirmed_time(&self, now: Now) -> WallTime {
         let shared = &self.shared;
         let reached = shared.voter_set().quorum_value(|id| shared.estimated_wall_clock(id, now));
-        self.agreed_time(now).min(reached.unwrap_or_default())
+        self.wall_time(now).min(reached.unwrap_or_default())
     }
 
     /// Updates the availability. If it has changed, tells the driver, and rejects the requests that another

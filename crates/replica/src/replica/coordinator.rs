@@ -41,6 +41,7 @@ impl<S: StateMachine> Coordinator<S> {
     /// Starts an epoch: appends the empty entry, announces the coordinator, and sends the first heartbeat.
     pub(super) fn begin(shared: &mut SharedState<S>, now: Now, epoch: Epoch) -> Self {
         shared.clock.take_over(now, shared.walls_of_others(now), shared.log.last_timestamps().1);
+        shared.observe_voters(now);
         shared.notice(Notice::Coordinates(epoch));
         let mut coordinator = Self::new(now, epoch, shared.log.last(), shared.commit);
         let unapplied = shared.last_applied() + 1..=shared.log.last().index;
@@ -105,7 +106,7 @@ impl<S: StateMachine> Coordinator<S> {
         true
     }
 
-    fn next_header(&self, shared: &SharedState<S>, now: Now, lamport: Lamport) -> Header {
+    pub(super) fn next_header(&self, shared: &SharedState<S>, now: Now, lamport: Lamport) -> Header {
         let (last_lamport, time) = shared.log.last_timestamps();
         Header {
             index: shared.log.last().index + 1,

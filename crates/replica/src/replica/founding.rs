@@ -204,6 +204,7 @@ impl<S: StateMachine> Recovery<S> {
             has_served: false,
             stopping: false,
             next_hello: now.instant,
+            last_input: now,
             next_time_request: now.instant,
             clock_samples: 0,
             pending_log_reads: BTreeMap::new(),
@@ -284,6 +285,7 @@ impl<S: StateMachine> Replica<S> {
         let last = hello.last.index;
         peer.wall = Some((hello.wall, now.instant));
         peer.hello = Some(hello);
+        self.shared.observe_voters(now);
         self.shared.notify_if_rolled_back(from, last);
         if last == 0
             && self.shared.durable_index() > 0

@@ -183,6 +183,8 @@ struct SharedState<S: StateMachine> {
     founding: Founding<S>,
 
     next_hello: Instant,
+    /// Both clocks at the last input.
+    last_input: Now,
     next_time_request: Instant,
     clock_samples: u32,
     pending_log_reads: BTreeMap<u64, LogRead>,
@@ -224,6 +226,7 @@ struct UnqueuedLogChange<S: StateMachine> {
 impl<S: StateMachine> Replica<S> {
     /// Processes one input. After one or more of them, call [`Replica::poll_output`] until it returns `None`.
     pub fn handle(&mut self, now: Now, input: Input<S>) {
+        self.shared.notice_own_step(now);
         match input {
             Input::Received { from, cluster, message } => self.receive(now, &from, cluster, message),
             Input::Request(request) => self.on_request(now, request),

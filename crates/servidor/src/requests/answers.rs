@@ -138,8 +138,10 @@ pub(super) fn status(now: Now, replica: &Replica, about: &About, sender: Sender)
 }
 
 /// Returns what only operators and services learn with a status.
-pub(super) fn details(now: Now, chat: &ChatState, live: &Live, about: &About) -> StatusDetails {
+pub(super) fn details(now: Now, replica: &Replica, live: &Live, about: &About) -> StatusDetails {
+    let chat = replica.chat();
     let mut details = StatusDetails::default();
+    details.clock = replica.clock_state(now).into();
     details.serving = about.is_serving;
     details.files = about.files.clone();
     details.disk_full = about.is_disk_full;

@@ -115,7 +115,7 @@ impl<B> ClientRequests<B> {
     /// Returns the places as this servidor alone sees them, and forgets the reports that no longer count.
     pub(crate) fn review_places(&mut self, now: Now, replica: &Replica) -> Vec<Place> {
         let status = answers::status(now, replica, &self.about, Sender::Operator);
-        let details = answers::details(now, replica.chat(), &self.live, &self.about);
+        let details = answers::details(now, replica, &self.live, &self.about);
         let places = papo_status::places(&[Servidor::new(&status, Some(&details))]);
         self.about.archivers.0.retain(|(name, _), _| places.iter().any(|place| place.name == *name));
         places

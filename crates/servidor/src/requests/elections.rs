@@ -45,7 +45,7 @@ impl<B> ClientRequests<B> {
     /// Notes what a notice of the core says about elections.
     pub(crate) fn note_elections(&mut self, now: Now, replica: &Replica, notice: &Notice) {
         let elections = &mut self.about.elections;
-        let time = || timestamp::format(replica.agreed_time(now));
+        let time = || timestamp::format(replica.wall_time(now));
         match notice {
             Notice::Suspected | Notice::SteppedDown(StepDownReason::NoMajority) => {
                 elections.has_lost_coordinator = true;

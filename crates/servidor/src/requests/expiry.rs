@@ -66,7 +66,7 @@ impl<B> ClientRequests<B> {
         expiring.next_step = now.instant + IDLE;
         if expiring.step.take().is_some() || !replica.coordinates() {
             expiring.sweeper = Sweeper::default();
-        } else if let Some(read) = expiring.sweeper.next(chat, now.instant, replica.confirmed_time(now)) {
+        } else if let Some(read) = expiring.sweeper.next(chat, now.instant, replica.erasing_time(now)) {
             let (token, deadline) = (self.token(), now.instant + PATIENCE);
             self.expiry.step = Some(Step { token, began: now.instant, count: 0, conversations: Vec::new() });
             self.expiry.next_step = deadline;

@@ -141,7 +141,7 @@ impl<B> ClientRequests<B> {
         };
         let report = Activity::Request(ClusterHealth::WIRE_NAME).contain_panic(|| {
             let status = answers::status(now, replica, &self.about, Sender::Operator);
-            let details = answers::details(now, replica.chat(), &self.live, &self.about);
+            let details = answers::details(now, replica, &self.live, &self.about);
             survey.answers.insert(status.name.clone(), (status, Some(details)));
             let servidores: Vec<_> = survey
                 .answers

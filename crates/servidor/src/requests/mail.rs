@@ -32,7 +32,7 @@ impl<B> ClientRequests<B> {
 
     /// Takes the result of the attempt to send that mail.
     pub fn mail_finished(&mut self, now: Now, replica: &mut Replica, result: Result<(), MailFailure>) {
-        let step = self.mailing.mailer.finish(result, &mut self.live, now.instant, replica.agreed_time(now));
+        let step = self.mailing.mailer.finish(result, &mut self.live, now.instant, replica.wall_time(now));
         self.take_mail_steps(now, replica, step);
     }
 
@@ -52,8 +52,7 @@ impl<B> ClientRequests<B> {
         if !replica.coordinates() || !self.about.is_serving {
             return self.mailing.mailer.rest(&mut self.live, now.instant);
         }
-        let steps =
-            self.mailing.mailer.poll(replica.chat(), &self.live, now.instant, replica.agreed_time(now));
+        let steps = self.mailing.mailer.poll(replica.chat(), &self.live, now.instant, replica.due_time(now));
         self.take_mail_steps(now, replica, steps);
     }
 

@@ -176,7 +176,11 @@ impl<B> ClientRequests<B> {
         query: &Query,
         user: Option<Index>,
     ) -> Result<Plan, Reason> {
-        let time = replica.agreed_time(now);
+        let time = if query.handler().compares_timestamps() {
+            replica.agreed_time(now)
+        } else {
+            replica.wall_time(now)
+        };
         let asker = Asker { chat: replica.chat(), live: &mut self.live, now: now.instant, time, user };
         let plan = contain("plan", Service::of_query(query), || query.handler().plan(asker));
         assert!(!self.live.is_poisoned(), "a query has panicked while it changed the state outside the log");
@@ -363,7 +367,7 @@ impl<B> ClientRequests<B> {
     ) -> Option<Outgoing<B>> {
         if let Some(Pending { request, planned_at, .. }) = self.pending.get_mut(&token) {
             let is_lost =
-                || request.may_have_lost_access(replica.chat(), replica.agreed_time(now), *planned_at);
+                || request.may_have_lost_access(replica.chat(), replica.wall_time(now), *planned_at);
             match contain("check", request.service(), is_lost) {
                 Ok(true) => {
                     request.authenticated_user = None;
@@ -484,7 +488,7 @@ impl<B> ClientRequests<B> {
             let failure =
                 Failure::new(request.service(), if says_nothing { Reason::Unknown } else { reason });
             let locked = request.author.as_ref().filter(|_| reason == Refusal::TooManyCodes.into());
-            let (chat, time) = (replica.chat(), replica.agreed_time(now));
+            let (chat, time) = (replica.chat(), replica.wall_time(now));
             Failure {
                 retry_after: locked.and_then(|name| chat.code_pause(chat.id_of(NameKind::User, name)?, time)),
                 ..failure

@@ -28,8 +28,8 @@ impl<B> ClientRequests<B> {
         // One clock that is ahead must not send a message early. Most turns need not ask the others.
         if now.instant >= self.sending.next_round
             && replica.coordinates()
-            && chat.due_messages(replica.agreed_time(now)).is_some()
-            && let Some(due) = chat.due_messages(replica.confirmed_time(now))
+            && chat.due_messages(replica.wall_time(now)).is_some()
+            && let Some(due) = chat.due_messages(replica.due_time(now))
         {
             let token = self.token();
             let deadline = now.instant + PATIENCE;

@@ -86,11 +86,10 @@ impl<B> ClientRequests<B> {
             answers.extend(self.finish_markers(now, replica));
         }
         if replica.coordinates() && self.upkeep.reminders.is_empty() {
-            let reminders = replica
-                .chat()
-                .due_reminders(replica.agreed_time(now))
-                .map(|(user, it)| (Some((user, it.target)), it.into()));
-            let guests = replica.chat().due_deactivations(replica.confirmed_time(now)).map(|it| (None, it));
+            let time = replica.due_time(now);
+            let reminders =
+                replica.chat().due_reminders(time).map(|(user, it)| (Some((user, it.target)), it.into()));
+            let guests = replica.chat().due_deactivations(time).map(|it| (None, it));
             let overdue =
                 replica.chat().overdue_interactions(replica.agreed_time(now)).map(|it| (None, it.into()));
             let due: Vec<(_, Operation)> =

@@ -26,7 +26,7 @@ impl<N: Net> Server<N> {
             time: self.replica.agreed_time(now),
             cluster_version: chat.cluster_version(),
             is_known_place,
-            settled: Some(self.replica.agreed_time(now)),
+            settled: Some(self.replica.erasing_time(now)),
         };
         let count = (page.applied + 1).saturating_sub(from.max(1)) as usize;
         let (done, waker) = (self.log_pages_from.clone(), self.net.waker());

@@ -1,5 +1,8 @@
 //! What a servidor tells of the chat's clock.
 
+use std::time::Duration;
+
+use papo_core::chat::ClockState;
 use serde::{Deserialize, Serialize};
 
 /// The effects of a wrong clock. Only the coordinator's count, and each is zero where it does not apply.
@@ -15,6 +18,16 @@ pub struct ClockStatus {
     pub erasing_waits_ms: u64,
     /// How far the timestamps of new messages are ahead of the machines' clocks.
     pub ahead_ms: u64,
-    /// The wall time up to which erasing by age is safe, in nanoseconds since 1970. Archivers follow it.
-    pub settled_ns: i64,
+}
+
+impl From<ClockState> for ClockStatus {
+    fn from(state: ClockState) -> Self {
+        let millis = |span: Duration| u64::try_from(span.as_millis()).unwrap_or(u64::MAX);
+        Self {
+            step_ms: millis(state.step),
+            due_waits_ms: millis(state.due_waits),
+            erasing_waits_ms: millis(state.erasing_waits),
+            ahead_ms: millis(state.ahead),
+        }
+    }
 }

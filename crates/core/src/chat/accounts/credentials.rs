@@ -260,10 +260,18 @@ impl Accounts {
         }
     }
 
-    /// Ends one session of the user. `now` is log time.
+    /// Forgets the user's ended sessions that have expired by `now`, if more than `keep` are remembered.
+    pub(in crate::chat) fn forget_ended(&mut self, user: Index, now: WallTime, keep: usize) {
+        if let Some(account) =
+            self.by_user.get_mut(&user).filter(|account| account.revoked_sessions.len() > keep)
+        {
+            account.revoked_sessions.retain(|_, until| *until > now);
+        }
+    }
+
+    /// Ends one session of the user. It was not signed later than `now`.
     pub(in crate::chat) fn end(&mut self, user: Index, session: u64, now: WallTime) {
         let Some(account) = self.by_user.get_mut(&user) else { return };
-        account.revoked_sessions.retain(|_, until| *until > now);
         // The session may have been extended a moment ago.
         account.revoked_sessions.insert(session, now.plus(SESSION_LIFETIME));
     }

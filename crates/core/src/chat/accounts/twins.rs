@@ -84,7 +84,7 @@ impl ChatState {
     /// The account that a returning person would log in to, unless they have an active one.
     pub(in crate::chat) fn account_to_revive(&self, user: Index) -> Option<Index> {
         let accounts: Vec<_> = [user].into_iter().chain(self.twins(user)).collect();
-        if accounts.iter().any(|it| !self.is_removed(*it) || self.has_guest_ended(*it, self.time())) {
+        if accounts.iter().any(|it| !self.is_removed(*it) || self.has_guest_ended(*it, self.wall_time())) {
             return None;
         }
         accounts

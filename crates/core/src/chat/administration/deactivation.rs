@@ -5,8 +5,7 @@ use crate::chat::accounts::roles::OPERATOR;
 use crate::chat::ending::Ending;
 use crate::chat::operation::{ApplyContext, Deactivate};
 use crate::chat::views::Change;
-use crate::chat::{ChatState, Operation, Refusal};
-use crate::clock::WallTime;
+use crate::chat::{ChatState, DueTime, Operation, Refusal};
 use crate::log::Index;
 
 impl ChatState {
@@ -40,7 +39,7 @@ impl ChatState {
     }
 
     /// The writes that deactivate the guests whose date has come, each after their twins.
-    pub fn due_deactivations(&self, now: WallTime) -> impl Iterator<Item = Operation> {
+    pub fn due_deactivations(&self, now: impl Into<DueTime>) -> impl Iterator<Item = Operation> {
         self.ended_guests(now).map(|end| {
             let guest = end.user.name().and_then(|name| self.user_names().find(name));
             let twin = guest

@@ -9,13 +9,15 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::operation::{ApplyContext, Remind};
 use crate::chat::views::Change;
-use crate::chat::{ChatState, ConversationId, Refusal};
+use crate::chat::{ChatState, ConversationId, DueTime, Refusal};
 use crate::clock::WallTime;
 use crate::log::{Index, NameRef};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Reminder {
     pub(super) time: WallTime,
+    /// The entry that has set that time.
+    chosen_by: Index,
     /// The entry by which it appeared, once it has.
     pub(super) appeared: Option<Index>,
     pub(super) is_unread: bool,
@@ -53,6 +55,7 @@ impl Reminders {
 impl ChatState {
     /// Replaces the author's reminder of a saved message.
     pub(super) fn set_reminder(&mut self, context: ApplyContext, message: Index, time: Option<WallTime>) {
+        let now = self.wall_time();
         let (user, reminders) = (context.author, &mut self.attention.reminders);
         // Saving again with the same time must not remind twice.
         if reminders.get(user, message).map(|reminder| reminder.time) == time {
@@ -60,18 +63,23 @@ impl ChatState {
         }
         reminders.remove(user, message);
         if let Some(time) = time {
-            let is_overdue = context.is_restored && time <= self.applied.time;
-            reminders
-                .all
-                .insert((user, message), Reminder { time, appeared: None, is_unread: false, is_overdue });
+            let is_overdue = context.is_restored && time <= now;
+            reminders.all.insert(
+                (user, message),
+                Reminder { time, chosen_by: context.index, appeared: None, is_unread: false, is_overdue },
+            );
             reminders.pending.insert((time, user, message));
         }
     }
 
     /// The writes by which the due reminders appear, each with its author. The coordinator submits them.
-    pub fn due_reminders(&self, now: WallTime) -> impl Iterator<Item = (Index, Remind)> {
-        let is_restoring = self.is_restoring(now);
-        let due = self.attention.reminders.pending.iter().take_while(move |(time, ..)| *time <= now);
+    pub fn due_reminders(&self, now: impl Into<DueTime>) -> impl Iterator<Item = (Index, Remind)> {
+        let now = now.into();
+        let is_restoring = self.is_restoring(now.timestamp);
+        let reminders = &self.attention.reminders;
+        let due = now.select(&reminders.pending, |&(_, user, target)| {
+            reminders.get(user, target).map_or(0, |reminder| reminder.chosen_by)
+        });
         due.filter_map(move |&(_, user, target)| {
             self.attention
                 .reminders
@@ -88,8 +96,9 @@ impl ChatState {
 
     /// Lets the author's reminder of a message appear, if it is due and has not.
     pub(super) fn remind(&mut self, context: ApplyContext, message: Index) -> Result<(), Refusal> {
+        let now = if context.is_imported { context.time } else { self.wall_time() };
         let (user, Reminders { all, pending, .. }) = (context.author, &mut self.attention.reminders);
-        let is_due = |reminder: &&mut Reminder| reminder.appeared.is_none() && reminder.time <= context.time;
+        let is_due = |reminder: &&mut Reminder| reminder.appeared.is_none() && reminder.time <= now;
         let Some(reminder) = all.get_mut(&(user, message)).filter(is_due) else {
             return if context.is_restored { Ok(()) } else { Err(Refusal::NoSuchMessage) };
         };

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::operation::{ApplyContext, EndGuest};
 use crate::chat::views::Change;
-use crate::chat::{ChatState, Refusal};
+use crate::chat::{ChatState, DueTime, Refusal};
 use crate::clock::{WallTime, timestamp};
 use crate::log::Index;
 
@@ -121,7 +121,7 @@ impl ChatState {
         until: Option<&str>,
     ) -> Result<Option<WallTime>, Refusal> {
         match until.and_then(timestamp::parse) {
-            Some(until) if until <= self.time() && !context.is_restored => Err(Refusal::EndInThePast),
+            Some(until) if until <= self.wall_time() && !context.is_restored => Err(Refusal::EndInThePast),
             until => Ok(until),
         }
     }
@@ -141,12 +141,13 @@ impl ChatState {
     }
 
     /// The writes that deactivate the guests whose date has come. They wait for a restore, which may bring a later date.
-    pub fn ended_guests(&self, now: WallTime) -> impl Iterator<Item = EndGuest> {
+    pub fn ended_guests(&self, now: impl Into<DueTime>) -> impl Iterator<Item = EndGuest> {
+        let now = now.into();
         let due = self
             .channels
             .guest_ends
             .iter()
-            .take_while(move |(until, _)| *until <= now && !self.is_restoring(now));
+            .take_while(move |(until, _)| *until <= now.certain && !self.is_restoring(now.timestamp));
         due.map(|(_, user)| EndGuest { user: self.user_names().name(*user).into() })
     }
 }

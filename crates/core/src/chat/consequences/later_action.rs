@@ -32,6 +32,7 @@ pub enum LaterAction {
     DeviceCopiesOn,
     SetHandle,
     RemoveHandle,
+    AcceptClock,
 }
 
 impl LaterAction {

@@ -59,7 +59,7 @@ impl ChatState {
 
     /// Whether the user may learn the secret of a link: it leads to no channel that they cannot read.
     pub(in crate::chat) fn may_pass_on_link(&self, user: Index, id: u64) -> bool {
-        let link = self.logins.invitation_links.get(&id).filter(|link| link.is_open(self.time()));
+        let link = self.logins.invitation_links.get(&id).filter(|link| link.is_open(self.wall_time()));
         link.is_some_and(|link| self.channels_of_link(link).all(|channel| self.may_oversee(user, channel)))
     }
 
@@ -92,10 +92,11 @@ impl ChatState {
 
     /// Counts a use of an invitation of either kind. Returns false if it cannot be used. A restored use was allowed.
     pub(super) fn use_invitation(&mut self, grant: InvitationGrant, is_restored: bool) -> bool {
+        let now = self.wall_time();
         let Some(link) = self.logins.invitation_links.get_mut(&grant.id) else {
-            return is_restored || self.logins.invitations.take(grant, self.applied.time);
+            return is_restored || self.use_single_invitation(grant);
         };
-        let is_allowed = is_restored || link.is_open(self.applied.time);
+        let is_allowed = is_restored || link.is_open(now);
         link.used = link.used.saturating_add(is_allowed.into());
         is_allowed
     }

@@ -53,7 +53,7 @@ impl InvitationGrant {
     }
 }
 
-/// Invitations that were used and have not expired.
+/// Invitations that were used, at least until they expire.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct UsedInvitations(BTreeMap<u64, WallTime>);
 
@@ -61,15 +61,18 @@ impl UsedInvitations {
     pub(super) fn has(&self, id: u64) -> bool {
         self.0.contains_key(&id)
     }
-
-    /// Uses an invitation. Returns false if it was used before or has expired. `now` is log time.
-    pub(super) fn take(&mut self, grant: InvitationGrant, now: WallTime) -> bool {
-        self.0.retain(|_, until| *until > now);
-        grant.until > now && self.0.insert(grant.id, grant.until).is_none()
-    }
 }
 
 impl ChatState {
+    /// Uses an invitation for one person. Returns false if it was used before or has expired.
+    pub(super) fn use_single_invitation(&mut self, grant: InvitationGrant) -> bool {
+        if self.logins.invitations.0.len() > self.expired_to_keep() {
+            let now = self.erasing_time();
+            self.logins.invitations.0.retain(|_, until| *until > now);
+        }
+        grant.until > self.wall_time() && self.logins.invitations.0.insert(grant.id, grant.until).is_none()
+    }
+
     /// Signs an invitation; `None` before the cluster is founded.
     pub fn sign_invitation(&self, invitation: &Invitation) -> Option<String> {
         self.sign_invitation_by(None, invitation)

@@ -114,7 +114,7 @@ impl ChatState {
     /// Whether this name is free, but waits for a person who is invited under it.
     pub(in crate::chat) fn is_promised(&self, name: &NameRef) -> bool {
         let Some(name) = name.name().filter(|name| !self.is_taken(name)) else { return false };
-        self.notes_for(name).any(|(id, note)| self.is_open_note(*id, note, self.time()))
+        self.notes_for(name).any(|(id, note)| self.is_open_note(*id, note, self.wall_time()))
     }
 
     /// The newest first.
@@ -148,7 +148,7 @@ impl ChatState {
     }
 
     pub(super) fn expire_invitation_notes(&mut self) {
-        let now = self.time();
+        let now = self.erasing_time();
         while let Some(id) = self.logins.invitation_notes.pop_expired(now) {
             self.erasures.push(ErasableData::Text(id));
         }

@@ -64,7 +64,7 @@ impl ChatState {
     }
 
     pub(super) fn expire_refused_logins(&mut self) {
-        let now = self.time();
+        let now = self.erasing_time();
         let is_old = |refusal: &StoredRefusal| refusal.time.plus(LIFETIME) < now;
         if self.logins.refusals.values().next().is_some_and(is_old) {
             self.remove_refused_logins(is_old);

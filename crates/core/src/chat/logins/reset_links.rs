@@ -6,6 +6,7 @@
 use std::time::Duration;
 
 use super::invitations::InvitationGrant;
+use crate::chat::timekeeping::is_within_lifetime;
 use crate::chat::{ChatState, Invitation};
 use crate::clock::WallTime;
 use crate::log::{Index, Name};
@@ -57,14 +58,15 @@ impl ChatState {
     pub(super) fn reset_grant(&self, code: &str, name: &Name, now: WallTime) -> Option<InvitationGrant> {
         let (Invitation { id, until, user: named, .. }, asked, _) =
             self.session_key()?.read_invitation(code)?;
-        let is_valid =
-            named? == name.key && now < until && self.may_reset(self.user_names().find(name)?, asked, now);
+        let is_valid = named? == name.key
+            && is_within_lifetime(until, RESET_LINK_LIFETIME, now)
+            && self.may_reset(self.user_names().find(name)?, asked, now);
         is_valid.then_some(InvitationGrant { id, until, is_admin: false, is_named: true, is_guest: false })
     }
 
     /// Whether the grant is that of a reset which has ceased to be allowed while its login was on its way.
     pub(super) fn is_outdated_reset(&self, user: Index, grant: InvitationGrant) -> bool {
         let is_reset = self.cluster_version() >= 4 && grant.is_named && grant.id >> ENTRY_BITS == TAG;
-        is_reset && !self.may_reset(user, grant.id - (TAG << ENTRY_BITS), self.time())
+        is_reset && !self.may_reset(user, grant.id - (TAG << ENTRY_BITS), self.wall_time())
     }
 }

@@ -20,6 +20,8 @@ use crate::log::{ErasableData, Index};
 const FREE_GUESSES: u32 = 5;
 const FIRST_PAUSE: Duration = Duration::from_mins(1);
 const LONGEST_PAUSE: Duration = Duration::from_hours(1);
+/// A code that was used this many steps later than the present one was used under a clock that has since been set back.
+const STEPS_OF_A_WRONG_CLOCK: u64 = 10;
 /// For how long the request that has used a recovery code may be repeated. The log would remember its id for a day.
 const RETRY_TIME: Duration = Duration::from_mins(1);
 /// For how long after its last recovery code a factor can be turned off with the password.
@@ -113,7 +115,7 @@ impl ChatState {
     /// During a pause, so that guessing cannot fill the log, and for a recovery code that was used long ago.
     pub fn check_code(&self, user: Index, typed: &str, now: WallTime) -> Result<UseCode, Refusal> {
         let factor = self.logins.second_factors.by_user.get(&user).ok_or(Refusal::WrongCode)?;
-        if now < factor.paused_until {
+        if now.max(self.wall_time()) < factor.paused_until {
             return Err(Refusal::TooManyCodes);
         }
         let code = Totp::parse(&factor.secret.text).map(|totp| totp.check(typed, now)).unwrap_or_default();
@@ -121,22 +123,35 @@ impl ChatState {
         if used.is_some_and(|time| time.plus(RETRY_TIME) < now) { Err(Refusal::CodeUsed) } else { Ok(code) }
     }
 
+    /// Call it when the clock was set back to `now`. Right codes were refused before, and may have begun a pause.
+    pub(in crate::chat) fn shorten_code_pauses(&mut self, now: WallTime) {
+        for factor in self.logins.second_factors.by_user.values_mut() {
+            factor.paused_until = factor.paused_until.min(now);
+        }
+    }
+
     pub(super) fn use_code(&mut self, context: ApplyContext, code: &UseCode) -> Result<(), Refusal> {
+        let now = self.wall_time_of(context);
+        let logs_clock = self.logs_clock();
         let factor = self.logins.second_factors.by_user.get_mut(&context.author).ok_or(Refusal::WrongCode)?;
+        let is_new = |step: u64| {
+            step > factor.last_step
+                || logs_clock && step.saturating_add(STEPS_OF_A_WRONG_CLOCK) < factor.last_step
+        };
         match (code.step, code.recovery) {
-            _ if context.time < factor.paused_until && !context.is_restored => {
+            _ if now < factor.paused_until && !context.is_restored => {
                 return Err(Refusal::TooManyCodes);
             }
-            (Some(step), _) if step > factor.last_step => (factor.last_step, factor.wrong) = (step, 0),
+            (Some(step), _) if is_new(step) => (factor.last_step, factor.wrong) = (step, 0),
             (None, Some(number)) if !factor.recovered.contains_key(&number) => {
-                factor.recovered.insert(number, context.time);
+                factor.recovered.insert(number, now);
                 factor.wrong = 0;
             }
             (None, None) => {
                 factor.wrong = factor.wrong.saturating_add(1);
                 if let Some(beyond) = factor.wrong.checked_sub(FREE_GUESSES) {
                     factor.paused_until =
-                        context.time.plus(LONGEST_PAUSE.min(FIRST_PAUSE * 2_u32.saturating_pow(beyond)));
+                        now.plus(LONGEST_PAUSE.min(FIRST_PAUSE * 2_u32.saturating_pow(beyond)));
                 }
             }
             _ => return Err(Refusal::CodeUsed),

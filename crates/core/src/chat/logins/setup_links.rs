@@ -6,6 +6,7 @@
 use std::time::Duration;
 
 use super::invitations::InvitationGrant;
+use crate::chat::timekeeping::is_within_lifetime;
 use crate::chat::{ChatState, Invitation, Refusal};
 use crate::clock::WallTime;
 use crate::log::{Index, Name, NameKind};
@@ -49,7 +50,9 @@ impl ChatState {
         if self.has_admin() {
             return Err(Refusal::SetupEnded);
         }
-        if appointments != self.accounts.appointments() || invitation.until <= now {
+        if appointments != self.accounts.appointments()
+            || !is_within_lifetime(invitation.until, SETUP_LINK_LIFETIME, now)
+        {
             return Err(Refusal::InvitationUsed);
         }
         Ok(invitation)

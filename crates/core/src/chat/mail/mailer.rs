@@ -13,7 +13,7 @@ use super::{LETTER_LIFETIME, LetterId, LetterKind};
 use crate::chat::accounts::roles::OPERATOR;
 use crate::chat::messages::reads::lookup::first_since;
 use crate::chat::views::Tables;
-use crate::chat::{ChatState, Live, Operation};
+use crate::chat::{ChatState, DueTime, Live, Operation};
 use crate::clock::{Instant, WallTime, timestamp};
 use crate::log::Index;
 
@@ -140,7 +140,14 @@ impl Mailer {
     }
 
     /// Returns the steps that are due. Call it at least once a second.
-    pub fn poll(&mut self, chat: &ChatState, live: &Live, instant: Instant, now: WallTime) -> Vec<MailStep> {
+    pub fn poll(
+        &mut self,
+        chat: &ChatState,
+        live: &Live,
+        instant: Instant,
+        now: impl Into<DueTime>,
+    ) -> Vec<MailStep> {
+        let now = now.into();
         if instant < self.next_poll || !live.sends_mail(chat) {
             return Vec::new();
         }
@@ -164,7 +171,7 @@ impl Mailer {
     }
 
     /// Goes on through the people who could get a mail about unread messages.
-    fn search(&mut self, chat: &ChatState, live: &Live, instant: Instant, now: WallTime) -> Option<MailStep> {
+    fn search(&mut self, chat: &ChatState, live: &Live, instant: Instant, now: DueTime) -> Option<MailStep> {
         if instant < self.next_search {
             return None;
         }
@@ -173,7 +180,7 @@ impl Mailer {
             checked(user) < chat.last_applied()
                 && chat.wants_unread_mail(user)
                 && !chat.is_awaited(user)
-                && !chat.is_resting(user, now)
+                && !chat.is_resting(user, now.wall)
         });
         let mut people: Vec<_> = users.take(BATCH).map(|user| Absentee::new(chat, live, user)).collect();
         for person in &mut people {
@@ -185,7 +192,7 @@ impl Mailer {
             return None;
         }
         self.next_search = instant + PATIENCE;
-        Some(MailStep::Read(MailRead { people, now, age: self.delay, letter: None }))
+        Some(MailStep::Read(MailRead { people, now: now.certain_timestamp(), age: self.delay, letter: None }))
     }
 
     fn pause_search(&mut self, instant: Instant) {
@@ -200,11 +207,18 @@ impl Mailer {
         chat: &ChatState,
         live: &Live,
         instant: Instant,
-        now: WallTime,
+        now: DueTime,
     ) -> Option<MailStep> {
         let letter = chat.mails.letters.get(&id)?;
         if self.sent.contains(&id) {
             return Some(self.strike_off(id, MailEvent::Sent, instant));
+        }
+        // A wrong clock would discard the letter for its age, or for that of its link.
+        if now.has_stepped_since(id.entry) {
+            return None;
+        }
+        if letter.time.plus(LETTER_LIFETIME) <= now.certain {
+            return self.send(id, None, chat, instant);
         }
         if chat.lacks_note(id, letter) {
             if self.noting.contains_key(&id) {
@@ -215,12 +229,17 @@ impl Mailer {
             return Some(MailStep::Write((letter.author != OPERATOR).then_some(letter.author), note.into()));
         }
         // A letter that has waited into somebody's evening is discarded, and the search finds them again in the morning.
-        if letter.kind == LetterKind::Unread && !chat.is_resting(id.user, now) {
+        if letter.kind == LetterKind::Unread && !chat.is_resting(id.user, now.wall) {
             self.reading = Some((id, instant + PATIENCE));
             let people = vec![Absentee::new(chat, live, id.user)];
-            return Some(MailStep::Read(MailRead { people, now, age: self.delay, letter: Some(id) }));
+            return Some(MailStep::Read(MailRead {
+                people,
+                now: now.certain_timestamp(),
+                age: self.delay,
+                letter: Some(id),
+            }));
         }
-        self.send(id, chat.content_of(id, letter, now), chat, instant)
+        self.send(id, chat.content_of(id, letter, now.wall), chat, instant)
     }
 
     /// Sends a letter, or discards it if it has nothing to say.

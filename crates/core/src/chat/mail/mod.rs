@@ -107,11 +107,12 @@ impl Letter {
     fn new(
         kind: LetterKind,
         context: ApplyContext,
+        time: WallTime,
         language: Option<MailLanguage>,
         address: Option<&Text>,
     ) -> Self {
         let address = address.map(|address| ErasableText::new(context.index, address));
-        Self { kind, author: context.author, time: context.time, language, address }
+        Self { kind, author: context.author, time, language, address }
     }
 }
 
@@ -227,7 +228,7 @@ impl ChatState {
         if let Operation::Login(login) = operation
             && let Some(grant) = login.grant.filter(|grant| !grant.is_named())
         {
-            self.mails.recipient(context.author).registration = Some((grant.id, context.time));
+            self.mails.recipient(context.author).registration = Some((grant.id, self.wall_time()));
         }
         // An open page writes some things by itself, and so does a servidor. Neither shows that a person is there.
         let is_by_hand = operation.handler().conversation().is_some()
@@ -239,9 +240,16 @@ impl ChatState {
             self.note_return(context.author, context.index);
         }
         while let Some((&id, oldest)) = self.mails.letters.first_key_value()
-            && oldest.time.plus(LETTER_LIFETIME) <= context.time
+            && oldest.time.plus(LETTER_LIFETIME) <= self.erasing_time()
         {
             self.discard_letter(id);
+        }
+    }
+
+    /// Call it when the clock was set back to `now`, so that mails from the future count against no limit.
+    pub(super) fn forget_mails_after(&mut self, now: WallTime) {
+        for person in self.mails.people.values_mut() {
+            person.requests.retain(|time| *time <= now);
         }
     }
 

@@ -149,6 +149,7 @@ operations! {
     "mail_choices" mail::mail_choices::SetMailChoices,
     "mail_note" mail::mail_note::NoteMail,
     "free_handle" handles::free_handle::FreeHandle,
+    "accept_clock" timekeeping::accept_clock::AcceptClock,
 }
 pub use self::invalid::InvalidKey;
 pub use self::reply::{OperationReply, Uncalled};

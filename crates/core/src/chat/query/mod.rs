@@ -172,6 +172,11 @@ pub trait QueryHandler {
         Vec::new()
     }
 
+    /// Whether it measures the age of entries, and so needs the time by which they are dated.
+    fn compares_timestamps(&self) -> bool {
+        false
+    }
+
     /// Checks what the types of its fields do not.
     ///
     /// # Errors

@@ -21,7 +21,7 @@ pub struct Asker<'a> {
     pub live: &'a mut Live,
     /// The servidor's monotonic time.
     pub now: Instant,
-    /// The agreed time.
+    /// The wall time, or the agreed time for a query that [compares timestamps](super::QueryHandler::compares_timestamps).
     pub time: WallTime,
     /// The id of the user, if a session has proved it.
     pub user: Option<Index>,

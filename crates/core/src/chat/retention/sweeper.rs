@@ -100,7 +100,7 @@ impl Sweeper {
 
     fn next_block(&mut self, chat: &ChatState, time: WallTime) -> Option<SweepRead> {
         let setting = *chat.retention.settings.get(&None).filter(|_| self.last_channel == 0)?;
-        let before = setting.cutoff(time)?;
+        let before = chat.timestamp_before(setting.cutoff(time)?);
         let (&first, _) =
             chat.retention.oldest.range(self.next_block..).find(|(_, oldest)| **oldest < before)?;
         self.next_block = first + BLOCK;
@@ -113,7 +113,9 @@ impl Sweeper {
         let later = retention.settings.range((Bound::Excluded(Some(self.last_channel)), Bound::Unbounded));
         let (channel, setting, before) = later
             .filter(|(_, setting)| setting.days < of_chat)
-            .filter_map(|(channel, setting)| Some(((*channel)?, *setting, setting.cutoff(time)?)))
+            .filter_map(|(channel, setting)| {
+                Some(((*channel)?, *setting, chat.timestamp_before(setting.cutoff(time)?)))
+            })
             .find(|(channel, _, before)| self.may_have_expired(chat, *channel, *before))?;
         self.last_channel = channel;
         let mut read = search(chat, Some(channel), setting.entry, before);

@@ -82,7 +82,7 @@ impl ChatState {
     /// Call it when a rehearsal ends. Its original may have sent what was due until now.
     pub(super) fn return_overdue_messages(&mut self) {
         while let Some(&(_, entry, author)) =
-            self.schedule.queue.first().filter(|(at, ..)| *at <= self.time())
+            self.schedule.queue.first().filter(|(at, ..)| *at <= self.wall_time())
         {
             self.return_scheduled(author, entry, Refusal::Restored);
         }

@@ -7,8 +7,7 @@ use crate::chat::operation::{
     ApplyContext, Extensions, ReturnScheduled, ScheduleMessage, SendMessage, SendToChannel,
 };
 use crate::chat::views::{Tables, was_accepted};
-use crate::chat::{ChatState, ConversationId, Operation, Refusal};
-use crate::clock::WallTime;
+use crate::chat::{ChatState, ConversationId, DueTime, Operation, Refusal};
 use crate::log::{Index, MessageExtras, Payload, RequestId, Salt};
 
 /// The most messages in one round. Many people choose the same minute.
@@ -102,8 +101,11 @@ impl DueMessage {
 
 impl ChatState {
     /// The read with which the coordinator begins to send, if anything is due. A rehearsal sends nothing.
-    pub fn due_messages(&self, now: WallTime) -> Option<DueRead> {
-        let due = self.schedule.queue.iter().take_while(|(at, ..)| *at <= now && !self.is_rehearsal());
+    pub fn due_messages(&self, now: impl Into<DueTime>) -> Option<DueRead> {
+        let due = now
+            .into()
+            .select(&self.schedule.queue, |(_, entry, _)| *entry)
+            .take_while(|_| !self.is_rehearsal());
         let entries: Vec<_> = due.map(|(_, entry, _)| *entry).take(AT_ONCE).collect();
         (!entries.is_empty()).then_some(DueRead(entries))
     }
@@ -121,7 +123,7 @@ impl ChatState {
             return Err(Refusal::NotScheduled);
         }
         // For other messages, the session proves this.
-        if self.is_removed(author) || self.has_guest_ended(author, context.time) {
+        if self.is_removed(author) || self.has_guest_ended(author, self.wall_time()) {
             return Err(Refusal::AccountDeactivated);
         }
         message.handler().apply(self, context)?;

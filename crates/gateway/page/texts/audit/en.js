@@ -82,6 +82,7 @@ export default {
     import: ['Import', () => 'imported data into the chat'],
     restore: ['Restore', () => 'restored the chat'],
     promote: ['Standby promoted', () => 'promoted the standby'],
+    accept_clock: ['Clock accepted', () => 'ended the wait after a step of the clock'],
     retire_archive: ['Archive retired', ({ place = '' }) => `retired the archive ${place}`],
     upgrade: ['Upgrade finished', ({ version }) => `finished the upgrade to cluster version ${version}`],
     add_server: ['Server added', ({ server }) => `added the server ${server}`],

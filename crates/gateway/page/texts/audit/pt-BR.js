@@ -90,6 +90,7 @@ export default {
     import: ['Importação', () => 'importou dados para o chat'],
     restore: ['Restauração', () => 'restaurou o chat'],
     promote: ['Reserva promovida', () => 'promoveu a cópia de reserva'],
+    accept_clock: ['Relógio aceito', () => 'encerrou a espera após um salto do relógio'],
     retire_archive: ['Cópia contínua desativada', ({ place = '' }) => `desativou a cópia contínua ${place}`],
     upgrade: ['Atualização concluída', ({ version }) => `concluiu a atualização para a versão ${version} do cluster`],
     add_server: ['Servidor adicionado', ({ server }) => `adicionou o servidor ${server}`],

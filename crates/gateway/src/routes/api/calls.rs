@@ -350,6 +350,7 @@ mod tests {
         assert_eq!(
             missing,
             [
+                "accept_clock",
                 "add_preview",
                 "chunk",
                 "download",

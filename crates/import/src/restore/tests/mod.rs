@@ -190,6 +190,7 @@ fn the_property_covers_every_operation() {
             "invitation_note",
             "record_archive",
             "retire_archive",
+            "accept_clock",
         ]
         .contains(service)
     });

@@ -79,7 +79,7 @@ impl<B> ClientRequests<B> {
         }
         duties.next_expiry = now.instant + INTERVAL;
         let expiry = i64::try_from(self.files.settings.upload_expiry.as_nanos()).unwrap_or(i64::MAX);
-        let before = replica.agreed_time(now).shifted(-expiry);
+        let before = replica.chat().timestamp_before(replica.erasing_time(now).shifted(-expiry));
         if replica.chat().has_upload_idle_since(before) {
             let expire = Payload::Files(FileUpkeep::Expire(before));
             self.files.upkeep.expiring = Some(self.submit(now, replica, None, expire));

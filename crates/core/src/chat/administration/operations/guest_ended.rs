@@ -41,7 +41,7 @@ impl OperationHandler for EndGuest {
         chat.user_names().require(&self.user, Refusal::NoSuchUser)?;
         let user = self.user.id(context.index);
         // The date may have been moved meanwhile.
-        context.require(chat.has_guest_ended(user, chat.time()) && !chat.is_removed(user))?;
+        context.require(chat.has_guest_ended(user, chat.wall_time()) && !chat.is_removed(user))?;
         chat.deactivate(user, context.index);
         Ok(())
     }

@@ -39,7 +39,7 @@ impl OperationHandler for Reactivate {
         let user = chat.require_managed(context, &self.user)?;
         if chat.is_removed(user) {
             chat.accounts.set_state(user, AccountState::Passwordless, context.index);
-            chat.welcome_back(user, context.time);
+            chat.welcome_back(user, chat.wall_time_of(context));
             chat.note(Change::Person { user });
         }
         Ok(())

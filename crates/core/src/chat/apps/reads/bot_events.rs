@@ -143,6 +143,10 @@ impl QueryHandler for BotEvents {
         Audience::Authenticated
     }
 
+    fn compares_timestamps(&self) -> bool {
+        true
+    }
+
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let chat = asker.chat;
         let bot = chat.require_bot(asker.user()?)?;

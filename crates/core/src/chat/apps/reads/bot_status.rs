@@ -49,6 +49,10 @@ impl QueryHandler for DescribeBot {
         vec![(NameKind::User, &mut self.bot)]
     }
 
+    fn compares_timestamps(&self) -> bool {
+        true
+    }
+
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let chat = asker.chat;
         let bot = self.bot.name().and_then(|name| chat.user_names().find_listed(name));

@@ -90,6 +90,10 @@ impl QueryHandler for ShowEphemeral {
         self.controls.as_deref().map_or(Ok(()), Control::check_all).map_err(|_| BadKey::Range("controls"))
     }
 
+    fn compares_timestamps(&self) -> bool {
+        true
+    }
+
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let chat = asker.chat;
         let bot = chat.require_bot(asker.user()?)?;

@@ -31,7 +31,7 @@ impl OperationHandler for PauseNotifications {
         chat.attention.preferences.entry(context.author).or_default().paused_until = match self.seconds {
             None => Some(WallTime::NEVER),
             Some(0) => None,
-            Some(seconds) => Some(context.time.plus(Duration::from_secs(seconds.into()))),
+            Some(seconds) => Some(chat.wall_time_of(context).plus(Duration::from_secs(seconds.into()))),
         };
         chat.note(Change::Preferences { user: context.author });
         Ok(())

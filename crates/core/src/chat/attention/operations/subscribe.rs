@@ -113,7 +113,8 @@ impl OperationHandler for Subscribe {
             &self.0.signing_key,
         ];
         let texts = texts.map(|text| ErasableText::new(context.index, text));
-        let (since, latest) = (context.time, context.time.plus(SESSION_LIFETIME));
+        let since = chat.wall_time_of(context);
+        let latest = since.plus(SESSION_LIFETIME);
         // Other sessions are extended by use.
         let until = self
             .0

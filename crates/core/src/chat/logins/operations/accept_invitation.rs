@@ -39,7 +39,7 @@ impl OperationHandler for AcceptInvitation {
         if open.is_empty() && !banned.is_empty() && !context.is_restored {
             return Err(Refusal::Banned);
         }
-        if !context.is_restored && !link.is_open(chat.time()) {
+        if !context.is_restored && !link.is_open(chat.wall_time()) {
             return Err(Refusal::InvitationUsed);
         }
         chat.logins

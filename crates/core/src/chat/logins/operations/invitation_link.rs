@@ -93,14 +93,14 @@ impl OperationHandler for CreateInvitationLink {
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         chat.require_admin(context)?;
-        let open = chat.logins.invitation_links.values().filter(|link| link.is_open(chat.time()));
+        let open = chat.logins.invitation_links.values().filter(|link| link.is_open(chat.wall_time()));
         if !context.is_restored && open.count() >= Self::MAX_OPEN {
             return Err(Refusal::TooManyInvitations);
         }
         let until = match self.expires_in {
-            None => context.time.plus(INVITATION_LIFETIME),
+            None => chat.wall_time_of(context).plus(INVITATION_LIFETIME),
             Some(0) => WallTime::NEVER,
-            Some(seconds) => context.time.plus(Duration::from_secs(seconds.into())),
+            Some(seconds) => chat.wall_time_of(context).plus(Duration::from_secs(seconds.into())),
         };
         for channel in self.guest_of.iter().flatten().filter(|_| !context.is_restored) {
             chat.require_moderator(context, channel)?;

@@ -72,7 +72,7 @@ impl OperationHandler for NoteInvitation {
             key: ErasableText::new(context.index, &self.key),
             user: self.user.as_ref().map(|user| user.id(context.index)),
             author: context.author,
-            until: chat.time().plus(INVITATION_LIFETIME),
+            until: chat.wall_time().plus(INVITATION_LIFETIME),
             is_admin: self.admin,
             has_ended: false,
         };

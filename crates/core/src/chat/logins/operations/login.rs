@@ -110,7 +110,7 @@ impl OperationHandler for Login {
         chat.list_user(context.author);
         chat.note_password(context.author);
         if was_removed {
-            chat.welcome_back(context.author, context.time);
+            chat.welcome_back(context.author, chat.wall_time_of(context));
         } else if self.grant.is_some_and(|grant| grant.is_admin) {
             chat.pass_on_all();
         }

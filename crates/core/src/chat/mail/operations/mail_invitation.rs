@@ -90,11 +90,12 @@ impl OperationHandler for MailInvitation {
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        let ApplyContext { author, index, time, .. } = context;
+        let ApplyContext { author, index, .. } = context;
+        let time = chat.wall_time();
         context.require_native()?;
         context.require(chat.administers(author))?;
         chat.mails.require_room()?;
-        let letter = |kind| Letter::new(kind, context, self.language, self.email.as_ref());
+        let letter = |kind| Letter::new(kind, context, time, self.language, self.email.as_ref());
         if self.email.is_some() {
             if self.link_id.is_some_and(|link| !chat.may_pass_on_link(author, link)) {
                 return Err(Refusal::NoSuchInvitation);

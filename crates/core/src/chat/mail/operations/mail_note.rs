@@ -60,8 +60,9 @@ impl OperationHandler for NoteMail {
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         context.require_native()?;
-        let ApplyContext { index, time, .. } = context;
-        let letter = |kind| Letter::new(kind, context, self.language, None);
+        let ApplyContext { index, .. } = context;
+        let time = chat.wall_time();
+        let letter = |kind| Letter::new(kind, context, time, self.language, None);
         for &user in &self.people {
             let id = LetterId { entry: self.entry, user };
             match self.happening {

@@ -45,10 +45,16 @@ impl OperationHandler for RequestEmail {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         context.require_native()?;
         context.require(chat.may_choose_address(context.author))?;
-        if !chat.mails.may_request(context.author, context.time) {
+        if !chat.mails.may_request(context.author, chat.wall_time_of(context)) {
             return Err(Refusal::TooManyMails);
         }
-        let letter = Letter::new(LetterKind::Confirmation, context, self.language, self.email.as_ref());
+        let letter = Letter::new(
+            LetterKind::Confirmation,
+            context,
+            chat.wall_time(),
+            self.language,
+            self.email.as_ref(),
+        );
         chat.mails.add(context.index, context.author, letter);
         Ok(())
     }

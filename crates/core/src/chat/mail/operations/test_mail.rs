@@ -49,7 +49,8 @@ impl OperationHandler for TestMail {
         context.require_native()?;
         context.require(chat.administers(context.author))?;
         chat.mails.require_room()?;
-        let letter = Letter::new(LetterKind::Test, context, self.language, self.email.as_ref());
+        let letter =
+            Letter::new(LetterKind::Test, context, chat.wall_time(), self.language, self.email.as_ref());
         chat.mails.add(context.index, context.author, letter);
         Ok(())
     }

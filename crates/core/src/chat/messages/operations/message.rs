@@ -80,8 +80,9 @@ impl OperationHandler for SendMessage {
         let recipient = self.dst.name().and_then(|dst| chat.user_names().find(dst));
         let recipient =
             recipient.filter(|user| chat.user_names().find(author).is_none_or(|me| chat.may_see(me, *user)));
-        let status =
-            recipient.and_then(|user| chat.status(user, chat.time())).filter(|_| chat.is_protected(author));
+        let status = recipient
+            .and_then(|user| chat.status(user, chat.wall_time()))
+            .filter(|_| chat.is_protected(author));
         OperationReply {
             recipient_status: status.map(Box::new),
             ..OperationReply::message_sent("Mensagem privada enviada.")

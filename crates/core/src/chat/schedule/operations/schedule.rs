@@ -83,7 +83,7 @@ impl ScheduleMessage {
                 .filter(|old| old.conversation == new.conversation)
         };
         let replaced = self.0.target.map(|target| find(target).ok_or(Refusal::NotScheduled)).transpose()?;
-        if new.at.plus(TOLERANCE) < context.time {
+        if new.at.plus(TOLERANCE) < chat.wall_time_of(context) {
             return Err(Refusal::TimeHasPassed);
         }
         if replaced.is_none() && chat.schedule.of(context.author).count() >= MAX_SCHEDULED {
@@ -167,7 +167,7 @@ impl OperationHandler for ScheduleMessage {
         context.require(true)?;
         self.extensions().require_sender(chat, context, self.destination()?)?;
         let mut new = Scheduled {
-            at: self.0.at.as_deref().and_then(timestamp::parse).unwrap_or(context.time),
+            at: self.0.at.as_deref().and_then(timestamp::parse).unwrap_or(chat.wall_time_of(context)),
             conversation: self.destination()?.id(index),
             files: self.0.files.clone(),
             // Since the backup was made, the message may have been sent or withdrawn.

@@ -1,0 +1,148 @@
+//! The wall clock and its waits, as they follow from the entries of a log.
+
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use super::due_time::DueTime;
+use super::wait::{LONG_WAIT, SHORT_WAIT, Wait};
+use crate::chat::ForkStep;
+use crate::clock::{LARGE_STEP_NANOS, SLEW_DIVISOR, WallTime};
+use crate::log::{Entry, Epoch, Index, Payload};
+
+/// How the timestamp of its entry relates to the wall clock, in nanoseconds.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ClockReading {
+    /// How far the wall clock is ahead of the timestamp. While it is behind, timestamps run slower.
+    pub offset: i64,
+    /// How far the timestamps have just jumped ahead, without any time passing.
+    pub jump: i64,
+}
+
+impl ClockReading {
+    /// The first cluster version whose log has readings.
+    pub const SINCE_VERSION: u32 = 5;
+
+    /// A reading with these values.
+    pub const fn new(offset: i64, jump: i64) -> Self {
+        Self { offset, jump }
+    }
+}
+
+/// What an operator should know of the clock. Each span is zero where it does not apply.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ClockState {
+    /// The step ahead that has caused a wait.
+    pub step: Duration,
+    /// For how long the work that the step has made due still waits.
+    pub due_waits: Duration,
+    /// For how long erasing by age still waits.
+    pub erasing_waits: Duration,
+    /// How far new timestamps are ahead of the wall clock.
+    pub ahead: Duration,
+}
+
+/// Its methods take the present timestamp, from which they work out the wall time.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct LoggedClock {
+    /// The epoch of the last entry.
+    epoch: Epoch,
+    /// The timestamp and the offset of the last reading.
+    read_at: WallTime,
+    offset: i64,
+    /// The entry of the last large step, and the wall time after it.
+    last_step: (Index, WallTime),
+    due: Option<Wait>,
+    erasing: Option<Wait>,
+}
+
+impl LoggedClock {
+    /// Takes the next entry, and returns the reading that it holds or implies. `previous` is the timestamp before it.
+    pub(crate) fn follow(&mut self, entry: &Entry, previous: WallTime, version: u32) -> Option<ClockReading> {
+        let continues_epoch = std::mem::replace(&mut self.epoch, entry.epoch) == entry.epoch;
+        let gap = ClockReading::new(0, entry.time.nanos_after(previous));
+        let reading = match entry.payload {
+            Payload::Clock(reading) => reading,
+            // A restore dates its entries by the clock of its machine.
+            Payload::Fork(ForkStep::Begin { .. }) => gap,
+            // Release 0.4.0 knows no readings, so an empty entry marks a jump for as long as it may read the log.
+            Payload::Noop if continues_epoch && version < ClockReading::SINCE_VERSION => gap,
+            _ => return None,
+        };
+        self.read(entry.index, entry.time, reading);
+        Some(reading)
+    }
+
+    /// Takes a reading that comes before all entries after `index`.
+    pub(crate) fn read(&mut self, index: Index, timestamp: WallTime, reading: ClockReading) {
+        let expected = self.wall_at(timestamp.shifted(reading.jump.saturating_neg()));
+        let wall = timestamp.shifted(reading.offset);
+        if wall.nanos_after(expected).saturating_abs() > LARGE_STEP_NANOS {
+            self.last_step = (index, wall);
+        }
+        self.due = Wait::after(self.due, expected, wall, SHORT_WAIT);
+        self.erasing = Wait::after(self.erasing, expected, wall, LONG_WAIT);
+        self.read_at = timestamp;
+        self.offset = reading.offset;
+    }
+
+    pub(super) const fn end_waits(&mut self) {
+        self.due = None;
+        self.erasing = None;
+    }
+
+    pub(crate) const fn offset(&self) -> i64 {
+        self.offset
+    }
+
+    pub(crate) fn wall_at(&self, timestamp: WallTime) -> WallTime {
+        if self.offset >= 0 {
+            return timestamp.shifted(self.offset);
+        }
+        let elapsed = timestamp.nanos_after(self.read_at).max(0).saturating_mul(SLEW_DIVISOR.into());
+        self.read_at.shifted(self.offset).shifted(elapsed).min(timestamp)
+    }
+
+    /// Whether a wait has ended since the last reading.
+    pub(crate) fn has_ended_wait(&self, timestamp: WallTime) -> bool {
+        [self.due, self.erasing].iter().flatten().any(|wait| wait.until <= self.wall_at(timestamp))
+    }
+
+    /// Whether the clock has taken a step ahead that may still turn out to be brief.
+    pub(crate) fn is_doubted(&self, timestamp: WallTime) -> bool {
+        self.due.is_some_and(|wait| wait.delays(self.wall_at(timestamp)))
+    }
+
+    /// `confirmed` is a wall time that the clocks of a majority have reached.
+    pub(crate) fn due_time(&self, timestamp: WallTime, confirmed: WallTime) -> DueTime {
+        let wall = self.wall_at(timestamp).min(confirmed);
+        let certain = self.time_during(self.due, timestamp).min(confirmed);
+        let step = self.is_doubted(timestamp).then_some(self.last_step);
+        DueTime { wall, certain, timestamp, step }
+    }
+
+    pub(crate) fn erasing_time(&self, timestamp: WallTime) -> WallTime {
+        self.time_during(self.erasing, timestamp).min(timestamp)
+    }
+
+    fn time_during(&self, wait: Option<Wait>, timestamp: WallTime) -> WallTime {
+        let wall = self.wall_at(timestamp);
+        wait.filter(|wait| wait.delays(wall)).map_or(wall, |wait| wall.shifted(-wait.steps))
+    }
+
+    pub(crate) fn state(&self, timestamp: WallTime) -> ClockState {
+        let wall = self.wall_at(timestamp);
+        let span = |nanos: i64| Duration::from_nanos(nanos.max(0).unsigned_abs());
+        let left = |wait: Option<Wait>| span(wait.map_or(0, |wait| wait.until.nanos_after(wall)));
+        let due = self.due.filter(|wait| wait.delays(wall));
+        let erasing = self.erasing.filter(|wait| wait.delays(wall));
+        ClockState {
+            step: span(erasing.or(due).map_or(0, |wait| wait.steps)),
+            due_waits: left(due),
+            erasing_waits: left(erasing),
+            ahead: span(timestamp.nanos_after(wall)),
+        }
+    }
+}

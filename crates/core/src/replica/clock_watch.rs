@@ -1,0 +1,154 @@
+//! The coordinator's watch over the wall clock. After every input, it logs a reading if the clock differs from what the log implies.
+//! So no other entry, and no decision about what is due, comes between a step and its reading.
+
+use std::time::Duration;
+
+use papo_replica::log::{Control, LogEntry};
+
+use super::Replica;
+use crate::chat::{ClockReading, ClockState, DueTime, LoggedClock};
+use crate::clock::{Instant, LARGE_STEP_NANOS, Now, WallTime};
+use crate::log::{Entry, Index, Payload};
+
+/// How far the wall time in the log may be off. Second factors allow for six times as much.
+const TOLERANCE_NANOS: i64 = 5_000_000_000;
+/// A start takes all the time since the last entry for a step. So an idle chat logs a reading this often,
+const IDLE_INTERVAL: Duration = Duration::from_hours(24);
+/// and this often while the wait after a quick restart would delay something.
+const SHORT_INTERVAL: Duration = Duration::from_mins(3);
+const DUE_SOON: Duration = Duration::from_mins(15);
+/// How long the servidores of a machine that has woken may take to see the step.
+const WAKING: Duration = Duration::from_secs(10);
+
+#[derive(Debug, Default)]
+pub(super) struct ClockWatch {
+    /// `None` unless this servidor coordinates.
+    foreseen: Option<Foreseen>,
+    /// When the machine last woke, and for how long it had slept.
+    sleep: Option<(Instant, Duration)>,
+}
+
+/// The clock and the cluster version at the end of the log, which may not be applied yet.
+#[derive(Clone, Copy, Debug)]
+struct Foreseen {
+    /// What the state had when they were worked out.
+    applied: (LoggedClock, u32),
+    clock: LoggedClock,
+    version: u32,
+}
+
+impl Replica {
+    /// The present moment, for a coordinator that looks for due messages, reminders, mails and guests.
+    pub fn due_time(&self, now: Now) -> DueTime {
+        let (clock, timestamp) = self.clock_at(now);
+        clock.due_time(timestamp, self.confirmed_time(now))
+    }
+
+    /// The time by which things are erased for their age. One wrong clock does not move it, nor does a step that has not lasted.
+    pub fn erasing_time(&self, now: Now) -> WallTime {
+        let (clock, timestamp) = self.clock_at(now);
+        clock.erasing_time(timestamp).min(self.confirmed_time(now))
+    }
+
+    /// What an operator should know of the clock. Only a coordinator has anything to say.
+    pub fn clock_state(&self, now: Now) -> ClockState {
+        self.clock_watch
+            .foreseen
+            .map(|foreseen| foreseen.clock.state(self.agreed_time(now)))
+            .unwrap_or_default()
+    }
+
+    /// Notes that this machine has just woken. Timestamps follow a step at once if the sleep explains it.
+    pub const fn note_sleep(&mut self, now: Now, slept: Duration) {
+        self.clock_watch.sleep = Some((now.instant, slept));
+    }
+
+    fn clock_at(&self, now: Now) -> (LoggedClock, WallTime) {
+        if let Some(foreseen) = &self.clock_watch.foreseen {
+            return (foreseen.clock, self.agreed_time(now));
+        }
+        // A follower may lack the last reading.
+        let chat = self.chat();
+        let is_current = self.trusted_time(now).is_some() && !self.has_unapplied();
+        let latest = if is_current { chat.time().plus(IDLE_INTERVAL) } else { chat.time() };
+        (*chat.logged_clock(), self.agreed_time(now).min(latest))
+    }
+
+    pub(super) fn watch_clock(&mut self, now: Now) {
+        if !self.coordinates() {
+            self.clock_watch.foreseen = None;
+            return;
+        }
+        let mut clock = self.foresee().clock;
+        let news = self.inner.take_clock_news();
+        let timestamp = self.agreed_time(now);
+        let wall = self.wall_time(now);
+        let offset = wall.nanos_after(timestamp);
+        // A chat that was stopped is expected to find a later time, unless it has doubted that time before.
+        let is_expected = news.is_start && clock.offset() <= 0 || self.has_slept_for(now, offset);
+        let is_outdated = clock.wall_at(timestamp).nanos_after(wall).saturating_abs() > TOLERANCE_NANOS
+            || offset == 0 && clock.offset() != 0;
+        if is_outdated || clock.has_ended_wait(timestamp) || self.is_idle_for_long(timestamp, wall) {
+            self.log_reading(now, ClockReading::new(offset, news.jump));
+            clock = self.foresee().clock;
+        }
+        if offset > LARGE_STEP_NANOS && (is_expected || !clock.is_doubted(timestamp)) {
+            self.inner.step_clock(now);
+            self.log_reading(now, ClockReading::new(0, offset));
+        }
+    }
+
+    fn has_slept_for(&self, now: Now, nanos: i64) -> bool {
+        let unexplained = Duration::from_nanos(nanos.saturating_sub(LARGE_STEP_NANOS).max(0).unsigned_abs());
+        self.clock_watch
+            .sleep
+            .is_some_and(|(woke, slept)| now.instant < woke + WAKING && unexplained <= slept)
+    }
+
+    fn is_idle_for_long(&self, timestamp: WallTime, wall: WallTime) -> bool {
+        let chat = self.chat();
+        let is_idle_for = |span| chat.time().plus(span) <= timestamp && !self.has_unapplied();
+        let soon = wall.plus(DUE_SOON);
+        let has_work_soon = || chat.due_messages(soon).is_some() || chat.due_reminders(soon).next().is_some();
+        chat.cluster_version() >= ClockReading::SINCE_VERSION
+            && is_idle_for(SHORT_INTERVAL)
+            && (is_idle_for(IDLE_INTERVAL) || has_work_soon())
+    }
+
+    /// Until an upgrade is finished, only a large jump can be logged. Other readings are kept in memory.
+    fn log_reading(&mut self, now: Now, reading: ClockReading) {
+        let payload = if self.foresee().version >= ClockReading::SINCE_VERSION {
+            Payload::Clock(reading)
+        } else if reading.jump > LARGE_STEP_NANOS {
+            Payload::Noop
+        } else {
+            let last = self.chat().last_applied() + self.unapplied().count() as Index;
+            let timestamp = self.agreed_time(now);
+            return self.foresee().clock.read(last, timestamp, reading);
+        };
+        self.inner.append_own(now, |header| Entry { payload, ..Entry::from_control(header, Control::Noop) });
+        self.clock_watch.foreseen = None;
+        self.foresee();
+    }
+
+    fn foresee(&mut self) -> &mut Foreseen {
+        let chat = self.chat();
+        let applied = (*chat.logged_clock(), chat.cluster_version());
+        let known = self.clock_watch.foreseen.filter(|known| known.applied == applied);
+        let foreseen = known.unwrap_or_else(|| {
+            let (mut clock, mut version) = applied;
+            let mut previous = chat.time();
+            for entry in self.unapplied() {
+                clock.follow(entry, previous, version);
+                version = version.max(entry.payload.sets_version().unwrap_or(0));
+                previous = entry.time;
+            }
+            Foreseen { applied, clock, version }
+        });
+        self.clock_watch.foreseen.insert(foreseen)
+    }
+
+    fn unapplied(&self) -> impl Iterator<Item = &Entry> {
+        (self.chat().last_applied() + 1..).map_while(|index| self.recent_entry(index))
+    }
+}

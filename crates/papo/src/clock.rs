@@ -1,0 +1,43 @@
+//! `papo clock`: ends the waits after a step of the clock.
+
+use std::ffi::OsString;
+use std::process::ExitCode;
+
+use papo_core::chat::operation::AcceptClock;
+use papo_service::{Boot, Failure, Settings};
+
+use crate::operator::{Operator, Servidores};
+
+/// End the wait after the servidores' clocks have stepped ahead
+///
+/// After a step of over five minutes, and at a start after such a pause, the chat waits before it erases anything for its age or
+/// sends what has become due. `papo status` shows the wait, which also ends by itself.
+#[derive(clap::Parser)]
+#[command(name = "papo clock", version)]
+pub(crate) struct ClockSettings {
+    #[command(subcommand)]
+    action: Action,
+    #[command(flatten)]
+    servidores: Servidores,
+}
+
+#[derive(clap::Subcommand)]
+enum Action {
+    /// Say that the servidores' clocks are right. What is then erased or sent cannot be taken back, so check their date first
+    Accept,
+}
+
+impl Settings for ClockSettings {}
+
+pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
+    papo_service::run_tool_from(arguments, accept)
+}
+
+fn accept(boot: Boot<ClockSettings>) -> Result<(), Failure> {
+    let ClockSettings { action: Action::Accept, servidores } = boot.settings;
+    let mut operator = Operator::new(&boot.context, servidores)?;
+    operator.require(AcceptClock::WIRE_NAME)?;
+    operator.write(AcceptClock::default().into(), |_| None)?;
+    println!("The chat goes by the servidores' clocks now, and nothing waits for them.");
+    Ok(())
+}
