@@ -190,7 +190,6 @@ fn the_property_covers_every_operation() {
             "invitation_note",
             "record_archive",
             "retire_archive",
-            "accept_clock",
         ]
         .contains(service)
     });
