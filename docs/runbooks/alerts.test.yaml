@@ -192,6 +192,16 @@ tests:
       - {eval_time: 30m, alertname: PapoFilesFillUp, exp_alerts: [{exp_labels: {severity: warning}, exp_annotations: {summary: "There is little room for files", description: "Only 10% of the room for files is left. Without room, uploads are refused and messages go on.", runbook_url: "%RUNBOOKS%/PapoFilesFillUp.md"}}]}
       - {eval_time: 45m, alertname: PapoFilesFillUp, exp_alerts: []}
   - interval: 1m
+    name: a copy waits for a restart, and later a file is lost until it is deleted
+    input_series:
+      - {series: 'papo_servidor_unmended_files{namespace="%NAMESPACE%",pod="%FULLNAME%-servidor-0"}', values: '1x3 0x30'}
+      - {series: 'papo_servidor_lost_files{namespace="%NAMESPACE%",pod="%FULLNAME%-servidor-0"}', values: '0x9 1x10 0x10'}
+      - {series: 'papo_servidor_unerased_chunks{namespace="%NAMESPACE%",pod="%FULLNAME%-servidor-0"}', values: '0x30'}
+    alert_rule_test:
+      - {eval_time: 3m, alertname: PapoFilesDamaged, exp_alerts: []}
+      - {eval_time: 18m, alertname: PapoFilesDamaged, exp_alerts: [{exp_labels: {severity: warning}, exp_annotations: {summary: "Files are lost, or cannot be repaired or erased", description: "`papo files lost` says which files and servidores are affected. Messages and other files go on.", runbook_url: "%RUNBOOKS%/PapoFilesDamaged.md"}}]}
+      - {eval_time: 25m, alertname: PapoFilesDamaged, exp_alerts: []}
+  - interval: 1m
     name: a short outage, a long one, and then the archiver is gone while that of another chat runs
     input_series:
       - {series: 'papo_archive_behind_seconds{namespace="%NAMESPACE%",pod="%FULLNAME%-archive-a-b"}', values: '1x4 50 1x3 60+60x4 1x4 stale'}

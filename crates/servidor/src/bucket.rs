@@ -76,7 +76,7 @@ impl Bucket {
         let done = move |result: Result<Finding, BucketError>| match result {
             Ok(finding) => done(finding, None),
             Err(error) => {
-                done(if is_loss(&error) { Finding::Bad } else { Finding::Unknown }, Some(explain(&error)))
+                done(if is_loss(&error) { Finding::Bad } else { Finding::Unknown }, Some(explain(&error)));
             }
         };
         if *task == Task::Look {

@@ -9,7 +9,7 @@ use crate::{Flaw, Problem};
 
 const RESTART: &str =
     "On one machine, restart `papo local`, or use `systemctl restart papo` or `docker compose restart`.";
-const FILES_RUNBOOK: &str = "docs/runbooks/files-damaged.md";
+const FILES_RUNBOOK: &str = "docs/runbooks/PapoFilesDamaged.md";
 
 /// The name of a place for people.
 pub fn place_name(name: &str) -> String {

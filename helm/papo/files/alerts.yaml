@@ -177,6 +177,19 @@ groups:
           summary: There is little room for files
           description: "Only {{ $value | humanizePercentage }} of the room for files is left. Without room, uploads are refused and messages go on."
           runbook_url: "%RUNBOOKS%/PapoFilesFillUp.md"
+      - alert: PapoFilesDamaged
+        expr: |-
+          max(
+            papo_servidor_lost_files{namespace="%NAMESPACE%",pod=~"%FULLNAME%-servidor-.+"}
+              + papo_servidor_unmended_files{namespace="%NAMESPACE%",pod=~"%FULLNAME%-servidor-.+"}
+              + papo_servidor_unerased_chunks{namespace="%NAMESPACE%",pod=~"%FULLNAME%-servidor-.+"}
+          ) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: Files are lost, or cannot be repaired or erased
+          description: "`papo files lost` says which files and servidores are affected. Messages and other files go on."
+          runbook_url: "%RUNBOOKS%/PapoFilesDamaged.md"
       - alert: PapoDiskStuck
         expr: sum by (pod) (increase(papo_servidor_resignations_total{namespace="%NAMESPACE%",pod=~"%FULLNAME%-servidor-.+",reason="disk"}[15m])) > 0
         labels: {severity: warning}

@@ -652,6 +652,7 @@ pub fn write_requests(version: u32) -> Vec<WriteRequest> {
         })),
         Payload::Fork(ForkStep::Promote),
         operation("retire_archive", "", "", "").into(),
+        Payload::Files(FileUpkeep::Delete(FileId(404))),
         operation("accept_clock", "", "", "").into(),
     ];
     let upkeep = upkeep.into_iter().filter(|payload| payload.required_version() <= version).map(operator);

@@ -94,13 +94,29 @@ impl S3 {
         ]
     }
 
-    /// Returns every object of the bucket, by name.
-    #[track_caller]
-    pub fn objects(&self) -> BTreeMap<String, Vec<u8>> {
+    fn client(&self) -> object_store::aws::AmazonS3 {
         let variables = BTreeMap::from_iter(self.variables());
         let address = self.address("").parse().expect("an address");
         let store = S3Settings::default().open_with(&address, &|name| variables.get(name).cloned());
-        let store = store.expect("the settings are right");
+        store.expect("the settings are right")
+    }
+
+    /// Gives an object these bytes, or removes it.
+    #[track_caller]
+    pub fn set_object(&self, name: &str, bytes: Option<Vec<u8>>) {
+        let (store, path) = (self.client(), name.into());
+        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
+        let changed = match bytes {
+            Some(bytes) => runtime.block_on(store.put(&path, bytes.into())).map(drop),
+            None => runtime.block_on(store.delete(&path)),
+        };
+        changed.expect("the bucket can be written");
+    }
+
+    /// Returns every object of the bucket, by name.
+    #[track_caller]
+    pub fn objects(&self) -> BTreeMap<String, Vec<u8>> {
+        let store = self.client();
         let read = async {
             let (mut objects, mut listing) = (BTreeMap::new(), store.list(None));
             while let Some(object) = listing.try_next().await? {

@@ -35,15 +35,15 @@ pub(super) const PACES: [Pace; 4] = [
     Pace {
         in_bucket: true,
         task: Task::Look,
-        chunks_per_tick: 2,
-        rest_factor: 19,
+        chunks_per_tick: 8,
+        rest_factor: 0,
         shortest_rest: Duration::from_secs(30),
     },
     Pace {
         in_bucket: true,
         task: Task::Read,
-        chunks_per_tick: 1,
-        rest_factor: 99,
+        chunks_per_tick: 2,
+        rest_factor: 0,
         shortest_rest: Duration::from_mins(2),
     },
 ];
@@ -69,11 +69,7 @@ impl Pass {
     /// Returns the jobs of one tick.
     pub(super) fn next_jobs(&mut self, &Context { now, chat, coordinates, .. }: &Context<'_>) -> Vec<Job> {
         let pace = &PACES[self.number];
-        if now < self.begins || self.running_jobs > 0 {
-            return Vec::new();
-        }
-        if pace.in_bucket && !coordinates {
-            self.begins = now;
+        if now < self.begins || self.running_jobs > 0 || pace.in_bucket && !coordinates {
             return Vec::new();
         }
         let chunks = chat.chunks_after(self.after, |in_bucket| in_bucket == pace.in_bucket);
@@ -83,6 +79,9 @@ impl Pass {
         self.after = jobs.last().map(|job| job.chunk);
         if jobs.len() < pace.chunks_per_tick {
             self.after = None;
+        }
+        // A bucket's requests cost money, so it rests after each step. No restart can then shorten a long rest.
+        if self.after.is_none() || pace.in_bucket {
             self.begins =
                 now + ((now - self.begins) * pace.rest_factor).clamp(pace.shortest_rest, LONGEST_REST);
         }

@@ -12,7 +12,7 @@ use crate::log::Index;
 pub const MOST_REPAIRS: u32 = 3;
 /// A copy that has lasted this long starts afresh. It is longer than the week between two scans of a whole disk.
 const REPAIRS_COUNT_FOR: Duration = Duration::from_hours(24 * 30);
-/// The pause between two attempts doubles from the first to the longest.
+/// The pause between two attempts doubles from the first to the longest. A lost chunk has the longest at once.
 const FIRST_PAUSE: Duration = Duration::from_millis(500);
 const LONGEST_PAUSE: Duration = Duration::from_secs(15);
 /// With many bad chunks the pause grows further, by this much for each, which limits the rate of all attempts.
@@ -102,7 +102,7 @@ impl Troubles {
         let each = if context.chat.is_in_bucket(chunk.file) { PAUSE_IN_BUCKET } else { PAUSE_ON_DISK };
         let longest = LONGEST_PAUSE.max(each * self.by_chunk.len() as u32);
         let Some(trouble) = self.by_chunk.get_mut(&chunk) else { return };
-        let due = context.now + trouble.pause;
+        let due = context.now + if condition == Condition::Lost { longest } else { trouble.pause };
         trouble.pause = longest.min(trouble.pause * 2);
         trouble.condition = condition;
         self.set_due(chunk, Some(due));

@@ -13,6 +13,7 @@ mod inheritance;
 mod live;
 mod lookup;
 mod mail;
+mod mending;
 mod newcomers;
 mod notifications;
 mod paging;

@@ -10,7 +10,7 @@ use serde::Serialize;
 
 use super::Servidor;
 
-const ABOUT_LOST: &str = "A backup or the archive may have them (docs/runbooks/files-damaged.md). If not, `papo files delete ID` or \
+const ABOUT_LOST: &str = "A backup or the archive may have them (docs/runbooks/PapoFilesDamaged.md). If not, `papo files delete ID` or \
     `papo files delete --all` ends the alarm.";
 
 #[derive(Debug, Serialize)]

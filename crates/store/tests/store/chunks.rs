@@ -1,4 +1,4 @@
-//! The bytes of files are on the disk exactly while their rows name them.
+//! The bytes of files leave the disk with their rows, and a bad copy costs only itself.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -7,6 +7,8 @@ use std::sync::Arc;
 use papo_core::chat::operation::UploadChunk;
 use papo_core::chat::{FileId, Operation};
 use papo_core::log::{Blob, DiskWrite, Entry, Epoch, ErasableData, Index};
+use papo_core::mending::{Finding, Task};
+use papo_store::{Examined, StoreThreads};
 
 use crate::support::{append, kept, open, open_again, said, scan, set_aside, wait_until};
 
@@ -82,18 +84,70 @@ fn a_start_removes_the_files_that_a_crash_has_left() {
     assert_eq!(files(dir.path()), ["2-1", "6-2"]);
 }
 
+fn bytes(index: Index) -> Blob {
+    Blob(chunk(1, index).bytes().unwrap().into())
+}
+
+fn examine(store: &StoreThreads, index: Index, task: Task) -> Finding {
+    let (reply, examined) = std::sync::mpsc::channel();
+    store.chunks.examine(index, task, move |examined| reply.send(examined).unwrap());
+    let Examined::OnDisk(finding, _) = examined.recv().unwrap() else { panic!("there is no bucket") };
+    finding
+}
+
 #[test]
-fn damaged_bytes_are_never_returned() {
+fn a_bad_copy_stops_no_start_is_never_returned_and_can_be_replaced() {
+    let harms: [fn(&Path) -> std::io::Result<()>; 6] = [
+        |file| fs::remove_file(file),
+        |file| fs::write(file, "short"),
+        |file| fs::write(file, vec![0; bytes(2).0.len()]),
+        |file| fs::remove_file(file).and_then(|()| fs::create_dir_all(file.join("inside"))),
+        // Not even root can read a link to itself.
+        |file| fs::remove_file(file).and_then(|()| std::os::unix::fs::symlink(file, file)),
+        |file| fs::remove_dir_all(file.ancestors().nth(2).unwrap()),
+    ];
     let dir = tempfile::tempdir().unwrap();
     open(dir.path()).store(chunks(1, 0, 2));
-    let mut bytes = fs::read(path(dir.path(), "2-1")).unwrap();
-    bytes[1000] ^= 1;
-    fs::write(path(dir.path(), "2-1"), bytes).unwrap();
-    let read = |from| open_again(dir.path()).unwrap().reader().unwrap().read(from, 10, usize::MAX);
-    assert_eq!(read(1).unwrap().len(), 1);
-    let error = read(2).unwrap_err();
-    assert!(error.to_string().contains("2-1, is not what was written"), "{error}");
-    fs::remove_file(path(dir.path(), "1-1")).unwrap();
-    assert!(scan(dir.path()).unwrap_err().is_corrupt());
+    for (number, harm) in harms.into_iter().enumerate() {
+        harm(&path(dir.path(), "2-1")).unwrap();
+        assert_eq!(scan(dir.path()).unwrap().len(), 2, "{number}");
+        let read = open_again(dir.path()).unwrap().reader().unwrap().read(1, 10, usize::MAX).unwrap();
+        assert!(read[1].lacks_bytes(), "{number}");
+        let started = open(dir.path());
+        started.running.secure_log(&[]).unwrap();
+        assert_eq!(examine(&started.running, 2, Task::Store(bytes(1))), Finding::Unknown, "{number}");
+        assert_eq!(examine(&started.running, 2, Task::Read), Finding::Bad, "{number}");
+        assert_eq!(examine(&started.running, 2, Task::Store(bytes(2))), Finding::Good(bytes(2)), "{number}");
+    }
     assert!(path(&set_aside(dir.path()).unwrap(), "2-1").exists());
+}
+
+#[test]
+fn an_entry_is_stored_without_its_bytes_which_do_not_come_back_once_it_is_erased() {
+    let dir = tempfile::tempdir().unwrap();
+    let started = open(dir.path());
+    let mut entry = chunk(1, 1);
+    entry.set_bytes(None);
+    started.store(DiskWrite::Append { after: 0, entries: vec![Arc::new(entry)], committed: 0 });
+    assert_eq!(examine(&started.running, 1, Task::Look), Finding::Bad);
+    started.submit(DiskWrite::Erase(ErasableData::Text(1)));
+    wait_until("it is refused", || examine(&started.running, 1, Task::Store(bytes(1))) == Finding::Unknown);
+    drop(started);
+    assert!(!path(dir.path(), "1-1").exists());
+}
+
+#[test]
+fn a_file_that_cannot_be_removed_stops_nothing_and_is_removed_later() {
+    let dir = tempfile::tempdir().unwrap();
+    open(dir.path()).store(chunks(1, 0, 1));
+    let (folder, away) = (dir.path().join("files/0"), dir.path().join("away"));
+    fs::rename(&folder, &away).unwrap();
+    std::os::unix::fs::symlink(&folder, &folder).unwrap();
+    let started = open(dir.path());
+    started.running.secure_log(&[ErasableData::Text(1)]).unwrap();
+    wait_until("it is counted", || started.running.chunks.unerased() == 1);
+    // In one step, so that the file never seems to be gone.
+    std::os::unix::fs::symlink(&away, dir.path().join("link")).unwrap();
+    fs::rename(dir.path().join("link"), &folder).unwrap();
+    wait_until("it is removed", || started.running.chunks.unerased() == 0 && files(dir.path()).is_empty());
 }

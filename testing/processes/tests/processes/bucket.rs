@@ -10,6 +10,7 @@ use papo_kit::until;
 use serde_json::{Value, json};
 
 use crate::deleting::telling;
+use crate::operators::operate;
 
 /// A person at a gateway, in the channel `geral`.
 pub(crate) struct Person {
@@ -143,6 +144,40 @@ fn while_the_bucket_is_down_uploads_fail_and_deletions_wait_for_it() {
     });
     ana.assert_gets(&kept);
     assert_eq!(ana.gateway.send(&part, &[&bearer], b"a").ok()["complete"], true);
+}
+
+#[test]
+fn a_missing_or_damaged_object_is_lost_but_none_at_a_wrong_address() {
+    let Some(server) = S3::start() else { return };
+    let mut cluster = start_with(&server.variables());
+    let ana = Person::new(&cluster);
+    let sent = ana.send("kept ");
+    let (name, bytes) = server.objects().pop_first().expect("there are three");
+    let wait_for_failure = |cluster: &Cluster, words: &str| {
+        until(words, PATIENCE, || {
+            operate(cluster, &["files", "check"]).err().filter(|said| said.contains(words))
+        })
+    };
+    for harmed in [None, Some(vec![1; bytes.len()])] {
+        server.set_object(&name, harmed);
+        wait_for_failure(&cluster, &sent.file);
+        until("a download says so", PATIENCE, || {
+            (ana.gateway.download(&ana.session, &sent.file, &["range: bytes=0-0"]).status == 410)
+                .then_some(())
+        });
+        server.set_object(&name, Some(bytes.clone()));
+        until("it is whole again", PATIENCE, || operate(&cluster, &["files", "check"]).ok());
+        ana.assert_gets(&sent);
+    }
+
+    for name in cluster.servidores() {
+        cluster.process(&name).terminate();
+        cluster.process(&name).set_variable("PAPO_FILES_BUCKET", "s3://papo/mistyped");
+    }
+    cluster.start_all();
+    cluster.wait_until_whole();
+    let said = wait_for_failure(&cluster, "address has changed");
+    assert!(!said.contains(&sent.file), "{said}");
 }
 
 #[test]

@@ -16,6 +16,7 @@ use papo_wire::request::{Body, Request};
 use serde_json::{Value, json};
 
 use crate::deleting::telling;
+use crate::operators::operate;
 
 /// A broker answers everything within 5 s, if only with an error.
 const ANSWER: Duration = Duration::from_secs(8);
@@ -104,6 +105,10 @@ fn copy_at(
         Reply::decode(&reply).expect("a reply").answer
     };
     transfer::download(&mut call, file, size as u64, true, &mut bytes).map(|()| bytes)
+}
+
+fn wait_until_repaired(chunk: &str, bytes: &[u8]) {
+    until("the copy is repaired", PATIENCE, || fs::read(chunk).ok().filter(|stored| stored == bytes));
 }
 
 /// Returns the size of everything below `directory`.
@@ -269,13 +274,14 @@ fn an_emptied_servidor_gets_a_file_that_is_damaged_at_the_coordinator() {
     cluster.assert_alike();
     let (coordinator, emptied) = (cluster.coordinator(), cluster.follower());
     let chunk = telling(&cluster.data(&coordinator).join("files"), &[WORD]).pop().expect("it is on the disk");
-    fs::write(chunk, vec![0; bytes.len()]).expect("it is ours");
+    fs::write(&chunk, vec![0; bytes.len()]).expect("it is ours");
 
     cluster.process(&emptied).kill9();
     cluster.wipe_data(&emptied);
     cluster.process(&emptied).start();
     until("it has opened its disk", PATIENCE, || cluster.status(&emptied));
     until("it has the file", PATIENCE, || telling(&cluster.data(&emptied), &[WORD]).pop());
+    wait_until_repaired(&chunk, &bytes);
     cluster.wait_until_whole();
 }
 
@@ -306,4 +312,62 @@ fn a_damaged_chunk_is_never_served() {
             .expect("two have it");
         assert!(copy == bytes, "the damaged bytes were served");
     }
+    wait_until_repaired(&chunk, &bytes);
+}
+
+#[test]
+fn a_file_that_nobody_has_stops_no_start_or_catch_up_and_is_named_until_it_is_deleted() {
+    const LOST: &str = "o vírus";
+    let mut cluster = Cluster::start();
+    let mut ana = Ana::enter(&cluster);
+    // Two servidores keep one chunk of this file each.
+    let halves = ["a primeira metade", "a segunda metade"];
+    let bytes = [lines(halves[0], CHUNK_BYTES), lines(halves[1], 500)].concat();
+    let kept = ana.upload("fica.txt", &bytes).expect("there is room");
+    let [sent, unsent] = ["enviado.exe", "particular.exe"]
+        .map(|name| ana.upload(name, LOST.as_bytes()).expect("there is room"));
+    ana.publish("geral", sent);
+    cluster.assert_alike();
+    for servidor in cluster.servidores() {
+        cluster.process(&servidor).kill9();
+    }
+    for (servidor, half) in ["servidor-1", "servidor-2"].into_iter().zip(halves) {
+        for chunk in telling(&cluster.data(servidor).join("files"), &[LOST, half]) {
+            fs::remove_file(chunk).expect("it is ours");
+        }
+    }
+    cluster.wipe_data("servidor-3");
+    cluster.start_all();
+    cluster.wait_until_whole();
+
+    for servidor in cluster.servidores() {
+        until("it has both halves", PATIENCE, || {
+            let files = cluster.data(&servidor).join("files");
+            (files.exists() && telling(&files, &halves).len() == 2).then_some(())
+        });
+        until("it knows of the losses", PATIENCE, || {
+            (metric(cluster.http_port(&servidor), "papo_servidor_lost_files") == Some(2.0)).then_some(())
+        });
+    }
+    let said = operate(&cluster, &["files", "check"]).expect_err("files are lost");
+    assert!(
+        said.contains("enviado.exe") && said.contains(&unsent.to_string()) && !said.contains("particular"),
+        "{said}"
+    );
+    let download =
+        transfer::download(&mut |body| ana.call(body), sent, LOST.len() as u64, false, &mut Vec::new());
+    assert!(
+        matches!(download, Err(TransferError::Chat(failure)) if failure.reason == Refusal::FileLost.into())
+    );
+    let page = ana.plain.settle("full_messages", &json!({"session": ana.session, "channel": "geral"}));
+    assert_eq!(page.data["messages"][0]["lost_files"], json!([sent]), "{page:?}");
+    let mut message = SendToChannel::new("geral".into(), "".into());
+    message.extensions.files = vec![unsent.into()];
+    assert_eq!(ana.call(Body::Write(message.into())).expect_err("P1").reason, Refusal::FileLost.into());
+
+    operate(&cluster, &["files", "delete", &kept.to_string()]).expect_err("it is not lost");
+    operate(&cluster, &["files", "delete", "--all"]).expect("they are lost");
+    let said = until("all is well", PATIENCE, || operate(&cluster, &["files", "check"]).ok());
+    assert!(said.contains("has 1 file, and every copy is good"), "{said}");
+    cluster.assert_alike();
 }

@@ -42,6 +42,8 @@ pub struct LostFile {
     pub channel: Option<String>,
     /// The index of its message.
     pub message: Option<Index>,
+    /// The entries of its chunks, by which their files on a disk are named.
+    pub entries: Vec<Index>,
     /// The folder of its objects, if it belongs in the bucket.
     pub bucket_folder: Option<String>,
 }
@@ -96,6 +98,7 @@ impl ChatState {
             name: is_public.then(|| file.name.text.to_string()),
             channel,
             message,
+            entries: file.chunks.clone(),
             bucket_folder: file.in_bucket.then(|| self.folder_of(id)),
         })
     }

@@ -244,3 +244,30 @@ fn the_usage_is_what_the_log_holds() {
         assert_eq!(chat.state.file_usage().written, stored_bytes(&chat), "{seed}");
     }
 }
+
+#[test]
+fn an_operator_deletes_a_lost_file_anywhere_and_learns_no_private_name() {
+    for (service, keys, place, is_named) in [
+        ("publish", json!({"channel": "geral"}), "channel", true),
+        ("publish", json!({"channel": "cofre"}), "private", false),
+        ("message", json!({"dst": "eva"}), "private", false),
+        ("avatar", json!({}), "avatar", false),
+        ("add_emoji", json!({"name": "festa_nossa"}), "emoji", true),
+        ("upload", json!({"name": "grande", "size": 0}), "thumbnail", false),
+        ("channel", json!({"channel": "outro"}), "unsent", false),
+    ] {
+        let (mut chat, mut keys) = (team(), keys);
+        let file = upload(&mut chat, "ana", "segredo");
+        keys["files"] = json!([file]);
+        keys["file"] = json!(file);
+        keys["thumbnail"] = json!(file);
+        chat.must("ana", service, keys);
+        let lost = chat.state.describe_lost_file(file).expect("it exists");
+        assert_eq!(
+            (&*lost.place, lost.name.is_some(), lost.channel.is_some()),
+            (place, is_named, place == "channel")
+        );
+        upkeep(&mut chat, FileUpkeep::Delete(file));
+        assert!(!is_stored(&chat, "segredo") && readers(&mut chat, file).is_empty(), "{place}");
+    }
+}

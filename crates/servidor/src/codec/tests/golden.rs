@@ -2,8 +2,12 @@
 
 use std::path::Path;
 
+use papo_core::chat::{ChunkId, FileId};
+use papo_core::log::Blob;
+use papo_core::mending::{Answer, Message};
+
 use super::samples::{messages, senders};
-use crate::codec::{VERSION, decode, encode};
+use crate::codec::{VERSION, decode, decode_mending, encode, encode_mending};
 
 #[test]
 fn messages_are_encoded_as_in_earlier_releases() {
@@ -24,4 +28,25 @@ fn every_sample_can_be_decoded() {
     for (name, message) in messages() {
         assert_eq!(decode(&[senders()[0].1.encode(), encode(&message)]).expect(name).message, message);
     }
+}
+
+#[test]
+fn messages_about_chunks_are_encoded_as_in_earlier_releases() {
+    let chunk = ChunkId { file: FileId(7), entry: 9 };
+    let answer = |answer| Message::Answer { chunk, attempt: 3, answer };
+    let messages = [
+        ("ask", Message::Ask { chunk, attempt: 3, with_bytes: true }),
+        ("has", answer(Answer::Has)),
+        ("bytes", answer(Answer::Bytes(Blob([1, 2].into())))),
+        ("lacks", answer(Answer::Lacks)),
+        ("unknown", answer(Answer::Unknown)),
+        ("found", Message::Found { chunk }),
+    ];
+    let sender = senders()[0].1.clone();
+    let encoded = messages.map(|(name, message)| {
+        let frames = encode_mending(&sender, &message);
+        assert_eq!(decode_mending(&frames), Some((sender.clone(), message)));
+        (name.to_owned(), frames.concat())
+    });
+    papo_fuzz::golden(&Path::new(env!("CARGO_MANIFEST_DIR")).join("golden/mending.txt"), &encoded);
 }
