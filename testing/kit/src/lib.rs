@@ -6,6 +6,7 @@
 //! | [`cluster`] | every program as a process on this machine that can be killed and inspected |
 //! | [`s3`] | a real S3 server |
 //! | [`faulty_bucket`] | an S3 server whose requests a test can count, hold and fail |
+//! | [`User`] | somebody with a session, who sends messages and files |
 //! | [`zmtp`] | ZeroMQ's protocol as bytes |
 //! | [`PlainClient`], [`Listener`], [`Terminal`], [`get`] | a request, a subscription, a person at a terminal, a page, for tests |
 
@@ -17,6 +18,7 @@ pub mod mail;
 mod plain;
 pub mod s3;
 mod terminal;
+mod user;
 mod volume;
 mod wait;
 pub mod zmtp;
@@ -26,5 +28,6 @@ pub use http::{HttpResponse, Metrics, get, metric};
 pub use papo_verify::*;
 pub use plain::{Listener, PlainClient, PlainReply, connect, send_garbage};
 pub use terminal::Terminal;
+pub use user::User;
 pub use volume::{Volume, copy};
 pub use wait::until;

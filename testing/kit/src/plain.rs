@@ -10,7 +10,7 @@ use crate::cluster::{PATIENCE, local};
 use crate::{Asker, until};
 
 /// A broker answers everything within 5 s, if only with an error.
-const ANSWER: Duration = Duration::from_secs(8);
+pub(crate) const ANSWER: Duration = Duration::from_secs(8);
 
 /// Returns the keys of a request with a new id, unless they have one.
 pub(crate) fn with_request_id(data: &Value) -> Value {

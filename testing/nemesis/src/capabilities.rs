@@ -16,6 +16,7 @@ pub struct Capabilities {
     no_mounts: Option<String>,
     /// Whether there are programs of a previous release.
     has_previous: bool,
+    has_faketime: bool,
 }
 
 impl Capabilities {
@@ -29,6 +30,7 @@ impl Capabilities {
             shape,
             no_mounts: Volume::try_here(folder).err().map(|error| error.to_string()),
             has_previous: previous.is_some(),
+            has_faketime: crate::clock::library().is_some(),
         })
     }
 
@@ -44,6 +46,10 @@ impl Capabilities {
             FaultKind::Release if !self.has_previous => {
                 Some("there are no programs of a previous release: --previous DIR".to_owned())
             }
+            FaultKind::Files(_) | FaultKind::Clock(_) if self.has_previous => {
+                Some("release 0.4.0 neither mends files nor waits after a jump of the clock".to_owned())
+            }
+            FaultKind::Clock(_) if !self.has_faketime => Some("libfaketime is not installed".to_owned()),
             _ => None,
         }
     }
@@ -61,14 +67,14 @@ mod tests {
     use super::*;
 
     fn fine() -> Capabilities {
-        Capabilities { shape: Shape::default(), no_mounts: None, has_previous: true }
+        Capabilities { shape: Shape::default(), no_mounts: None, has_previous: false, has_faketime: true }
     }
 
     #[test]
     fn impossible_faults_are_reported_with_a_reason() {
-        assert_eq!(fine().sort(&FaultKind::ALL), (FaultKind::ALL.to_vec(), BTreeMap::new()));
-        let poor =
-            Capabilities { no_mounts: Some("you must be root".to_owned()), has_previous: false, ..fine() };
+        assert_eq!(fine().sort(&FaultKind::ALL).1.into_keys().collect::<Vec<_>>(), [FaultKind::Release]);
+        assert_eq!(Capabilities { has_previous: true, ..fine() }.forbid(FaultKind::Release), None);
+        let poor = Capabilities { no_mounts: Some("you must be root".to_owned()), ..fine() };
         let (possible, forbidden) = poor.sort(&FaultKind::ALL);
         assert_eq!(
             forbidden.keys().copied().collect::<Vec<_>>(),

@@ -9,6 +9,7 @@ use std::path::{Path, PathBuf};
 use papo_kit::cluster::{Process, ProcessExit, Shape, local};
 use papo_kit::{Reach, Volume};
 
+use crate::clock::{self, Clock};
 use crate::network::{From, Network, Node};
 
 /// The number of log lines that are shown for a process that ended by itself.
@@ -29,6 +30,10 @@ pub struct Cluster {
     volumes: BTreeMap<Node, Volume>,
     /// Whether a servidor was dismissed, and it is not certain that all have been admitted again.
     pub(crate) dismissed: bool,
+    /// The clock of all processes, after [`Cluster::fake_clock`].
+    pub(crate) clock: Clock,
+    /// How many names [`Cluster::new_name`] has given out.
+    names: usize,
     /// Things that no process may ever do, in one sentence each.
     complaints: Vec<String>,
 }
@@ -52,6 +57,8 @@ impl Cluster {
         chat.keep_folder();
         Ok(Self {
             down: chat.names().into_iter().collect(),
+            clock: Clock::new(chat.folder())?,
+            names: 0,
             chat,
             previous: previous.map(Path::to_owned),
             network,
@@ -60,6 +67,23 @@ impl Cluster {
             dismissed: false,
             complaints: Vec::new(),
         })
+    }
+
+    /// Gives all processes a clock that can jump, from their next start on.
+    pub(crate) fn fake_clock(&mut self) {
+        let library = clock::library().expect("without it, no jump is drawn");
+        self.chat.processes().for_each(|process| self.clock.install(&library, process));
+    }
+
+    /// Returns the processes, for requests that bypass the breakable network.
+    pub(crate) fn chat(&self) -> &papo_kit::cluster::Cluster {
+        &self.chat
+    }
+
+    /// Returns a name that no user has.
+    pub(crate) fn new_name(&mut self) -> String {
+        self.names += 1;
+        format!("testemunha{}", self.names)
     }
 
     /// Returns the number of processes of each kind.

@@ -8,6 +8,9 @@ use std::time::Duration;
 use crate::network::Node;
 pub use kind::FaultKind;
 
+/// An hour, in seconds.
+pub(crate) const HOUR: i64 = 3600;
+
 /// A fault that is caused and later undone.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Fault {
@@ -61,6 +64,24 @@ pub enum Fault {
     },
     /// Restarts a servidor on a read-only disk, where it must refuse to run. Undone by starting it on a writable one.
     ReadOnly(Node),
+    /// Removes or damages copies of files on all servidores at once. The servidores must undo it.
+    Files {
+        /// What is left of the files.
+        harm: Harm,
+        /// Whether all servidores are killed before, and started afterwards.
+        restarts: bool,
+        /// The seed that chooses the copies and their damage.
+        seed: u64,
+    },
+    /// Moves the wall clock of all processes.
+    Clock {
+        /// When it happens, and whether it is undone.
+        jump: Jump,
+        /// How far the clock moves ahead, or back if this is negative.
+        seconds: i64,
+        /// The ways that are cut meanwhile.
+        cut: Vec<(Node, Node)>,
+    },
     /// Dismisses a member. Undone by admitting it.
     Dismiss(Node),
     /// Sends random and almost valid bytes to every port.
@@ -98,6 +119,26 @@ pub enum Fault {
         /// Whether it is stopped with SIGTERM, and not killed.
         kindly: bool,
     },
+}
+
+/// What a fault leaves of files.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Harm {
+    /// Each chunk keeps a good copy, but not all on the same servidor.
+    SomeCopies,
+    /// No servidor keeps a good copy.
+    AllCopies,
+}
+
+/// The kinds of jumps of the clock.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Jump {
+    /// The clock jumps while the chat runs, and is corrected.
+    Brief,
+    /// The clock is wrong when all servidores start, and is corrected.
+    AtRestart,
+    /// The clock jumps while the chat runs, and stays so.
+    Lasting,
 }
 
 /// The shapes of partitions.
@@ -181,6 +222,13 @@ impl fmt::Display for Fault {
                 write!(f, "restart {node} with {} KiB of room on its disk", room >> 10)
             }
             Self::ReadOnly(node) => write!(f, "restart {node} on a read-only disk"),
+            Self::Files { harm, restarts, .. } => {
+                let when = if *restarts { "are down" } else { "run" };
+                write!(f, "{}, while the servidores {when}", FaultKind::Files(*harm))
+            }
+            Self::Clock { jump, seconds, .. } => {
+                write!(f, "{}, by {:+} h", FaultKind::Clock(*jump), seconds / HOUR)
+            }
             Self::Dismiss(node) => write!(f, "dismiss {node}, and admit it again"),
             Self::Garbage { .. } => f.write_str("garbage to every port"),
             Self::Flood { to, connections } => write!(f, "{connections} connections to each port of {to}"),

@@ -15,12 +15,14 @@
 //! [`soak`] instead lets a cluster serve for a long time, and checks that nothing grows.
 //!
 //! This only works on Linux, because it reads `/proc`. Full and read-only disks need root, and are reported as skipped without
-//! it. A servidor that has had one of them keeps its data in memory from then on, not on this machine's disk.
+//! it. A servidor that has had one of them keeps its data in memory from then on, not on this machine's disk. Jumps of the
+//! clock need libfaketime.
 //!
-//! Not done here: wrong clocks, because all processes of a machine share one; power failures, because a kill does not lose what
-//! was written to the system (the drills cover them); and servidores that join later.
+//! Not done here: clocks that differ between processes; power failures, because a kill does not lose what was written to the
+//! system (the drills cover them); and servidores that join later.
 
 pub mod capabilities;
+mod clock;
 pub mod cluster;
 pub mod coverage;
 mod error;

@@ -12,13 +12,21 @@ use papo_kit::cluster::beside;
 /// The files of an export.
 const FILES: [&str; 3] = ["users.json", "channels.json", "messages.jsonl"];
 
-/// Runs `papo` with these keys. Returns its output, or its error message.
+/// Runs `papo` with these keys. Returns its output, followed by its error message if it fails.
 pub(crate) fn run(keys: &Path, arguments: &[&OsStr]) -> Result<String, String> {
     let program = beside("papo");
     let ran = Command::new(&program).args(arguments).env("PAPO_KEYS", keys).output();
     let ran = ran.map_err(|error| format!("{}: {error}", program.display()))?;
     let told = |bytes: &[u8]| String::from_utf8_lossy(bytes).trim().to_owned();
-    if ran.status.success() { Ok(told(&ran.stdout)) } else { Err(told(&ran.stderr)) }
+    if ran.status.success() { Ok(told(&ran.stdout)) } else { Err(told(&[ran.stdout, ran.stderr].concat())) }
+}
+
+/// Runs a command of `papo` that asks the servidores.
+pub(crate) fn at_servidores(reach: &Reach, words: &[&str]) -> Result<String, String> {
+    let addresses: Vec<String> = reach.servidores.values().map(ToString::to_string).collect();
+    let from = format!("--from={}", addresses.join(","));
+    let arguments: Vec<_> = words.iter().map(OsStr::new).chain([from.as_ref()]).collect();
+    run(&reach.keys, &arguments)
 }
 
 /// The result of comparing the exports of all servidores.

@@ -11,7 +11,7 @@ use crate::capabilities::Capabilities;
 use crate::cluster::Cluster;
 use crate::coverage::Coverage;
 use crate::fault::{Fault, FaultKind};
-use crate::inject::{self, Injection, Undo};
+use crate::inject::{self, Begin, Injection, Prepared, Undo};
 use crate::network::Node;
 use crate::papo::compare_exports;
 use crate::run_log::RunLog;
@@ -91,6 +91,9 @@ pub fn run(settings: &Settings) -> Result<Report, Error> {
         for node in [cluster.shape().servidores(), cluster.shape().front()].concat() {
             cluster.set_release(&node, true);
         }
+    }
+    if kinds.iter().any(|kind| matches!(kind, FaultKind::Clock(_))) {
+        cluster.fake_clock();
     }
     cluster.start_all();
     let load = LoadSettings { ledger: Some(settings.folder.join("ledger.jsonl")), ..settings.load.clone() };
@@ -199,11 +202,35 @@ impl Runner {
     }
 
     fn round(&mut self, round: &Round) {
+        let mut waiting = Vec::new();
+        let mut checks = Vec::new();
+        for scheduled in &round.faults {
+            match inject::prepare(&mut self.cluster, &scheduled.fault) {
+                Ok(Prepared { begin, check }) => {
+                    waiting.push((scheduled, begin));
+                    checks.push((&scheduled.fault, check));
+                }
+                Err(why) => return self.cluster.complain(format!("{why} (before {})", scheduled.fault)),
+            }
+        }
+        self.inject(waiting);
+        self.heal();
+        for (fault, check) in checks {
+            if !self.has_failed()
+                && let Err(why) = check(&mut self.cluster)
+            {
+                self.cluster.complain(format!("{why} (after {fault})"));
+            }
+        }
+        std::thread::sleep(round.calm);
+    }
+
+    /// Causes and undoes each fault at its time.
+    fn inject(&mut self, mut waiting: Vec<(&ScheduledFault, Begin)>) {
         let began = Instant::now();
-        let mut waiting: Vec<&ScheduledFault> = round.faults.iter().collect();
         let mut going: Vec<(Duration, &ScheduledFault, Undo)> = Vec::new();
         loop {
-            let next_begin = waiting.iter().map(|scheduled| scheduled.after).min();
+            let next_begin = waiting.iter().map(|(scheduled, _)| scheduled.after).min();
             let next_end = going.iter().map(|(end, ..)| *end).min();
             let Some(next) = next_begin.into_iter().chain(next_end).min() else { break };
             std::thread::sleep(next.saturating_sub(began.elapsed()));
@@ -211,17 +238,15 @@ impl Runner {
                 let (_, scheduled, undo) = going.remove(at);
                 let outcome = undo(&mut self.cluster);
                 self.note(scheduled, "undone", &outcome);
-            } else if let Some(at) = waiting.iter().position(|scheduled| scheduled.after <= next) {
-                let scheduled = waiting.remove(at);
+            } else if let Some(at) = waiting.iter().position(|(scheduled, _)| scheduled.after <= next) {
+                let (scheduled, begin) = waiting.remove(at);
                 self.log.note(format!("  {}", scheduled.fault));
-                match inject::begin(&mut self.cluster, &scheduled.fault) {
+                match begin(&mut self.cluster) {
                     Ok(undo) => going.push((began.elapsed() + scheduled.lasts, scheduled, undo)),
                     Err(outcome) => self.note(scheduled, "done", &outcome),
                 }
             }
         }
-        self.heal();
-        std::thread::sleep(round.calm);
     }
 
     fn note(&mut self, scheduled: &ScheduledFault, what: &str, outcome: &Injection) {

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use super::Shape;
+use super::{Harm, Jump, Shape};
 
 /// A kind of fault, regardless of its target, as it is counted in the coverage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -35,6 +35,10 @@ pub enum FaultKind {
     FullDisk,
     /// A read-only disk.
     ReadOnly,
+    /// Missing and damaged files.
+    Files(Harm),
+    /// A jump of the clock.
+    Clock(Jump),
     /// A member that is dismissed and admitted again.
     Growth,
     /// Garbage.
@@ -51,7 +55,7 @@ pub enum FaultKind {
 
 impl FaultKind {
     /// All kinds.
-    pub const ALL: [Self; 27] = [
+    pub const ALL: [Self; 32] = [
         Self::KillOne,
         Self::KillMajority,
         Self::KillAll,
@@ -73,6 +77,11 @@ impl FaultKind {
         Self::OldCopy,
         Self::FullDisk,
         Self::ReadOnly,
+        Self::Files(Harm::SomeCopies),
+        Self::Files(Harm::AllCopies),
+        Self::Clock(Jump::Brief),
+        Self::Clock(Jump::AtRestart),
+        Self::Clock(Jump::Lasting),
         Self::Growth,
         Self::Garbage,
         Self::Flood,
@@ -84,9 +93,12 @@ impl FaultKind {
     /// Returns why a kind is impossible or not allowed with this number of servidores, or `None` if it is possible.
     pub fn impossible_with(self, servidores: u8) -> Option<&'static str> {
         match (self, servidores) {
-            (Self::Cut(Shape::Alone | Shape::Ring | Shape::OneWay | Shape::Bridge) | Self::Growth, ..=1) => {
-                Some("one servidor has no others")
-            }
+            (
+                Self::Cut(Shape::Alone | Shape::Ring | Shape::OneWay | Shape::Bridge)
+                | Self::Files(Harm::SomeCopies)
+                | Self::Growth,
+                ..=1,
+            ) => Some("one servidor has no others"),
             (Self::Cut(Shape::Ring | Shape::Bridge), 2) => Some("two servidores have one link only"),
             // Acknowledged messages are on the disks of a majority: of the only servidor, or of both.
             (Self::Wipe | Self::OldCopy, ..=2) => Some(
@@ -123,6 +135,11 @@ impl fmt::Display for FaultKind {
             Self::OldCopy => "old copy of a data directory",
             Self::FullDisk => "full disk",
             Self::ReadOnly => "read-only disk",
+            Self::Files(Harm::SomeCopies) => "files: different copies damaged on each servidor",
+            Self::Files(Harm::AllCopies) => "files: the same ones lost on every servidor",
+            Self::Clock(Jump::Brief) => "clock: a brief jump",
+            Self::Clock(Jump::AtRestart) => "clock: a brief jump across a restart of all servidores",
+            Self::Clock(Jump::Lasting) => "clock: a lasting jump",
             Self::Growth => "a member dismissed and admitted",
             Self::Garbage => "garbage on every port",
             Self::Flood => "flood of connections",
@@ -150,7 +167,7 @@ mod tests {
     #[test]
     fn three_servidores_allow_all_faults_and_two_allow_no_lost_disk() {
         assert!(FaultKind::ALL.iter().all(|kind| kind.impossible_with(3).is_none()));
-        for (servidores, left_out) in [(1, 7), (2, 4)] {
+        for (servidores, left_out) in [(1, 8), (2, 4)] {
             let count =
                 FaultKind::ALL.iter().filter(|kind| kind.impossible_with(servidores).is_some()).count();
             assert_eq!(count, left_out, "{servidores}");

@@ -1,6 +1,5 @@
 //! Shrinks and grows the cluster with the command that operators use.
 
-use std::ffi::OsStr;
 use std::time::{Duration, Instant};
 
 use super::{Injection, Undo, proof};
@@ -55,9 +54,6 @@ pub fn want_everybody(cluster: &mut Cluster, patience: Duration) -> Result<(), S
 }
 
 fn members(cluster: &Cluster, words: &[&str], timeout: Duration) -> Result<String, String> {
-    let addresses: Vec<String> = cluster.reach().servidores.values().map(ToString::to_string).collect();
-    let (from, timeout) =
-        (format!("--from={}", addresses.join(",")), format!("--timeout={}s", timeout.as_secs()));
-    let words = ["members"].iter().chain(words).copied().chain([from.as_str(), "--wait=none", &timeout]);
-    papo::run(&cluster.reach().keys, &words.map(OsStr::new).collect::<Vec<_>>())
+    let timeout = format!("--timeout={}s", timeout.as_secs());
+    papo::at_servidores(cluster.reach(), &[&["members"], words, &["--wait=none", &timeout]].concat())
 }

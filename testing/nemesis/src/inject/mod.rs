@@ -1,12 +1,15 @@
 //! Causes and undoes faults, and looks for independent evidence that they happened.
 
+mod clocks;
 mod disks;
+mod files;
 mod flood;
 mod garbage;
 mod links;
 mod members;
 mod processes;
 mod requests;
+mod witness;
 
 use crate::cluster::Cluster;
 use crate::fault::Fault;
@@ -26,29 +29,55 @@ pub enum Injection {
 }
 
 /// Causes a fault. Returns `Err` if there is nothing to undo.
-pub fn begin(cluster: &mut Cluster, fault: &Fault) -> Result<Undo, Injection> {
-    match fault.clone() {
-        Fault::Kill(nodes) => processes::kill(cluster, nodes),
-        Fault::Stop(node) => processes::stop(cluster, node),
-        Fault::Freeze(node) => processes::freeze(cluster, node),
+pub type Begin = Box<dyn FnOnce(&mut Cluster) -> Result<Undo, Injection>>;
+
+/// Looks for lasting harm once everything is healed, and describes it in one sentence.
+pub type Check = Box<dyn FnOnce(&mut Cluster) -> Result<(), String>>;
+
+/// A fault that can be caused.
+pub struct Prepared {
+    /// Causes it.
+    pub begin: Begin,
+    /// Checks what the audit at the end of the run cannot see.
+    pub check: Check,
+}
+
+/// Creates what a fault is to harm. Call this while all is well.
+///
+/// # Errors
+/// If the chat refuses that.
+pub fn prepare(cluster: &mut Cluster, fault: &Fault) -> Result<Prepared, String> {
+    let begin: Begin = match fault.clone() {
+        Fault::Files { harm, restarts, seed } => return files::prepare(cluster, harm, restarts, seed),
+        Fault::Clock { jump, seconds, cut } => return clocks::prepare(cluster, jump, seconds, cut),
+        Fault::Kill(nodes) => Box::new(|cluster| processes::kill(cluster, nodes)),
+        Fault::Stop(node) => Box::new(|cluster| processes::stop(cluster, node)),
+        Fault::Freeze(node) => Box::new(|cluster| processes::freeze(cluster, node)),
         Fault::Release { node, previous, kindly } => {
-            Err(processes::release(cluster, &node, previous, kindly))
+            Box::new(move |cluster| Err(processes::release(cluster, &node, previous, kindly)))
         }
-        Fault::Cut { ways, how, .. } => Ok(links::cut(cluster, &ways, how)),
+        Fault::Cut { ways, how, .. } => Box::new(move |cluster| Ok(links::cut(cluster, &ways, how))),
         Fault::Slow { ways, latency, bytes_per_second } => {
-            Ok(links::slow(cluster, &ways, latency, bytes_per_second))
+            Box::new(move |cluster| Ok(links::slow(cluster, &ways, latency, bytes_per_second)))
         }
-        Fault::Jam { to, from } => Ok(links::jam(cluster, &to, from)),
-        Fault::Wipe(node) => disks::wipe(cluster, node),
-        Fault::OldCopy { node, copy } => disks::old_copy(cluster, node, copy),
-        Fault::FullDisk { node, room } => disks::full(cluster, node, room),
-        Fault::ReadOnly(node) => disks::read_only(cluster, node),
-        Fault::Dismiss(node) => members::dismiss(cluster, node),
-        Fault::Garbage { seed } => garbage::to_everybody(cluster, seed),
-        Fault::Flood { to, connections } => flood::connections(cluster, &to, connections),
-        Fault::Deluge { seed, connections } => garbage::deluge(cluster, seed, connections),
-        Fault::Requests { to, connections } => requests::flood(cluster, &to, connections),
-    }
+        Fault::Jam { to, from } => Box::new(move |cluster| Ok(links::jam(cluster, &to, from))),
+        Fault::Wipe(node) => Box::new(|cluster| disks::wipe(cluster, node)),
+        Fault::OldCopy { node, copy } => Box::new(move |cluster| disks::old_copy(cluster, node, copy)),
+        Fault::FullDisk { node, room } => Box::new(move |cluster| disks::full(cluster, node, room)),
+        Fault::ReadOnly(node) => Box::new(|cluster| disks::read_only(cluster, node)),
+        Fault::Dismiss(node) => Box::new(|cluster| members::dismiss(cluster, node)),
+        Fault::Garbage { seed } => Box::new(move |cluster| garbage::to_everybody(cluster, seed)),
+        Fault::Flood { to, connections } => {
+            Box::new(move |cluster| flood::connections(cluster, &to, connections))
+        }
+        Fault::Deluge { seed, connections } => {
+            Box::new(move |cluster| garbage::deluge(cluster, seed, connections))
+        }
+        Fault::Requests { to, connections } => {
+            Box::new(move |cluster| requests::flood(cluster, &to, connections))
+        }
+    };
+    Ok(Prepared { begin, check: Box::new(|_| Ok(())) })
 }
 
 pub use disks::keep_copies;

@@ -7,9 +7,11 @@ use fastrand::Rng;
 
 use super::reserved::Reserved;
 use super::{Draw, Pace, Round, ScheduledFault};
-use crate::fault::{Fault, FaultKind, Shape as Partition, Silence};
+use crate::fault::{Fault, FaultKind, HOUR, Harm, Jump, Shape as Partition, Silence};
 use crate::network::Node;
 use papo_kit::cluster::{CLIENTS, Shape};
+
+const YEAR: i64 = 365 * 24 * HOUR;
 
 /// Draws one round after the other.
 pub(super) struct Generator {
@@ -22,6 +24,8 @@ pub(super) struct Generator {
     passes: usize,
     /// The processes that use the previous release.
     previous: BTreeSet<Node>,
+    /// Whether the last lasting jump went ahead.
+    is_clock_ahead: bool,
 }
 
 impl Generator {
@@ -34,6 +38,7 @@ impl Generator {
             kinds: draw.kinds.iter().copied().filter(possible).collect(),
             remaining: VecDeque::new(),
             passes: 0,
+            is_clock_ahead: false,
             previous: draw.shape.servidores().into_iter().chain(draw.shape.front()).collect(),
         }
     }
@@ -85,6 +90,8 @@ impl Generator {
             }
             // Long enough to fill the disk.
             (_, FaultKind::FullDisk) => self.span(2000, 3000, 15_000),
+            // Long enough for an election, and for the coordinator to compare the clocks.
+            (_, FaultKind::Clock(_)) => self.span(2000, 3000, 20_000),
             (_, FaultKind::Release) => Duration::ZERO,
             // Long enough for the member to leave.
             (_, FaultKind::Growth) => self.span(1500, 2500, 20_000),
@@ -144,6 +151,15 @@ impl Generator {
                 Fault::FullDisk { node, room: self.rng.u64(64..256) << 10 }
             }
             FaultKind::ReadOnly => Fault::ReadOnly(self.one(servidores, reserved)?),
+            FaultKind::Files(harm) => {
+                // Nobody asks a dismissed servidor for its copy.
+                reserved.members()?;
+                reserved.all(servidores)?;
+                // A running servidor may still have the bytes of a lost file in its memory.
+                let restarts = harm == Harm::AllCopies || self.rng.bool();
+                Fault::Files { harm, restarts, seed: self.rng.u64(..) }
+            }
+            FaultKind::Clock(jump) => self.clock(jump, reserved)?,
             FaultKind::Growth => self.dismissal(reserved)?,
             FaultKind::Garbage => Fault::Garbage { seed: self.rng.u64(..) },
             FaultKind::Flood => {
@@ -228,6 +244,25 @@ impl Generator {
         let latency = Duration::from_millis(self.rng.u64(5..=300));
         let bytes_per_second = self.rng.bool().then(|| self.rng.u32(16..512) << 10);
         Some(Fault::Slow { ways: reserved.ways(ways)?, latency, bytes_per_second })
+    }
+
+    /// The load cannot log in again, and a year ends its sessions. So its clients are cut off during such a jump, and lasting
+    /// jumps go back and forth by hours.
+    fn clock(&mut self, jump: Jump, reserved: &mut Reserved) -> Option<Fault> {
+        let seconds = match jump {
+            Jump::Lasting if self.is_clock_ahead => -3 * HOUR,
+            Jump::Lasting => 3 * HOUR,
+            Jump::Brief | Jump::AtRestart => *self.choose(&[3 * HOUR, YEAR, YEAR, -3 * HOUR, -YEAR]),
+        };
+        reserved.all(self.shape.servidores())?;
+        let cut = match seconds {
+            YEAR => reserved.ways(both(&[CLIENTS.to_owned()], &self.shape.brokers()))?,
+            _ => Vec::new(),
+        };
+        if jump == Jump::Lasting {
+            self.is_clock_ahead = seconds > 0;
+        }
+        Some(Fault::Clock { jump, seconds, cut })
     }
 
     /// Chooses a member to dismiss. It may also be killed or cut off at the same time, but then none of the remaining members may
