@@ -53,14 +53,9 @@ pub(crate) struct Files {
 /// Uses a new system, whose peaks of memory are those of this measurement.
 pub(crate) fn measure(bench: &Bench) -> Result<Files, Failure> {
     let size = bench.settings.file_size;
-    let mut system = system::start_with(
-        bench,
-        3,
-        &[format!("--max-file-size={size}MiB"), "--account-file-quota=0".to_owned()],
-    )?;
+    let mut system = system::start_with(bench, 3, &limits(bench))?;
     let mut gateway = Gateway::start(&system, "gateway", &[]);
-    let uploader =
-        Uploader { gateway: &gateway, session: gateway.session("fotógrafa"), block: noise(), bench };
+    let uploader = Uploader::new(bench, &gateway);
     let rounds = bench.settings.duration.as_secs().clamp(1, ROUNDS);
     let (mut disk, mut upload, mut download) = (Duration::ZERO, Duration::ZERO, Duration::ZERO);
     for _ in 0..rounds {
@@ -98,6 +93,17 @@ pub(crate) fn measure(bench: &Bench) -> Result<Files, Failure> {
     })
 }
 
+/// Returns the arguments with which servidores take the benchmark's files.
+pub(crate) fn limits(bench: &Bench) -> [String; 2] {
+    [format!("--max-file-size={}MiB", bench.settings.file_size), "--account-file-quota=0".to_owned()]
+}
+
+/// Uploads a file, and leaves it there.
+pub(crate) fn upload_one(bench: &Bench, system: &Cluster) -> Result<(), Failure> {
+    let gateway = Gateway::start(system, "gateway", &[]);
+    Uploader::new(bench, &gateway).upload(&AtomicBool::new(false)).map(drop)
+}
+
 /// A MiB that no disk can compress.
 fn noise() -> Vec<u8> {
     let mut random = fastrand::Rng::with_seed(1);
@@ -132,7 +138,11 @@ struct Uploader<'a> {
     bench: &'a Bench,
 }
 
-impl Uploader<'_> {
+impl<'a> Uploader<'a> {
+    fn new(bench: &'a Bench, gateway: &'a Gateway) -> Self {
+        Self { gateway, session: gateway.session("fotógrafa"), block: noise(), bench }
+    }
+
     /// Uploads a file, unless `stop` is set before its end. Returns the MiB sent, and the id of a complete file.
     fn upload(&self, stop: &AtomicBool) -> Result<(u32, Option<String>), Failure> {
         let size = self.bench.settings.file_size;

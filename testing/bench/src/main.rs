@@ -18,6 +18,7 @@
 //! | `slack_export`, `moving_in` | an export of Slack, and how fast it is imported |
 //! | `tool`, `archiver` | commands of `papo`, with their time and memory |
 //! | `files` | uploads, compared with the disk; messages and memory meanwhile |
+//! | `checking` | what checking files costs writers |
 //! | `bots` | what bots in Socket Mode cost writers |
 //! | `company` | the busiest minutes of 10,000 people, and the loss of a gateway |
 //! | `outage` | what clients notice when a process is killed |
@@ -30,6 +31,7 @@ mod api;
 mod archive;
 mod archiver;
 mod bots;
+mod checking;
 mod clients;
 mod company;
 mod connection;
@@ -158,6 +160,9 @@ fn measure(bench: &Bench) -> Result<Report, Failure> {
     }
     if all || only.only_files {
         report.files = Some(files::measure(bench)?);
+    }
+    if all || only.only_checking {
+        report.checking = Some(checking::measure(bench)?);
     }
     if all {
         report.outages = outage::measure(bench)?;

@@ -9,6 +9,7 @@ use crate::activity::Activity;
 use crate::api::Api;
 use crate::archive::Archive;
 use crate::bots::Bots;
+use crate::checking::Checking;
 use crate::company::Companies;
 use crate::delivery::Delivery;
 use crate::disk::Disk;
@@ -58,6 +59,7 @@ pub(crate) struct Report {
     pub(crate) outages: Vec<Outage>,
     pub(crate) catch_up: Option<CatchUp>,
     pub(crate) files: Option<Files>,
+    pub(crate) checking: Option<Checking>,
     pub(crate) storage: Option<Storage>,
     pub(crate) starts: Option<Starts>,
     pub(crate) search: Vec<Search>,
@@ -167,6 +169,7 @@ impl fmt::Display for Report {
         if let Some(files) = &self.files {
             write!(f, "{files}")?;
         }
+        self.checking.iter().try_for_each(|checking| write!(f, "{checking}"))?;
         per_service(f, "memory", "MiB", self.memory.as_ref())?;
         per_service(f, "idle", "% of a core", self.idle.as_ref())?;
         self.company.iter().try_for_each(|company| write!(f, "\n{company}"))?;

@@ -98,6 +98,9 @@ pub(crate) struct Parts {
     /// Measure only uploads: their rate, their effect on messages, and the memory that they take
     #[arg(long)]
     pub(crate) only_files: bool,
+    /// Measure only the most --clients while a file of --file-size is checked, compared with the previous release
+    #[arg(long)]
+    pub(crate) only_checking: bool,
     /// Measure only the busiest minutes of a company, and of a tenth of it
     #[arg(long)]
     pub(crate) only_company: bool,

@@ -17,10 +17,10 @@ pub(crate) use self::figures::Writes;
 use self::figures::{Row, Turns};
 pub(crate) use self::nats::NATS_PROGRAMS;
 use self::nats::Nats;
-use self::papo::Papo;
+pub(crate) use self::papo::Papo;
 use crate::{Bench, rounds, system};
 
-const ROUNDS: u16 = 5;
+pub(crate) const ROUNDS: u16 = 5;
 
 enum Contender<'a> {
     Current,
@@ -41,16 +41,16 @@ pub(crate) fn measure(bench: &Bench) -> Result<Writes, Failure> {
         for (&clients, turns) in settings.clients.iter().zip(&mut all) {
             eprintln!("papo bench: writes, round {} of {rounds}, clients: {clients}", round + 1);
             let papo = |programs| {
-                turn::take(bench, Papo::new(system::start_from(bench, programs, 3, &[])?)?, clients)
+                turn::take(bench, &mut Papo::new(system::start_from(bench, programs, 3, &[])?)?, clients)
             };
             for contender in rounds::rotated(&contenders, round) {
                 match *contender {
                     Contender::Current => turns.papo.push(papo(None)?),
                     Contender::Previous(programs) => turns.previous.push(papo(Some(programs))?),
                     Contender::Nats(programs) => {
-                        let nats = Nats::start(bench, programs, round)?;
+                        let mut nats = Nats::start(bench, programs, round)?;
                         nats_version = Some(nats.version.clone());
-                        turns.nats.push(turn::take(bench, nats, clients)?);
+                        turns.nats.push(turn::take(bench, &mut nats, clients)?);
                     }
                 }
             }
@@ -62,5 +62,5 @@ pub(crate) fn measure(bench: &Bench) -> Result<Writes, Failure> {
 
 /// Returns the confirmed writes per second of one turn, and ends the cluster.
 pub(crate) fn rate(bench: &Bench, cluster: Cluster, clients: usize) -> Result<f64, Failure> {
-    Ok(turn::take(bench, Papo::new(cluster)?, clients)?.rate)
+    Papo::new(cluster)?.rate(bench, clients)
 }

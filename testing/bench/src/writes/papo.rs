@@ -7,7 +7,7 @@ use papo_kit::{PlainClient, PlainReply};
 use papo_service::Failure;
 use serde_json::json;
 
-use super::turn::{Load, System};
+use super::turn::{self, Load, System};
 use crate::system::{CHANNEL, entries};
 use crate::{Bench, clients, footprint};
 
@@ -16,18 +16,23 @@ const USER: &str = "escritora";
 const LOOK_MS: i64 = 100;
 
 /// The services of `papo local`.
-pub(super) struct Papo {
+pub(crate) struct Papo {
     gateway: Gateway,
     cluster: Cluster,
 }
 
 impl Papo {
-    pub(super) fn new(cluster: Cluster) -> Result<Self, Failure> {
+    pub(crate) fn new(cluster: Cluster) -> Result<Self, Failure> {
         let login = PlainClient::new(cluster.port("broker-1")).settle("login", &json!({"user": USER}));
         if !login.is_ok() {
             return Err(Failure::failed(format!("the writer cannot log in: {}", login.description())));
         }
         Ok(Self { gateway: Gateway::start(&cluster, "gateway-1", &[]), cluster })
+    }
+
+    /// Returns the confirmed writes per second of one turn.
+    pub(crate) fn rate(&mut self, bench: &Bench, clients: usize) -> Result<f64, Failure> {
+        Ok(turn::take(bench, self, clients)?.rate)
     }
 
     fn connect(&self, clients: usize) -> zmq::Result<Vec<zmq::Socket>> {

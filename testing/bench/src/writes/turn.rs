@@ -44,8 +44,8 @@ pub(super) struct Turn {
     pub(super) load: Load,
 }
 
-/// Warms a system up, measures it and ends it, so that none of its work falls into another turn.
-pub(super) fn take(bench: &Bench, mut system: impl System, clients: usize) -> Result<Turn, Failure> {
+/// Warms a system up and measures it. Drop it afterwards, so that none of its work falls into another turn.
+pub(super) fn take(bench: &Bench, system: &mut impl System, clients: usize) -> Result<Turn, Failure> {
     let duration = bench.settings.duration;
     rounds::flush(bench)?;
     system.write(bench, clients, WARM_UP.min(duration / 2))?;

@@ -93,6 +93,8 @@ fn all_measurements_are_printed_as_a_table_and_as_json() {
         "/files/p99_ratio",
         "/files/memory/gateway/peak",
         "/files/memory/servidor-1/limit",
+        "/checking/background/rate/median",
+        "/checking/on_demand/rate/median",
         "/storage/bytes/log.db",
         "/storage/bytes/search",
         "/storage/replay_s",
