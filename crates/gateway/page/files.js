@@ -31,6 +31,9 @@ export const put = (id, offset, part, signal, sent) => new Promise((resolve) => 
 /** The error for a refused download, with the gateway's reason as its `cause`. @param {Response} response @returns {Promise<Error>} */
 export const refusalIn = async (response) => new Error(`status ${response.status}`, { cause: (await response.json().catch(() => null))?.reason });
 
+/** Fires `lost`, with the id as its `detail`, when a request finds that the chat has lost a file. */
+export const losses = new EventTarget();
+
 /**
  * Fetches the beginning of a file.
  * @param {string} id @param {number} most bytes @param {AbortSignal} [signal]
@@ -40,6 +43,7 @@ export async function fetchStart(id, most, signal = AbortSignal.timeout(SILENCE)
   const response = await fetch(addressOfFile(id), { headers: { range: `bytes=0-${most - 1}` }, cache: 'no-store', signal });
   const { ok, status, body } = response;
   if (status === 403 || status === 404) return undefined;
+  if (status === 410) losses.dispatchEvent(new CustomEvent('lost', { detail: id }));
   if (!ok || !body) throw await refusalIn(response);
   const [bytes, reader] = [new Uint8Array(most), body.getReader()];
   for (let length = 0; ;) {

@@ -56,7 +56,7 @@ test('viewing: a text file shows its first lines, and the rest in a viewer', asy
   assert.deepEqual([...ranges], ['bytes=0-4095', 'bytes=0-524287', 'bytes=0-0']);
 });
 
-test('viewing: viewers, players and downloads name a bucket that has failed', async (context) => {
+test('viewing: viewers, players and downloads name a bucket that has failed, and files that are lost', async (context) => {
   const page = await arrive(context, 'Vilma Waits', EN);
   await meet('no-bucket', page);
   const refusal = { status: 503, json: { reason: 'bucket_failed' } };
@@ -72,6 +72,13 @@ test('viewing: viewers, players and downloads name a bucket that has failed', as
   }
   await page.click(`${card('a.txt')} a`);
   await page.waitForSelector(`.notice${named}`);
+
+  await send(page, 'Gone', { 'a.pdf': bytes('%PDF-') });
+  Object.assign(refusal, { status: 410, json: { reason: 'file_lost' } });
+  await page.reload();
+  await page.click(`${card('a.pdf')} a`);
+  for (const name of ['a.txt', 'a.png', 'a.wav', 'a.pdf']) await page.waitForSelector(`${card(name)} .lost:has-text("This file is lost")`);
+  await inspect(page, 'viewing-lost');
 });
 
 test('viewing: the viewer goes through a conversation’s pictures, and runs no script of an SVG', async (context) => {

@@ -1,5 +1,5 @@
 import { button, h, icon, iconButton } from '../dom.js';
-import { addressOfFile } from '../files.js';
+import { addressOfFile, losses } from '../files.js';
 import { boxOf, extensionOf, inlineId, isPicture, isViewable } from '../logic/files/display.js';
 import { mayBeText } from '../logic/files/text.js';
 import { t } from '../settings.js';
@@ -23,16 +23,37 @@ class Attachments extends HTMLElement {
   #sight;
   #files;
   #canRemove;
+  #lost;
+  /** The chat announces no loss, so a message that is already shown learns of it from a request. */
+  #hearLoss = (/** @type {Event} */ event) => {
+    const id = /** @type {CustomEvent<string>} */ (event).detail;
+    if (this.#lost.has(id) || !this.#files.some((file) => file.id === id || file.thumbnail === id)) return;
+    this.#lost.add(id);
+    if (this.contains(document.activeElement)) /** @type {HTMLElement | null} */ (this.closest('.message'))?.focus();
+    this.#build();
+    this.#watchPlayers();
+  };
 
-  /** @param {FileInfo[]} files @param {boolean} canRemove */
-  constructor(files, canRemove) {
+  /** @param {FileInfo[]} files @param {boolean} canRemove @param {string[]} lost */
+  constructor(files, canRemove, lost) {
     super();
     this.#files = files;
     this.#canRemove = canRemove;
+    this.#lost = new Set(lost);
   }
 
   connectedCallback() {
     if (!this.firstChild) this.#build();
+    this.#watchPlayers();
+    losses.addEventListener('lost', this.#hearLoss);
+  }
+
+  disconnectedCallback() {
+    this.#sight?.disconnect();
+    losses.removeEventListener('lost', this.#hearLoss);
+  }
+
+  #watchPlayers() {
     for (const player of this.querySelectorAll('[preload=none]')) {
       this.#sight ??= new IntersectionObserver((changes) => {
         for (const { target, isIntersecting } of changes) if (isIntersecting) target.setAttribute('preload', 'metadata');
@@ -41,14 +62,12 @@ class Attachments extends HTMLElement {
     }
   }
 
-  disconnectedCallback() {
-    this.#sight?.disconnect();
-  }
-
   #build() {
-    const pictures = this.#files.filter(inlineId).map((file, _, { length }) =>
+    const files = this.#files.map((file) => (this.#lost.has(file.thumbnail ?? '') ? { ...file, thumbnail: undefined } : file));
+    const isTile = (/** @type {FileInfo} */ file) => inlineId(file) && !this.#lost.has(file.id);
+    const pictures = files.filter(isTile).map((file, _, { length }) =>
       h('div', { class: 'tile' }, drawPicture(file, length === 1, () => this.#open(file)), this.#drawRemove(file)));
-    const others = this.#files.filter((file) => !inlineId(file)).map((file) => h('div', { class: 'file-row' }, this.#drawOther(file), this.#drawRemove(file)));
+    const others = files.filter((file) => !isTile(file)).map((file) => h('div', { class: 'file-row' }, this.#drawOther(file), this.#drawRemove(file)));
     this.classList.toggle('brief', this.#files.filter(mayBeText).length > MOST_EXCERPTS);
     this.replaceChildren(pictures.length ? h('div', { class: 'pictures' }, pictures) : '', ...others,
       this.#files.length > MOST_UNFOLDED ? drawFold([...pictures, ...others]) : '');
@@ -61,6 +80,7 @@ class Attachments extends HTMLElement {
 
   /** @param {FileInfo} file @returns {HTMLElement} */
   #drawOther(file) {
+    if (this.#lost.has(file.id)) return drawLost(file);
     const kind = file.type?.split('/')[0];
     if (kind === 'audio' || kind === 'video') return drawPlayer(file, kind);
     const open = () => this.#open(file);
@@ -76,11 +96,11 @@ class Attachments extends HTMLElement {
 
 customElements.define('papo-attachments', Attachments);
 
-/** @param {FileInfo[] | undefined} files @param {{canRemove?: boolean}} [options] @returns {HTMLElement | undefined} */
-export function drawAttachments(files, { canRemove = false } = {}) {
+/** @param {FileInfo[] | undefined} files @param {{canRemove?: boolean, lost?: string[]}} [options] @returns {HTMLElement | undefined} */
+export function drawAttachments(files, { canRemove = false, lost = [] } = {}) {
   if (!files?.length) return undefined;
-  const element = new Attachments(files, canRemove);
-  element.dataset.identity = [canRemove, ...files.map(({ id }) => id)].join();
+  const element = new Attachments(files, canRemove, lost);
+  element.dataset.identity = [canRemove, ...files.map(({ id }) => id), ...lost].join();
   return element;
 }
 
@@ -99,9 +119,10 @@ function drawFold(files) {
 function drawPicture(file, isAlone, open) {
   const { name } = file;
   const instead = h('span', { class: 'instead' }, icon('picture'), h('span', { class: 'name', dir: 'auto' }, name));
-  const image = picture(inlineId(file) ?? '', '');
+  const id = inlineId(file) ?? '';
+  const image = picture(id, '');
   image.addEventListener('error', async () => {
-    const isOffline = await findObstacle(file, t.files.stalled) === t.files.stalled;
+    const isOffline = await findObstacle({ ...file, id }, t.files.stalled) === t.files.stalled;
     // The button's text must stay within its label, so the style sheet shows this.
     instead.dataset.why = isOffline ? t.files.stalled : '';
   });
@@ -121,6 +142,14 @@ function drawCard(file) {
     h('span', { class: 'kind' }, icon(isPicture(file) || isViewable(file) ? 'picture' : 'file')),
     h('span', { class: 'lines' }, h('span', { class: 'name', dir: 'auto' }, name), h('span', { class: 'hint' }, facts)),
     icon('download'));
+}
+
+/** A thumbnail that is left helps to find the picture elsewhere. @param {FileInfo} file @returns {HTMLElement} */
+function drawLost({ name, thumbnail }) {
+  return h('div', { class: 'file-box' }, h('div', { class: 'file lost', title: name },
+    h('span', { class: 'kind' }, icon('file'), thumbnail && picture(thumbnail, '')),
+    h('span', { class: 'lines' }, h('span', { class: 'name', dir: 'auto' }, name), h('span', { class: 'hint' }, t.files.lost)),
+    icon('alert')));
 }
 
 /** @param {FileInfo} file @param {'audio' | 'video'} kind @returns {HTMLElement} */

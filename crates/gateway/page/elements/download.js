@@ -11,7 +11,11 @@ import { t } from '../settings.js';
 const needsShareSheet = () => 'standalone' in navigator && !!navigator.standalone && navigator.maxTouchPoints > 0 && 'share' in navigator;
 
 /** Says why a file has not come. @param {unknown} error @returns {string} */
-export const whyNotFetched = (error) => (error instanceof Error && error.cause === 'bucket_failed' && t.files.why({ reason: error.cause })) || t.files.notFetched;
+export function whyNotFetched(error) {
+  const reason = error instanceof Error && error.cause;
+  if (reason === 'file_lost') return t.files.lost;
+  return (reason === 'bucket_failed' && t.files.why({ reason })) || t.files.notFetched;
+}
 
 /**
  * Asks for a file's first byte, because links, pictures and players do not tell why they fail.

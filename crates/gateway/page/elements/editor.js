@@ -66,7 +66,7 @@ export function createEditor(timeline, entry, close) {
   textarea.ariaLabel = t.editor.label;
   const author = avatar(client.people.label(entry.from), client.people.pictureOf(entry.from));
   const element = h('div', { class: 'message first editor', 'aria-live': 'off' }, author, h('div', null,
-    forwarded && drawLinkedMessage(client, forwarded, true), drawAttachments(entry.files), field.element,
+    forwarded && drawLinkedMessage(client, forwarded, true), drawAttachments(entry.files, { lost: entry.lost_files }), field.element,
     h('div', { class: 'buttons' }, h('span', { class: 'hint' }, t.editor.hint), button(t.cancel, close), button(t.save, () => field.submit(), 'primary'))));
   const focus = () => {
     field.fit();

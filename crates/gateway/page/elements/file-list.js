@@ -105,7 +105,8 @@ export class FileList extends View {
     // The extension is said apart, since a long name could hide it.
     const kind = extensionOf(file.name).slice(1).toUpperCase();
     const facts = [kind, t.files.size(file.size), day.format(new Date(entry.timestamp)), isolate(this.client.people.markedAuthor(entry))];
-    const look = { symbol, title: file.name, detail: facts.filter(Boolean).join(' · ') };
+    const isLost = entry.lost_files?.includes(file.id);
+    const look = { symbol, title: file.name, detail: isLost ? t.files.lost : facts.filter(Boolean).join(' · ') };
     const view = () => (isViewable(file) ? openViewer : openTextViewer)(new Gallery(this, [], file));
     const canView = isViewable(file) || mayBeText(file);
     const show = texts.showMessage(isolate(file.name));

@@ -124,13 +124,15 @@ function copyOf(client, entry, comment) {
 
 /** A file belongs to one message, and only its readers can fetch it. @param {FileInfo} file @returns {Promise<File>} */
 async function download({ id, name, type }) {
+  let isLost = false;
   try {
     const response = await fetchFile(addressOfFile(id));
     if (response.ok) return new File([await response.blob()], name, { type });
+    isLost = response.status === 410;
   } catch {
     // A broken connection gets the same words as a refusal.
   }
-  throw complaint(t.forwarding.copy.noFile(isolate(name)));
+  throw complaint(t.forwarding.copy[isLost ? 'lostFile' : 'noFile'](isolate(name)));
 }
 
 /**

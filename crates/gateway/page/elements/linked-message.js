@@ -70,7 +70,7 @@ function drawCard(entry, client) {
     entry.edited && h('span', { class: 'edited' }, t.timeline.edited),
     // A card holds no cards, so messages that refer to each other cannot fill the page.
     forwarded && h('a', { class: 'forwarded', href: addressOfMessage(forwarded) }, icon('share'), t.forwarding.mark),
-    drawAttachments(entry.files),
+    drawAttachments(entry.files, { lost: entry.lost_files }),
     savedMark(client, entry.index));
 }
 

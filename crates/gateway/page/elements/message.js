@@ -147,7 +147,7 @@ function drawMessage(row, client) {
       poll && drawPollOptions(poll, entry, client),
       forwarded && [h('p', { class: 'forwarded' }, icon('share'), t.forwarding.mark, own && !words.length && !failure && mark),
         drawLinkedMessage(client, forwarded, true)],
-      write && isWaiting ? [drawHeldFiles(client, write), drawHeld(client.uploads.isStuck(write))] : drawAttachments(files, { canRemove }),
+      write && isWaiting ? [drawHeldFiles(client, write), drawHeld(client.uploads.isStuck(write))] : drawAttachments(files, { canRemove, lost: entry.lost_files }),
       own && !text && hasContent(entry) && !failure && !isWaiting && mark,
       set?.controls && drawControls(client, { key, bot: from, conversation: client.store.get(entry.id), thread, target: entry.index }, set.controls),
       linked.map((link) => drawLinkedMessage(client, link)),

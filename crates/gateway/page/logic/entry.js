@@ -23,6 +23,7 @@ import { carryControls } from './bots/controls.js';
  * @property {string | null} [text]
  * @property {TextNode[]} [tree]
  * @property {import('./files/display.js').FileInfo[]} [files]
+ * @property {string[]} [lost_files]  The ids of those files and thumbnails that the chat has lost.
  * @property {string[]} [mentions]
  * @property {boolean} [mentions_all]
  * @property {Record<string, string[]>} [reactions]

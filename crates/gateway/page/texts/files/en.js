@@ -57,6 +57,7 @@ export default {
   share: 'Save or share',
   fetching: (bytes) => `Downloading ${size(bytes)}…`,
   fetched: 'The file is ready.',
+  lost: 'This file is lost. It must be sent again.',
   notFetched: 'The file could not be downloaded. Try again.',
   notShared: 'The file could not be shared. Open the chat in Safari to download it.',
   notShown: 'This picture cannot be shown here.',

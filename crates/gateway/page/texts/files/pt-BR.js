@@ -56,6 +56,7 @@ export default {
   share: 'Salvar ou compartilhar',
   fetching: (/** @type {number} */ bytes) => `Baixando ${size(bytes)}…`,
   fetched: 'O arquivo está pronto.',
+  lost: 'Este arquivo se perdeu. É preciso enviá-lo de novo.',
   notFetched: 'Não deu para baixar o arquivo. Tente de novo.',
   notShared: 'Não deu para compartilhar o arquivo. Abra o chat no Safari para baixá-lo.',
   notShown: 'Não dá para mostrar esta imagem aqui.',

@@ -17,6 +17,7 @@ export default {
     copying: 'Copying…',
     heading: (author, day) => `${author} wrote on ${day}:`,
     sent: (place) => `A copy was sent to ${place}.`,
+    lostFile: (name) => `The file ${name} is lost, so this message cannot be copied.`,
     noFile: (name) => `The file ${name} could not be copied, so nothing was sent. Try again.`,
   },
   mark: 'Forwarded',

@@ -16,6 +16,7 @@ export default {
     copying: 'Copiando…',
     heading: (/** @type {string} */ author, /** @type {string} */ day) => `${author} escreveu em ${day}:`,
     sent: (/** @type {string} */ place) => `Uma cópia foi enviada para ${place}.`,
+    lostFile: (/** @type {string} */ name) => `O arquivo ${name} se perdeu, e por isso não é possível copiar esta mensagem.`,
     noFile: (/** @type {string} */ name) => `Não foi possível copiar o arquivo ${name}, e nada foi enviado. Tente de novo.`,
   },
   mark: 'Encaminhada',
