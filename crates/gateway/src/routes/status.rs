@@ -40,6 +40,7 @@ pub(super) fn of(reason: Reason) -> StatusCode {
         ) => StatusCode::FORBIDDEN,
         Reason::UnknownService => StatusCode::NOT_FOUND,
         Reason::Refused(refusal) if refusal.as_str().starts_with("no_such_") => StatusCode::NOT_FOUND,
+        Reason::Refused(Refusal::FileLost) => StatusCode::GONE,
         Reason::Refused(Refusal::FileTooLarge | Refusal::AccountQuota) => StatusCode::PAYLOAD_TOO_LARGE,
         Reason::Refused(Refusal::ChatQuota | Refusal::NoRoom | Refusal::TooManyFiles) => {
             StatusCode::INSUFFICIENT_STORAGE

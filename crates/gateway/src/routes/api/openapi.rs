@@ -370,6 +370,7 @@ fn file() -> Value {
     let mut downloads = responses(json!({ "description": "The file.", "content": bytes("*/*") }));
     downloads["206"] = json!({ "description": "The range.", "content": bytes("*/*") });
     downloads["304"] = json!({ "description": "The client has the file, and may still read it." });
+    downloads["410"] = failure("410", "The file is lost: the chat no longer has a good copy.");
     downloads["416"] = failure("416", "The range lies beyond the file.");
     json!({
         "parameters": [{ "name": "id", "in": "path", "required": true, "schema": file_id() }],

@@ -189,9 +189,11 @@ impl Reader {
         }
     }
 
-    /// Returns false if the file has been deleted, or the account may no longer read it.
+    /// Returns false if the file is deleted or lost, or the account may no longer read it.
     async fn write_file(&self, zip: &mut ZipStream, file: FileId, path: &str, size: u64) -> io::Result<bool> {
+        let is_lost = |refused: &Refused| refused.failure.reason == Refusal::FileLost.into();
         let mut bytes = match self.chunk(file, 0).await {
+            Err(refused) if is_lost(&refused) => return Ok(false),
             Err(refused) if refused.failure.reason == Refusal::NoSuchFile.into() => return Ok(false),
             bytes => bytes?,
         };
@@ -205,7 +207,11 @@ impl Reader {
             } else if bytes.is_empty() {
                 return Err(unexpected().into());
             }
-            bytes = self.chunk(file, offset).await?;
+            bytes = match self.chunk(file, offset).await {
+                // The beginning is sent already, and stays in the zip.
+                Err(refused) if is_lost(&refused) => return Ok(false),
+                bytes => bytes?,
+            };
         }
     }
 
