@@ -6,6 +6,7 @@
 //! Before it adds anything, the archiver compares the archive's last entry with the chat's. That one rule keeps other chats out, and lets a
 //! recovered chat continue in the same place with the same settings.
 
+mod clock;
 pub(crate) mod fetch;
 mod files;
 mod garbage;
@@ -23,6 +24,7 @@ use papo_core::clock::WallTime;
 use papo_core::log::Index;
 use papo_wire::archive::LogPage;
 
+use self::clock::Clock;
 use self::fetch::{Fetched, fetch};
 use self::files::Files;
 use self::garbage::Garbage;
@@ -42,7 +44,7 @@ use crate::{Archive, ChunkRef, Error};
 pub(crate) const FULL_PIECE: usize = 2 << 20;
 /// The pause before something that has failed is tried again. New entries are tried in every turn.
 const RETRY_PAUSE: Duration = Duration::from_secs(5);
-/// The checks of the place follow the chat's clock, so they are late if the chat has been away for this long.
+/// The checks of the place wait for the chat, so they are late if it has been away for this long.
 const LONG_ABSENCE: Duration = Duration::from_mins(1);
 const VANISHED: &str = "its folder is missing or empty. Mount its disk again. If the archive is lost for good, run \
                         `papo archives retire` for this place to begin a new one";
@@ -52,8 +54,11 @@ pub trait Source {
     /// Reads applied entries from `from` on.
     fn log(&mut self, from: Index) -> Result<LogPage, String>;
 
-    /// Reads at most [`PARALLEL`](crate::PARALLEL) chunks. One that is erased has no bytes.
-    fn chunks(&mut self, chunks: &[ChunkRef]) -> Vec<Result<Vec<u8>, String>>;
+    /// Reads at most [`PARALLEL`](crate::PARALLEL) chunks. One that is erased has no bytes, and one that the chat has lost is `None`.
+    fn chunks(&mut self, chunks: &[ChunkRef]) -> Vec<Result<Option<Vec<u8>>, String>>;
+
+    /// Reads a monotonic clock.
+    fn uptime(&self) -> Duration;
 }
 
 /// How a turn has left the archive.
@@ -95,7 +100,8 @@ pub struct Archiver {
     head: Head,
     knowledge: Knowledge,
     witness: Option<Witness>,
-    /// The chat's time and its last entry, as of the last turn.
+    clock: Clock,
+    /// The [time of the timers](Clock::advance) and the chat's last entry, as of the last turn.
     now: WallTime,
     applied: Index,
     /// Whether the newest entries could not be stored.
@@ -124,6 +130,7 @@ impl Archiver {
             head: Head::default(),
             knowledge: Knowledge::Outdated,
             witness: None,
+            clock: Clock::default(),
             now: WallTime::UNIX_EPOCH,
             applied: 0,
             is_stuck: false,
@@ -237,7 +244,7 @@ impl Archiver {
     fn fetch_news(&mut self, source: &mut dyn Source) -> Result<Option<Fetched>, Error> {
         let last = self.head.last;
         if last.index == 0 && self.archive.place.has_vanished() {
-            self.note_page(&source.log(Index::MAX).map_err(Error::Chat)?);
+            self.note_page(&source.log(Index::MAX).map_err(Error::Chat)?, source.uptime());
             if self.witness.is_some() {
                 self.knowledge = Knowledge::Outdated;
                 return Err(io::Error::other(VANISHED).into());
@@ -249,7 +256,7 @@ impl Archiver {
             self.knowledge = Knowledge::Read;
             return Ok(None);
         }
-        self.note_page(page);
+        self.note_page(page, source.uptime());
         if fetched.end.is_none() && !page.is_current {
             return Err(Error::Chat("it has no coordinator".to_owned()));
         }
@@ -261,9 +268,11 @@ impl Archiver {
         Ok(Some(fetched))
     }
 
-    fn note_page(&mut self, page: &LogPage) {
-        let was_away = self.applied > 0 && page.time > self.now.plus(LONG_ABSENCE);
-        self.now = page.time;
+    fn note_page(&mut self, page: &LogPage, uptime: Duration) {
+        let now = self.clock.advance(self.now, page, uptime);
+        let was_away = self.applied > 0 && now > self.now.plus(LONG_ABSENCE);
+        self.now = now;
+        self.schedule.correct_dates(page.time);
         if was_away {
             self.note_outage();
         }

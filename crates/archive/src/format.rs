@@ -32,7 +32,7 @@ pub(crate) struct Head {
     /// Without a gap, from entry 1 on.
     pub(crate) pieces: Vec<PieceRef>,
     pub(crate) last: LastEntry,
-    /// The chunks that are not copied yet. Messages do not wait for a slow or failing file.
+    /// The chunks that are not copied yet, or that the chat has lost. Messages do not wait for a slow or failing file.
     pub(crate) owed: Vec<ChunkRef>,
     /// All that the entries up to this one have erased in the chat is erased here.
     pub(crate) erased_upto: Index,

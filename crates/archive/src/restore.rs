@@ -29,6 +29,9 @@ use crate::{Archive, ChunkRef, Damage, Error, Fault, PARALLEL, in_parallel, rand
 /// How many entries are read before the chunks among them.
 const BATCH: usize = 1024;
 
+/// The first cluster version whose servidores all start on a disk that lacks a chunk.
+const LOST_FILES_VERSION: u32 = 5;
+
 /// What to restore.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Plan {
@@ -55,7 +58,7 @@ pub struct Report {
     pub withdrawals: Vec<(WallTime, String)>,
     /// How many entries lack a text or a name that only a later entry erases, and the time of the last such erasure.
     pub erased_early: Option<(u64, WallTime)>,
-    /// The files that are left out because they lack bytes, with their names.
+    /// The files that lack bytes, with their names. They are left out, or shown as lost.
     pub lost_files: BTreeSet<String>,
     /// Damage that was no obstacle to this plan.
     pub damage: Vec<Damage>,
@@ -187,6 +190,8 @@ struct Replay<'a> {
     later: Option<Entry>,
     /// Chunks without bytes, with the times of their entries. They matter only if no later entry erases them.
     lost: BTreeMap<Index, (ChunkRef, WallTime, Option<Damage>)>,
+    /// The files with a chunk that is damaged, or was erased before it was copied.
+    unusable: BTreeSet<FileId>,
     /// Entries that lack something, although no entry so far has erased it. The archiver came too late for them.
     blanks: Erasures,
     report: Report,
@@ -198,8 +203,21 @@ impl<'a> Replay<'a> {
         if !plan.is_partial && plan.until.is_some_and(|until| until.as_micros() < head.horizon.as_micros()) {
             return Err(Error::Erased(head.horizon));
         }
-        let (reader, (later, lost, blanks, report)) = (Reader::new(archive, &head), Default::default());
-        Ok(Self { archive, plan, head, reader, kept: None, broken_off, later, lost, blanks, report })
+        let (reader, (later, lost, unusable, blanks, report)) =
+            (Reader::new(archive, &head), Default::default());
+        Ok(Self {
+            archive,
+            plan,
+            head,
+            reader,
+            kept: None,
+            broken_off,
+            later,
+            lost,
+            unusable,
+            blanks,
+            report,
+        })
     }
 
     fn run<S: Sink>(&mut self, sink: &mut S, progress: Progress<'_>) -> Result<(), Error> {
@@ -255,7 +273,7 @@ impl<'a> Replay<'a> {
         }))
     }
 
-    /// Gives chunks their bytes, and erases those that the archive lacks.
+    /// Gives chunks their bytes, and erases those that the archive lacks. An owed one keeps its digest, so that a copy can be put back.
     fn load_chunks<'e>(&mut self, entries: impl Iterator<Item = &'e mut Entry>) -> Result<(), Error> {
         let archive = self.archive;
         let chunks = entries.filter_map(|entry| {
@@ -278,10 +296,12 @@ impl<'a> Replay<'a> {
                     }
                     entry.set_bytes(Some(bytes));
                 }
+                Err(damage) if damage.fault == Fault::Missing && self.head.owes(&chunk) => {
+                    self.lost.insert(chunk.index, (chunk, entry.time, None));
+                }
                 read => {
-                    let damage =
-                        read.err().filter(|it| it.fault != Fault::Missing || !self.head.owes(&chunk));
-                    self.lost.insert(chunk.index, (chunk, entry.time, damage));
+                    self.lost.insert(chunk.index, (chunk, entry.time, read.err()));
+                    self.unusable.insert(chunk.file);
                     entry.erase_text();
                 }
             }
@@ -338,14 +358,18 @@ impl<'a> Replay<'a> {
         Error::Incomplete { damage, until, needs_partial: until < Some(self.head.horizon) }
     }
 
-    /// Reports the files that lack a chunk, once all chunks are read.
+    /// Reports the files that lack a chunk, once all chunks are read. Returns those that cannot be shown as lost.
     fn lost_files(&mut self, chat: &ChatState) -> Result<BTreeSet<FileId>, Error> {
         self.require_chunks()?;
         let files: BTreeSet<_> = self.lost.values().map(|(chunk, ..)| chunk.file).collect();
         let described = files.iter().filter_map(|id| Some(format!("{id} {:?}", chat.file_info(*id)?.name)));
         self.report.lost_files.extend(described);
         self.report.damage.extend(self.lost.values().filter_map(|(.., damage)| damage.clone()));
-        Ok(files)
+        let can_stay = |file: &FileId| {
+            let is_complete = chat.file_progress(*file).is_some_and(|(_, is_complete)| is_complete);
+            is_complete && !self.unusable.contains(file) && chat.cluster_version() >= LOST_FILES_VERSION
+        };
+        Ok(files.into_iter().filter(|file| !can_stay(file)).collect())
     }
 }
 

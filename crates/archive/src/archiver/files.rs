@@ -1,4 +1,6 @@
 //! Copies the chunks of files, beside the turns, so that a slow or refused file holds up nothing else.
+//!
+//! Nothing is written for a chunk that the chat has lost. The head keeps listing it as owed, and it is asked for again and again.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
@@ -12,7 +14,7 @@ use super::head::Need;
 use super::{Archiver, RETRY_PAUSE, Source};
 use crate::format::MAX_OWED;
 use crate::objects::or_damage;
-use crate::{Archive, ChunkRef, Error, PARALLEL, in_parallel};
+use crate::{Archive, ChunkRef, Error, Fault, PARALLEL, in_parallel};
 
 /// For how long a job starts further chunks.
 const JOB_TIME: Duration = Duration::from_secs(1);
@@ -20,6 +22,9 @@ const JOB_TIME: Duration = Duration::from_secs(1);
 const JOB_CHUNKS: usize = 1024;
 /// Chunks that take longer together fill the line, so fewer are sent at a time.
 const SLOW_BATCH: Duration = Duration::from_millis(1500);
+/// How often the chat is asked for lost chunks, and for how many of them. Each may cost a request to its bucket.
+const SEARCH_PAUSE: Duration = Duration::from_secs(10);
+const SEARCH_CHUNKS: usize = 32;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Reason {
@@ -28,6 +33,14 @@ enum Reason {
     /// An earlier archiver may have copied it after its last head.
     Inherited,
     Damaged,
+    /// Neither the chat nor the archive had it at this time.
+    Lost(WallTime),
+}
+
+impl Reason {
+    const fn lost_at(self) -> Option<WallTime> {
+        if let Self::Lost(time) = self { Some(time) } else { None }
+    }
 }
 
 struct Failure {
@@ -44,6 +57,8 @@ pub(super) struct Files {
     failures: BTreeMap<FileId, Failure>,
     /// After a job that has only failed again, one chunk of the failed files is tried from this time on.
     probe_at: Option<WallTime>,
+    /// When lost chunks are asked for next.
+    search_at: WallTime,
     /// How many chunks are sent at a time.
     window: usize,
 }
@@ -89,12 +104,17 @@ impl Files {
         self.owed.range(..=last).map(|(_, (chunk, _))| *chunk).take(MAX_OWED).collect()
     }
 
-    /// For how long the oldest chunk has been owed, if any is.
+    /// For how long the oldest chunk has been owed, if any is. Lost ones do not count.
     pub(super) fn waited(&self, now: WallTime) -> Option<Duration> {
-        self.owed.values().next().map(|(_, reason)| match reason {
-            Reason::New(since) => Duration::from_nanos(now.nanos_after(*since).max(0).cast_unsigned()),
-            Reason::Inherited | Reason::Damaged => Duration::MAX,
+        self.owed.values().find_map(|(_, reason)| match reason {
+            Reason::New(since) => Some(Duration::from_nanos(now.nanos_after(*since).max(0).cast_unsigned())),
+            Reason::Inherited | Reason::Damaged => Some(Duration::MAX),
+            Reason::Lost(_) => None,
         })
+    }
+
+    fn lost(&self) -> impl Iterator<Item = (ChunkRef, Reason)> {
+        self.owed.values().filter(|(_, reason)| reason.lost_at().is_some()).copied()
     }
 
     pub(super) fn is_refused(&self) -> bool {
@@ -103,7 +123,8 @@ impl Files {
 
     pub(super) fn problem(&self) -> Option<&str> {
         let failure = self.failures.values().next().map(|failure| failure.text.as_str());
-        let is_doubtful = self.owed.values().any(|(_, reason)| !matches!(reason, Reason::New(_)));
+        let is_doubtful =
+            self.owed.values().any(|(_, reason)| matches!(reason, Reason::Inherited | Reason::Damaged));
         failure.or(is_doubtful.then_some("files may be missing or damaged, and are being copied again"))
     }
 }
@@ -115,8 +136,8 @@ pub(super) struct Copying {
 }
 
 pub(super) struct Copied {
-    /// The size of each object.
-    results: Vec<(ChunkRef, Result<u64, Error>)>,
+    /// The size of each object, or `None` for a lost chunk.
+    results: Vec<(ChunkRef, Result<Option<u64>, Error>)>,
     window: usize,
 }
 
@@ -154,17 +175,32 @@ fn store(
     archive: &Archive,
     chunk: &ChunkRef,
     reason: Reason,
-    bytes: Result<Vec<u8>, String>,
-) -> Result<u64, Error> {
-    // A whole object is never replaced, because the chat may have erased its bytes since.
-    let may_exist = !matches!(reason, Reason::New(_)) || bytes.as_ref().is_ok_and(Vec::is_empty);
-    if may_exist && let Ok(size) = or_damage(archive.verify(&chunk.name()))? {
-        return Ok(size);
+    bytes: Result<Option<Vec<u8>>, String>,
+) -> Result<Option<u64>, Error> {
+    if reason.lost_at().is_some() && !matches!(bytes, Ok(Some(_))) {
+        return Ok(None);
     }
-    archive.put(&chunk.name(), &bytes.map_err(Error::Chat)?)
+    // A whole object is never replaced, because the chat may have erased or lost its bytes since.
+    let has_no_bytes = bytes.as_ref().is_ok_and(|bytes| bytes.as_ref().is_none_or(Vec::is_empty));
+    if has_no_bytes || !matches!(reason, Reason::New(_)) {
+        match or_damage(archive.verify(&chunk.name()))? {
+            Ok(size) => return Ok(Some(size)),
+            // Nothing can repair this object, and it would fail every restore.
+            Err(damage) if damage.fault != Fault::Missing && bytes == Ok(None) => {
+                archive.place.remove(&chunk.name())?;
+            }
+            Err(_) => {}
+        }
+    }
+    bytes.map_err(Error::Chat)?.map(|bytes| archive.put(&chunk.name(), &bytes)).transpose()
 }
 
 impl Archiver {
+    /// The files that the chat has lost, and of which the archive lacks a part too.
+    pub fn lost_files(&self) -> BTreeSet<FileId> {
+        self.files.lost().map(|(chunk, _)| chunk.file).collect()
+    }
+
     pub(super) fn copying(&self) -> Option<Copying> {
         let files = &self.files;
         // In a full place, the room that erasing makes goes to the messages first.
@@ -172,15 +208,33 @@ impl Archiver {
             return None;
         }
         let retry_at = |chunk: &ChunkRef| files.failures.get(&chunk.file).map(|failure| failure.retry_at);
-        let mut chunks: Vec<_> =
-            files.owed.values().filter(|(chunk, _)| retry_at(chunk) <= Some(self.now)).copied().collect();
+        let mut chunks: Vec<_> = files
+            .owed
+            .values()
+            .filter(|(chunk, reason)| reason.lost_at().is_none() && retry_at(chunk) <= Some(self.now))
+            .copied()
+            .collect();
         chunks.sort_by_key(|(chunk, _)| retry_at(chunk));
         if let Some(time) = files.probe_at {
             let untried = chunks.partition_point(|(chunk, _)| retry_at(chunk).is_none());
             chunks.truncate(untried + usize::from(self.now >= time));
         }
         chunks.truncate(JOB_CHUNKS);
+        if chunks.is_empty() && self.now >= files.search_at {
+            chunks.extend(files.lost());
+            chunks.sort_by_key(|(_, reason)| reason.lost_at());
+            chunks.truncate(SEARCH_CHUNKS);
+        }
         (!chunks.is_empty()).then_some(Copying { chunks, window: files.window })
+    }
+
+    fn note_lost(&mut self, chunk: ChunkRef) {
+        let before = self.files.owed.insert(chunk.index, (chunk, Reason::Lost(self.now)));
+        if before.is_some_and(|(_, reason)| reason == Reason::Damaged) {
+            self.inventory.forget(&chunk.name());
+            self.writer.note_change(Need::Soon, self.now);
+        }
+        self.files.failures.remove(&chunk.file);
     }
 
     pub(super) fn copied(&mut self, mut copied: Copied) {
@@ -191,16 +245,24 @@ impl Archiver {
         let is_in_vain =
             copied.results.iter().all(|(chunk, it)| it.is_err() && failed_before.contains(&chunk.file));
         self.files.probe_at = is_in_vain.then(|| self.now.plus(RETRY_PAUSE));
+        if copied.results.iter().all(|(_, result)| matches!(result, Ok(None))) {
+            self.files.search_at = self.now.plus(SEARCH_PAUSE);
+        }
         for (chunk, result) in copied.results {
             match result {
                 // The chunk was erased while it was copied.
                 _ if !self.files.owed.contains_key(&chunk.index) => self.discard(chunk.name()),
-                Ok(size) => {
+                Ok(None) => self.note_lost(chunk),
+                Ok(Some(size)) => {
                     self.files.cancel(&chunk);
                     self.inventory.add(chunk.name(), size);
                     self.writer.note_change(Need::Sometime, self.now);
                 }
                 Err(error) => {
+                    // The chat has found the chunk again, so it is owed like any other.
+                    if self.files.owed[&chunk.index].1.lost_at().is_some() {
+                        self.files.note_damage(chunk);
+                    }
                     // A first failure is often that of a coordinator, whose successor has the chunk.
                     let pause = if failed_before.contains(&chunk.file) { RETRY_PAUSE } else { JOB_TIME / 2 };
                     let failure = Failure {

@@ -174,7 +174,7 @@ impl Archiver {
         if !self.chores.bad_pieces.is_empty() {
             return Ok(());
         }
-        let number = self.now.as_micros().max(self.head.revision.1 + 1);
+        let number = self.clock.chat.as_micros().max(self.head.revision.1 + 1);
         self.head.revision = (self.writer.id, number);
         let head = Head { owed: self.files.for_head(self.index()), ..self.head.clone() };
         self.archive.put(HEAD, &encode(&head))?;

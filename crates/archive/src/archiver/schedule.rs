@@ -6,7 +6,7 @@ use std::time::Duration;
 use papo_core::clock::WallTime;
 use papo_core::log::Index;
 
-use super::Archiver;
+use super::{Archiver, LONG_ABSENCE};
 use crate::Error;
 use crate::inspection::{Findings, Inspection, Verification};
 
@@ -44,6 +44,8 @@ pub(super) struct Schedule {
     pub(super) may_begin: bool,
     /// When the last inspection began.
     began: WallTime,
+    /// The same by the chat's clock.
+    began_date: WallTime,
     /// When the next one is due that reads the files too.
     verification_due: WallTime,
     /// The verification that the next inspection continues.
@@ -75,11 +77,20 @@ impl Schedule {
         now >= self.verification_due
     }
 
-    fn is_due(&self, policy: &Policy, now: WallTime, applied: Index) -> bool {
+    /// A verification that is dated in the future would hide from an alert that no further one succeeds.
+    pub(super) fn correct_dates(&mut self, chat_time: WallTime) {
+        self.began_date = self.began_date.min(chat_time);
+        if self.verified > Some(chat_time.plus(LONG_ABSENCE)) {
+            self.verified = Some(chat_time);
+        }
+    }
+
+    fn is_due(&self, policy: &Policy, now: WallTime, settled: WallTime, applied: Index) -> bool {
         let delay = policy.erase_after;
         let spacing = (delay / LATENESS).saturating_sub(policy.grace() * 2).max(Duration::from_millis(500));
         let oldest = self.next_erasure.or((applied > self.covered.0).then_some(self.covered.1));
-        let may_erase = oldest.is_some_and(|time| now >= time.plus(delay).max(self.began.plus(spacing)));
+        let may_erase =
+            oldest.is_some_and(|time| settled >= time.plus(delay)) && now >= self.began.plus(spacing);
         self.may_begin && self.recheck_due.map_or(now >= self.verification_due || may_erase, |due| now >= due)
     }
 
@@ -96,11 +107,13 @@ impl Archiver {
     pub(super) fn inspection(&mut self) -> Option<Inspection> {
         let is_busy = self.chores.has_findings() && self.chores.failure.is_none();
         let must_follow_up = self.schedule.has_read_ahead && self.entries_behind() == 0;
-        let is_due = must_follow_up || self.schedule.is_due(&self.policy, self.now, self.applied);
+        let settled = self.clock.settled;
+        let is_due = must_follow_up || self.schedule.is_due(&self.policy, self.now, settled, self.applied);
         if is_busy || self.index() == 0 || !is_due {
             return None;
         }
         self.schedule.began = self.now;
+        self.schedule.began_date = self.clock.chat;
         self.schedule.recheck_due = None;
         self.schedule.has_read_ahead = self.is_stuck;
         Some(Inspection {
@@ -109,7 +122,7 @@ impl Archiver {
             suspects: self.inventory.suspects.clone(),
             verification: self.schedule.interrupted.take().or_else(|| self.due_verification()),
             erase_after: self.policy.erase_after,
-            erase_before: self.now.shifted(-WallTime::UNIX_EPOCH.plus(self.policy.erase_after).as_nanos()),
+            erase_before: settled.shifted(-WallTime::UNIX_EPOCH.plus(self.policy.erase_after).as_nanos()),
             reads_ahead: self.is_stuck,
         })
     }
@@ -144,7 +157,7 @@ impl Archiver {
         } else if schedule.recheck_due.is_none() && !found.is_interrupted {
             schedule.doubt = None;
             schedule.failures = 0;
-            schedule.verified = Some(schedule.began);
+            schedule.verified = Some(schedule.began_date);
             self.inventory.suspects.clear();
         }
         self.adopt(found);

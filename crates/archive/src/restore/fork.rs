@@ -12,7 +12,7 @@ use papo_core::voters::Voter;
 
 use super::disk::Disk;
 use super::uploads::{FilesBucket, Uploads};
-use super::{Count, Progress, Replay, Sink, Step};
+use super::{Count, LOST_FILES_VERSION, Progress, Replay, Sink, Step};
 use crate::{Error, PARALLEL, random};
 
 /// The original may have held elections that were not archived. A disk of it that turns up must not take the copy's entries for
@@ -69,6 +69,9 @@ pub(super) fn fork(
             for chunk in entries.iter().filter_map(Entry::chunk) {
                 if let Some(bytes) = &chunk.data {
                     append(disk, moved_to_disks(chunk, bytes))?;
+                } else if disk.chat().cluster_version() >= LOST_FILES_VERSION {
+                    let lost = UploadChunk::lost(chunk.file, chunk.offset, chunk.len, chunk.last);
+                    append(disk, Payload::Fork(ForkStep::MoveToDisks(Box::new(lost.into()))))?;
                 }
             }
             disk.store_chunks()?;

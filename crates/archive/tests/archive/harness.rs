@@ -128,13 +128,11 @@ impl Place for Memory {
     }
 }
 
-struct Servidor<'a> {
-    knows_place: bool,
-    chat: &'a MemoryChat,
-    has_files: bool,
-}
+impl Source for &World {
+    fn uptime(&self) -> Duration {
+        self.uptime
+    }
 
-impl Source for Servidor<'_> {
     fn log(&mut self, from: Index) -> Result<LogPage, String> {
         let (state, mut bytes) = (&self.chat.state, Vec::new());
         for mut entry in
@@ -153,13 +151,14 @@ impl Source for Servidor<'_> {
             time: self.chat.time,
             cluster_version: state.cluster_version(),
             is_known_place: self.knows_place,
-            settled: Some(self.chat.time),
+            settled: Some(self.settled.unwrap_or(self.chat.time)),
         })
     }
 
-    fn chunks(&mut self, chunks: &[ChunkRef]) -> Vec<Result<Vec<u8>, String>> {
+    fn chunks(&mut self, chunks: &[ChunkRef]) -> Vec<Result<Option<Vec<u8>>, String>> {
         let bytes = |chunk: &ChunkRef| {
-            self.chat.tables.entry(chunk.index).unwrap().bytes().unwrap_or_default().to_vec()
+            let bytes = self.chat.tables.entry(chunk.index).unwrap().bytes().unwrap_or_default().to_vec();
+            (!self.lost.contains(&bytes)).then_some(bytes)
         };
         chunks
             .iter()
@@ -178,6 +177,11 @@ pub(crate) fn team(mut chat: MemoryChat) -> MemoryChat {
 pub(crate) struct World {
     pub(crate) chat: MemoryChat,
     pub(crate) has_files: bool,
+    /// The chunks that the chat has lost.
+    pub(crate) lost: Vec<Vec<u8>>,
+    /// The time that the chat vouches for, while it doubts its clock.
+    pub(crate) settled: Option<WallTime>,
+    uptime: Duration,
     pub(crate) knows_place: bool,
     pub(crate) policy: Policy,
     pub(crate) place: Arc<Memory>,
@@ -196,7 +200,18 @@ impl World {
 
     pub(crate) fn at(chat: MemoryChat, place: Arc<Memory>) -> Self {
         let archive = Archive::new(place.clone(), Key::parse(KEY.as_bytes()).unwrap());
-        Self { chat, has_files: true, knows_place: false, policy: POLICY, place, archive, archiver: None }
+        Self {
+            chat,
+            has_files: true,
+            lost: Vec::new(),
+            settled: None,
+            uptime: Duration::ZERO,
+            knows_place: false,
+            policy: POLICY,
+            place,
+            archive,
+            archiver: None,
+        }
     }
 
     pub(crate) fn objects(&self) -> Objects {
@@ -218,19 +233,18 @@ impl World {
 
     pub(crate) fn pass(&mut self, time: Duration) {
         self.chat.time = self.chat.time.plus(time);
+        self.uptime += time;
     }
 
     /// A turn without its jobs.
     pub(crate) fn bare_turn(&mut self) -> Result<Turn, Error> {
-        let archiver = match &mut self.archiver {
+        let mut archiver = match self.archiver.take() {
             Some(archiver) => archiver,
-            none => none.insert(Archiver::open(self.archive.clone(), self.policy)?),
+            None => Archiver::open(self.archive.clone(), self.policy)?,
         };
-        archiver.turn(&mut Servidor {
-            chat: &self.chat,
-            has_files: self.has_files,
-            knows_place: self.knows_place,
-        })
+        let turn = archiver.turn(&mut &*self);
+        self.archiver = Some(archiver);
+        turn
     }
 
     pub(crate) fn jobs(&mut self) -> Vec<Job> {
@@ -238,7 +252,7 @@ impl World {
     }
 
     pub(crate) fn run(&self, job: Job) -> JobResult {
-        job.run(&mut Servidor { chat: &self.chat, has_files: self.has_files, knows_place: self.knows_place })
+        job.run(&mut &*self)
     }
 
     /// A second of the archiver's life, in which a turn follows each job.

@@ -1,5 +1,6 @@
 //! The real archiver and restore, with a chat and a place in memory, and a clock that the test moves.
 
+mod clocks;
 mod damage;
 mod erasure;
 mod golden;
@@ -8,5 +9,6 @@ mod heads;
 mod histories;
 mod keys;
 mod kills;
+mod lost_files;
 mod random_faults;
 mod storage;

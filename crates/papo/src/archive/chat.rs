@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 use std::sync::{Arc, Mutex};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use papo_archive::{ChunkRef, Source, in_parallel};
 use papo_core::chat::Refusal;
@@ -36,6 +36,7 @@ pub(super) struct Chat {
     /// How many pages in a row did not come. A slow line gets more time.
     timeouts: u32,
     gauges: Gauges,
+    started: Instant,
 }
 
 /// The connections for chunks, which each job takes over from the last.
@@ -49,7 +50,17 @@ struct Downloads {
 impl Chat {
     pub(super) fn new(context: ZmqContext, given: Servidores, gauges: Gauges) -> Self {
         let (known, peers, downloads) = Default::default();
-        Self { context, given, known, peers, coordinator: None, downloads, timeouts: 0, gauges }
+        Self {
+            context,
+            given,
+            known,
+            peers,
+            coordinator: None,
+            downloads,
+            timeouts: 0,
+            gauges,
+            started: Instant::now(),
+        }
     }
 
     pub(super) fn for_job(&self) -> Self {
@@ -115,7 +126,11 @@ impl Source for Chat {
         page.map_err(|error| error.to_string())
     }
 
-    fn chunks(&mut self, chunks: &[ChunkRef]) -> Vec<Result<Vec<u8>, String>> {
+    fn uptime(&self) -> Duration {
+        self.started.elapsed()
+    }
+
+    fn chunks(&mut self, chunks: &[ChunkRef]) -> Vec<Result<Option<Vec<u8>>, String>> {
         let mut downloads = self.downloads.lock().expect("a panic ends the process");
         if downloads.servidores != self.known {
             downloads.servidores.clone_from(&self.known);
@@ -140,7 +155,7 @@ fn download(
     client: &mut Client,
     patience: Duration,
     &ChunkRef { index, file, offset, .. }: &ChunkRef,
-) -> Result<Vec<u8>, Failure> {
+) -> Result<Option<Vec<u8>>, Failure> {
     let request = Request::new(Body::read(Download { file, offset, backup: true }));
     let silence =
         || Failure::failed("no answer from the servidor, or from its bucket for files if it has one");
@@ -148,8 +163,9 @@ fn download(
     let reply = Reply::decode(&reply).map_err(Failure::failed)?;
     let why = match reply.answer {
         _ if reply.index < index => "the servidor is behind".to_owned(),
-        Ok(Answer::Read(QueryReply::Download(part))) => return Ok(part.data),
-        Err(failure) if failure.reason == Refusal::NoSuchFile.into() => return Ok(Vec::new()),
+        Ok(Answer::Read(QueryReply::Download(part))) => return Ok(Some(part.data)),
+        Err(failure) if failure.reason == Refusal::NoSuchFile.into() => return Ok(Some(Vec::new())),
+        Err(failure) if failure.reason == Refusal::FileLost.into() => return Ok(None),
         Err(failure) => failure.to_string(),
         Ok(_) => "unexpected answer".to_owned(),
     };

@@ -1,10 +1,12 @@
 //! How the archive is doing: for the log, the metrics and `papo status`.
 
+use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::{Duration, Instant};
 use std::{io, thread};
 
 use papo_archive::{Archiver, Error, Turn};
+use papo_core::chat::FileId;
 use papo_core::clock::{WallTime, timestamp};
 use papo_core::log::Index;
 use papo_service::Metrics;
@@ -28,6 +30,7 @@ struct State {
     entries_behind: u64,
     verified: Option<WallTime>,
     problem: String,
+    lost_files: BTreeSet<FileId>,
     /// Not yet added to their counters.
     failures: u64,
     repairs: u64,
@@ -45,6 +48,7 @@ impl Gauges {
             entries_behind,
             verified,
             problem,
+            lost_files: BTreeSet::new(),
             failures,
             repairs,
         };
@@ -101,6 +105,11 @@ impl Gauges {
             (state.index, state.entries_behind) = (archiver.index(), archiver.entries_behind());
             state.verified = archiver.verified();
             state.repairs += archiver.take_repairs();
+            let lost_files = archiver.lost_files();
+            for file in lost_files.difference(&state.lost_files) {
+                tracing::warn!(%file, "the chat has lost this file, and the archive goes on without it");
+            }
+            state.lost_files = lost_files;
         }
         if state.verified != before.1 {
             tracing::info!(index = state.index, "the archive is verified");
