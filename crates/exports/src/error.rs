@@ -24,6 +24,11 @@ pub(crate) const fn is_bomb(size: u64, packed: u64) -> bool {
 /// Why an export is refused. It never quotes a record.
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
+    /// A file or a stream without content.
+    #[error(
+        "{0} is empty. The export, download or copy that should have filled it has probably failed: read its errors, and repeat it"
+    )]
+    Empty(String),
     /// The zip has no end.
     #[error("the zip is cut short or damaged: its list of files is missing. Download or copy it again")]
     Cut,

@@ -117,12 +117,24 @@ fn in_file(mut file: File, mut folder: Option<PathBuf>, options: &Options) -> Re
         if let Some((format, path, entry)) = recognise(&container)? {
             return Ok(Some(Found { container, format, path, entry }));
         }
-        let Some((path, entry)) = inner_package(&container)? else { return Ok(None) };
+        let Some((path, entry)) = inner_package(&container)? else {
+            return refuse_empty(&container).map(|()| None);
+        };
         file = copier.copy(&path, container.read(&path, &entry)?)?;
         // The files beside the outer package are no part of the export.
         folder = None;
     }
     Err(Error::Nested)
+}
+
+/// Fails for a package whose only file of lines is empty, as a failed export of Mattermost leaves it.
+fn refuse_empty(container: &Container) -> Result<(), Error> {
+    match &container.outermost(|name| name.contains(".json"))?[..] {
+        [(path, entry)] if container.head(path, entry)?.trim_ascii().is_empty() => {
+            Err(Error::Empty(label(path)))
+        }
+        _ => Ok(()),
+    }
 }
 
 fn inner_package(container: &Container) -> Result<Option<(String, Entry)>, Error> {

@@ -22,6 +22,9 @@ pub fn check(source: &Source, scope: &Scope) -> Result<(), Failure> {
     let inspection = verify(source)?;
     inspection.require_whole()?;
     tell_reach(&inspection);
+    for file in &inspection.lost_files {
+        print_line(stderr(), format_args!("{file} was lost before the backup was made"));
+    }
     let chosen = (!scope.channel.is_empty())
         .then(|| Channels::read(source, &inspection, &scope.channel))
         .transpose()?;

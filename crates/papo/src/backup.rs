@@ -13,7 +13,7 @@ use jiff::civil::DateTime;
 use jiff::tz::Offset;
 use papo_bucket::{Address, S3Settings};
 use papo_import::Stored;
-use papo_import::backup::{Inspection, Overlap, Stream, write_files, write_records};
+use papo_import::backup::{EarlierBackups, Inspection, Overlap, Stream, write_files, write_records};
 use papo_service::{Boot, Failure, Settings, Shutdown, print_line};
 
 use crate::ask::Brokers;
@@ -33,6 +33,8 @@ const RETRY: Duration = Duration::from_secs(60);
 /// A chat that lacks most accounts and messages of the last backup is not backed up, so a chat that has lost its
 /// disks does not push out the backups that it needs. Nor is one whose messages lack most of their files. What was
 /// deleted does not count. To back it up all the same, move the earlier backups into another folder.
+///
+/// A file that the chat has lost is named, and is taken from an earlier backup if one has it.
 ///
 /// Each backup has all files, and takes 4/3 of their size. All of it is read back, which a bucket's provider may
 /// charge for; `papo archive` copies each file once. A bucket needs AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
@@ -91,7 +93,7 @@ pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
 fn repeat(boot: &Boot<Backup>, to: &Destination, period: Duration) -> Result<(), Failure> {
     boot.stop_on_signals()?;
     while !boot.shutdown.is_requested() {
-        let due = latest(to).map_or(Duration::ZERO, |(age, _)| period.saturating_sub(age));
+        let due = latest_age(to).map_or(Duration::ZERO, |(age, _)| period.saturating_sub(age));
         if !due.is_zero() {
             // Timers stand still while a machine sleeps.
             boot.shutdown.wait_at_most(due.min(RETRY));
@@ -138,7 +140,8 @@ fn back_up(boot: &Boot<Backup>, to: &Destination) -> Result<(), Failure> {
             end = write_records(&mut chat, &mut out, true, &failed, |_, _| {})?;
         }
     }
-    write_files(&mut chat, &mut out, &end, &failed)?;
+    let earlier = backups(to)?.into_iter().rev().map(|(_, name)| to.read(&name).map(Into::into));
+    write_files(&mut chat, &mut out, &end, EarlierBackups::new(earlier), &failed)?;
     let Inspection { records, files, .. } = to.finish(out.0.0, &name, |name| verify(to, name))?;
     print_line(stdout(), format_args!("{}: {records} records{}, verified", to.show(&name), files.suffix()));
     remove_oldest(to, began, keep - 1)
@@ -162,14 +165,16 @@ impl Write for Stoppable<'_> {
 
 /// Leaves `keep` backups, and those made since `began`: a bucket has no lock, and two writers must not remove each other's.
 fn remove_oldest(to: &Destination, began: Timestamp, keep: usize) -> Result<(), Failure> {
-    let (all, recent) = (backups(to)?, began.as_millisecond()..=Timestamp::now().as_millisecond());
+    let all = backups(to)?;
+    // The clock may have been set back meanwhile.
+    let recent = began.as_millisecond()..=Timestamp::now().max(began).as_millisecond();
     let others = all.iter().rev().filter(|(time, _)| !recent.contains(&time.as_millisecond()));
     others.skip(keep).try_for_each(|(_, name)| to.remove(name))
 }
 
 /// The backup with which a new one is compared, and its name.
 fn last_backup(to: &Destination) -> Result<Option<(String, Overlap)>, Failure> {
-    for (_, name) in past_backups(to)?.into_iter().rev() {
+    for (_, name) in backups(to)?.into_iter().rev() {
         let overlap = Overlap::with(to.read(&name)?.into())?;
         // A backup that was damaged since says nothing about the chat.
         if !overlap.is_empty() || verify(to, &name).is_ok() {
@@ -205,7 +210,7 @@ fn verify(to: &Destination, name: &str) -> Result<Inspection, Failure> {
 }
 
 fn check_age(to: &Destination, limit: Duration) -> Result<(), Failure> {
-    let (age, name) = latest(to)?;
+    let (age, name) = latest_age(to)?;
     let sentence = format!("the last backup is {} minutes old: {}", age.as_secs() / 60, to.show(&name));
     if age > limit {
         return Err(Failure::failed(sentence));
@@ -215,7 +220,7 @@ fn check_age(to: &Destination, limit: Duration) -> Result<(), Failure> {
 }
 
 fn print_latest(to: &Destination) -> Result<(), Failure> {
-    let (_, name) = latest(to)?;
+    let name = latest_to_restore(to)?;
     verify(to, &name)?;
     let copied = io::copy(&mut to.read(&name)?.bytes(), &mut stdout().lock());
     copied.map(drop).map_err(|error| to.failed(&name, &error))
@@ -238,29 +243,53 @@ pub(crate) fn in_folder(dir: &Path) -> Result<Option<Stored>, Failure> {
 }
 
 fn read_latest(from: &Destination) -> Result<Stored, Failure> {
-    let (_, name) = latest(from)?;
+    let name = latest_to_restore(from)?;
     print_line(stderr(), format_args!("the newest backup is {}", from.show(&name)));
     from.read(&name)
 }
 
-/// The newest backup and its age.
-fn latest(to: &Destination) -> Result<(Duration, String), Failure> {
-    let none = || Failure::failed(format!("there is no backup in {}", to.show("")));
-    let (time, name) = past_backups(to)?.pop().ok_or_else(none)?;
-    Ok((Timestamp::now().duration_since(time).try_into().unwrap_or_default(), name))
+fn latest(to: &Destination) -> Result<(Timestamp, String), Failure> {
+    backups(to)?.pop().ok_or_else(|| Failure::failed(format!("there is no backup in {}", to.show(""))))
 }
 
-/// A backup from the future, made under a wrong clock, must not stop all later ones.
-fn past_backups(to: &Destination) -> Result<Vec<(Timestamp, String)>, Failure> {
-    let limit = Timestamp::now() + RETRY;
-    Ok(backups(to)?.into_iter().filter(|(time, _)| *time <= limit).collect())
+/// Names the backups that may be newer, because the clock that is wrong may be this machine's.
+fn latest_to_restore(from: &Destination) -> Result<String, Failure> {
+    let (_, latest) = latest(from)?;
+    for (_, name) in backups(from)?.iter().filter(|(_, name)| *name > latest) {
+        let skipped = from.show(name);
+        print_line(
+            stderr(),
+            format_args!("{skipped} is dated in the future, and is skipped. It may be newer"),
+        );
+    }
+    Ok(latest)
+}
+
+/// The newest backup and its age.
+fn latest_age(to: &Destination) -> Result<(Duration, String), Failure> {
+    let (time, name) = latest(to)?;
+    let now = Timestamp::now();
+    if is_in_future(time, now) {
+        return Err(Failure::failed(format!(
+            "the age of the last backup is unknown, because a clock is or was wrong: {} is dated in the future",
+            to.show(&name)
+        )));
+    }
+    Ok((now.duration_since(time).try_into().unwrap_or_default(), name))
+}
+
+fn is_in_future(time: Timestamp, now: Timestamp) -> bool {
+    time > now + RETRY
 }
 
 /// The backups, oldest first. Other files are left alone.
+///
+/// Backups that are dated in the future count as the oldest, because they were made before the clock was set back.
 fn backups(to: &Destination) -> Result<Vec<(Timestamp, String)>, Failure> {
     let dated =
         |name: String| Some((Offset::UTC.to_timestamp(DateTime::strptime(NAME, &name).ok()?).ok()?, name));
     let mut backups: Vec<_> = to.names()?.into_iter().filter_map(dated).collect();
-    backups.sort();
+    let now = Timestamp::now();
+    backups.sort_by_key(|(time, _)| (!is_in_future(*time, now), *time));
     Ok(backups)
 }

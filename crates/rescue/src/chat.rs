@@ -59,7 +59,7 @@ impl RescuedChat {
         let answer = match &request.body {
             &Body::Export { after, limit } => Ok(Answer::Export(self.page(RecordsQuery { after, limit })?)),
             Body::Read(query @ (Query::DescribeFile(_) | Query::Download(_))) => {
-                self.read_file(query)?.map(Answer::from).ok_or(Refusal::NoSuchFile)
+                self.read_file(query)?.map(Answer::from)
             }
             _ => Err(Refusal::Denied),
         };
@@ -86,44 +86,49 @@ impl RescuedChat {
         })
     }
 
-    /// `None` if the file is deleted or lost. The backup then goes on without it.
-    fn read_file(&mut self, query: &Query) -> Result<Option<QueryReply>, Failure> {
+    /// Refuses a file that is deleted or lost. The backup then goes on without it.
+    fn read_file(&mut self, query: &Query) -> Result<Result<QueryReply, Refusal>, Failure> {
         let chat = &self.state;
         let asker =
             Asker { chat, live: &mut Live::default(), now: Instant::ZERO, time: chat.time(), user: None };
         match query.handler().plan(asker) {
             // An entry that is left out has erased the name.
-            Ok(query::Plan::Reply(QueryReply::DescribeFile(file))) if file.info.name.is_empty() => Ok(None),
-            Ok(query::Plan::Reply(reply)) => Ok(Some(reply)),
+            Ok(query::Plan::Reply(QueryReply::DescribeFile(file))) if file.info.name.is_empty() => {
+                Ok(Err(Refusal::NoSuchFile))
+            }
+            Ok(query::Plan::Reply(reply)) => Ok(Ok(reply)),
             Ok(query::Plan::Chunk(address)) => {
-                let data = self.chunk(&address)?.and_then(|bytes| Some(bytes.get(address.skip..)?.to_vec()));
+                let data =
+                    self.chunk(&address)?.map(|bytes| bytes.get(address.skip..).unwrap_or_default().to_vec());
                 Ok(data.map(|data| QueryReply::Download(Box::new(FilePart { data }))))
             }
             Ok(_) => Err(Failure::broken_invariant("the read of a file needs more than its chunks")),
-            Err(_) => Ok(None),
+            Err(_) => Ok(Err(Refusal::NoSuchFile)),
         }
     }
 
     fn chunk(
         &mut self,
         &ChunkAddress { file, entry, .. }: &ChunkAddress,
-    ) -> Result<Option<Vec<u8>>, Failure> {
+    ) -> Result<Result<Vec<u8>, Refusal>, Failure> {
         let entry = self.copy.tables(|tables| tables.entry(entry)).map_err(Failure::disk)?;
         let Some((entry, chunk)) = entry.as_ref().and_then(|entry| Some((entry, entry.chunk()?))) else {
-            return Ok(None);
+            return Ok(Err(Refusal::NoSuchFile));
         };
         let bytes = match (chunk.bucket_key(), chunk.digest()) {
             (Some(key), _) => self.download(file, key)?,
             (None, Some(_)) => {
                 self.log.bytes(entry).map(|bytes| bytes.0.to_vec()).map_err(|error| error.to_string())
             }
-            (None, None) => return Ok(None),
+            (None, None) => return Ok(Err(Refusal::NoSuchFile)),
         };
         if let Err(why) = &bytes {
             let name = self.state.file_info(file).unwrap_or_default().name;
             self.report.lost_files.add(format!("{file} {name:?}: {why}"));
         }
-        Ok(bytes.ok())
+        // A bucket that was not asked has lost nothing.
+        let is_unasked = chunk.in_bucket && self.bucket.is_none();
+        Ok(bytes.map_err(|_| if is_unasked { Refusal::NoSuchFile } else { Refusal::FileLost }))
     }
 
     /// Returns the bytes, or why this file is left out. A bucket that does not answer has lost nothing, so that is a failure.

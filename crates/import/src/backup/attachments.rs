@@ -10,7 +10,7 @@ use crate::input::files::{self, Item, Items};
 use crate::input::source::Source;
 
 /// The pieces of the files, or what is wrong. Each [`Piece::File`] is followed by exactly its bytes, unless a
-/// [`Piece::Deleted`] or an error ends it. After an error it goes on with the next file.
+/// [`Piece::Deleted`], a [`Piece::Lost`] or an error ends it. After an error it goes on with the next file.
 pub(crate) struct Pieces {
     lines: Items<Value>,
     checksums: Checksums,
@@ -58,13 +58,23 @@ impl Pieces {
         Self { lines, checksums, file: None, left: 0, state: State::Reading, held: None }
     }
 
+    /// For taking single files, which have checksums of their own. What is no backup at all has none.
+    pub(super) fn of_single_files(source: &Source) -> Self {
+        Self::of(source, "").unwrap_or_else(|_| Self::in_lines(Box::new(std::iter::empty()), ""))
+    }
+
+    /// Skips to the next file.
+    pub(super) fn next_header(&mut self) -> Option<Header> {
+        self.find_map(|piece| if let Ok(Piece::File(header)) = piece { Some(header) } else { None })
+    }
+
     fn number(&self) -> u64 {
         self.file.as_ref().map_or(0, |file| file.number)
     }
 
     /// Returns `None` for what is skipped, and for the last line.
     fn accept(&mut self, value: Value) -> Result<Option<Piece>, String> {
-        let FileLine { piece, checksum, .. } =
+        let FileLine { piece, lost, checksum, .. } =
             serde_json::from_value(value).map_err(|error| error.to_string())?;
         let was_skipping = self.state == State::Skipping;
         let is_intact = self.checksums.add(&piece) == checksum;
@@ -83,7 +93,7 @@ impl Pieces {
                 let matches = is_intact || was_skipping;
                 matches.then_some(None).ok_or_else(|| "the checksum of all files does not match".to_owned())
             }
-            Piece::Data(_) | Piece::Deleted(_) if was_skipping => Ok(None),
+            Piece::Data(_) | Piece::Deleted(_) | Piece::Lost(_) if was_skipping => Ok(None),
             _ if !is_intact => Err("its checksum does not match, or a line before it is missing".to_owned()),
             Piece::File(header) => {
                 (self.file, self.left, self.state) = (Some(header.clone()), header.size, State::Reading);
@@ -97,11 +107,13 @@ impl Pieces {
                 self.left -= bytes.len() as u64;
                 Ok(Some(piece))
             }
-            Piece::Deleted(_) if lacks_bytes => {
+            Piece::Deleted(file) if lacks_bytes => {
                 self.left = 0;
-                Ok(Some(piece))
+                Ok(Some(if lost { Piece::Lost(*file) } else { piece }))
             }
-            Piece::Data(_) | Piece::Deleted(_) => Err("it is beyond the end of its file".to_owned()),
+            Piece::Data(_) | Piece::Deleted(_) | Piece::Lost(_) => {
+                Err("it is beyond the end of its file".to_owned())
+            }
         }
     }
 }

@@ -7,11 +7,12 @@ use papo_core::chat::query::{DescribeFile, Download, FileState, Query, QueryRepl
 use papo_core::chat::{CHUNK_BYTES, FileId, Operation, Refusal};
 use papo_core::log::Index;
 use papo_service::Failure;
-use papo_service::stage::Stage;
+use papo_service::stage::{Stage, note};
 use papo_wire::reply::{Answer, Reply};
 use papo_wire::request::{Body, Request};
 
 use super::FILES;
+use super::earlier::EarlierBackups;
 use super::file_lines::{Checksums, FileCount, FileLine, Header, Piece};
 use super::format::{End, Sink};
 use crate::chat::{Chat, Pages};
@@ -34,6 +35,7 @@ pub fn write_files(
     chat: &mut dyn Chat,
     sink: &mut impl Sink,
     end: &End,
+    mut earlier: EarlierBackups<'_>,
     failed: &impl Fn(io::Error) -> Failure,
 ) -> Result<FileCount, Failure> {
     let Some(total) = end.file_bytes else { return Ok(FileCount::default()) };
@@ -46,7 +48,7 @@ pub fn write_files(
     {
         for record in page.entries.iter().filter(|record| record.index <= end.end) {
             for file in files_in(&record.operation) {
-                copier.copy_with_thumbnail(chat, record.index, file)?;
+                copier.copy_with_thumbnail(chat, &mut earlier, record.index, file)?;
             }
         }
     }
@@ -66,6 +68,10 @@ pub(crate) fn describe(chat: &mut dyn Chat, file: FileId, seen: Index) -> Result
 fn read(query: impl Into<Query>, seen: Index) -> Request {
     // A servidor that lags behind would take a new file for a deleted one.
     Request { seen, ..Request::new(Body::read(query)) }
+}
+
+fn says_lost(reply: &Reply) -> bool {
+    reply.answer.as_ref().is_err_and(|refused| refused.reason == Refusal::FileLost.into())
 }
 
 /// The answer, or `None` if there is no such file.
@@ -93,6 +99,7 @@ impl<S: Sink, F: Fn(io::Error) -> Failure> Copier<'_, S, F> {
     fn copy_with_thumbnail(
         &mut self,
         chat: &mut dyn Chat,
+        earlier: &mut EarlierBackups<'_>,
         index: Index,
         file: FileId,
     ) -> Result<(), Failure> {
@@ -103,16 +110,23 @@ impl<S: Sink, F: Fn(io::Error) -> Failure> Copier<'_, S, F> {
         if let Some(thumbnail) = state.info.thumbnail
             && let Some(thumbnail) = look_up(chat, thumbnail)?
         {
-            self.copy(chat, index, thumbnail)?;
+            self.copy(chat, earlier, index, thumbnail)?;
         }
-        self.copy(chat, index, state)
+        self.copy(chat, earlier, index, state)
     }
 
-    fn copy(&mut self, chat: &mut dyn Chat, index: Index, state: FileState) -> Result<(), Failure> {
+    fn copy(
+        &mut self,
+        chat: &mut dyn Chat,
+        earlier: &mut EarlierBackups<'_>,
+        index: Index,
+        state: FileState,
+    ) -> Result<(), Failure> {
         let (file, size, name, thumbnail) =
             (state.info.id, state.info.size, state.info.name, state.info.thumbnail);
         self.number += 1;
-        self.write(Piece::File(Header { number: self.number, index, id: file, name, size, thumbnail }))?;
+        let header = Header { number: self.number, index, id: file, name, size, thumbnail };
+        self.write(Piece::File(header.clone()))?;
         let mut copied = 0;
         while copied < size {
             let offsets: Vec<u64> = (copied..size).step_by(CHUNK_BYTES).take(chat.in_flight()).collect();
@@ -122,6 +136,9 @@ impl<S: Sink, F: Fn(io::Error) -> Failure> Copier<'_, S, F> {
                 // A servidor of another release may have chunks of another size.
                 if *offset != copied {
                     break;
+                }
+                if reply.as_ref().is_ok_and(says_lost) {
+                    return self.finish_lost(earlier, &header, copied);
                 }
                 let data = match reply.and_then(found).map_err(|why| unread(index, file, &why))? {
                     Some(Answer::Read(QueryReply::Download(part))) => part.data,
@@ -144,15 +161,34 @@ impl<S: Sink, F: Fn(io::Error) -> Failure> Copier<'_, S, F> {
         Ok(())
     }
 
+    /// Ends a file of which the chat has given only the first `copied` bytes.
+    fn finish_lost(
+        &mut self,
+        earlier: &mut EarlierBackups<'_>,
+        file: &Header,
+        copied: u64,
+    ) -> Result<(), Failure> {
+        let Some(backup) = earlier.find(file)? else {
+            note(format_args!("{file} is lost, so the backup lacks its bytes"));
+            self.count.lost += 1;
+            return self.write(Piece::Lost(file.id));
+        };
+        backup.read(file, copied, |bytes| self.write(Piece::Data(bytes.to_vec())))?;
+        note(format_args!("{file} is lost in the chat, and was taken from an earlier backup"));
+        self.count.add(file.size);
+        Ok(())
+    }
+
     fn write(&mut self, piece: Piece) -> Result<(), Failure> {
         let end = matches!(piece, Piece::Files(_)).then_some(self.upto);
-        let line = FileLine { end, checksum: self.checksums.add(&piece), piece };
+        let lost = matches!(piece, Piece::Lost(_));
+        let line = FileLine { end, lost, checksum: self.checksums.add(&piece), piece };
         self.sink.line(FILES, &line).map_err(self.failed)
     }
 }
 
 fn unread(index: Index, file: FileId, why: &Failure) -> Failure {
     Failure::failed(format!(
-        "cannot read file {file} of record {index}: {why}\nTry again. If the file is lost, delete its message; --no-files leaves all files out"
+        "cannot read file {file} of record {index}: {why}\nTry again when all servidores and their bucket answer; --no-files leaves all files out"
     ))
 }

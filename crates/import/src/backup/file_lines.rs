@@ -23,6 +23,12 @@ pub(crate) struct Header {
     pub(crate) thumbnail: Option<FileId>,
 }
 
+impl std::fmt::Display for Header {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "file {} {:?} of record {}", self.id, self.name, self.index)
+    }
+}
+
 #[derive(Serialize, Deserialize, Clone, PartialEq, Eq, Debug)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Piece {
@@ -34,6 +40,10 @@ pub(crate) enum Piece {
     Deleted(FileId),
     /// The last line, with the last [`Header::number`].
     Files(u64),
+    /// The chat has lost the rest of the file. Only [`FileLine::lost`] tells its line from that of a deleted file, so releases up to
+    /// 0.4.0 restore the message without it.
+    #[serde(rename = "deleted", skip_deserializing)]
+    Lost(FileId),
 }
 
 #[derive(Serialize, Deserialize, Debug)]
@@ -43,6 +53,8 @@ pub(crate) struct FileLine {
     pub(crate) end: Option<Index>,
     #[serde(flatten)]
     pub(crate) piece: Piece,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) lost: bool,
     pub(crate) checksum: String,
 }
 
@@ -64,7 +76,7 @@ impl Checksums {
         let hash = match piece {
             Piece::File(_) => self.file.reset().update(&json()).finalize(),
             Piece::Data(bytes) => self.file.update(bytes).finalize(),
-            Piece::Deleted(_) => self.file.update(&json()).finalize(),
+            Piece::Deleted(_) | Piece::Lost(_) => self.file.update(&json()).finalize(),
             Piece::Files(_) => self.all.update(&json()).finalize(),
         };
         self.all.update(hash.as_bytes());
@@ -86,6 +98,8 @@ fn from_base64<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<u8>, D:
 pub struct FileCount {
     pub(crate) files: u64,
     pub(crate) bytes: u64,
+    /// The lost files, which the other numbers leave out.
+    pub(crate) lost: u64,
 }
 
 impl FileCount {
@@ -95,10 +109,15 @@ impl FileCount {
 
     /// The end of a summary, which says nothing about files if there are none.
     pub fn suffix(self) -> String {
-        match self.files {
+        let whole = match self.files {
             0 => String::new(),
             1 => format!(", with 1 file ({})", mebibytes(self.bytes)),
             files => format!(", with {files} files ({})", mebibytes(self.bytes)),
+        };
+        match self.lost {
+            0 => whole,
+            1 => format!("{whole}, without 1 lost file"),
+            lost => format!("{whole}, without {lost} lost files"),
         }
     }
 }

@@ -13,6 +13,7 @@
 
 pub(crate) mod attachments;
 pub(crate) mod downloads;
+mod earlier;
 pub(crate) mod file_lines;
 mod format;
 pub(crate) mod overlap;
@@ -20,6 +21,7 @@ pub(crate) mod read;
 mod write;
 
 pub use downloads::write_files;
+pub use earlier::EarlierBackups;
 pub use file_lines::{FileCount, mebibytes};
 pub use format::{End, Sink};
 pub use overlap::{Loss, Overlap};

@@ -11,7 +11,7 @@ use serde::Deserialize;
 use serde_json::Value;
 
 use super::attachments::Pieces;
-use super::file_lines::{FileCount, Piece};
+use super::file_lines::{FileCount, Header, Piece};
 use super::format::{ALSO, Checksum, End, FORMAT};
 use super::{CHANNELS, FILES, MESSAGES, OTHERS, REST, USERS};
 use crate::id::Id;
@@ -70,6 +70,8 @@ pub struct Inspection {
     pub(crate) newest: Option<WallTime>,
     /// The files that follow the records.
     pub files: FileCount,
+    /// The files that the chat had lost.
+    pub(crate) lost_files: Vec<Header>,
     /// Whether its files come through a pipe and are too large to keep. Then they are checked while they are restored.
     pub(crate) has_unchecked_files: bool,
     /// What is wrong, one sentence each.
@@ -126,11 +128,17 @@ impl Inspection {
     fn check_pieces(&mut self, pieces: Pieces, source: &Source, room: u64) -> Result<(), Failure> {
         let announced = self.file_bytes().unwrap_or_default();
         let (mut before, mut stage) = (self.files, Stage::new("checking files", "MiB"));
+        let mut file = None;
         for piece in pieces {
             match piece {
                 Ok(Piece::File(header)) => {
                     before = self.files;
                     self.files.add(header.size);
+                    file = Some(header);
+                }
+                Ok(Piece::Lost(_)) => {
+                    self.files = FileCount { lost: before.lost + 1, ..before };
+                    self.lost_files.extend(file.take());
                 }
                 Ok(Piece::Deleted(_)) => self.files = before,
                 Err(why) if self.damage.len() < MAX_NAMED => self.damage.push(why),
@@ -231,6 +239,9 @@ fn inspect_values(source: &Source, values: impl Iterator<Item = Item<Value>>) ->
         Some(_) => None,
         None if matches!(source, Source::Directory(dir) if !dir.join(REST).exists()) => {
             (found.with_ids > 0).then(|| format!("the backup is incomplete: {REST} is missing"))
+        }
+        None if matches!(source, Source::Stream(_, stored) if has == 0 && stored.is_blank()?) => {
+            Some("the backup is empty".to_owned())
         }
         None => Some(format!("the backup is incomplete: it is cut off after {has} records")),
     };

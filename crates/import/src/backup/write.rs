@@ -12,6 +12,7 @@ use papo_wire::request::{Body, Request};
 use serde::Serialize;
 
 use super::downloads::{files_in, write_files};
+use super::earlier::EarlierBackups;
 use super::file_lines::FileCount;
 use super::format::{End, Sink, Writer};
 use super::{CHANNELS, FILES, MESSAGES, OTHERS, REST, USERS};
@@ -61,7 +62,7 @@ fn write_all(
     failed: &impl Fn(io::Error) -> Failure,
 ) -> Result<Written, Failure> {
     let end = write_records(chat, sink, with_files, failed, |_, _| {})?;
-    write_files(chat, sink, &end, failed).map(|files| (end, files))
+    write_files(chat, sink, &end, EarlierBackups::none(), failed).map(|files| (end, files))
 }
 
 /// Writes all records, shows each to `observe`, and returns the line that ends them. [`write_files`] must follow.

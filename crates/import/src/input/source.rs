@@ -16,6 +16,10 @@ use crate::backup::RECORD_FILES;
 
 const BLOCK_BYTES: usize = 64 << 10;
 const GZIP: &[u8] = b"\x1f\x8b";
+/// A zip without files begins with its end.
+const EMPTY_ZIP: &[u8] = b"PK\x05\x06";
+/// A longer text is not taken for an empty one.
+const BLANK_BYTES: u64 = 16 << 10;
 /// The formats that are not unpacked here: name, and position and bytes of the signature.
 const PACKED: [(&str, usize, &[u8]); 8] = [
     ("xz", 0, b"\xfd7zXZ\0"),
@@ -134,6 +138,19 @@ impl Stored {
     /// Reads its text from the start.
     pub(crate) fn read(&self) -> Result<Box<dyn BufRead>, Failure> {
         decompressed(self.bytes()).and_then(refuse_packed).and_then(decoded).map_err(unreadable)
+    }
+
+    /// Whether its text has nothing but white space. Zeros count too, because they are all that an empty tar has.
+    pub(crate) fn is_blank(&self) -> Result<bool, Failure> {
+        let mut text = Vec::new();
+        // A stream that breaks off is damaged, which its reader reports.
+        let is_all = self
+            .read()?
+            .take(BLANK_BYTES)
+            .read_to_end(&mut text)
+            .is_ok_and(|length| (length as u64) < BLANK_BYTES);
+        let is_blank = |letter: char| letter.is_whitespace() || matches!(letter, '\0' | '\u{feff}');
+        Ok(is_all && (text.starts_with(EMPTY_ZIP) || String::from_utf8_lossy(&text).chars().all(is_blank)))
     }
 }
 

@@ -4,7 +4,7 @@ use std::fs::File;
 use std::io::{self, Cursor, Read, Seek};
 use std::path::{Path, PathBuf};
 
-use papo_exports::{Export, Input, Options, may_be_export};
+use papo_exports::{Error, Export, Input, Options, may_be_export};
 use papo_service::stage::Stage;
 use papo_service::{Failure, MessageReserve};
 
@@ -30,6 +30,11 @@ pub fn open(path: &Path, settings: &MovingSettings, reserve: MessageReserve) -> 
     let is_stdin = path.as_os_str() == STREAM;
     let name = if is_stdin { "standard input".to_owned() } else { path.display().to_string() };
     let unreadable = |error: io::Error| Failure::failed(format!("cannot read {name}: {error}"));
+    let refused = |error: Error| Failure::failed(format!("{error}\nNothing was imported."));
+    let unless_blank = |source: Source| match &source {
+        Source::Stream(_, stored) if stored.is_blank()? => Err(refused(Error::Empty(name.clone()))),
+        _ => Ok(Opened::Other(source)),
+    };
     let (input, other) = if !is_stdin && path.is_dir() {
         (Input::Folder(path.to_owned()), Source::open(path)?)
     } else if !is_stdin && path.is_file() {
@@ -45,7 +50,7 @@ pub fn open(path: &Path, settings: &MovingSettings, reserve: MessageReserve) -> 
         pipe.by_ref().take(HEAD_BYTES).read_to_end(&mut head).map_err(unreadable)?;
         let (is_export, pipe) = (may_be_export(&head), Cursor::new(head).chain(pipe));
         if !is_export {
-            return Ok(Opened::Other(Source::Stream(kind, Stored::pipe(Spool::new(pipe)))));
+            return unless_blank(Source::Stream(kind, Stored::pipe(Spool::new(pipe))));
         }
         let file = copy(pipe, reserve).map_err(unreadable)?;
         (Input::File(file.try_clone().map_err(unreadable)?, None), Source::Stream(kind, Stored::file(file)))
@@ -59,8 +64,9 @@ pub fn open(path: &Path, settings: &MovingSettings, reserve: MessageReserve) -> 
     };
     let mut stage = Stage::new("reading the export", "messages");
     match Export::open(input, &options, &mut |messages| stage.reached(messages, None)) {
-        Ok(export) => Ok(export.map_or(Opened::Other(other), |export| Opened::Export(Box::new(export)))),
-        Err(error) => Err(Failure::failed(format!("{error}\nNothing was imported."))),
+        Ok(Some(export)) => Ok(Opened::Export(Box::new(export))),
+        Ok(None) => unless_blank(other),
+        Err(error) => Err(refused(error)),
     }
 }
 

@@ -12,11 +12,22 @@ use papo_service::stage::note;
 use crate::backup::attachments::Pieces;
 use crate::backup::downloads::{describe, files_in};
 use crate::backup::file_lines::{FileCount, Header, Piece, mebibytes};
-use crate::chat::Chat;
+use crate::chat::{Chat, cluster_version};
 use crate::input::files::SourceLocation;
 use crate::input::source::Source;
 use crate::send::{Import, send_upload};
 use crate::stopped;
+
+/// The first cluster version that takes a chunk without its bytes.
+const LOST_FILES_VERSION: u32 = 5;
+
+/// What the chat has of a file after its upload.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Arrival {
+    Whole,
+    /// Its name and size, so that its message shows it as lost.
+    Lost,
+}
 
 /// Goes through the files once, since they are in the order of their records.
 pub(super) struct Uploads<'a> {
@@ -27,7 +38,7 @@ pub(super) struct Uploads<'a> {
     /// The chat had applied this before the restore.
     seen: Index,
     /// The files that are complete, and wait for the last record.
-    unsent: Vec<Header>,
+    unsent: Vec<(Header, Arrival)>,
     taken: FileCount,
     present: u64,
     /// Files of restored messages that were not restored.
@@ -67,13 +78,13 @@ impl<'a> Uploads<'a> {
                 continue;
             }
             header.thumbnail = header.thumbnail.filter(|id| self.is_unsent(*id));
-            if self.upload(chat, &header, of)? {
-                self.unsent.push(header);
+            if let Some(arrival) = self.upload(chat, &header, of)? {
+                self.unsent.push((header, arrival));
             }
         }
         self.lacking.remove(&index);
         // A backup has no bytes of the pictures that were replaced.
-        if of.operation.text().is_some() || matches!(of.operation, Operation::ScheduleMessage(_)) {
+        if is_message(&of.operation) {
             let mut missing = files_in(&of.operation);
             missing.retain(|id| !self.is_unsent(*id));
             self.left_out += missing.len() as u64;
@@ -89,10 +100,13 @@ impl<'a> Uploads<'a> {
     /// Call it when the record has been answered. If that is not new, nothing has taken its files.
     pub(super) fn settle(&mut self, chat: &mut dyn Chat, of: &Import, is_new: bool) -> Result<(), Failure> {
         let mut used = if is_new { files_in(&of.operation) } else { Vec::new() };
-        for file in std::mem::take(&mut self.unsent).into_iter().rev() {
+        for (file, arrival) in std::mem::take(&mut self.unsent).into_iter().rev() {
             if used.contains(&file.id) {
                 used.extend(file.thumbnail);
-                self.taken.add(file.size);
+                match arrival {
+                    Arrival::Whole => self.taken.add(file.size),
+                    Arrival::Lost => self.taken.lost += 1,
+                }
             } else {
                 cancel(chat, file.id, of)?;
             }
@@ -105,12 +119,13 @@ impl<'a> Uploads<'a> {
         while let Some(header) = self.next_file(Index::MAX)? {
             self.skip(&header);
         }
-        let Self { taken: FileCount { files, bytes }, present, left_out, .. } = self;
+        let Self { taken: FileCount { files, bytes, lost }, present, left_out, .. } = self;
+        let losses = if lost > 0 { format!(", {lost} lost") } else { String::new() };
         let summary = format!(
-            "files: {files} taken ({}), {present} there already, {left_out} left out",
+            "files: {files} taken ({}), {present} there already, {left_out} left out{losses}",
             mebibytes(bytes)
         );
-        Ok((files + present + left_out > 0).then_some(summary))
+        Ok((files + present + left_out + lost > 0).then_some(summary))
     }
 
     fn skip(&mut self, file: &Header) {
@@ -122,7 +137,7 @@ impl<'a> Uploads<'a> {
     }
 
     fn is_unsent(&self, file: FileId) -> bool {
-        self.unsent.iter().any(|unsent| unsent.id == file)
+        self.unsent.iter().any(|(unsent, _)| unsent.id == file)
     }
 
     /// Skips to the next file, unless that belongs to a record after `upto`.
@@ -136,13 +151,10 @@ impl<'a> Uploads<'a> {
         Ok(None)
     }
 
-    /// The next bytes of the file, or `None` if the backup lacks them.
-    fn next_bytes(&mut self) -> Result<Option<Vec<u8>>, Failure> {
+    /// The next piece of the file, or `None` if that is damaged.
+    fn next_piece(&mut self) -> Result<Option<Piece>, Failure> {
         let piece = self.pieces.as_mut().and_then(Iterator::next);
-        Ok(match piece.map(|piece| self.intact(piece)).transpose()?.flatten() {
-            Some(Piece::Data(bytes)) => Some(bytes),
-            _ => None,
-        })
+        piece.map_or(Ok(None), |piece| self.intact(piece))
     }
 
     fn intact(&self, piece: Result<Piece, String>) -> Result<Option<Piece>, Failure> {
@@ -156,8 +168,13 @@ impl<'a> Uploads<'a> {
         }
     }
 
-    /// Goes on where an earlier import has stopped. Returns whether the chat has all of the file now.
-    fn upload(&mut self, chat: &mut dyn Chat, header: &Header, of: &Import) -> Result<bool, Failure> {
+    /// Goes on where an earlier import has stopped. Returns `None` if the file is left out.
+    fn upload(
+        &mut self,
+        chat: &mut dyn Chat,
+        header: &Header,
+        of: &Import,
+    ) -> Result<Option<Arrival>, Failure> {
         let Header { id, name, size, thumbnail, .. } = header;
         let stopped = |why: &dyn std::fmt::Display| stopped(format_args!("file {id}"), why);
         let require = |chat: &mut dyn Chat, operation| match send_upload(
@@ -176,7 +193,7 @@ impl<'a> Uploads<'a> {
             answer => answer.map_err(|refused| stopped(&refused)),
         };
         let mut sent = match describe(chat, *id, self.seen).map_err(|why| stopped(&why))? {
-            Some(state) if state.info.size != *size => return Ok(false),
+            Some(state) if state.info.size != *size => return Ok(None),
             Some(state) => state.received,
             None => {
                 let start = StartUpload {
@@ -190,7 +207,24 @@ impl<'a> Uploads<'a> {
         };
         let (mut read, mut buffer) = (0, Vec::new());
         while sent < *size {
-            let Some(bytes) = self.next_bytes()? else { return cancel(chat, *id, of).map(|()| false) };
+            let bytes = match self.next_piece()? {
+                Some(Piece::Data(bytes)) => bytes,
+                Some(Piece::Lost(_)) => {
+                    note(format_args!("{header} was lost before the backup was made"));
+                    if !can_show_as_lost(chat, *id, &of.operation)? {
+                        return cancel(chat, *id, of).map(|()| None);
+                    }
+                    for offset in (sent..*size).step_by(CHUNK_BYTES) {
+                        let len = (size - offset).min(CHUNK_BYTES as u64);
+                        require(
+                            chat,
+                            UploadChunk::lost(*id, offset, len as u32, offset + len == *size).into(),
+                        )?;
+                    }
+                    return Ok(Some(Arrival::Lost));
+                }
+                _ => return cancel(chat, *id, of).map(|()| None),
+            };
             let known = sent.saturating_sub(read).min(bytes.len() as u64);
             read += bytes.len() as u64;
             buffer.extend(&bytes[known as usize..]);
@@ -201,8 +235,18 @@ impl<'a> Uploads<'a> {
                 require(chat, UploadChunk::new(*id, offset, chunk, sent == *size).into())?;
             }
         }
-        Ok(true)
+        Ok(Some(Arrival::Whole))
     }
+}
+
+fn is_message(operation: &Operation) -> bool {
+    operation.text().is_some() || matches!(operation, Operation::ScheduleMessage(_))
+}
+
+/// Only an attachment is shown as lost. The chat does without a thumbnail, a profile picture or an emoji.
+fn can_show_as_lost(chat: &mut dyn Chat, file: FileId, operation: &Operation) -> Result<bool, Failure> {
+    let is_attached = is_message(operation) && files_in(operation).contains(&file);
+    Ok(is_attached && cluster_version(chat)? >= LOST_FILES_VERSION)
 }
 
 /// A refusal is fine: the upload is gone, or expires.

@@ -34,6 +34,10 @@ fn backups_are_verified_rotated_and_outlive_an_emptied_chat() {
     fs::write(&ancient, "{\"end\":1}\n").expect("written");
     fs::write(folder.path().join("notes.txt"), "").expect("written");
     assert!(refusal(&["backup", dir, "--check-age=26h"]).contains("minutes old"));
+    let future = folder.path().join("chat-22000101T000000.000Z.jsonl");
+    fs::rename(&ancient, &future).expect("renamed");
+    assert!(refusal(&["backup", dir, "--check-age=26h"]).contains("dated in the future"));
+    fs::write(&ancient, papo_says(&["backup", dir, "--latest"])).expect("written");
 
     let mut chat = Local::new(&home, lowest_port(), &["--servidores=1"]);
     chat.start();
@@ -48,7 +52,10 @@ fn backups_are_verified_rotated_and_outlive_an_emptied_chat() {
     }
     chat.stop();
     let kept = files();
-    assert!(kept.len() == 3 && !ancient.exists() && kept[2].ends_with("notes.txt"), "{kept:?}");
+    assert!(
+        kept.len() == 3 && !ancient.exists() && !future.exists() && kept[2].ends_with("notes.txt"),
+        "{kept:?}"
+    );
     papo_says(&["backup", dir, "--check-age=26h"]);
     let latest = papo_says(&["backup", dir, "--latest"]);
     assert!(latest.contains("tchau") && !latest.contains("engano"), "{latest}");
@@ -164,6 +171,7 @@ fn a_pipe_is_read_like_a_file_and_other_archives_are_named() {
 
     let mut zip = zip::ZipWriter::new(std::io::Cursor::new(Vec::new()));
     zip.start_file("backup.jsonl", zip::write::SimpleFileOptions::default()).expect("it is in memory");
+    zip.write_all(b"{}").expect("it is in memory");
     let zip = zip.finish().expect("it is in memory").into_inner();
     assert!(check(&zip[..6]).contains("the zip is cut short"));
 
@@ -173,6 +181,27 @@ fn a_pipe_is_read_like_a_file_and_other_archives_are_named() {
     {
         assert!(check(bytes).contains(&format!("packed with {name}: unpack it first")), "{name}");
     }
+}
+
+#[test]
+fn an_empty_input_is_called_empty() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let path = dir.path().join("export.jsonl");
+    let zip = |names: &[&str]| {
+        let mut zip = zip::ZipWriter::new(std::io::Cursor::new(Vec::new()));
+        for name in names {
+            zip.start_file(name, zip::write::SimpleFileOptions::default()).expect("it is in memory");
+        }
+        zip.finish().expect("it is in memory").into_inner()
+    };
+    let gzip = GzEncoder::new(Vec::new(), Compression::default()).finish().expect("compressed");
+    for bytes in [&b""[..], b"\xef\xbb\xbf \r\n", b"\xff\xfe\n\0", &gzip, &zip(&[]), &zip(&["export.jsonl"])]
+    {
+        fs::write(&path, bytes).expect("written");
+        let told = refusal(&["import", "--check", text(&path)]);
+        assert!(told.contains("export.jsonl is empty"), "{bytes:?}: {told}");
+    }
+    assert!(refusal(&["import", "--check", "-"]).contains("standard input is empty"));
 }
 
 #[test]

@@ -8,7 +8,9 @@ use std::time::Duration;
 
 use papo_core::chat::operation::{OperationReply, Requester, UploadChunk};
 use papo_core::chat::query::{Asker, Download, FilePart, Plan, Query, QueryReply};
-use papo_core::chat::{CLUSTER_VERSION, FileId, Media, Operation, Record, Refusal, Timeline, ViewUpdate};
+use papo_core::chat::{
+    CHUNK_BYTES, CLUSTER_VERSION, FileId, Media, Operation, Record, Refusal, Timeline, ViewUpdate,
+};
 use papo_core::clock::Lamport;
 use papo_core::log::{Index, Name, NameKind, RequestId};
 use papo_fuzz::chat::{CHANNELS, USERS};
@@ -33,6 +35,8 @@ pub(super) struct MemoryChat {
     pub(super) during_downloads: Option<(usize, Meanwhile)>,
     /// After so many records another import brings this whole stream, and its request ids are forgotten.
     pub(super) during_import: Option<(usize, Vec<u8>)>,
+    /// The last chunks of these files get these refusals.
+    pub(super) unreadable: BTreeMap<FileId, Refusal>,
     /// The request ids before this index are forgotten early.
     remembered_from: Index,
 }
@@ -66,6 +70,7 @@ impl MemoryChat {
             during_export: None,
             during_downloads: None,
             during_import: None,
+            unreadable: BTreeMap::new(),
             remembered_from: 0,
         }
     }
@@ -97,8 +102,11 @@ impl MemoryChat {
         Ok(match query.handler().plan(asker)? {
             Plan::Reply(reply) => reply,
             Plan::Chunk(at) => {
-                let data =
-                    self.tables.log[at.entry as usize - 1].bytes().expect("it has them")[at.skip..].to_vec();
+                let bytes = self.tables.log[at.entry as usize - 1].bytes().ok_or(Refusal::FileLost)?;
+                if let Some(refusal) = self.unreadable.get(&at.file).filter(|_| bytes.len() < CHUNK_BYTES) {
+                    return Err(*refusal);
+                }
+                let data = bytes[at.skip..].to_vec();
                 QueryReply::Download(Box::new(FilePart { data }))
             }
             plan => panic!("{plan:?} is not about a file"),

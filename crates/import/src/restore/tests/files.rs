@@ -23,7 +23,7 @@ fn upload(chat: &mut MemoryChat, user: &str, name: &str, size: usize) -> FileId 
 }
 
 /// Five files: a private one of this size with its thumbnail, two in a public message, and a profile picture.
-fn team_with_files(size: usize) -> MemoryChat {
+pub(super) fn team_with_files(size: usize) -> MemoryChat {
     let mut chat = team();
     // Backups are compared by the times of their messages.
     chat.time = chat.time.plus(std::time::Duration::from_secs(1));

@@ -6,6 +6,7 @@ mod departures;
 mod everyday;
 mod facts;
 mod files;
+mod lost_files;
 mod meanwhile;
 mod newer_wins;
 mod operator;
@@ -190,6 +191,7 @@ fn the_property_covers_every_operation() {
             "invitation_note",
             "record_archive",
             "retire_archive",
+            "accept_clock",
         ]
         .contains(service)
     });
