@@ -144,13 +144,19 @@ impl Worker<'_> {
 
     fn download_all(&self, files: &[FileId], folder: &Path) -> Result<(), Problem> {
         let folder = Folder::open(folder, self.protected)?;
+        let mut lost = Vec::new();
         for file in files {
-            self.download(*file, &folder).map_err(|error| match error {
-                TransferError::Chat(failure) => Problem::refused(&failure, None),
-                TransferError::Io(error) => Problem::io(folder.path(), &error),
-            })?;
+            match self.download(*file, &folder) {
+                Ok(()) => {}
+                // The message's other files are still saved.
+                Err(TransferError::Chat(failure)) if failure.reason == Refusal::FileLost.into() => {
+                    lost.extend(self.progress.take().map(|progress| progress.name));
+                }
+                Err(TransferError::Chat(failure)) => return Err(Problem::refused(&failure, None)),
+                Err(TransferError::Io(error)) => return Err(Problem::io(folder.path(), &error)),
+            }
         }
-        Ok(())
+        if lost.is_empty() { Ok(()) } else { Err(Problem::lost(&lost)) }
     }
 
     fn download(&self, file: FileId, folder: &Folder) -> Result<(), TransferError> {

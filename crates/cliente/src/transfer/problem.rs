@@ -37,6 +37,15 @@ impl Problem {
         Self::new("protected", text)
     }
 
+    pub(super) fn lost(names: &[String]) -> Self {
+        let names = names.iter().map(|name| format!("{name:?}")).collect::<Vec<_>>().join(", ");
+        let text = say!(
+            "O chat perdeu {names}. Peça a quem enviou que envie de novo.",
+            "The chat has lost {names}. Ask the sender for another copy."
+        );
+        Self::new(Refusal::FileLost.as_str(), text)
+    }
+
     pub(super) fn io(path: &Path, error: &io::Error) -> Self {
         if error.get_ref().is_some_and(|cause| cause.is::<SourceChanged>()) {
             let text = say!(

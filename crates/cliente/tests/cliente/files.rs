@@ -42,6 +42,12 @@ fn programs_and_people_send_and_fetch_files() {
     );
     assert!(read(&cluster, "inbox/_.profile").is_empty());
 
+    let second = store(&mut ana, "/upload @bia my\\ report.bin .profile")["index"].clone();
+    fs::remove_dir_all(cluster.data(&cluster.servidores()[0]).join("files/0")).expect("it has the chunks");
+    let error = ask(&mut ana, &format!("/download ^{second} rest"), "error");
+    assert!(error["reason"] == "file_lost" && error["text"].to_string().contains("my report.bin"), "{error}");
+    assert!(read(&cluster, "rest/_.profile").is_empty());
+
     let huge = fs::File::create(cluster.folder().join("huge")).expect("it is created");
     huge.set_len(1 << 30).expect("it takes no room");
     for (line, reason, text) in [

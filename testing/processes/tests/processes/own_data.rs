@@ -104,6 +104,18 @@ fn people_download_what_is_theirs_and_nothing_else() {
     assert!(rest["missing-files.json"].contains("-deixado"));
     assert_eq!(get("?after=ontem", &bearer).refusal(), (400, "bad_request"));
     assert_eq!(get("", "authorization: Bearer none").refusal(), (401, "invalid_session"));
+
+    // Only the last chunk goes, so the loss shows in the middle of the zip.
+    let folder = cluster.data(&cluster.servidores()[0]).join("files/0");
+    let mut chunks = std::fs::read_dir(folder).expect("a folder").flatten();
+    let length = (contents[0].len() % CHUNK_BYTES) as u64;
+    let last = chunks.find(|chunk| chunk.metadata().is_ok_and(|about| about.len() == length));
+    std::fs::remove_file(last.expect("it is stored").path()).expect("it is removed");
+    let lost = files[0].as_str().expect("an id");
+    let rest = unzip(&get(&format!("?after={}", indices[209]), &bearer).bytes).expect("it is whole");
+    assert!(rest["missing-files.json"].contains(lost));
+    let answer = gateway.download(&ana, lost, &[]);
+    assert_eq!((answer.refusal(), answer.header("cache-control")), ((410, "file_lost"), Some("no-store")));
 }
 
 #[test]
