@@ -31,8 +31,6 @@ pub struct StatusDetails {
     pub mail_problem: Option<String>,
     /// Whether the path of its data folder no longer leads to its log.
     pub folder_gone: bool,
-    /// Whether its log is empty because its data was set aside. It then waits for the chat, and founds no new one.
-    pub set_aside: bool,
     /// Whether its log is empty because its data was set aside.
     pub set_aside: bool,
     /// The effects of a wrong clock.
