@@ -33,6 +33,7 @@ export default {
     rehearsal: () => 'This chat is the rehearsal of a restore, and sends no notifications: if it replaces the original, run `papo promote`.',
     mail: ({ reason }) => `Mails are not getting out (“${reason}”): check the mail server, and send a test mail under E-mail.`,
     no_key: () => 'Without an operator’s key, the archive cannot be seen: run `papo status` with `--keys`.',
+    wrong_key: () => 'The key is refused: run `papo status` with the `--keys` of this chat.',
     folder_gone: ({ servidor }) => `The folder of ${servidor} is gone, so it refuses writes: put it back, or save the chat with \`papo export\` before you stop anything.`,
     set_aside: ({ servidor }) => `The data of ${servidor} was set aside, and there is no coordinator to copy from: keep that data, and see \`papo disk put-back\`.`,
     no_broker: () => `No broker answers, so nobody can chat: ${RESTART}.`,

@@ -27,6 +27,7 @@ const problems = {
   rehearsal: () => 'Este chat é um ensaio de restauração e não envia notificações: se ele substitui o original, rode `papo promote`.',
   mail: ({ reason }) => `Os e-mails não estão saindo (“${reason}”): verifique o servidor de e-mail e envie um teste em E-mail.`,
   no_key: () => 'Sem a chave de operador, o arquivamento não pode ser visto: rode `papo status` com `--keys`.',
+  wrong_key: () => 'A chave é recusada: rode `papo status` com as `--keys` deste chat.',
   folder_gone: ({ servidor }) => `A pasta de ${servidor} sumiu, e ele não grava mais nada: devolva-a ao lugar, ou salve o chat com \`papo export\` antes de parar qualquer coisa.`,
   set_aside: ({ servidor }) => `Os dados de ${servidor} foram postos de lado, e não há coordenador de quem copiar: guarde esses dados e veja \`papo disk put-back\`.`,
   no_broker: () => `Nenhum broker responde, e ninguém consegue conversar: ${RESTART}.`,
