@@ -6,10 +6,10 @@ use std::time::Duration;
 
 use papo_client::operation::{SendToChannel, StartUpload};
 use papo_client::transfer::{self, Chunks, TransferError};
-use papo_client::{Answer, Failure, Operation, Refusal, RequestId};
+use papo_client::{Answer, Refusal};
 use papo_core::chat::{CHUNK_BYTES, FileId};
 use papo_kit::cluster::{Cluster, PATIENCE, ProcessExit, local};
-use papo_kit::{Asker, PlainClient, Verdict, Volume, metric, until};
+use papo_kit::{Asker, User, Verdict, Volume, metric, until};
 use papo_processes::Load;
 use papo_wire::reply::Reply;
 use papo_wire::request::{Body, Request};
@@ -22,54 +22,18 @@ use crate::operators::operate;
 const ANSWER: Duration = Duration::from_secs(8);
 const MIB: usize = 1 << 20;
 
-/// A user who owns the channels `geral` and `antigo`.
-struct Ana {
-    asker: Asker,
-    plain: PlainClient,
-    session: String,
-    seen: u64,
+/// Returns a user who owns the channels `geral` and `antigo`.
+fn enter(cluster: &Cluster) -> User {
+    let mut ana = User::log_in(cluster, "ana");
+    for channel in ["geral", "antigo"] {
+        write(&mut ana, "channel", json!({ "channel": channel }));
+    }
+    ana
 }
 
-impl Ana {
-    fn enter(cluster: &Cluster) -> Self {
-        let mut plain = PlainClient::new(cluster.port("broker-1"));
-        let login = plain.settle("login", &json!({"user": "ana", "request_id": "login"}));
-        let session = login.data["session"].as_str().expect("a session").to_owned();
-        let mut ana = Self { asker: asker(cluster, "broker-1"), plain, session, seen: login.index() };
-        for channel in ["geral", "antigo"] {
-            ana.write("channel", json!({ "channel": channel }));
-        }
-        ana
-    }
-
-    /// Retries a request until its answer is final.
-    fn call(&mut self, body: Body) -> Result<Answer, Failure> {
-        let (session, request_id) = (Some(self.session.clone()), Some(RequestId::random().to_string()));
-        let request = Request { session, request_id, seen: self.seen, ..Request::new(body) };
-        let reply = until("the answer is final", PATIENCE, || {
-            let reply = Reply::decode(&self.asker.ask(&request, ANSWER)?).expect("a reply");
-            reply.answer.as_ref().err().is_none_or(|it| !it.reason.is_worth_a_retry()).then_some(reply)
-        });
-        self.seen = self.seen.max(reply.index);
-        reply.answer
-    }
-
-    fn write(&mut self, service: &str, keys: Value) {
-        let operation = Operation::read(service, keys).expect("its keys").expect("an operation");
-        self.call(Body::Write(operation)).unwrap_or_else(|failure| panic!("{service}: {failure}"));
-    }
-
-    fn upload(&mut self, name: &str, bytes: &[u8]) -> Result<FileId, TransferError> {
-        transfer::upload(&mut |body| self.call(body), name, bytes.len() as u64, bytes)
-    }
-
-    /// Sends a message with the file, and returns its index.
-    fn publish(&mut self, channel: &str, file: FileId) -> u64 {
-        let mut message = SendToChannel::new(channel.into(), "".into());
-        message.extensions.files = vec![file.into()];
-        self.call(Body::Write(message.into())).expect("the file is complete");
-        self.seen
-    }
+#[track_caller]
+fn write(user: &mut User, service: &str, keys: Value) {
+    user.ask(service, keys).expect("it is allowed");
 }
 
 fn asker(cluster: &Cluster, name: &str) -> Asker {
@@ -124,7 +88,7 @@ fn size_of(directory: &Path) -> u64 {
 fn files_are_equal_everywhere_after_a_killed_coordinator_and_a_replaced_disk() {
     let mut cluster = Cluster::start();
     let load = Load::with_files(&cluster, 20.0);
-    let mut ana = Ana::enter(&cluster);
+    let mut ana = enter(&cluster);
     let bytes = lines("o relatório", 4 * CHUNK_BYTES + 17);
     let start = StartUpload::new("relatório.txt", Some(bytes.len() as u64));
     let Ok(Answer::Done(_, started)) = ana.call(Body::Write(start.into())) else { panic!("it is refused") };
@@ -165,7 +129,7 @@ fn erased_files_leave_neither_bytes_nor_names_on_any_disk_even_after_an_absence(
     const NAMES: [&str; 3] = ["nome-da-mensagem.txt", "nome-do-canal.txt", "nome-cancelado.txt"];
     const KEPT: &str = "bytes que ficam";
     let mut cluster = Cluster::start();
-    let mut ana = Ana::enter(&cluster);
+    let mut ana = enter(&cluster);
     let [in_message, in_channel, unsent] =
         [0, 1, 2].map(|n| ana.upload(NAMES[n], &lines(BYTES[n], CHUNK_BYTES + 500)).expect("there is room"));
     let kept = ana.upload("fica.txt", KEPT.as_bytes()).expect("there is room");
@@ -184,9 +148,9 @@ fn erased_files_leave_neither_bytes_nor_names_on_any_disk_even_after_an_absence(
         cluster.status(&away).filter(|status| status.applied >= ana.seen)
     });
     cluster.process(&away).kill9();
-    ana.write("delete", json!({ "target": message }));
-    ana.write("delete_channel", json!({"channel": "antigo"}));
-    ana.write("cancel_upload", json!({ "file": unsent }));
+    write(&mut ana, "delete", json!({ "target": message }));
+    write(&mut ana, "delete_channel", json!({"channel": "antigo"}));
+    write(&mut ana, "cancel_upload", json!({ "file": unsent }));
     let wait_until_erased = |data: &Path| {
         until("nothing is found", PATIENCE, || telling(data, &words).is_empty().then_some(()));
         until("the space is free", PATIENCE, || (size_of(&data.join("files")) < 1000).then_some(()));
@@ -200,8 +164,8 @@ fn erased_files_leave_neither_bytes_nor_names_on_any_disk_even_after_an_absence(
     cluster.process(&away).start();
     cluster.wait_until_whole();
     wait_until_erased(&cluster.data(&away));
-    let storage = ana.plain.settle("storage", &json!({"session": ana.session, "seen": ana.seen}));
-    assert_eq!(storage.data["chat_used"], KEPT.len(), "{storage:?}");
+    let storage = ana.ask("storage", json!({})).expect("she may ask");
+    assert_eq!(storage["chat_used"], KEPT.len(), "{storage:?}");
     cluster.assert_alike();
 }
 
@@ -222,7 +186,7 @@ fn the_smallest_disk_limits_files_and_keeps_room_for_messages() {
     cluster.start_all();
     cluster.wait_until_whole();
     let coordinator = cluster.coordinator();
-    let mut ana = Ana::enter(&cluster);
+    let mut ana = enter(&cluster);
     // Servidores tell of their room once the chat has a file.
     ana.upload("primeiro.txt", b"oi").expect("there is room");
     for servidor in cluster.servidores() {
@@ -250,12 +214,12 @@ fn the_smallest_disk_limits_files_and_keeps_room_for_messages() {
     let other = cluster.servidores().into_iter().find(|name| *name != smallest && *name != coordinator);
     cluster.process(&other.expect("there are three")).kill9();
     for number in 0..50 {
-        ana.write("publish", json!({"channel": "geral", "message": format!("ainda cabe {number}")}));
+        write(&mut ana, "publish", json!({"channel": "geral", "message": format!("ainda cabe {number}")}));
     }
     assert_eq!(metric(cluster.http_port(&smallest), "papo_servidor_disk_full"), Some(0.0));
 
     for message in messages {
-        ana.write("delete", json!({ "target": message }));
+        write(&mut ana, "delete", json!({ "target": message }));
     }
     until("there is room again", PATIENCE, || ana.upload("de novo.txt", &bytes).ok());
 }
@@ -264,7 +228,7 @@ fn the_smallest_disk_limits_files_and_keeps_room_for_messages() {
 fn an_emptied_servidor_gets_a_file_that_is_damaged_at_the_coordinator() {
     const WORD: &str = "a escritura";
     let mut cluster = Cluster::start();
-    let mut ana = Ana::enter(&cluster);
+    let mut ana = enter(&cluster);
     let bytes = lines(WORD, 5000);
     let file = ana.upload("escritura.txt", &bytes).expect("there is room");
     ana.publish("geral", file);
@@ -289,7 +253,7 @@ fn an_emptied_servidor_gets_a_file_that_is_damaged_at_the_coordinator() {
 fn a_damaged_chunk_is_never_served() {
     const WORD: &str = "o contrato";
     let mut cluster = Cluster::start();
-    let mut ana = Ana::enter(&cluster);
+    let mut ana = enter(&cluster);
     let bytes = lines(WORD, 5000);
     let file = ana.upload("contrato.txt", &bytes).expect("there is room");
     ana.publish("geral", file);
@@ -307,9 +271,7 @@ fn a_damaged_chunk_is_never_served() {
     assert!(!copy.is_ok_and(|copy| copy != bytes), "the damaged bytes were served");
     // Brokers send reads to each servidor in turn.
     for _ in 0..6 {
-        let mut copy = Vec::new();
-        transfer::download(&mut |body| ana.call(body), file, bytes.len() as u64, false, &mut copy)
-            .expect("two have it");
+        let copy = ana.download(file, bytes.len()).expect("two have it");
         assert!(copy == bytes, "the damaged bytes were served");
     }
     wait_until_repaired(&chunk, &bytes);
@@ -319,7 +281,7 @@ fn a_damaged_chunk_is_never_served() {
 fn a_file_that_nobody_has_stops_no_start_or_catch_up_and_is_named_until_it_is_deleted() {
     const LOST: &str = "o vírus";
     let mut cluster = Cluster::start();
-    let mut ana = Ana::enter(&cluster);
+    let mut ana = enter(&cluster);
     // Two servidores keep one chunk of this file each.
     let halves = ["a primeira metade", "a segunda metade"];
     let bytes = [lines(halves[0], CHUNK_BYTES), lines(halves[1], 500)].concat();
@@ -354,13 +316,12 @@ fn a_file_that_nobody_has_stops_no_start_or_catch_up_and_is_named_until_it_is_de
         said.contains("enviado.exe") && said.contains(&unsent.to_string()) && !said.contains("particular"),
         "{said}"
     );
-    let download =
-        transfer::download(&mut |body| ana.call(body), sent, LOST.len() as u64, false, &mut Vec::new());
+    let download = ana.download(sent, LOST.len());
     assert!(
         matches!(download, Err(TransferError::Chat(failure)) if failure.reason == Refusal::FileLost.into())
     );
-    let page = ana.plain.settle("full_messages", &json!({"session": ana.session, "channel": "geral"}));
-    assert_eq!(page.data["messages"][0]["lost_files"], json!([sent]), "{page:?}");
+    let page = ana.ask("full_messages", json!({"channel": "geral"})).expect("she may read");
+    assert_eq!(page["messages"][0]["lost_files"], json!([sent]), "{page:?}");
     let mut message = SendToChannel::new("geral".into(), "".into());
     message.extensions.files = vec![unsent.into()];
     assert_eq!(ana.call(Body::Write(message.into())).expect_err("P1").reason, Refusal::FileLost.into());
