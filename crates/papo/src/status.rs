@@ -336,7 +336,7 @@ impl StatusSearch {
         let cluster_version = self.answered.values().map(|status| status.cluster_version).max().unwrap_or(0);
         let builds = self.answered.values().map(|status| (status.supported_version, status.release.clone()));
         let (supported_version, release) = builds.max().unwrap_or_default();
-        let refusals = if self.key_problem.is_some() { Vec::new() } else { self.refusals() };
+        let mut refusals = self.refusals();
         let is_too_old = |status: &&Status| (1..OLDEST_PEER_VERSION).contains(&status.supported_version);
         let too_old =
             self.answered.values().find(is_too_old).map(|status| papo_status::too_old(&status.name));
@@ -347,6 +347,7 @@ impl StatusSearch {
         if self.key_problem.is_some() || papo_status::lacks_key(&answers) {
             // Servidores ignore strangers, so these requests were bound to fail.
             self.problems.clear();
+            refusals.clear();
         }
         let judged =
             self.key_problem.map_or_else(|| papo_status::judge(&answers, &missing), |only| vec![only]);

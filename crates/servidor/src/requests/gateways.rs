@@ -27,7 +27,8 @@ pub struct Gateways {
     broker_heard: Option<Instant>,
     listening_since: Option<Instant>,
     reports: BTreeMap<u32, (Instant, GatewayReport)>,
-    last_report: Option<Instant>,
+    /// When the first request of a gateway came that no report has followed.
+    unreported_since: Option<Instant>,
     has_old_gateway: bool,
     echoes: Vec<ConversationTopic>,
 }
@@ -58,6 +59,7 @@ impl Gateways {
 
     fn hear_broker(&mut self, now: Instant, coordinates: bool) {
         let unbroken = self.listening_since.filter(|_| self.has_broker(now));
+        self.unreported_since = self.unreported_since.filter(|_| unbroken.is_some());
         self.listening_since = coordinates.then_some(unbroken.unwrap_or(now));
         self.broker_heard = Some(now);
     }
@@ -72,7 +74,9 @@ impl Gateways {
         {
             self.hear_report(now, report);
         } else if trust == Trust::Gateway && self.listening_since.is_some() {
-            self.has_old_gateway = self.last_report.is_none_or(|last| age_ms(now, last) > GATEWAY_SILENCE_MS);
+            // A new gateway may send requests just before its first report arrives, so one request proves nothing.
+            let since = *self.unreported_since.get_or_insert(now);
+            self.has_old_gateway |= age_ms(now, since) > GATEWAY_SILENCE_MS;
         }
     }
 
@@ -83,7 +87,7 @@ impl Gateways {
         if self.listening_since.is_some() {
             self.echoes.push(report.echo_topic());
         }
-        self.last_report = Some(now);
+        self.unreported_since = None;
         self.has_old_gateway = false;
         self.reports.insert(report.id, (now, report));
         if self.reports.len() > MAX_REPORTS
@@ -137,11 +141,12 @@ mod tests {
     #[test]
     fn requests_without_reports_reveal_an_old_gateway() {
         let mut gateways = listening();
-        gateways.hear_report(at(1), GatewayReport::default());
-        for (second, is_old) in [(2, false), (60, true)] {
+        for (second, is_old) in [(20, false), (21, false), (60, true)] {
             gateways.hear_request(at(second), Trust::Gateway, Service::SYNC, &[]);
             assert_eq!(gateways.reachability(at(second)).has_old_gateway, is_old);
         }
+        gateways.hear_report(at(61), GatewayReport::default());
+        assert!(!gateways.reachability(at(61)).has_old_gateway);
     }
 
     #[test]
