@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
+use papo_core::chat::ClockState;
 use papo_core::log::Payload;
 use papo_core::replica::Notice;
 
@@ -15,9 +16,22 @@ const REPEAT: Duration = Duration::from_secs(10);
 #[derive(Debug, Default)]
 pub(crate) struct Notices {
     last: BTreeMap<&'static str, Instant>,
+    /// The step of the clocks that was last told.
+    clock_step: Duration,
 }
 
 impl Notices {
+    /// Tells when a wait after a step of the clocks begins.
+    pub(crate) fn tell_clock(&mut self, clock: ClockState) {
+        if std::mem::replace(&mut self.clock_step, clock.step) < clock.step {
+            tracing::info!(
+                seconds = clock.step.as_secs(),
+                wait_seconds = clock.erasing_waits.as_secs(),
+                "the clocks have stepped ahead, or the chat was stopped: what that has made due waits, see `papo clock --help`"
+            );
+        }
+    }
+
     pub(crate) fn tell(&mut self, notice: &Notice, metrics: &Metrics) {
         match notice {
             Notice::Founded(entry) => {

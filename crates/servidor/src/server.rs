@@ -412,6 +412,7 @@ impl<N: Net> Server<N> {
             pushes.follow(self.clocks.now(), &self.replica);
         }
         self.metrics.show(&status);
+        self.notices.tell_clock(self.replica.clock_state(self.clocks.now()));
         let places = self.requests.review_places(self.clocks.now(), &self.replica);
         self.metrics.show_places(if self.replica.coordinates() { &places } else { &[] });
         let chat = self.replica.chat();

@@ -41,7 +41,10 @@ impl Replica {
     /// The present moment, for a coordinator that looks for due messages, reminders, mails and guests.
     pub fn due_time(&self, now: Now) -> DueTime {
         let (clock, timestamp) = self.clock_at(now);
-        clock.due_time(timestamp, self.confirmed_time(now))
+        // A log without readings refuses what is due only by the wall clock.
+        let has_readings = self.chat().cluster_version() >= ClockReading::SINCE_VERSION;
+        let latest = if has_readings { WallTime::NEVER } else { timestamp };
+        clock.due_time(timestamp, self.confirmed_time(now).min(latest))
     }
 
     /// The time by which things are erased for their age. One wrong clock does not move it, nor does a step that has not lasted.

@@ -7,7 +7,6 @@
 //! Sessions are not stored. What can be checked without the log is in the session itself
 //! ([`super::sessions`]). This module records which sessions ended early.
 
-use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 use std::time::Duration;
@@ -18,6 +17,7 @@ use super::Accounts;
 use super::sessions::SessionClaims;
 use crate::chat::operation::ApplyContext;
 use crate::chat::snapshot::Texts;
+use crate::chat::timekeeping::spent_ids::SpentIds;
 use crate::chat::{ChatState, Refusal};
 use crate::clock::WallTime;
 use crate::log::{ErasableData, Index, Name, Text};
@@ -89,7 +89,7 @@ pub(super) struct Account {
     /// Sessions that began before this entry are over.
     valid_from: Index,
     /// Sessions that were ended one by one, each with the time at which it would have expired.
-    revoked_sessions: BTreeMap<u64, WallTime>,
+    revoked_sessions: SpentIds,
     role: Role,
     /// The id and the `valid_from` of one earlier session that goes on.
     spared: Option<(u64, Index)>,
@@ -242,7 +242,7 @@ impl Accounts {
     pub(in crate::chat) fn end_all(&mut self, user: Index, index: Index) {
         if let Some(account) = self.by_user.get_mut(&user) {
             account.valid_from = index;
-            account.revoked_sessions.clear();
+            account.revoked_sessions = SpentIds::default();
             account.spared = None;
         }
     }
@@ -260,20 +260,17 @@ impl Accounts {
         }
     }
 
-    /// Forgets the user's ended sessions that have expired by `now`, if more than `keep` are remembered.
-    pub(in crate::chat) fn forget_ended(&mut self, user: Index, now: WallTime, keep: usize) {
-        if let Some(account) =
-            self.by_user.get_mut(&user).filter(|account| account.revoked_sessions.len() > keep)
-        {
-            account.revoked_sessions.retain(|_, until| *until > now);
-        }
+    /// Whether that session was ended, however long ago.
+    pub(in crate::chat) fn was_ended(&self, session: &SessionClaims) -> bool {
+        self.get(session.user).is_some_and(|account| account.revoked_sessions.remembers(session.id))
     }
 
-    /// Ends one session of the user. It was not signed later than `now`.
-    pub(in crate::chat) fn end(&mut self, user: Index, session: u64, now: WallTime) {
+    /// Ends one session of the user. The clock may show any time from `earliest` to `latest`.
+    pub(in crate::chat) fn end(&mut self, user: Index, session: u64, earliest: WallTime, latest: WallTime) {
         let Some(account) = self.by_user.get_mut(&user) else { return };
+        account.revoked_sessions.expire(earliest);
         // The session may have been extended a moment ago.
-        account.revoked_sessions.insert(session, now.plus(SESSION_LIFETIME));
+        account.revoked_sessions.insert(session, latest.plus(SESSION_LIFETIME));
     }
 
     /// Returns a session of the user that is valid from now on.
@@ -292,7 +289,7 @@ impl Accounts {
                 account.spared.is_some_and(|(id, from)| id == session.id && from <= session.valid_from);
             (session.valid_from == account.valid_from || is_spared)
                 && now < session.until
-                && !account.revoked_sessions.contains_key(&session.id)
+                && !account.revoked_sessions.has(session.id)
         })
     }
 }

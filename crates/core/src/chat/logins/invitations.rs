@@ -3,7 +3,6 @@
 //! An invitation is signed like a session, so the log holds no secret of it. The login that uses it carries its
 //! [`InvitationGrant`] into the log, where a second use is refused.
 
-use std::collections::BTreeMap;
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
@@ -53,24 +52,11 @@ impl InvitationGrant {
     }
 }
 
-/// Invitations that were used, at least until they expire.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct UsedInvitations(BTreeMap<u64, WallTime>);
-
-impl UsedInvitations {
-    pub(super) fn has(&self, id: u64) -> bool {
-        self.0.contains_key(&id)
-    }
-}
-
 impl ChatState {
     /// Uses an invitation for one person. Returns false if it was used before or has expired.
     pub(super) fn use_single_invitation(&mut self, grant: InvitationGrant) -> bool {
-        if self.logins.invitations.0.len() > self.expired_to_keep() {
-            let now = self.erasing_time();
-            self.logins.invitations.0.retain(|_, until| *until > now);
-        }
-        grant.until > self.wall_time() && self.logins.invitations.0.insert(grant.id, grant.until).is_none()
+        self.logins.invitations.expire(self.erasing_time());
+        grant.until > self.wall_time() && self.logins.invitations.insert(grant.id, grant.until)
     }
 
     /// Signs an invitation; `None` before the cluster is founded.
@@ -138,7 +124,7 @@ impl ChatState {
                 && !self.has_invitation_ended(id, user)
         };
         let is_for_user = named.as_ref().is_none_or(is_for);
-        let is_unused = until > now && !self.logins.invitations.has(id);
+        let is_unused = until > now && !self.logins.invitations.remembers(id);
         // Roles may have changed since it was made.
         let other_admin =
             self.user_names().find(user).filter(|user| named.is_some() && self.is_safe_from_admins(*user));

@@ -25,7 +25,6 @@ use serde::{Deserialize, Serialize};
 
 use self::identities::Identities;
 use self::invitation_links::InvitationLinks;
-use self::invitations::UsedInvitations;
 use self::named_invitations::InvitationNotes;
 use self::passwords::Passwords;
 use self::refusals::Refusals;
@@ -33,13 +32,14 @@ use self::second_factor::SecondFactors;
 use super::ChatState;
 use super::ending::Ending;
 use super::snapshot::Texts;
+use crate::chat::timekeeping::spent_ids::SpentIds;
 use crate::log::Index;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Logins {
     identities: Identities,
     second_factors: SecondFactors,
-    invitations: UsedInvitations,
+    invitations: SpentIds,
     invitation_links: InvitationLinks,
     invitation_notes: InvitationNotes,
     refusals: Refusals,

@@ -124,9 +124,12 @@ impl ChatState {
     }
 
     /// Call it when the clock was set back to `now`. Right codes were refused before, and may have begun a pause.
-    pub(in crate::chat) fn shorten_code_pauses(&mut self, now: WallTime) {
+    pub(in crate::chat) fn set_back_second_factors(&mut self, now: WallTime) {
         for factor in self.logins.second_factors.by_user.values_mut() {
             factor.paused_until = factor.paused_until.min(now);
+            for used in factor.recovered.values_mut() {
+                *used = now.min(*used);
+            }
         }
     }
 

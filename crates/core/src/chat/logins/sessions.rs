@@ -52,7 +52,9 @@ impl ChatState {
     pub fn verify_session(&self, session: &str, now: WallTime) -> Option<SessionClaims> {
         let claims = self.claims(session)?;
         let is_valid = session.starts_with(TOKEN_PREFIX)
-            || self.accounts.is_valid(&claims, now) && !self.is_session_turned_off(claims.user, claims.id);
+            || self.accounts.is_valid(&claims, now)
+                && !self.accounts.was_ended(&claims)
+                && !self.is_session_turned_off(claims.user, claims.id);
         (is_valid && !self.has_guest_ended(claims.user, now)).then_some(claims)
     }
 

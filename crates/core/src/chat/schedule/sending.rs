@@ -123,7 +123,7 @@ impl ChatState {
             return Err(Refusal::NotScheduled);
         }
         // For other messages, the session proves this.
-        if self.is_removed(author) || self.has_guest_ended(author, self.wall_time()) {
+        if self.is_removed(author) || self.has_guest_ended(author, self.certain_time()) {
             return Err(Refusal::AccountDeactivated);
         }
         message.handler().apply(self, context)?;

@@ -30,7 +30,7 @@ impl From<WallTime> for DueTime {
 impl DueTime {
     /// Returns the items that are due. `chosen_by` gives the entry that has set an item's time.
     ///
-    /// Somebody who chooses a later time after the step has the same clock, so that time is kept.
+    /// A later time that is chosen after the step is kept, because the step has not made it due.
     pub(in crate::chat) fn select(
         self,
         queue: &BTreeSet<Timed>,

@@ -47,8 +47,9 @@ pub struct ClockState {
 /// Its methods take the present timestamp, from which they work out the wall time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct LoggedClock {
-    /// The epoch of the last entry.
+    /// The epoch of the last entry, and the first entry of that epoch.
     epoch: Epoch,
+    epoch_began: Index,
     /// The timestamp and the offset of the last reading.
     read_at: WallTime,
     offset: i64,
@@ -62,6 +63,9 @@ impl LoggedClock {
     /// Takes the next entry, and returns the reading that it holds or implies. `previous` is the timestamp before it.
     pub(crate) fn follow(&mut self, entry: &Entry, previous: WallTime, version: u32) -> Option<ClockReading> {
         let continues_epoch = std::mem::replace(&mut self.epoch, entry.epoch) == entry.epoch;
+        if !continues_epoch {
+            self.epoch_began = entry.index;
+        }
         let gap = ClockReading::new(0, entry.time.nanos_after(previous));
         let reading = match entry.payload {
             Payload::Clock(reading) => reading,
@@ -91,6 +95,10 @@ impl LoggedClock {
     pub(super) const fn end_waits(&mut self) {
         self.due = None;
         self.erasing = None;
+    }
+
+    pub(super) const fn epoch_began(&self) -> Index {
+        self.epoch_began
     }
 
     pub(crate) const fn offset(&self) -> i64 {

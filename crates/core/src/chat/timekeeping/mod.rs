@@ -10,6 +10,7 @@
 pub(super) mod due_time;
 pub(super) mod logged_clock;
 pub(super) mod operations;
+pub(super) mod spent_ids;
 mod wait;
 
 use std::collections::BTreeMap;
@@ -52,6 +53,14 @@ impl ChatState {
         }
     }
 
+    /// The wall time without a step that may still turn out to be brief.
+    pub(super) fn certain_time(&self) -> WallTime {
+        if !self.logs_clock() {
+            return self.time();
+        }
+        self.timekeeping.clock.due_time(self.time(), WallTime::NEVER).certain
+    }
+
     /// The time by which applying an entry may erase or forget what is old.
     pub(super) fn erasing_time(&self) -> WallTime {
         if self.logs_clock() { self.timekeeping.clock.erasing_time(self.time()) } else { self.time() }
@@ -73,11 +82,6 @@ impl ChatState {
         span.map_or(time, |(_, start)| time.min(*start))
     }
 
-    /// How many expired sessions or invitations a list of used ones keeps. A clock that is set back would revive those that it drops.
-    pub(super) fn expired_to_keep(&self) -> usize {
-        if self.logs_clock() { 1000 } else { 0 }
-    }
-
     pub(super) fn logs_clock(&self) -> bool {
         self.cluster_version() >= ClockReading::SINCE_VERSION
     }
@@ -91,13 +95,15 @@ impl ChatState {
         let wall_before = self.wall_time();
         let version = self.cluster_version();
         let previous = std::mem::replace(&mut self.applied.time, entry.time);
-        let reading = self.timekeeping.clock.follow(entry, previous, version);
-        let Some(reading) = reading.filter(|_| self.logs_clock()) else { return };
+        let Some(reading) = self.timekeeping.clock.follow(entry, previous, version) else { return };
+        if !self.logs_clock() {
+            return self.timekeeping.note_jump(entry, previous);
+        }
         self.timekeeping.note(entry, reading);
         let now = self.wall_time();
         self.timekeeping.latest = self.timekeeping.latest.max(now);
         if wall_before.nanos_after(now) > LARGE_STEP_NANOS {
-            self.shorten_code_pauses(now);
+            self.set_back_second_factors(now);
             self.forget_mails_after(now);
         }
     }
@@ -109,6 +115,14 @@ pub(super) fn is_within_lifetime(until: WallTime, lifetime: Duration, now: WallT
 }
 
 impl Timekeeping {
+    /// A log without readings does not say when a wait began. Only a jump right at the start of an epoch follows none.
+    fn note_jump(&mut self, entry: &Entry, previous: WallTime) {
+        if entry.time.nanos_after(previous) > LARGE_STEP_NANOS && self.clock.epoch_began() + 1 < entry.index {
+            let wait = i64::try_from(wait::SHORT_WAIT.as_nanos()).unwrap_or(i64::MAX);
+            self.backdated.insert(entry.time, previous.shifted(-wait));
+        }
+    }
+
     fn note(&mut self, entry: &Entry, reading: ClockReading) {
         if reading.offset != 0 {
             self.differs_since.get_or_insert((entry.index, entry.time));

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use papo_core::chat::{CHUNK_BYTES, ChatState, FileId, FileUpkeep};
-use papo_core::clock::{Instant, Now};
+use papo_core::clock::{Instant, Now, WallTime};
 use papo_core::log::{Index, Payload};
 use papo_core::replica::{Replica, RequestToken};
 use papo_store::DiskUsage;
@@ -29,6 +29,8 @@ pub(super) struct FileDuties {
     expiring: Option<RequestToken>,
     /// The files that are being swept, each with the write that tells so once the bucket has answered.
     sweeping: Vec<((FileId, Index), Option<RequestToken>)>,
+    /// The log's time at an earlier instant. It measures the age of uploads that a wrong clock has dated in the future.
+    mark: Option<(Instant, WallTime)>,
     next_room: Instant,
     next_expiry: Instant,
     next_sweep: Instant,
@@ -80,6 +82,9 @@ impl<B> ClientRequests<B> {
         duties.next_expiry = now.instant + INTERVAL;
         let expiry = i64::try_from(self.files.settings.upload_expiry.as_nanos()).unwrap_or(i64::MAX);
         let before = replica.chat().timestamp_before(replica.erasing_time(now).shifted(-expiry));
+        let old_mark = duties.mark.take_if(|(at, _)| *at + self.files.settings.upload_expiry <= now.instant);
+        duties.mark.get_or_insert((now.instant, replica.chat().time().shifted(1)));
+        let before = old_mark.map_or(before, |(_, timestamp)| before.max(timestamp));
         if replica.chat().has_upload_idle_since(before) {
             let expire = Payload::Files(FileUpkeep::Expire(before));
             self.files.upkeep.expiring = Some(self.submit(now, replica, None, expire));

@@ -61,8 +61,7 @@ impl OperationHandler for Logout {
         if self.all {
             chat.accounts.end_all(context.author, context.index);
         } else {
-            chat.accounts.forget_ended(context.author, chat.erasing_time(), chat.expired_to_keep());
-            chat.accounts.end(context.author, self.session_id, chat.latest_time());
+            chat.accounts.end(context.author, self.session_id, chat.erasing_time(), chat.latest_time());
         }
         chat.replace_topics_of(context.author, context.index);
         self.end_what_belongs_to_sessions(chat, context.author);
