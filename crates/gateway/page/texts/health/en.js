@@ -21,7 +21,7 @@ export default {
   coordinates: (name) => `${name} coordinates`,
   problemsLabel: 'Problems',
   problems: {
-    no_answer: () => 'No server answers: start the servers, or run `papo status` to see what stops them.',
+    no_answer: () => 'No server answers: run `papo status` to see whether the servers or the broker have stopped.',
     no_coordinator: () => 'There is no coordinator: a majority of the servers must run, and reach each other.',
     missing: ({ servidor }) => `${servidor} does not answer: read its log. On one machine, that is \`logs/${servidor}.log\` in the chat’s folder.`,
     not_ready: ({ servidor }) => `${servidor} runs, but is not ready: wait while it catches up, and otherwise read its log.`,

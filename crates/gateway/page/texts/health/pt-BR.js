@@ -15,7 +15,7 @@ const START_ARCHIVER = 'inicie `papo archive` para ele, ou desista dele com `pap
 
 /** By their kinds. @satisfies {Record<string, Sentence>} */
 const problems = {
-  no_answer: () => 'Nenhum servidor responde: inicie os servidores, ou veja com `papo status` o que os impede.',
+  no_answer: () => 'Nenhum servidor responde: veja com `papo status` se foram os servidores ou o broker que pararam.',
   no_coordinator: () => 'Não há coordenador: a maioria dos servidores precisa estar no ar e se comunicar.',
   missing: ({ servidor }) => `${servidor} não responde: leia o log dele. Em uma só máquina, é \`logs/${servidor}.log\`, na pasta do chat.`,
   not_ready: ({ servidor }) => `${servidor} está no ar, mas não está pronto: espere que se atualize e, se demorar, leia o log dele.`,
