@@ -62,6 +62,8 @@ enum Action {
     /// Show the lost files and the bad copies that are known, without checking. This is the default
     Lost,
     /// Delete lost files for good, wherever they are. Their messages stay
+    ///
+    /// One servidor checks its files first, because a copy may have come back. All servidores must answer.
     Delete {
         /// The ids that `papo files lost` shows
         #[arg(value_name = "ID", required_unless_present = "all")]
@@ -92,7 +94,13 @@ fn files(boot: Boot<Files>) -> Result<(), Failure> {
     let mut servidores: Vec<_> =
         members.into_iter().map(|member| Servidor::new(&boot.context, member, patience)).collect();
     if let Some(Action::Check { trust_bucket }) = action {
-        check(&mut servidores, trust_bucket, timeout);
+        let mut request = FilesRequest::default();
+        // Each must trust the bucket before the first asks the others about an object.
+        request.trust_bucket = trust_bucket;
+        for servidor in &mut servidores {
+            servidor.ask(&request);
+        }
+        check(&mut servidores, true, timeout);
     }
     servidores.iter_mut().for_each(Servidor::list_lost);
     let summary = Summary::new(&servidores, matches!(action, Some(Action::Check { .. })));
@@ -120,15 +128,10 @@ fn files(boot: Boot<Files>) -> Result<(), Failure> {
 }
 
 /// Starts a check at each servidor, and waits for their ends.
-fn check(servidores: &mut [Servidor], trust_bucket: bool, timeout: Duration) {
+fn check(servidores: &mut [Servidor], with_bucket: bool, timeout: Duration) {
     let mut request = FilesRequest::default();
-    // Each must trust the bucket before the first asks the others about an object.
-    request.trust_bucket = trust_bucket;
-    for servidor in &mut *servidores {
-        servidor.ask(&request);
-    }
     request.check = true;
-    request.check_bucket = true;
+    request.check_bucket = with_bucket;
     for servidor in &mut *servidores {
         servidor.ask(&request);
         request.check_bucket &= servidor.link.is_err();
@@ -149,18 +152,46 @@ fn check(servidores: &mut [Servidor], trust_bucket: bool, timeout: Duration) {
     }
 }
 
-/// Deletes each file through a servidor that knows it to be lost.
+/// Deletes files, if a new check still finds them lost.
 fn delete(servidores: &mut [Servidor], files: &[FileId], timeout: Duration) -> Result<(), Failure> {
-    if let Some(file) =
-        files.iter().find(|file| !servidores.iter().any(|servidor| servidor.lost.contains_key(file)))
-    {
-        return Err(Failure::failed(format!(
-            "{file} is not among the lost files, so nothing was deleted: see `papo files lost`"
-        )));
+    if files.is_empty() {
+        return Ok(());
     }
-    for servidor in servidores {
-        let known: Vec<_> = files.iter().copied().filter(|file| servidor.lost.contains_key(file)).collect();
-        known.chunks(PAGE).try_for_each(|some| servidor.delete(some, timeout))?;
+    require_answers(servidores)?;
+    require_lost(servidores, files)?;
+    let mut lost = servidores.iter().flat_map(|servidor| servidor.lost.values());
+    let with_bucket = lost.any(|file| file.bucket_folder.is_some());
+    // One is enough, because it asks all others about each chunk that it lacks.
+    check(&mut servidores[..1], with_bucket, timeout);
+    servidores.iter_mut().for_each(Servidor::list_lost);
+    require_answers(servidores)?;
+    if !servidores[0].report.check.is_some_and(|check| check.is_finished && check.unchecked == 0) {
+        return Err(Failure::failed(
+            "nothing was deleted, because not all files could be checked: see `papo files check`",
+        ));
+    }
+    require_lost(&servidores[..1], files)?;
+    files.chunks(PAGE).try_for_each(|some| servidores[0].delete(some, timeout))
+}
+
+fn require_answers(servidores: &[Servidor]) -> Result<(), Failure> {
+    for Servidor { name, link, .. } in servidores {
+        if let Err(why) = link {
+            return Err(Failure::failed(format!(
+                "nothing was deleted, because {name} {why}, and may have a copy"
+            )));
+        }
+    }
+    Ok(())
+}
+
+fn require_lost(servidores: &[Servidor], files: &[FileId]) -> Result<(), Failure> {
+    for file in files {
+        if !servidores.iter().any(|servidor| servidor.lost.contains_key(file)) {
+            return Err(Failure::failed(format!(
+                "nothing was deleted, because {file} is not lost: see `papo files lost`"
+            )));
+        }
     }
     Ok(())
 }
@@ -206,6 +237,7 @@ impl Servidor {
     }
 
     fn list_lost(&mut self) {
+        self.lost.clear();
         let mut request = FilesRequest::default();
         request.list_from = Some(FileId(0));
         while request.list_from.is_some() {

@@ -76,6 +76,9 @@ impl Summary {
                 "The chat has {files}, and none is known to be lost. `papo files check` reads them all."
             )),
             // The command ends with the first one as its error.
+            [_] if parts.is_empty() => {
+                parts.push(format!("The chat has {files}, and none is known to be lost."))
+            }
             [_] => {}
             all => parts.push(all.join("\n")),
         }
