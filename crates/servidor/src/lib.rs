@@ -52,7 +52,7 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::Duration;
 
-use papo_service::{Boot, Failure};
+use papo_service::{Boot, Exit, Failure};
 use papo_transport::{HostPort, ZmqNet};
 
 use crate::server::Server;
@@ -60,6 +60,10 @@ use crate::settings::Servidor;
 
 /// How long a replica waits for a free slot: longer than the container that it replaces may take to stop.
 const SLOT_PATIENCE: Duration = Duration::from_secs(30);
+
+/// How long a servidor keeps a slot whose disk cannot be used. Otherwise every replica would claim that slot and end, and none
+/// would reach the good slots after it. Docker restarts a container at once if it has run this long.
+const FAILED_SLOT_HOLD: Duration = Duration::from_secs(10);
 
 /// The number of slots if `--genesis` does not give the size of the cluster.
 const SLOTS: usize = 7;
@@ -78,6 +82,16 @@ fn serve(boot: Boot<Servidor>) -> Result<(), Failure> {
     let mut dirs = boot.settings.slots.iter().chain(&boot.settings.data);
     dirs.try_for_each(|dir| papo_store::refuse_unfinished_restore(dir)).map_err(Failure::disk)?;
     let place = InstanceLock::find(&boot.settings)?;
+    let shutdown = boot.shutdown.clone();
+    serve_at(&place, boot).inspect_err(|failure| {
+        if place.slot.is_some() && failure.exit() == Exit::Disk {
+            tracing::error!(name = place.name, "{failure}");
+            shutdown.wait_at_most(FAILED_SLOT_HOLD);
+        }
+    })
+}
+
+fn serve_at(place: &InstanceLock, boot: Boot<Servidor>) -> Result<(), Failure> {
     let advertise = advertised(&boot.settings)?;
     boot.settings.old.warn();
     papo_legacy::disk::convert(&place.data, boot.context.previous_secret().as_deref())?;
@@ -91,7 +105,7 @@ fn serve(boot: Boot<Servidor>) -> Result<(), Failure> {
 struct InstanceLock {
     name: String,
     data: PathBuf,
-    _slot: Option<slots::Slot>,
+    slot: Option<slots::Slot>,
 }
 
 impl InstanceLock {
@@ -102,11 +116,9 @@ impl InstanceLock {
                 let slot =
                     slots::claim(dir, &settings.slot_prefix, count, SLOT_PATIENCE).map_err(Failure::disk)?;
                 tracing::info!(name = slot.name, data = %slot.data.display(), "slot claimed");
-                Ok(Self { name: slot.name.clone(), data: slot.data.clone(), _slot: Some(slot) })
+                Ok(Self { name: slot.name.clone(), data: slot.data.clone(), slot: Some(slot) })
             }
-            (None, Some(name), Some(data)) => {
-                Ok(Self { name: name.clone(), data: data.clone(), _slot: None })
-            }
+            (None, Some(name), Some(data)) => Ok(Self { name: name.clone(), data: data.clone(), slot: None }),
             _ => Err(Failure::config("set `name` and `data`, or `slots`")),
         }
     }

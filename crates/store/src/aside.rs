@@ -62,8 +62,10 @@ pub fn put_back(dir: &Path) -> Result<PathBuf, SetAsideError> {
 
 /// Whether a data directory shows that it had an earlier log, which was set aside or has vanished.
 pub fn had_earlier_log(dir: &Path) -> bool {
-    lacks_database(dir)
-        || aside_folders(dir).any(|folder| may_have_entries(&folder) || lacks_database(&folder))
+    // Another user, such as root, may have made the folder.
+    let may_hold_chat =
+        |folder: &Path| fs::read_dir(folder).is_err() || may_have_entries(folder) || lacks_database(folder);
+    lacks_database(dir) || aside_folders(dir).any(|folder| may_hold_chat(&folder))
 }
 
 /// Whether the log, with its WAL, has vanished from among the other files of a data directory.

@@ -69,3 +69,16 @@ fn data_that_was_set_aside_starts_no_empty_chat_and_a_deleted_folder_is_refilled
     assert_eq!(chat.settle("users", &json!({})).data["users"], json!(["ana"]));
     chat.stop();
 }
+
+#[test]
+fn a_servidor_keeps_a_damaged_slot_so_that_others_reach_the_good_ones() {
+    let home = tempfile::tempdir().expect("a directory");
+    fs::create_dir(home.path().join("1")).expect("made");
+    fs::write(home.path().join("1/log.db"), [7; 8192]).expect("written");
+    let arguments = ["servidor", "--listen=127.0.0.1", "--slots", text(home.path())].map(str::to_owned);
+    let mut servidor = Process::new("servidor", "papo", arguments.into(), home.path().join("servidor.log"));
+    servidor.start();
+    until("it finds the damage", PATIENCE, || servidor.log_tail(10).contains("is damaged").then_some(()));
+    assert!(fs::File::open(home.path().join("1.lock")).expect("it is there").try_lock().is_err());
+    assert_eq!(servidor.terminate(), ProcessExit::Exited(74));
+}
