@@ -8,6 +8,7 @@ mod intake;
 mod log_pages;
 mod mending;
 mod outputs;
+mod read_pace;
 
 use std::collections::BTreeSet;
 use std::net::SocketAddr;

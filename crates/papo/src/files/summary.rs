@@ -77,7 +77,7 @@ impl Summary {
             )),
             // The command ends with the first one as its error.
             [_] if parts.is_empty() => {
-                parts.push(format!("The chat has {files}, and none is known to be lost."))
+                parts.push(format!("The chat has {files}, and none is known to be lost."));
             }
             [_] => {}
             all => parts.push(all.join("\n")),

@@ -17,6 +17,7 @@ use papo_wire::files::FilesRequest;
 use serde::{Deserialize, Serialize};
 
 use super::Server;
+use super::read_pace::ReadPace;
 use crate::bucket::{Bucket, KnownAddress};
 use crate::codec;
 use crate::requests::Outgoing;
@@ -28,6 +29,9 @@ const COUNTING_SHARE: u32 = 100;
 
 pub(super) struct Mending {
     thread: ChunkThread,
+    pace: ReadPace<Job>,
+    /// The chunks that other servidores have asked about in this turn.
+    asked: Vec<ChunkId>,
     done: mpsc::Receiver<(Job, Done)>,
     done_from: mpsc::Sender<(Job, Done)>,
     /// The servidores that are alive, and whose release knows these messages.
@@ -65,6 +69,8 @@ impl Mending {
         let (done_from, done) = mpsc::channel();
         Self {
             thread,
+            pace: ReadPace::new(Instant::now()),
+            asked: Vec::new(),
             done,
             done_from,
             reachable: Vec::new(),
@@ -94,6 +100,9 @@ impl<N: Net> Server<N> {
     }
 
     pub(super) fn mend(&mut self, input: Input) {
+        if let Input::Received { message: Message::Ask { chunk, .. }, .. } = &input {
+            self.mending.asked.push(*chunk);
+        }
         self.requests.mend(self.clocks.now(), &self.replica, input);
     }
 
@@ -112,11 +121,8 @@ impl<N: Net> Server<N> {
         while let Some(output) = self.requests.poll_mending() {
             match output {
                 Output::Send { to, message } => self.send_mending(to, &message),
-                Output::Run(job) => {
-                    let (entry, task) = (job.chunk.entry, job.task.clone());
-                    let done = self.when_done(job);
-                    self.mending.thread.examine(entry, task, |examined| done(Done::Disk(examined)));
-                }
+                Output::Run(job) if self.can_wait(&job) => self.mending.pace.add(job),
+                Output::Run(job) => self.examine_on_disk(job),
                 Output::Settled(chunk, outcome) => {
                     for answer in
                         self.requests.chunk_is_settled(self.clocks.now(), &mut self.replica, chunk, &outcome)
@@ -137,6 +143,23 @@ impl<N: Net> Server<N> {
                 }
             }
         }
+        self.mending.asked.clear();
+        while let Some(job) = self.mending.pace.next(Instant::now(), self.replica.chat().last_applied()) {
+            self.examine_on_disk(job);
+        }
+    }
+
+    /// Whether a job is a read that no repair waits for, here or elsewhere.
+    fn can_wait(&self, job: &Job) -> bool {
+        job.task == Task::Read
+            && !self.mending.asked.contains(&job.chunk)
+            && self.requests.mender().condition(job.chunk.file).is_none()
+    }
+
+    fn examine_on_disk(&self, job: Job) {
+        let (entry, task) = (job.chunk.entry, job.task.clone());
+        let done = self.when_done(job);
+        self.mending.thread.examine(entry, task, |examined| done(Done::Disk(examined)));
     }
 
     fn when_done(&self, job: Job) -> Box<dyn FnOnce(Done) + Send> {

@@ -6,7 +6,7 @@ use papo_core::chat::query::FullMessage;
 use papo_core::chat::{ChatState, ChunkId, FileId, FileUpkeep, Operation, Refusal};
 use papo_core::clock::{Instant, Now};
 use papo_core::log::{Blob, NameKind, Payload};
-use papo_core::mending::{Bookmark, Condition, Context, Input, Mender, Outcome, Output};
+use papo_core::mending::{Bookmark, Condition, Context, Finding, Input, Mender, Outcome, Output};
 use papo_core::replica::{Replica, RequestToken};
 use papo_core::voters::ServerName;
 use papo_wire::files::{FilesReport, FilesRequest, PAGE};
@@ -21,7 +21,7 @@ const PATIENCE: Duration = Duration::from_millis(1500);
 #[derive(Debug, Default)]
 pub(super) struct Mending {
     pub(super) mender: Mender,
-    /// The other servidores, as of the last tick.
+    /// The other servidores, as of the last event that needed them.
     others: Option<Vec<ServerName>>,
     pub(super) downloads: Vec<HeldDownload>,
 }
@@ -50,7 +50,8 @@ impl<B> ClientRequests<B> {
     /// Passes an event to the mender.
     pub fn mend(&mut self, now: Now, replica: &Replica, input: Input) {
         let Mending { mender, others, .. } = &mut self.files.mending;
-        others.take_if(|_| matches!(input, Input::Tick));
+        // Good findings are most of the events, and lead to no verdict.
+        others.take_if(|_| !matches!(input, Input::Done(_, Finding::Present | Finding::Good(_))));
         let others = others.get_or_insert_with(|| other_servidores(now, replica));
         let context =
             Context { now: now.instant, chat: replica.chat(), others, coordinates: replica.coordinates() };
