@@ -39,8 +39,8 @@ struct Change {
 enum Action {
     /// Moves a servidor's data into a new directory inside the data directory, and prints its path
     ///
-    /// Use this if the servidor refuses to read its data (exit code 74), and `papo status` shows that another one
-    /// coordinates. It then starts with an empty disk, and copies the log before it becomes a voter again. Without a
+    /// Use this if the servidor refuses to read its data (exit code 74), and people can still write without
+    /// it. It then starts with an empty disk, and copies the log before it becomes a voter again. Without a
     /// coordinator it waits, and founds no new chat: see docs/runbooks/damaged-disk.md.
     SetAside(Change),
     /// Moves the data that was last set aside back, unless the servidor has stored anything since
@@ -73,12 +73,12 @@ pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
 
 fn set_aside(data: &Path, consent: Consent) -> Result<(), Failure> {
     consent.ask_at_terminal(
-        "This may be the last copy of the chat, unless `papo status` shows that another servidor coordinates.\nSet it aside?",
+        "This may be the last copy of the chat, unless people can still write without this servidor.\nSet it aside?",
     )?;
     let place = papo_store::set_aside(data).map_err(unmoved)?;
     println!("moved to {}", place.display());
     eprintln!(
-        "This servidor can get the chat back only from a coordinator, so keep that folder until it votes again. \
+        "This servidor can get the chat back only from a coordinator, so keep that folder until `papo status --check` and `papo files check` pass. \
          To undo this: papo disk put-back --data {}",
         data.display()
     );

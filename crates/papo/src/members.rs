@@ -325,7 +325,7 @@ fn cost(before: &Membership, name: &str) -> String {
     let spare = there.saturating_sub(majority);
     format!(
         "Without {name} there are {} members, {there} of them alive; {majority} are needed for every write, so that {spare} more may \
-         fail. This takes effect only once a majority of the present members agrees, and such a majority has all that was acknowledged.",
+         fail. This takes effect only once a majority of the present members agrees, and such a majority has every acknowledged message. Keep the disk, if it exists, until `papo files check` passes.",
         rest.len(),
     )
 }

@@ -56,7 +56,8 @@ pub(crate) fn recover(
     let (new, indexed, peers) = (store.is_new(), store.indexed(), store.peers().to_vec());
     let (disk, committed, last) = (hard_state.disk, hard_state.committed, store.last().index);
     tracing::info!(%disk, new, last, committed, "disk opened");
-    let was_set_aside = last == 0 && papo_store::had_earlier_log(data);
+    let had_earlier_log = papo_store::had_earlier_log(data);
+    let was_set_aside = last == 0 && had_earlier_log;
     if was_set_aside {
         // No cluster is founded with a servidor that has reached an epoch.
         hard_state.vote.epoch = hard_state.vote.epoch.max(1);
@@ -65,6 +66,8 @@ pub(crate) fn recover(
              run `papo disk put-back --data {}`, or rescue or restore the chat (docs/runbooks/damaged-disk.md)",
             data.display()
         );
+    } else if had_earlier_log {
+        tracing::warn!(data = %data.display(), "nothing is erased from aside-*: delete it once the chat has all its messages and files");
     }
 
     let log = store.reader().map_err(Failure::disk)?;
@@ -97,7 +100,7 @@ fn refuse_disk_of_another(status: &Status) -> Result<(), Failure> {
     let owner = &owner.id.name;
     Err(Failure::disk(format!(
         "this is the disk of {owner}, not of {name}: were disks swapped or copied? Give each servidor its own one back. If {owner} has \
-         its own disk, and `papo status` shows a coordinator, run `papo disk renew` on this one: it then joins as a new disk"
+         its own disk, and people can still write, run `papo disk renew` on this one: it then joins as a new disk"
     )))
 }
 

@@ -345,8 +345,8 @@ impl<N: Net> Server<N> {
                 StoreEvent::FolderGone { error } => {
                     tracing::error!(
                         error,
-                        "the data folder is gone: nothing is acknowledged until it is back. Unless another servidor coordinates, \
-                         run `papo export` before you stop this one (docs/runbooks/folder-gone.md)"
+                        "the data folder is gone: nothing is acknowledged until it is back. Move it back, or \
+                         run `papo export - > chat.jsonl` before you stop anything (docs/runbooks/folder-gone.md)"
                     );
                     self.folder_gone(true);
                 }

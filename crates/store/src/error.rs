@@ -80,8 +80,8 @@ impl OpenError {
 /// Says what to do about a data directory that cannot be used. One servidor cannot know what the others have.
 pub fn damage_advice(dir: &Path) -> String {
     format!(
-        "Keep this data, because it may be the last copy. Only if `papo status` shows that another servidor coordinates, run \
-         `papo disk set-aside --data {}` and start again: this servidor then copies the log from it. Otherwise rescue or restore \
+        "Keep this data, because it may be the last copy. Only if people can still write without this servidor, run \
+         `papo disk set-aside --data {}` and start again: this servidor then copies the log from the others. Otherwise rescue or restore \
          the chat (docs/runbooks/damaged-disk.md)",
         dir.display()
     )

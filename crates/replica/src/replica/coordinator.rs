@@ -170,6 +170,10 @@ impl<S: StateMachine> Coordinator<S> {
 
     pub(super) fn tick(&mut self, shared: &mut SharedState<S>, now: Now) -> RoleChange<S> {
         if let Some(reason) = self.reason_to_step_down(shared, now.instant) {
+            if reason == StepDownReason::Disk && self.broadcast_commit < shared.commit {
+                // If all disks have stalled, no successor tells the followers what is committed, and their exports would lack it.
+                self.send_heartbeat(shared, now);
+            }
             return self.step_down(shared, now, reason);
         }
         if self.transfer.as_ref().is_some_and(|transfer| now.instant >= transfer.until) {

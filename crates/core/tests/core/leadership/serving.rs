@@ -102,3 +102,16 @@ fn with_a_full_disk_sessions_are_checked_while_the_others_show_that_nothing_was_
         harness.until("the replies are too old", |harness| !trusts(harness));
     }
 }
+
+#[test]
+fn a_coordinator_whose_disk_stalls_tells_the_others_what_is_committed() {
+    let mut harness = Harness::started();
+    harness.take_over();
+    harness.keep_up(1);
+    let committed = harness.order_many(2) + 1;
+    harness.acknowledge(committed);
+    harness.take(Input::DiskFull(true));
+    harness.take(Input::Tick);
+    let tells_commit = |output: &Output| matches!(output, Output::Send { message: Message::Heartbeat(heartbeat), .. } if heartbeat.commit == committed);
+    assert!(harness.outputs.iter().any(tells_commit));
+}
