@@ -190,8 +190,8 @@ struct Replay<'a> {
     later: Option<Entry>,
     /// Chunks without bytes, with the times of their entries. They matter only if no later entry erases them.
     lost: BTreeMap<Index, (ChunkRef, WallTime, Option<Damage>)>,
-    /// The files with a chunk that is damaged, or was erased before it was copied.
-    unusable: BTreeSet<FileId>,
+    /// The files with a chunk that was erased before it was copied.
+    erased_files: BTreeSet<FileId>,
     /// Entries that lack something, although no entry so far has erased it. The archiver came too late for them.
     blanks: Erasures,
     report: Report,
@@ -203,7 +203,7 @@ impl<'a> Replay<'a> {
         if !plan.is_partial && plan.until.is_some_and(|until| until.as_micros() < head.horizon.as_micros()) {
             return Err(Error::Erased(head.horizon));
         }
-        let (reader, (later, lost, unusable, blanks, report)) =
+        let (reader, (later, lost, erased_files, blanks, report)) =
             (Reader::new(archive, &head), Default::default());
         Ok(Self {
             archive,
@@ -214,7 +214,7 @@ impl<'a> Replay<'a> {
             broken_off,
             later,
             lost,
-            unusable,
+            erased_files,
             blanks,
             report,
         })
@@ -273,7 +273,7 @@ impl<'a> Replay<'a> {
         }))
     }
 
-    /// Gives chunks their bytes, and erases those that the archive lacks. An owed one keeps its digest, so that a copy can be put back.
+    /// Gives chunks their bytes. One that is missing or damaged keeps its digest, so that a copy can be put back.
     fn load_chunks<'e>(&mut self, entries: impl Iterator<Item = &'e mut Entry>) -> Result<(), Error> {
         let archive = self.archive;
         let chunks = entries.filter_map(|entry| {
@@ -296,12 +296,13 @@ impl<'a> Replay<'a> {
                     }
                     entry.set_bytes(Some(bytes));
                 }
-                Err(damage) if damage.fault == Fault::Missing && self.head.owes(&chunk) => {
-                    self.lost.insert(chunk.index, (chunk, entry.time, None));
+                Err(damage) => {
+                    let is_owed = damage.fault == Fault::Missing && self.head.owes(&chunk);
+                    self.lost.insert(chunk.index, (chunk, entry.time, (!is_owed).then_some(damage)));
                 }
-                read => {
-                    self.lost.insert(chunk.index, (chunk, entry.time, read.err()));
-                    self.unusable.insert(chunk.file);
+                Ok(_) => {
+                    self.lost.insert(chunk.index, (chunk, entry.time, None));
+                    self.erased_files.insert(chunk.file);
                     entry.erase_text();
                 }
             }
@@ -367,7 +368,7 @@ impl<'a> Replay<'a> {
         self.report.damage.extend(self.lost.values().filter_map(|(.., damage)| damage.clone()));
         let can_stay = |file: &FileId| {
             let is_complete = chat.file_progress(*file).is_some_and(|(_, is_complete)| is_complete);
-            is_complete && !self.unusable.contains(file) && chat.cluster_version() >= LOST_FILES_VERSION
+            is_complete && !self.erased_files.contains(file) && chat.cluster_version() >= LOST_FILES_VERSION
         };
         Ok(files.into_iter().filter(|file| !can_stay(file)).collect())
     }

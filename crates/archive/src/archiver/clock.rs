@@ -19,7 +19,12 @@ impl Clock {
     /// Returns the timers' time that follows `now`. It never goes back or stands still, and takes only settled steps.
     pub(super) fn advance(&mut self, now: WallTime, page: &LogPage, uptime: Duration) -> WallTime {
         let elapsed = uptime.saturating_sub(self.uptime);
-        *self = Self { chat: page.time, settled: page.settled.unwrap_or(page.time), uptime };
+        self.uptime = uptime;
+        self.chat = page.time;
+        // Another servidor may not have heard of a step yet.
+        if page.is_current {
+            self.settled = page.settled.unwrap_or(page.time);
+        }
         // The monotonic clock alone would miss the time for which the machine has slept.
         now.plus(elapsed).max(self.settled)
     }

@@ -12,7 +12,7 @@ use papo_service::Failure;
 use papo_service::stage::Stage;
 
 use super::downloads::files_in;
-use super::read::{announces_files, records};
+use super::read::{announces_files, records, verify};
 use crate::input::source::Source;
 
 /// The most records in a sample.
@@ -57,14 +57,28 @@ struct Sample {
     halvings: u32,
 }
 
+/// Where a record is in its log. An import gives it another place.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+struct Place {
+    index: Index,
+    is_restored: bool,
+}
+
+impl Place {
+    fn new(index: Index, provenance: Option<&Provenance>) -> Self {
+        Self { index, is_restored: provenance.is_some_and(|provenance| provenance.restored) }
+    }
+}
+
 #[derive(Clone, Copy)]
 struct Sampled {
     micros: u64,
+    place: Place,
     /// The id of the channel or the recipient.
     conversation: Option<Index>,
     /// A random number that decides whether it is kept.
     lot: u32,
-    /// Whether it was seen again as a message that is not deleted and has no files.
+    /// Whether it was seen again in another place, as a message that is not deleted and has no files.
     is_seen_plain: bool,
     /// Whether it was seen again in any other form.
     is_seen_otherwise: bool,
@@ -82,9 +96,14 @@ impl Sample {
     }
 
     /// Marks the records of this time. They must be sorted.
-    fn see(&mut self, micros: u64, is_plain: bool) {
+    fn see(&mut self, micros: u64, place: Place, is_plain: bool) {
         let first = self.records.partition_point(|it| it.micros < micros);
-        for record in self.records[first..].iter_mut().take_while(|it| it.micros == micros) {
+        let same_time = self.records[first..].partition_point(|record| record.micros == micros);
+        let records = &mut self.records[first..first + same_time];
+        // A message that is still in its place lacks only the files that somebody has removed.
+        let own = records.binary_search_by_key(&place.index, |record| record.place.index);
+        let is_plain = is_plain && !own.is_ok_and(|at| records[at].place == place);
+        for record in records {
             let is_seen = if is_plain { &mut record.is_seen_plain } else { &mut record.is_seen_otherwise };
             // Then all of this time are marked, and those of another system may all have the same.
             if std::mem::replace(is_seen, true) {
@@ -113,6 +132,7 @@ impl Overlap {
         {
             let record = Sampled {
                 micros: saved.old.time.as_micros(),
+                place: Place::new(saved.index, saved.provenance.as_ref()),
                 conversation: named_ids(saved.provenance.as_ref()).first().copied(),
                 lot: random.u32(..),
                 is_seen_plain: false,
@@ -125,7 +145,7 @@ impl Overlap {
         }
         earlier.require_read()?;
         for sample in [&mut all, &mut with_files] {
-            sample.records.sort_unstable_by_key(|record| record.micros);
+            sample.records.sort_unstable_by_key(|record| (record.micros, record.place.index));
         }
         Ok(Self { earlier, all, with_files, deleted_channels: HashSet::new() })
     }
@@ -136,14 +156,15 @@ impl Overlap {
     }
 
     /// Notes a record of the later backup.
-    pub fn see(&mut self, Record { operation, time, .. }: &Record, provenance: Option<&Provenance>) {
+    pub fn see(&mut self, Record { index, operation, time, .. }: &Record, provenance: Option<&Provenance>) {
         if matches!(operation, Operation::DeleteChannel(_)) {
             self.deleted_channels.extend(named_ids(provenance));
         }
         if counts(operation) {
             let has_text = operation.text().is_some_and(|text| text.as_str().is_some());
+            let place = Place::new(*index, provenance);
             for sample in [&mut self.all, &mut self.with_files] {
-                sample.see(time.as_micros(), has_text && files_in(operation).is_empty());
+                sample.see(time.as_micros(), place, has_text && files_in(operation).is_empty());
             }
         }
     }
@@ -151,10 +172,15 @@ impl Overlap {
     /// Returns which records of the earlier backup were not seen, and which of its messages were seen without their files.
     pub fn missing(&self) -> Result<(Loss, Loss), Failure> {
         let all = self.all.loss(&self.deleted_channels, |it| !it.is_seen_plain && !it.is_seen_otherwise);
-        let mut with_files =
-            self.with_files.loss(&self.deleted_channels, |it| it.is_seen_plain && !it.is_seen_otherwise);
+        let lacks_files = |record: &Sampled| record.is_seen_plain && !record.is_seen_otherwise;
+        let mut with_files = self.with_files.loss(&self.deleted_channels, lacks_files);
         if with_files.missing > 0 && !announces_files(&self.earlier)? {
             with_files = Loss::default();
+        } else if with_files.is_most() {
+            // The earlier backup is not needed for files that it lacks too.
+            let lost: HashSet<_> = verify(&self.earlier)?.lost_files.iter().map(|file| file.index).collect();
+            let is_missing = |record: &Sampled| lacks_files(record) && !lost.contains(&record.place.index);
+            with_files = self.with_files.loss(&self.deleted_channels, is_missing);
         }
         self.earlier.require_read()?;
         Ok((all, with_files))
@@ -181,6 +207,7 @@ mod tests {
             let lot = random.u32(..);
             sample.add(Sampled {
                 micros,
+                place: Place::default(),
                 conversation: None,
                 lot,
                 is_seen_plain: false,
@@ -188,7 +215,7 @@ mod tests {
             });
         }
         assert!(sample.records.len() <= SAMPLE);
-        (0..100_000).for_each(|micros| sample.see(micros, true));
+        (0..100_000).for_each(|micros| sample.see(micros, Place::new(1, None), true));
         let Loss { missing, total, is_estimate } = sample.loss(&HashSet::new(), |it| !it.is_seen_plain);
         assert!(
             is_estimate && missing.abs_diff(200_000) < 10_000 && total.abs_diff(300_000) < 10_000,

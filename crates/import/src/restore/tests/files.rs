@@ -6,7 +6,7 @@ use std::io::Cursor;
 use flate2::Compression;
 use flate2::write::GzEncoder;
 use papo_core::chat::operation::StartUpload;
-use papo_core::chat::{CHUNK_BYTES, FileId, FileUpkeep};
+use papo_core::chat::{CHUNK_BYTES, FileId, FileUpkeep, Refusal};
 use papo_core::log::Payload;
 
 use super::*;
@@ -288,6 +288,19 @@ fn files_can_be_left_out_and_the_guard_notices_a_chat_that_lacks_them() {
         assert_eq!((files(&restored), restored.messages().len()), (0, 3));
         assert_eq!(lost(&mut restored, &with), Loss { missing: 2, total: 2, is_estimate: false });
         assert_eq!(lost(&mut restored, &without), Loss::default());
+    }
+    let mut damaged = original.clone();
+    let sent: Vec<_> =
+        original.records().flat_map(|record| backup::downloads::files_in(&record.operation)).collect();
+    damaged.unreadable.extend(sent.iter().map(|file| (*file, Refusal::FileLost)));
+    let lacking = stream(exported(&mut damaged));
+    let mut restored = MemoryChat::new();
+    import(&mut restored, &lacking).expect("it is restored");
+    for (chat, last) in [(&mut damaged, &with), (&mut restored, &lacking)] {
+        for file in &sent {
+            chat.append(None, false, None, Payload::Files(FileUpkeep::Delete(*file))).expect("it is applied");
+        }
+        assert_eq!((files(chat), lost(chat, last).missing), (0, 0), "deleting lost files stops the backups");
     }
     delete_private_message(&mut original);
     assert_eq!(lost(&mut original, &with), Loss { missing: 0, total: 2, is_estimate: false });

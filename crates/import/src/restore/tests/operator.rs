@@ -54,6 +54,7 @@ fn operated_team() -> MemoryChat {
     operate(&mut chat, "retention", json!({"days": 90, "whole_chat": true}));
     operate(&mut chat, "retention", json!({"days": 30, "channel": "cofre"}));
     operate(&mut chat, "make_public", json!({"channel": "cofre"}));
+    operate(&mut chat, "accept_clock", json!({}));
     operate(&mut chat, "retire_archive", json!({"place": "/mnt/papo"}));
     operate(&mut chat, "role", json!({"user": "bia", "admin": true}));
     operate(&mut chat, "role", json!({"user": "ana", "admin": false}));
