@@ -18,12 +18,14 @@ pub(crate) fn library() -> Option<PathBuf> {
 pub(crate) struct Clock {
     file: PathBuf,
     offset: i64,
+    /// The ids of the processes that may have read it.
+    pub(crate) readers: Vec<u32>,
 }
 
 impl Clock {
     /// Returns a clock that is right, and keeps its offset in `folder`.
     pub(crate) fn new(folder: &Path) -> io::Result<Self> {
-        let mut clock = Self { file: folder.join("clock"), offset: 0 };
+        let mut clock = Self { file: folder.join("clock"), offset: 0, readers: Vec::new() };
         clock.set(0)?;
         Ok(clock)
     }
@@ -51,5 +53,15 @@ impl Clock {
         fs::rename(draft, &self.file)?;
         self.offset = offset;
         Ok(())
+    }
+}
+
+/// Removes the shared memory that libfaketime leaves behind when a process is killed.
+impl Drop for Clock {
+    fn drop(&mut self) {
+        for pid in &self.readers {
+            fs::remove_file(format!("/dev/shm/faketime_shm_{pid}")).ok();
+            fs::remove_file(format!("/dev/shm/sem.faketime_sem_{pid}")).ok();
+        }
     }
 }

@@ -179,6 +179,7 @@ impl Cluster {
             self.process(node).start();
             if let Some(pid) = self.process(node).pid() {
                 self.network.is_process(node, pid);
+                self.clock.readers.push(pid);
             }
         }
     }

@@ -4,29 +4,45 @@ use std::ffi::OsStr;
 use std::fs;
 use std::net::SocketAddr;
 use std::path::Path;
-use std::process::Command;
+use std::process::{Child, Command, Stdio};
 
 use papo_kit::Reach;
 use papo_kit::cluster::beside;
+
+use crate::cluster::Cluster;
 
 /// The files of an export.
 const FILES: [&str; 3] = ["users.json", "channels.json", "messages.jsonl"];
 
 /// Runs `papo` with these keys. Returns its output, followed by its error message if it fails.
 pub(crate) fn run(keys: &Path, arguments: &[&OsStr]) -> Result<String, String> {
+    finish(start(keys, arguments)?)
+}
+
+fn start(keys: &Path, arguments: &[&OsStr]) -> Result<Child, String> {
     let program = beside("papo");
-    let ran = Command::new(&program).args(arguments).env("PAPO_KEYS", keys).output();
-    let ran = ran.map_err(|error| format!("{}: {error}", program.display()))?;
+    let mut command = Command::new(&program);
+    command.args(arguments).env("PAPO_KEYS", keys);
+    command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped());
+    command.spawn().map_err(|error| format!("{}: {error}", program.display()))
+}
+
+fn finish(child: Child) -> Result<String, String> {
+    let ran = child.wait_with_output().map_err(|error| format!("papo: {error}"))?;
     let told = |bytes: &[u8]| String::from_utf8_lossy(bytes).trim().to_owned();
     if ran.status.success() { Ok(told(&ran.stdout)) } else { Err(told(&[ran.stdout, ran.stderr].concat())) }
 }
 
 /// Runs a command of `papo` that asks the servidores.
-pub(crate) fn at_servidores(reach: &Reach, words: &[&str]) -> Result<String, String> {
+pub(crate) fn at_servidores(cluster: &Cluster, words: &[&str]) -> Result<String, String> {
+    let reach = cluster.reach();
     let addresses: Vec<String> = reach.servidores.values().map(ToString::to_string).collect();
     let from = format!("--from={}", addresses.join(","));
     let arguments: Vec<_> = words.iter().map(OsStr::new).chain([from.as_ref()]).collect();
-    run(&reach.keys, &arguments)
+    let child = start(&reach.keys, &arguments)?;
+    // Some commands go on to the advertised addresses, where the network carries only the processes that it knows.
+    cluster.network().is_process("operator", child.id());
+    finish(child)
 }
 
 /// The result of comparing the exports of all servidores.

@@ -28,7 +28,7 @@ pub(super) fn prepare(
     seconds: i64,
     cut: Vec<(Node, Node)>,
 ) -> Result<Prepared, String> {
-    papo::at_servidores(cluster.reach(), &["retention", "30", "--yes"])?;
+    papo::at_servidores(cluster, &["retention", "30", "--yes"])?;
     let mut witness = Witness::enter(cluster)?;
     let lead_before = lead(cluster, &mut witness)?;
     let at = timestamp::format(now(cluster).shifted(HOUR * NANOS));
@@ -44,6 +44,10 @@ pub(super) fn prepare(
         }
         if jump == Jump::Lasting && seconds > HOUR {
             return accept(cluster, &mut witness);
+        }
+        if jump == Jump::Lasting {
+            // Otherwise the chat takes the next jump ahead for the correction of this one.
+            papo::at_servidores(cluster, &["clock", "accept"])?;
         }
         witness.user.ask("unschedule", json!({ "target": scheduled })).map(drop)
     };
@@ -88,7 +92,7 @@ fn shift(cluster: &mut Cluster, seconds: i64) -> Result<(), String> {
 /// Ends the wait after a step as an operator does. The scheduled message is then due.
 fn accept(cluster: &Cluster, witness: &mut Witness) -> Result<(), String> {
     eventually("P9: a due message still waits after `papo clock accept`", || {
-        papo::at_servidores(cluster.reach(), &["clock", "accept"])?;
+        papo::at_servidores(cluster, &["clock", "accept"])?;
         Ok(!is_waiting(witness)?)
     })
 }

@@ -168,12 +168,11 @@ fn check_lost(cluster: &Cluster, witness: &mut Witness, kept: &Sent, deleted: &S
 
 /// The exit code does not count, because earlier faults have left lost files.
 fn check_files(cluster: &Cluster) {
-    papo::at_servidores(cluster.reach(), &["files", "check"]).ok();
+    papo::at_servidores(cluster, &["files", "check"]).ok();
 }
 
 fn is_named(cluster: &Cluster, sent: &Sent) -> bool {
-    papo::at_servidores(cluster.reach(), &["files", "lost"])
-        .is_err_and(|list| list.contains(&sent.file.to_string()))
+    papo::at_servidores(cluster, &["files", "lost"]).is_err_and(|list| list.contains(&sent.file.to_string()))
 }
 
 impl Chunk {

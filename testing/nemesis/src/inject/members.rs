@@ -55,5 +55,5 @@ pub fn want_everybody(cluster: &mut Cluster, patience: Duration) -> Result<(), S
 
 fn members(cluster: &Cluster, words: &[&str], timeout: Duration) -> Result<String, String> {
     let timeout = format!("--timeout={}s", timeout.as_secs());
-    papo::at_servidores(cluster.reach(), &[&["members"], words, &["--wait=none", &timeout]].concat())
+    papo::at_servidores(cluster, &[&["members"], words, &["--wait=none", &timeout]].concat())
 }
