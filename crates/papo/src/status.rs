@@ -223,6 +223,12 @@ fn look(context: &ZmqContext, settings: &StatusSettings) -> Overview {
     found.take(ask_with_details(context, &settings.brokers(), settings.timeout));
     found.ask_all(context, &settings.servidor, settings.timeout);
     if found.answered.is_empty() {
+        // A name may stand for several servidores, and the time was up before a second one was tried.
+        let names = settings.servidor.chunks(1).flat_map(resolve).filter(|addresses| addresses.len() > 1);
+        let addresses: Vec<_> = names.flatten().map(HostPort::from).collect();
+        found.ask_all(context, &addresses, settings.timeout);
+    }
+    if found.answered.is_empty() {
         found.ask_all(context, &members::alone(&settings.local), settings.timeout);
     }
     // If a broker was given, an unrelated `papo local` on this machine must not answer.

@@ -64,7 +64,8 @@ pub fn sentence(problem: &Problem) -> String {
             one_line(gateway)
         ),
         Problem::FilesLost { count, files } => format!(
-            "The chat has lost {} ({}): `papo files lost` tells more, and deleting what is lost ends this alarm ({FILES_RUNBOOK}).",
+            "The chat has lost {} ({}): see `papo files lost`, and look in the archive or a backup first. Deleting what is lost \
+             ends this alarm, but erases it there too ({FILES_RUNBOOK}).",
             file_count(*count),
             files.join(", ")
         ),
@@ -106,7 +107,8 @@ pub fn sentence(problem: &Problem) -> String {
             "A rehearsal sends no pushes: if this chat replaces the original, run `papo promote`.".to_owned()
         }
         Problem::NoKey => "Without an operator's key, this command cannot check the chat: give --keys, or the --data of \
-            `papo local`. If systemd runs it, use sudo.".to_owned(),
+            `papo local`. If systemd runs it, use sudo. If the folder of a running chat is gone, do not stop it \
+            (docs/runbooks/folder-gone.md).".to_owned(),
         Problem::WrongKey => "This command's keys are refused, so it cannot check the chat: give the --keys of this chat, or \
             the --data of its `papo local`.".to_owned(),
         Problem::Mail { reason } => {

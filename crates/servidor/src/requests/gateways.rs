@@ -17,6 +17,8 @@ use crate::bugs::decoding;
 
 /// A broker answers ten heartbeats a second.
 const BROKER_SILENCE: Duration = Duration::from_secs(2);
+/// A gateway that does not report counts as working for this long after its last request.
+const OLD_GATEWAY_SILENCE: Duration = Duration::from_secs(3600);
 const MAX_REPORTS: usize = 128;
 const NAME_BYTES: usize = 128;
 
@@ -29,7 +31,7 @@ pub struct Gateways {
     reports: BTreeMap<u32, (Instant, GatewayReport)>,
     /// When the first request of a gateway came that no report has followed.
     unreported_since: Option<Instant>,
-    has_old_gateway: bool,
+    old_gateway_heard: Option<Instant>,
     echoes: Vec<ConversationTopic>,
 }
 
@@ -43,7 +45,7 @@ impl Gateways {
         reach.has_broker = self.has_broker(now);
         reach.listening_ms = self.listening_since.map_or(0, |since| age_ms(now, since));
         reach.expects_gateway = self.is_expected;
-        reach.has_old_gateway = self.has_old_gateway;
+        reach.has_old_gateway = self.old_gateway_heard.is_some_and(|heard| now < heard + OLD_GATEWAY_SILENCE);
         for (heard, report) in self.reports.values() {
             let mut gateway = HeardGateway::default();
             gateway.report.clone_from(report);
@@ -76,7 +78,9 @@ impl Gateways {
         } else if trust == Trust::Gateway && self.listening_since.is_some() {
             // A new gateway may send requests just before its first report arrives, so one request proves nothing.
             let since = *self.unreported_since.get_or_insert(now);
-            self.has_old_gateway |= age_ms(now, since) > GATEWAY_SILENCE_MS;
+            if age_ms(now, since) > GATEWAY_SILENCE_MS {
+                self.old_gateway_heard = Some(now);
+            }
         }
     }
 
@@ -88,7 +92,7 @@ impl Gateways {
             self.echoes.push(report.echo_topic());
         }
         self.unreported_since = None;
-        self.has_old_gateway = false;
+        self.old_gateway_heard = None;
         self.reports.insert(report.id, (now, report));
         if self.reports.len() > MAX_REPORTS
             && let Some((&oldest, _)) = self.reports.iter().min_by_key(|(_, (heard, _))| *heard)
@@ -145,6 +149,7 @@ mod tests {
             gateways.hear_request(at(second), Trust::Gateway, Service::SYNC, &[]);
             assert_eq!(gateways.reachability(at(second)).has_old_gateway, is_old);
         }
+        assert!(!gateways.reachability(at(60) + OLD_GATEWAY_SILENCE).has_old_gateway);
         gateways.hear_report(at(61), GatewayReport::default());
         assert!(!gateways.reachability(at(61)).has_old_gateway);
     }
