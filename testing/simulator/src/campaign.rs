@@ -52,8 +52,14 @@ pub fn processors() -> usize {
     std::thread::available_parallelism().map_or(1, usize::from)
 }
 
-/// Runs all these seeds. Calls `progress` for each seed that breaks a promise, and with the count about every five seconds.
-pub fn run(seeds: std::ops::Range<u64>, threads: usize, progress: impl Fn(Progress<'_>) + Sync) -> Findings {
+/// Runs those of the seeds whose plan is wanted. Calls `progress` for each seed that breaks a promise, and with the count about
+/// every five seconds.
+pub fn run(
+    seeds: std::ops::Range<u64>,
+    threads: usize,
+    is_wanted: impl Fn(&Plan) -> bool + Sync,
+    progress: impl Fn(Progress<'_>) + Sync,
+) -> Findings {
     let began = Instant::now();
     let next = AtomicU64::new(seeds.start);
     let all = Mutex::new(Findings::default());
@@ -67,8 +73,12 @@ pub fn run(seeds: std::ops::Range<u64>, threads: usize, progress: impl Fn(Progre
                     if seed >= seeds.end {
                         break;
                     }
+                    let plan = Plan::drawn(seed);
+                    if !is_wanted(&plan) {
+                        continue;
+                    }
                     mine.seeds += 1;
-                    match verdict(&Plan::drawn(seed), false) {
+                    match verdict(&plan, false) {
                         Ok(coverage) => mine.coverage.merge(&coverage),
                         Err(broken) => {
                             progress(Progress::Broken(seed, &broken));

@@ -38,6 +38,9 @@ struct Options {
     /// Run consecutive seeds, starting with this one [default: one seed; --seeds sets how many]
     #[arg(long, value_name = "N", conflicts_with_all = ["seed", "shrink", "replay"])]
     from: Option<u64>,
+    /// Skip all seeds except those in which faults of clocks and files strike all servidores at once, about one in sixteen
+    #[arg(long)]
+    one_machine: bool,
     /// Replay this seed and print every step on standard error
     #[arg(long, value_name = "N", conflicts_with_all = ["shrink", "replay"])]
     seed: Option<u64>,
@@ -84,19 +87,18 @@ fn main() -> ExitCode {
 }
 
 fn campaign(options: &Options) -> ExitCode {
-    let threads = options.threads.map_or_else(campaign::processors, usize::from);
     let findings = match options.from {
-        Some(from) => set("seeds", from, options.seeds.unwrap_or(1), threads),
+        Some(from) => set("seeds", from, options.seeds.unwrap_or(1), options),
         None => {
             let seeds = options.seeds.unwrap_or(2 * FIXED);
-            let mut findings = set("fixed seeds", 0, FIXED.min(seeds), threads);
+            let mut findings = set("fixed seeds", 0, FIXED.min(seeds), options);
             if seeds > FIXED {
-                findings.merge(set("random seeds", random_start(), seeds - FIXED, threads));
+                findings.merge(set("random seeds", random_start(), seeds - FIXED, options));
             }
             findings
         }
     };
-    report(&findings, options.patience)
+    report(&findings, options)
 }
 
 /// Returns a different start each time: the standard library seeds its hashes at random.
@@ -104,9 +106,11 @@ fn random_start() -> u64 {
     RANDOM + (RandomState::new().build_hasher().finish() >> 24)
 }
 
-fn set(what: &str, from: u64, count: u64, threads: usize) -> Findings {
+fn set(what: &str, from: u64, count: u64, options: &Options) -> Findings {
+    let threads = options.threads.map_or_else(campaign::processors, usize::from);
+    let is_wanted = |plan: &Plan| plan.one_machine || !options.one_machine;
     println!("{what}: {from}..{}", from + count);
-    campaign::run(from..from + count, threads, |progress| match progress {
+    campaign::run(from..from + count, threads, is_wanted, |progress| match progress {
         Progress::At(seeds, took) => {
             println!("  {seeds} of {count}, {:.0} seeds/s", seeds as f64 / took.as_secs_f64());
         }
@@ -114,7 +118,8 @@ fn set(what: &str, from: u64, count: u64, threads: usize) -> Findings {
     })
 }
 
-fn report(findings: &Findings, patience: u64) -> ExitCode {
+fn report(findings: &Findings, options: &Options) -> ExitCode {
+    let patience = options.patience;
     println!("\nwhat happened in {} seeds:\n{}", findings.seeds, findings.coverage);
     println!(
         "{} seeds in {:.1} s: {:.0} seeds a second",
@@ -138,7 +143,7 @@ fn report(findings: &Findings, patience: u64) -> ExitCode {
         println!("P7 availability: too many majorities took longer than a second to serve");
         return ExitCode::from(1);
     }
-    if findings.seeds >= ENOUGH && !missing.is_empty() {
+    if findings.seeds >= ENOUGH && !missing.is_empty() && !options.one_machine {
         println!("what never happened was not tested");
         return ExitCode::from(2);
     }

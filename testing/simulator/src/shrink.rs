@@ -97,7 +97,7 @@ impl Shrunk {
     }
 
     fn drop_services(&mut self) {
-        if self.plan.services.is_some() {
+        if self.plan.services.is_some() && !self.plan.one_machine {
             let mut plan = self.plan.clone();
             plan.services = None;
             self.attempt(&plan);

@@ -5,9 +5,10 @@
 use std::collections::BTreeMap;
 
 use papo_core::chat::operation::{ConversationRef, SetAvatar};
-use papo_core::chat::{CHUNK_BYTES, FileId, Operation};
+use papo_core::chat::{CHUNK_BYTES, ChunkId, FileId, Operation};
 use papo_core::log::{Entry, Index, NameRef, Payload};
 
+use super::p17_mended::BadCopies;
 use super::{Check, broken};
 
 /// Returns the bytes that clients send at the start of a chunk. Every chunk of every file has its own.
@@ -57,6 +58,23 @@ impl Files {
     /// Returns all files, including those that have ended.
     pub fn all(&self) -> impl Iterator<Item = (FileId, &File)> {
         self.0.iter().map(|(id, file)| (*id, file))
+    }
+
+    /// Returns the chunks of the files that have not ended.
+    pub fn chunks(&self) -> impl Iterator<Item = ChunkId> {
+        let kept = self.all().filter(|(_, file)| file.ended.is_none());
+        kept.flat_map(|(id, file)| file.entries[1..].iter().map(move |&entry| ChunkId { file: id, entry }))
+    }
+
+    /// Checks a repair by a servidor that has applied the log up to `applied`.
+    ///
+    /// # Errors
+    /// If the file had ended by then.
+    pub fn may_store(&self, id: FileId, applied: Index) -> Check {
+        match self.0.get(&id).and_then(|file| file.ended).filter(|by| *by <= applied) {
+            Some(by) => broken("P12 erased", format!("file {id} is stored again, and {by} had erased it")),
+            None => Ok(()),
+        }
     }
 
     /// Records an accepted entry. `started` is the id of an upload that it starts. Returns the entries that it must erase.
@@ -156,11 +174,17 @@ impl Files {
     /// Checks the disk of a servidor that has applied the whole log. `bytes` looks up the chunk of an entry.
     ///
     /// # Errors
-    /// If a file that has not ended lacks a chunk there, or has other bytes than were sent.
-    pub fn are_stored<'a>(&self, who: &str, bytes: impl Fn(Index) -> Option<&'a [u8]>) -> Check {
+    /// If a file that has not ended lacks a chunk there that no fault has taken, or has other bytes than were sent.
+    pub fn are_stored<'a>(
+        &self,
+        who: &str,
+        bad: &BadCopies,
+        bytes: impl Fn(Index) -> Option<&'a [u8]>,
+    ) -> Check {
         for (id, file) in self.all().filter(|(_, file)| file.ended.is_none()) {
             for (offset, entry) in (0..).step_by(CHUNK_BYTES).zip(&file.entries[1..]) {
-                if bytes(*entry) != Some(&file.chunk(id, offset)) {
+                let is_taken = bytes(*entry).is_none() && bad.has(ChunkId { file: id, entry: *entry });
+                if !is_taken && bytes(*entry) != Some(&file.chunk(id, offset)) {
                     return broken(
                         "P1 durable",
                         format!("{who} lacks what was sent as file {id} at offset {offset}"),
@@ -256,9 +280,10 @@ mod tests {
     #[test]
     fn missing_or_other_bytes_are_found() {
         let (files, bytes) = (sent(), content(FILE, 0, 10));
-        assert_eq!(files.are_stored("s1", |_| Some(&bytes)), Ok(()));
-        assert!(sentence(files.are_stored("s1", |_| None)).starts_with("P1 durable: s1 lacks"));
-        assert!(files.are_stored("s1", |_| Some(&[0; 10])).is_err());
+        let bad = BadCopies::default();
+        assert_eq!(files.are_stored("s1", &bad, |_| Some(&bytes)), Ok(()));
+        assert!(sentence(files.are_stored("s1", &bad, |_| None)).starts_with("P1 durable: s1 lacks"));
+        assert!(files.are_stored("s1", &bad, |_| Some(&[0; 10])).is_err());
         assert_eq!(files.downloaded(FILE, 3, 6, &bytes[3..]), Ok(()));
         assert!(files.downloaded(FILE, 3, 6, &bytes[..7]).is_err());
     }
@@ -273,5 +298,7 @@ mod tests {
         assert_eq!(accept(&mut files, 7, DeleteMessage::new(6)), [4, 5]);
         assert_eq!(may_get(&files, ANA, 6), Ok(()));
         assert!(sentence(may_get(&files, ANA, 7)).starts_with("P12"));
+        assert_eq!(files.may_store(FILE, 6), Ok(()));
+        assert!(sentence(files.may_store(FILE, 7)).starts_with("P12"));
     }
 }

@@ -24,6 +24,7 @@ pub struct MailServer {
     owed: BTreeSet<String>,
     /// The addresses for which it has failed once.
     tried: BTreeSet<String>,
+    is_excused: bool,
 }
 
 impl MailServer {
@@ -37,6 +38,11 @@ impl MailServer {
             _ => return,
         };
         self.owed.extend(address.iter().filter_map(Text::as_str).map(str::to_owned));
+    }
+
+    /// Stops expecting mails, because the clock may have made them too old to send.
+    pub fn excuse(&mut self) {
+        self.is_excused = true;
     }
 
     /// Takes a mail.
@@ -53,6 +59,6 @@ impl MailServer {
 
     /// Whether it has got every mail that it must.
     pub fn has_all(&self) -> bool {
-        self.owed.is_empty()
+        self.owed.is_empty() || self.is_excused
     }
 }

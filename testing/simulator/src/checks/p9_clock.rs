@@ -1,10 +1,63 @@
-//! P9: timestamps never go backwards, and one wrong clock does not change the time of the chat.
+//! P9: timestamps never go backwards, and one wrong clock does not change the time of the chat. Nor do all clocks, if they
+//! are wrong only briefly while the chat runs.
 
+use std::time::Duration;
+
+use papo_core::clock::WallTime;
 use papo_core::log::Entry;
 
 use super::{Check, broken};
+use crate::cluster::time::{START, Time};
 
 const P: &str = "P9 clock";
+
+/// More than the small jumps of a run add up to. The chat may follow those at once.
+const TOLERANCE: Duration = Duration::from_mins(30);
+
+/// The time that a right clock shows.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct TrueTime {
+    /// The virtual time of the run.
+    pub elapsed: Time,
+    /// The sum of the lasting steps, and the highest value that it has had.
+    steps: i64,
+    furthest: i64,
+    is_lead_excused: bool,
+}
+
+impl TrueTime {
+    /// Returns the present time.
+    pub fn now(&self) -> WallTime {
+        WallTime::from_nanos(START + self.elapsed.cast_signed() + self.steps)
+    }
+
+    /// Returns the latest time by which the chat may have acted so far.
+    pub fn latest(&self) -> WallTime {
+        self.now().shifted(self.furthest - self.steps).plus(TOLERANCE)
+    }
+
+    /// Records a lasting step.
+    pub fn step(&mut self, nanos: i64) {
+        self.steps += nanos;
+        self.furthest = self.furthest.max(self.steps);
+    }
+
+    /// Allows timestamps in the future from now on.
+    pub fn excuse_lead(&mut self) {
+        self.is_lead_excused = true;
+    }
+
+    /// Checks the timestamp of a new entry.
+    ///
+    /// # Errors
+    /// If it is in the future without an excuse.
+    pub fn allows(&self, entry: &Entry) -> Check {
+        if entry.time > self.latest() && !self.is_lead_excused {
+            return broken(P, format!("the timestamp of {} is in the future", entry.index));
+        }
+        Ok(())
+    }
+}
 
 /// Checks that `entry` may follow `before` in the log.
 ///
@@ -36,6 +89,17 @@ pub fn near(entry: &Entry, truth: i64, within: i64) -> Check {
 mod tests {
     use super::super::testing::{entry, sentence};
     use super::*;
+
+    #[test]
+    fn a_timestamp_is_found_if_the_true_time_has_never_reached_it() {
+        const HOUR: i64 = 3_600_000_000_000;
+        let mut time = TrueTime::default();
+        let ahead = entry(1, 1, 1, START + HOUR);
+        assert!(sentence(time.allows(&ahead)).contains("in the future"));
+        time.step(HOUR);
+        time.step(-HOUR);
+        assert_eq!(time.allows(&ahead), Ok(()));
+    }
 
     #[test]
     fn time_that_goes_backwards_or_drifts_is_found() {

@@ -6,9 +6,11 @@ use std::time::Duration;
 
 use papo_core::chat::Operation;
 use papo_core::chat::operation::ConversationRef;
+use papo_core::clock::WallTime;
 use papo_core::log::{Entry, Index, NameRef, Payload};
 
 use super::p3_convergence::at;
+use super::p9_clock::TrueTime;
 use super::{Check, broken};
 
 /// What lets messages expire. This does not ask the core.
@@ -17,14 +19,21 @@ pub struct Ages {
     /// The days that were last set for each channel, and for the whole chat.
     days: BTreeMap<Option<Index>, u32>,
     deleted_accounts: BTreeSet<Index>,
+    /// The true time of each entry.
+    written: Vec<WallTime>,
 }
 
 impl Ages {
+    /// Records the true time of the next entry.
+    pub fn written(&mut self, time: &TrueTime) {
+        self.written.push(time.now());
+    }
+
     /// Records an entry that took effect. `log` holds the entries before it.
     ///
     /// # Errors
-    /// If it erases an entry that is younger than every age which applies to it.
-    pub fn accepted(&mut self, entry: &Entry, log: &[Arc<Entry>]) -> Check {
+    /// If it erases an entry that is younger than every age which applies to it, by its timestamp or by the true time.
+    pub fn accepted(&mut self, entry: &Entry, log: &[Arc<Entry>], time: &TrueTime) -> Check {
         match &entry.payload {
             Payload::Chat(Operation::SetRetention(setting)) => {
                 self.days.insert(channel_of(entry), setting.days);
@@ -35,8 +44,11 @@ impl Ages {
             Payload::Expire(expiry) => {
                 for erased in expiry.entries().map(|index| &log[at(index)]) {
                     let ages = [None, channel_of(erased)].map(|of| self.days.get(&of).copied().unwrap_or(0));
-                    let has_reached =
-                        |days: u32| erased.time.plus(Duration::from_hours(24) * days) < entry.time;
+                    let has_reached = |days: u32| {
+                        let age = Duration::from_hours(24) * days;
+                        erased.time.plus(age) < entry.time
+                            && self.written[at(erased.index)].plus(age) < time.latest()
+                    };
                     if !ages.into_iter().any(|days| days > 0 && has_reached(days))
                         && !self.is_between_deleted(erased)
                     {
@@ -85,9 +97,20 @@ mod tests {
         let at = |time, payload| Entry { payload, ..Entry::clone(&entry(2, 1, 2, time)) };
         let expire =
             |time| at(time, Payload::Expire(Box::new(Expiry { refused: vec![1], ..Expiry::default() })));
-        assert!(ages.accepted(&expire(9 * DAY), &log).is_err());
-        assert_eq!(ages.accepted(&at(0, Payload::Chat(SetRetention::new(None, 2).into())), &log), Ok(()));
-        assert_eq!(sentence(ages.accepted(&expire(2 * DAY), &log)), "P12 erased: 2 erased 1 too early");
-        assert_eq!(ages.accepted(&expire(2 * DAY + 1), &log), Ok(()));
+        let start = TrueTime::default();
+        ages.written(&start);
+        let mut later = start;
+        later.step(9 * DAY);
+        assert!(ages.accepted(&expire(9 * DAY), &log, &later).is_err());
+        assert_eq!(
+            ages.accepted(&at(0, Payload::Chat(SetRetention::new(None, 2).into())), &log, &later),
+            Ok(())
+        );
+        assert_eq!(
+            sentence(ages.accepted(&expire(2 * DAY), &log, &later)),
+            "P12 erased: 2 erased 1 too early"
+        );
+        assert_eq!(ages.accepted(&expire(2 * DAY + 1), &log, &later), Ok(()));
+        assert!(ages.accepted(&expire(9 * DAY), &log, &start).is_err(), "only the clocks have moved");
     }
 }

@@ -67,6 +67,19 @@ impl Scheduled {
         }
     }
 
+    /// Checks an entry that is about to be [accepted](Scheduled::accepted). The true time has not gone beyond `latest`.
+    ///
+    /// # Errors
+    /// If it sends a message that is scheduled for later.
+    pub fn is_due(&self, entry: &Entry, latest: WallTime) -> Check {
+        let sent =
+            entry.payload.operation().and_then(|operation| self.waiting.get(&self.sent_by(operation)?));
+        if sent.is_some_and(|waiting| waiting.at > latest) {
+            return broken("P9 clock", format!("{} sends a scheduled message early", entry.index));
+        }
+        Ok(())
+    }
+
     /// The entry that has scheduled this message, if any has.
     pub fn sent_by(&self, message: &Operation) -> Option<Index> {
         self.by_text.get(message.text()?.as_str()?).copied()
@@ -96,7 +109,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_message_that_is_lost_doubled_or_sent_after_its_withdrawal_is_found() {
+    fn a_message_that_is_lost_early_doubled_or_sent_after_its_withdrawal_is_found() {
         let at = |index, operation: Operation| Entry {
             payload: operation.into(),
             ..Entry::clone(&entry(index, 1, index, 1))
@@ -109,6 +122,8 @@ mod tests {
                 Ok(())
             );
             assert!(scheduled.is_overdue(WallTime::NEVER));
+            assert!(scheduled.is_due(&at(3, message.clone()), WallTime::from_nanos(-1)).is_err());
+            assert_eq!(scheduled.is_due(&at(3, message.clone()), WallTime::UNIX_EPOCH), Ok(()));
             assert_eq!(scheduled.accepted(&at(3, end)), Ok(()));
             assert!(!scheduled.is_overdue(WallTime::NEVER));
             assert!(sentence(scheduled.accepted(&at(4, message.clone()))).contains("4 sends 2"));

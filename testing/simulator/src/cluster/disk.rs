@@ -1,15 +1,18 @@
 //! A simulated disk. Queued writes become durable in order, and one sync covers all that are queued.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeSet, VecDeque};
 use std::sync::Arc;
 
+use papo_core::chat::ChunkId;
 use papo_core::log::{DiskWrite, Entry, ErasableData, Index, Vote};
+use papo_core::mending::{Bookmark, Finding, Task};
 use papo_core::replica::{HardState, Snapshot, WriteId};
 use papo_core::voters::DiskId;
 
 use super::time::Time;
 use crate::checks::files::content;
 use crate::checks::p3_convergence::at;
+use crate::checks::p17_mended::BadCopies;
 
 /// What survives a power failure.
 #[derive(Clone, Debug)]
@@ -24,12 +27,33 @@ pub struct Content {
     pub committed: Index,
     /// The last snapshot.
     pub snapshot: Option<Snapshot>,
+    /// Where the checks of files stand.
+    pub(super) bookmark: Bookmark,
+    /// The chunks whose last harm has left a file. Their entries lack the bytes too, since the store returns no wrong ones.
+    pub(super) damaged: BTreeSet<Index>,
+}
+
+/// What happens to a copy of a chunk.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Harm {
+    /// It is gone.
+    Removed,
+    /// It has other bytes, which only reading it shows.
+    Damaged,
 }
 
 impl Content {
     /// Returns the content of a new disk.
     pub fn empty(id: u64) -> Self {
-        Self { id: DiskId(id), log: Vec::new(), vote: Vote::default(), committed: 0, snapshot: None }
+        Self {
+            id: DiskId(id),
+            log: Vec::new(),
+            vote: Vote::default(),
+            committed: 0,
+            snapshot: None,
+            bookmark: Bookmark::default(),
+            damaged: BTreeSet::new(),
+        }
     }
 
     /// Returns what a starting process finds besides the log.
@@ -66,15 +90,30 @@ impl Content {
         Arc::make_mut(&mut self.log[at(what.index())]).erase(what);
     }
 
+    /// Takes the bytes of a chunk. Returns false if they were not there.
+    pub(super) fn harm(&mut self, chunk: ChunkId, harm: Harm) -> bool {
+        let Some(entry) = self.log.get_mut(at(chunk.entry)).filter(|entry| entry.bytes().is_some()) else {
+            return false;
+        };
+        Arc::make_mut(entry).set_bytes(None);
+        match harm {
+            Harm::Removed => self.damaged.remove(&chunk.entry),
+            Harm::Damaged => self.damaged.insert(chunk.entry),
+        };
+        true
+    }
+
     /// Whether a text or a name can still be read.
     pub(super) fn has(&self, what: ErasableData) -> bool {
         self.log.get(at(what.index())).is_some_and(|entry| entry.holds(what))
     }
 
-    /// Whether this entry is stored, with the bytes of its chunk unless a later entry may have erased them.
-    pub fn holds(&self, entry: &Entry) -> bool {
+    /// Whether this entry is stored, with the bytes of its chunk unless a later entry or a fault may have taken them.
+    pub fn holds(&self, entry: &Entry, bad: &BadCopies) -> bool {
+        let needs_bytes =
+            self.committed <= entry.index && !ChunkId::of(entry).is_some_and(|chunk| bad.has(chunk));
         let has_bytes = |stored: &Entry| match entry.chunk() {
-            Some(chunk) if self.committed <= entry.index || stored.bytes().is_some() => {
+            Some(chunk) if needs_bytes || stored.bytes().is_some() => {
                 stored.bytes() == Some(&content(chunk.file, chunk.offset, chunk.len as usize))
             }
             _ => true,
@@ -174,6 +213,23 @@ impl Disk {
         self.syncing = None;
         self.fails = false;
         Unsynced { kept: reached, lost: queued - reached }
+    }
+
+    /// Runs a task of the mender on the chunk of an entry.
+    pub(super) fn examine(&mut self, index: Index, task: &Task) -> Finding {
+        let Some(entry) = self.content.log.get_mut(at(index)) else { return Finding::Unknown };
+        let Some(chunk) = entry.chunk().filter(|chunk| chunk.digest().is_some()) else {
+            return Finding::Unknown;
+        };
+        match task {
+            Task::Look if chunk.data.is_some() || self.content.damaged.contains(&index) => Finding::Present,
+            Task::Look | Task::Read => chunk.data.clone().map_or(Finding::Bad, Finding::Good),
+            Task::Store(bytes) if self.health == Health::Well && chunk.digest() == Some(&bytes.digest()) => {
+                Arc::make_mut(entry).set_bytes(Some(bytes.clone()));
+                Finding::Good(bytes.clone())
+            }
+            Task::Store(_) => Finding::Unknown,
+        }
     }
 
     /// Whether any write is queued.

@@ -9,6 +9,7 @@ mod client_requests;
 pub mod clients;
 pub mod disk;
 mod faults;
+mod machine;
 pub mod network;
 pub mod node;
 mod operations;
@@ -26,10 +27,11 @@ use std::sync::Arc;
 
 use papo_core::chat::{ConversationName, Delivery};
 use papo_core::log::{ClusterId, Entry, Index, Position};
+use papo_core::mending;
 use papo_core::replica::{
     Answer, Availability, ClientRequest, Input, Message, Notice, RequestToken, Role, Status,
 };
-use papo_core::voters::{DiskId, ServerId, Voter};
+use papo_core::voters::{DiskId, ServerId, ServerName, Voter};
 
 use clients::Client;
 use disk::Content;
@@ -118,10 +120,9 @@ enum Event {
 
 /// A message in transit.
 #[derive(Clone, Debug)]
-struct Packet {
-    from: ServerId,
-    cluster: Option<ClusterId>,
-    message: Message,
+enum Packet {
+    Replica { from: ServerId, cluster: Option<ClusterId>, message: Message },
+    Mending { from: ServerName, message: mending::Message },
 }
 
 struct Scheduled {
@@ -213,6 +214,9 @@ pub struct Cluster {
     pub coverage: Coverage,
     /// Brokers, proxies, the referencia and client sessions, if the run has them.
     services: Option<Box<Services>>,
+    /// How far all wall clocks are ahead of the true time, and whether they have ever been.
+    clock_error: i64,
+    was_clock_ahead: bool,
     /// The packets that wait on jammed links.
     jammed: BTreeMap<Link, VecDeque<Packet>>,
     events: BinaryHeap<Reverse<Scheduled>>,
@@ -251,6 +255,8 @@ impl Cluster {
             client_by_token: HashMap::new(),
             coverage: Coverage::default(),
             services: None,
+            clock_error: 0,
+            was_clock_ahead: false,
             jammed: BTreeMap::new(),
             events: BinaryHeap::new(),
             number: 0,
@@ -331,6 +337,7 @@ impl Cluster {
         }
         let Reverse(Scheduled { at, event, .. }) = self.events.pop().expect("there is one");
         self.now = at;
+        self.reference_log.true_time.elapsed = at;
         self.happens(*event);
         true
     }
@@ -346,11 +353,14 @@ impl Cluster {
 
     fn happens(&mut self, event: Event) {
         match event {
-            Event::Arrives { to, packet: Packet { from, cluster, message } } => {
+            Event::Arrives { to, packet: Packet::Replica { from, cluster, message } } => {
                 if self.trace {
                     eprintln!("{} {} -> {}: {message:?}", self.clock(), from.name, name(to));
                 }
                 self.deliver(to, Incoming::Input(Input::Received { from, cluster, message }));
+            }
+            Event::Arrives { to, packet: Packet::Mending { from, message } } => {
+                self.deliver(to, Incoming::Mending(mending::Input::Received { from, message }));
             }
             Event::Asked { node, token, request, patience } => {
                 self.deliver(node, Incoming::Request { token, request, patience });

@@ -7,6 +7,7 @@ use std::ops::Range;
 
 use papo_core::replica::Message;
 
+use super::Packet;
 use super::time::{MS, Time, US};
 use crate::coverage::{Coverage, Happening};
 
@@ -87,10 +88,10 @@ impl Network {
         coverage: &mut Coverage,
         now: Time,
         link: Link,
-        message: &Message,
+        packet: &Packet,
     ) -> Fate {
-        let broadcast = matches!(message, Message::Batch(_));
-        let of_log = broadcast || matches!(message, Message::Fetched { .. });
+        let broadcast = matches!(packet, Packet::Replica { message: Message::Batch(_), .. });
+        let of_log = broadcast || matches!(packet, Packet::Replica { message: Message::Fetched { .. }, .. });
         if let Some(cut) = self.cuts.get(&link) {
             match cut {
                 Cut::Isolation => coverage.count(Happening::Isolated),

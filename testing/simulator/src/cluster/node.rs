@@ -3,6 +3,7 @@
 use papo_core::chat::{CLUSTER_VERSION, ViewUpdate, views};
 use papo_core::clock::Now;
 use papo_core::log::{Entry, Index};
+use papo_core::mending;
 use papo_core::replica::{
     Availability, ClientRequest, Input, Recovery, Replica, RequestLimits, RequestToken, Settings, Timing,
 };
@@ -42,6 +43,13 @@ pub enum Incoming {
         /// Its frames.
         body: Frames,
     },
+    /// A direct request whose reply the run waits for.
+    Operator {
+        /// Its frames.
+        body: Frames,
+    },
+    /// An event for the mender.
+    Mending(mending::Input),
     /// The result of a job that a client's request waited for, such as a read from the disk.
     Done(JobDone),
 }
@@ -85,6 +93,8 @@ pub struct Node {
     pub(super) ends: bool,
     /// The availability that it announced last.
     pub availability: Availability,
+    /// Whether this process has ever served.
+    pub(super) has_served: bool,
     /// Kills the process before it carries out this many more outputs.
     pub dies_after: Option<usize>,
     /// Kills the process at this point of its work.
@@ -133,6 +143,7 @@ impl Node {
             stopping: false,
             ends: false,
             availability: Availability::Unavailable,
+            has_served: false,
             dies_after: None,
             dies_at: None,
             slow: 0,
@@ -228,6 +239,7 @@ impl Node {
         self.paused = false;
         self.stopping = false;
         self.ends = false;
+        self.has_served = false;
         self.dies_after = None;
         self.dies_at = None;
     }

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use papo_core::chat::{ChatState, ConversationName, Operation, Record};
-use papo_core::clock::timestamp;
+use papo_core::clock::{WallTime, timestamp};
 use papo_core::log::NameKind;
 use papo_wire::names;
 use serde_json::{Value, json};
@@ -50,7 +50,8 @@ impl<'a> Author<'a> {
                 .expect("there are some"),
             _ => {
                 let others = Operation::WIRE_NAMES.iter().filter(|name| !uploads::OPERATIONS.contains(name));
-                let others: Vec<&str> = others.copied().collect();
+                // An operator who accepts a wrong clock is to blame for what follows.
+                let others: Vec<&str> = others.copied().filter(|name| *name != "accept_clock").collect();
                 others[rng.usize(..others.len())]
             }
         };
@@ -137,8 +138,7 @@ impl<'a> Author<'a> {
                 }
                 keys["also_to_channel"] = false.into();
                 keys["target"] = waiting().filter(|_| rng.u8(..4) == 0).into();
-                keys["at"] =
-                    timestamp::format(log.chat.time().plus(Duration::from_millis(rng.u64(..1500)))).into();
+                keys["at"] = timestamp::format(draw_time_to_send(rng, log)).into();
             }
             "unschedule" => keys["target"] = waiting().unwrap_or(1).into(),
             "add_preview" => keys["address"] = "https://example.org/".into(),
@@ -212,4 +212,13 @@ impl<'a> Author<'a> {
             about.is_some_and(|about| about.owner.as_deref() == Some(self.name))
         })
     }
+}
+
+/// Returns a time that is about to come, or on one machine also one that only a wrong clock reaches.
+fn draw_time_to_send(rng: &mut fastrand::Rng, log: &ReferenceLog) -> WallTime {
+    let soon = Duration::from_millis(rng.u64(..1500));
+    if !log.is_one_machine {
+        return log.chat.time().plus(soon);
+    }
+    log.true_time.now().plus(if rng.bool() { soon } else { Duration::from_hours(2) })
 }

@@ -23,9 +23,11 @@ use crate::checks::p3_convergence::{Convergence, at};
 use crate::checks::p4_causal::Causal;
 use crate::checks::p6_names::Names;
 use crate::checks::p8_delivery::Deliveries;
+use crate::checks::p9_clock::TrueTime;
 use crate::checks::p10_refusal::Refusals;
 use crate::checks::p12_erased::Erased;
 use crate::checks::p14_noticed::Noticed;
+use crate::checks::p17_mended::BadCopies;
 use crate::checks::retention::Ages;
 use crate::checks::scheduled::Scheduled;
 use crate::checks::{broken, p9_clock, p11_growth, p13_private, require};
@@ -47,6 +49,14 @@ pub struct ReferenceLog {
     orphans: Orphans,
     /// The users who, at some time, lacked a second factor that was required.
     locked_out: HashSet<Index>,
+    /// Whether the clocks have moved by more than a session lasts.
+    pub(super) may_end_sessions: bool,
+    /// Whether all clocks may be wrong at once, and files may be harmed.
+    pub(super) is_one_machine: bool,
+    /// The time by which the chat's acts are judged.
+    pub true_time: TrueTime,
+    /// The copies of chunks that faults have taken.
+    pub bad_copies: BadCopies,
     /// What must be marked as unread.
     pub noticed: Noticed,
     /// The messages that are to be sent later.
@@ -85,6 +95,8 @@ impl ReferenceLog {
             require(Causal::follows(before, entry));
             require(p9_clock::follows(before, entry));
         }
+        require(self.true_time.allows(entry));
+        self.ages.written(&self.true_time);
         self.append_voters(entry);
         // Applying the entry may erase the name.
         let told = self.chat.record(entry).map(|record| record.operation);
@@ -100,8 +112,9 @@ impl ReferenceLog {
             self.erased.applied(entry, applied.outcome);
         }
         if applied.retry_of.is_none() && applied.outcome == Outcome::Done {
-            require(self.ages.accepted(entry, self.log.entries()));
+            require(self.ages.accepted(entry, self.log.entries(), &self.true_time));
             self.check_orphans(entry);
+            require(self.scheduled.is_due(entry, self.true_time.latest()));
             require(self.scheduled.accepted(entry));
             self.mail_server.accepted(entry);
         }
@@ -141,10 +154,11 @@ impl ReferenceLog {
         self.locked_out.extend(users.filter(|user| self.chat.needs_second_factor(*user)));
     }
 
-    /// Whether the user, at some time, lacked a second factor that was required.
+    /// Whether the user, at some time, lacked a second factor that was required, or may have had an expired session.
     pub(super) fn was_locked_out(&self, name: &str) -> bool {
         let user = names::refer(name).ok().and_then(|name| self.chat.id_of(NameKind::User, &name));
-        user.is_some_and(|user| self.locked_out.contains(&user) || self.chat.needs_second_factor(user))
+        self.may_end_sessions
+            || user.is_some_and(|user| self.locked_out.contains(&user) || self.chat.needs_second_factor(user))
     }
 
     pub(super) fn mentions_a_handle(&self, message: &Operation) -> bool {

@@ -13,6 +13,8 @@ pub const US: Time = 1_000;
 pub const MS: Time = 1_000_000;
 /// A second.
 pub const S: Time = 1_000_000_000;
+/// An hour, by which wall clocks can move in both directions.
+pub const HOUR: i64 = 3_600 * S as i64;
 
 const MILLION: i64 = 1_000_000;
 
@@ -51,6 +53,12 @@ impl Clocks {
         self.started = now;
         self.drift = drift;
         self.offset += before.wall.as_nanos() - self.read(now).wall.as_nanos();
+    }
+
+    /// Advances both clocks.
+    pub(super) fn skip(&mut self, span: Time) {
+        self.base += span;
+        self.offset += span.cast_signed();
     }
 
     /// Returns what the process reads at `now`.

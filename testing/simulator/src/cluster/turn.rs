@@ -82,6 +82,7 @@ impl Cluster {
         }
         if self.services.is_some() {
             self.keeps_up(node);
+            self.mender_acts(node);
             if !self.carry_out_all(node, now) {
                 return;
             }
@@ -123,9 +124,14 @@ impl Cluster {
                 Input::Request(ReplicaRequest { token, deadline: now.instant + span(patience), request })
             }
             Incoming::Dispatch { broker, frames } => return self.takes_request(node, broker, frames),
-            Incoming::Direct { body } => return self.takes_direct(node, &body),
+            Incoming::Direct { body } => return self.takes_direct(node, Vec::new(), &body),
+            Incoming::Operator { body } => return self.takes_direct(node, vec![b"operator".to_vec()], &body),
+            Incoming::Mending(input) => return self.tell_mender(node, input),
             Incoming::Done(done) => return self.takes_done(node, done),
         };
+        if let Input::LogRead { entries, .. } = &input {
+            self.suspect(node, entries);
+        }
         self.nodes[node].replica.as_mut().expect("it runs").handle(now, input);
     }
 
@@ -187,6 +193,7 @@ impl Cluster {
                 }
                 if let DiskWrite::Append { entries, .. } = &write {
                     entries.iter().for_each(|entry| self.nodes[node].check_readable(entry));
+                    self.suspect(node, entries);
                 }
                 self.notice_cut(node, &write);
                 self.check_change(node, &write);
@@ -228,6 +235,7 @@ impl Cluster {
             Output::Announce { .. } => {}
             Output::Availability(availability) => {
                 self.nodes[node].availability = availability;
+                self.nodes[node].has_served |= availability == Availability::Serving;
                 self.announced.push((self.now, node, availability));
                 self.tell_brokers(node);
             }
@@ -248,6 +256,7 @@ impl Cluster {
             Notice::Coordinates(epoch) => {
                 let me = self.nodes[node].replica.as_ref().expect("it runs").me().clone();
                 self.reference_log.coordinates(*epoch, &me);
+                self.excuse_clock_at_start();
             }
             Notice::HistoryDiffers(..) => {
                 panic!("{node} finds another history, and no disk was restored: {notice:?}")
@@ -289,15 +298,21 @@ impl Cluster {
     fn send(&mut self, node: usize, to: usize, message: &Message) {
         self.check_words(node, message);
         let replica = self.nodes[node].replica.as_ref().expect("it runs");
-        let (at, again) =
-            match self.network.fate(&mut self.rng, &mut self.coverage, self.now, (node, to), message) {
-                Fate::Lost => return,
-                Fate::Waits => (None, None),
-                Fate::Arrives { at, again } => (Some(at), again),
-            };
-        let packet =
-            Packet { from: replica.me().clone(), cluster: replica.cluster(), message: message.clone() };
-        let Some(at) = at else { return self.queue((node, to), packet) };
+        let packet = Packet::Replica {
+            from: replica.me().clone(),
+            cluster: replica.cluster(),
+            message: message.clone(),
+        };
+        self.transmit((node, to), packet);
+    }
+
+    pub(super) fn transmit(&mut self, link @ (_, to): Link, packet: Packet) {
+        let (at, again) = match self.network.fate(&mut self.rng, &mut self.coverage, self.now, link, &packet)
+        {
+            Fate::Lost => return,
+            Fate::Waits => return self.queue(link, packet),
+            Fate::Arrives { at, again } => (at, again),
+        };
         let copy = again.map(|again| (again, packet.clone()));
         self.schedule(at, Event::Arrives { to, packet });
         if let Some((at, packet)) = copy {
@@ -378,7 +393,8 @@ impl Cluster {
     /// Checks that the disk of a servidor that has applied the whole log holds every file as it was sent.
     pub fn check_files(&self, node: usize) {
         let Node { name, disk, .. } = &self.nodes[node];
-        require(self.reference_log.files.are_stored(name, |index| disk.content.log.get(at(index))?.bytes()));
+        let bytes = |index| disk.content.log.get(at(index))?.bytes();
+        require(self.reference_log.files.are_stored(name, &self.reference_log.bad_copies, bytes));
     }
 
     /// Compares what a servidor has applied with what the others have.
@@ -472,7 +488,9 @@ impl Cluster {
         assert!(status.applied <= status.commit && status.commit <= status.last, "applied <= commit <= last");
         let stored = |voter: &&Voter| {
             let disks = self.nodes.iter().map(|node| &node.disk.content).chain(self.lost.values());
-            disks.filter(|content| content.id == voter.id.disk).any(|content| content.holds(entry))
+            disks
+                .filter(|content| content.id == voter.id.disk)
+                .any(|content| content.holds(entry, &self.reference_log.bad_copies))
         };
         let then = self.reference_log.voter_set().voters();
         let next = self.changes.iter().filter(|change| {

@@ -12,6 +12,10 @@ const CUTS: u64 = 0xC075_0000;
 const FILES: u64 = 0xF11E_5000;
 /// Mixed into the seed for departures, for the same reason. One plan in four has them.
 const DEPARTURES: u64 = 0xDE9A_0000;
+/// Mixed into the seed for the faults of one machine, for the same reason.
+const ONE_MACHINE: u64 = 0x1AAC_0000;
+/// Jumps of a clock that all servidores share, in hours.
+const SHARED_JUMPS: [i64; 6] = [3, 5 * 24, 365 * 24, 365 * 24, -3, -365 * 24];
 /// Errors of a wrong clock, in milliseconds: about 76 years ahead, and about 32 years behind.
 const LIES: [i64; 2] = [2_400_000_000_000, -1_000_000_000_000];
 
@@ -36,6 +40,7 @@ pub(super) fn plan(seed: u64) -> Plan {
         limit: None,
         files: fastrand::Rng::with_seed(seed ^ FILES).u8(..3) == 0,
         departures: fastrand::Rng::with_seed(seed ^ DEPARTURES).u8(..4) == 0,
+        one_machine: false,
         chaos,
         faults: faults(rng, count, chaos, grows),
         healing,
@@ -43,6 +48,7 @@ pub(super) fn plan(seed: u64) -> Plan {
     .with_services(rng)
     .with_floods(&mut fastrand::Rng::with_seed(seed ^ FLOODS))
     .with_cuts(&mut fastrand::Rng::with_seed(seed ^ CUTS))
+    .on_one_machine(&mut fastrand::Rng::with_seed(seed ^ ONE_MACHINE))
 }
 
 impl Plan {
@@ -76,6 +82,41 @@ impl Plan {
                 Fault::CutProxy(end, nodes, span)
             };
             self.faults.push(Planned { at: rng.u64(..self.chaos), fault });
+        }
+        self.faults.sort_by_key(|planned| planned.at);
+        self
+    }
+
+    /// In half of the plans with services, all servidores share one clock, and something harms their files.
+    fn on_one_machine(mut self, rng: &mut fastrand::Rng) -> Self {
+        if self.services.is_none() || rng.bool() {
+            return self;
+        }
+        self.one_machine = true;
+        self.files = true;
+        for servidor in &mut self.servidores {
+            servidor.offset = 0;
+            servidor.starts = 0;
+        }
+        // The chat must first have something to lose, and must often run while the clock is wrong.
+        self.chaos += S;
+        self.faults.iter_mut().for_each(|planned| planned.at += S);
+        self.faults.retain(|planned| !matches!(planned.fault, Fault::Jump(..)) && rng.bool());
+        for _ in 0..rng.usize(2..7) {
+            let at = rng.u64(S..self.chaos);
+            let hours = SHARED_JUMPS[rng.usize(..SHARED_JUMPS.len())];
+            let fault = match rng.u8(..8) {
+                0 => Fault::HarmSameFiles,
+                1 | 2 => Fault::HarmDifferentFiles,
+                3 => Fault::ClockStep(hours),
+                _ => {
+                    self.faults.push(Planned { at: at + rng.u64(1..4 * S), fault: Fault::ClockError(0) });
+                    Fault::ClockError(hours)
+                }
+            };
+            let restarts = rng.u8(..4) == 0;
+            let faults = if restarts { vec![Fault::CrashAll, fault, Fault::StartAll] } else { vec![fault] };
+            self.faults.extend(faults.into_iter().map(|fault| Planned { at, fault }));
         }
         self.faults.sort_by_key(|planned| planned.at);
         self

@@ -109,4 +109,12 @@ pub enum Fault {
     Flood(Whom, usize),
     /// Makes both clocks fast by this many parts per million from now on.
     Drift(Whom, i64),
+    /// Makes all wall clocks wrong by this many hours. 0 corrects them, as the end of the chaos does.
+    ClockError(i64),
+    /// Moves all wall clocks by this many hours for good.
+    ClockStep(i64),
+    /// Removes or damages the same chunks on every disk.
+    HarmSameFiles,
+    /// Removes or damages different chunks on each disk.
+    HarmDifferentFiles,
 }

@@ -38,6 +38,9 @@ pub struct Plan {
     /// Whether clients often leave channels, expel each other and delete their accounts. Like `files`, it changes no other plan.
     #[serde(default)]
     pub departures: bool,
+    /// Whether faults of clocks and files may strike all servidores at once. It needs `services`, and changes no other plan.
+    #[serde(default)]
+    pub one_machine: bool,
     /// When the chaos ends.
     pub chaos: u64,
     /// The faults, ordered by time.

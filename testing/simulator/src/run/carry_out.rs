@@ -6,7 +6,7 @@ use papo_core::voters::{DiskId, Voter, VoterHistory};
 use super::Run;
 use crate::cluster::disk::Health;
 use crate::cluster::node::name;
-use crate::cluster::time::{MS, S, Time};
+use crate::cluster::time::{HOUR, MS, S, Time};
 use crate::coverage::Happening;
 use crate::plan::{Fault, Whom, us};
 
@@ -101,6 +101,12 @@ impl Run {
                 let node = self.number(whom);
                 self.cluster.drift(node, ppm);
             }
+            // A chat that is founded with a wrong clock has never known a better time.
+            Fault::ClockError(_) | Fault::ClockStep(_) if self.cluster.reference_log.last() == 0 => {}
+            Fault::ClockError(hours) => self.cluster.set_clock_error(hours * HOUR),
+            Fault::ClockStep(hours) => self.cluster.step_all_clocks(hours * HOUR),
+            Fault::HarmSameFiles => self.cluster.harm_files(true),
+            Fault::HarmDifferentFiles => self.cluster.harm_files(false),
         }
     }
 

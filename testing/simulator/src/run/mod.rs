@@ -7,6 +7,9 @@ mod verdict;
 
 pub use verdict::{Broken, verdict};
 
+use papo_core::chat::Operation;
+use papo_core::chat::operation::SetRetention;
+
 use crate::checks::{p9_clock, require};
 use crate::cluster::Cluster;
 use crate::cluster::node::name;
@@ -72,6 +75,10 @@ impl Run {
         if let Some(services) = &plan.services {
             cluster.surround(services, plan.files, plan.seed);
         }
+        if plan.one_machine {
+            cluster.on_one_machine();
+            cluster.command(Operation::from(SetRetention::new(None, 1)).into());
+        }
         Self { cluster, plan: plan.clone(), last_loss: None }
     }
 
@@ -81,6 +88,7 @@ impl Run {
     /// If a promise is broken. [`verdict`] catches that.
     pub fn run(mut self) -> Coverage {
         self.chaos();
+        self.cluster.set_clock_error(0);
         let well = self.heal_a_majority();
         let intact = self.is_intact(&well);
         let took = self.goes_on("a majority is well", if intact { SPLIT } else { RECOVERY });
@@ -97,6 +105,9 @@ impl Run {
         self.goes_on("all are well", if intact { PROMISED } else { RECOVERY });
         let what = "every client has its answer, and all servidores have applied the same log";
         self.cluster.until(what, RECOVERY, |cluster| cluster.clients_are_done() && cluster.is_settled());
+        if self.plan.one_machine {
+            self.everything_is_mended();
+        }
         if self.plan.services.is_some() {
             self.everything_is_sent();
             let what = "the texts of all deleted channels, and those between deleted accounts, are erased";
@@ -111,7 +122,9 @@ impl Run {
         self.everything_is_shown();
         (0..self.cluster.nodes.len()).for_each(|node| self.cluster.check_erased(node));
         self.cluster.reference_log.check_end();
-        self.check_times();
+        if !self.plan.one_machine {
+            self.check_times();
+        }
         self.cluster.coverage
     }
 
@@ -156,8 +169,26 @@ impl Run {
         self.pass_until(us(self.plan.chaos));
     }
 
+    /// Checks P17: files are served during an operator's check, which also repairs the copies that were given up.
+    fn everything_is_mended(&mut self) {
+        let cluster = &mut self.cluster;
+        let chunks: Vec<_> = cluster.reference_log.files.chunks().collect();
+        cluster.check_all_copies();
+        for chunk in cluster.rng.choose_multiple(chunks, 4) {
+            let serving: Vec<usize> = (0..cluster.nodes.len()).filter(|node| cluster.serves(*node)).collect();
+            if let Some(node) = cluster.rng.choice(serving) {
+                cluster.check_served(node, chunk);
+            }
+        }
+        cluster.wait_until_mended(RECOVERY);
+    }
+
     /// Waits for the mails, and for the scheduled messages that are due by every clock.
     fn everything_is_sent(&mut self) {
+        // Only a lasting step may leave a wait behind.
+        if self.cluster.coverage.of(Happening::AllClocksStepped) > 0 {
+            self.cluster.accept_clock();
+        }
         let now = self.cluster.now;
         let time = self.cluster.nodes.iter().map(|node| node.clocks.read(now).wall).min().unwrap_or_default();
         let what = "every scheduled message that is due is sent or returned";

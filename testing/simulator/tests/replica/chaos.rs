@@ -116,11 +116,16 @@ fn seeds(usually: u64) -> u64 {
 /// Runs all these seeds, and fails with the reduced plan of the first one that breaks a promise.
 fn holds(seeds: std::ops::Range<u64>) -> Findings {
     tell(&format!("simulating seeds {seeds:?}; `make sim SEED=n` replays one"));
-    let findings = campaign::run(seeds, campaign::processors(), |progress| {
-        if let Progress::Broken(seed, broken) = progress {
-            tell(&format!("seed {seed}: {} ({})", broken.headline(), broken.place));
-        }
-    });
+    let findings = campaign::run(
+        seeds,
+        campaign::processors(),
+        |_| true,
+        |progress| {
+            if let Progress::Broken(seed, broken) = progress {
+                tell(&format!("seed {seed}: {} ({})", broken.headline(), broken.place));
+            }
+        },
+    );
     if let Some((seed, broken)) = findings.broken.first() {
         let (short, broken) = shrink(&Plan::drawn(*seed), broken, PATIENCE);
         panic!(

@@ -1,9 +1,7 @@
 //! The agreed time of the chat, whatever the hosts' clocks show.
 
 use papo_simulator::cluster::Cluster;
-use papo_simulator::cluster::time::{Clocks, MS, S, START};
-
-const HOUR: i64 = 3_600 * S as i64;
+use papo_simulator::cluster::time::{Clocks, HOUR, MS, S, START};
 
 fn say(cluster: &mut Cluster, id: &str) -> i64 {
     let node = cluster.nodes.iter().position(|node| node.runs()).expect("one runs");

@@ -8,16 +8,17 @@ use papo_simulator::cluster::Cluster;
 use papo_simulator::cluster::time::S;
 use papo_simulator::plan::ServicesPlan;
 
-const DAY: i64 = 86_400 * S as i64;
+pub(crate) const DAY: i64 = 86_400 * S as i64;
 
 /// A chat that erases after ten days. Only servidores with services make writes of their own.
-fn chat(seed: u64) -> Cluster {
+pub(crate) fn chat(seed: u64) -> Cluster {
     let mut cluster = Cluster::new(3, seed);
     cluster.surround(
         &ServicesPlan { people: 0, requests: 0, think: 1, wordy: 0, strict: false },
         false,
         seed,
     );
+    cluster.on_one_machine();
     cluster.start_all();
     cluster.settle();
     cluster.logged_in(0, "ana");
@@ -26,14 +27,14 @@ fn chat(seed: u64) -> Cluster {
     cluster
 }
 
-fn write(cluster: &mut Cluster, author: &str, operation: impl Into<Operation>) -> Index {
+pub(crate) fn write(cluster: &mut Cluster, author: &str, operation: impl Into<Operation>) -> Index {
     let (node, id) =
         (cluster.coordinator().expect("it has settled"), format!("r{}", cluster.reference_log.last()));
     let token = cluster.write(node, author, &id, operation.into(), 5 * S);
     cluster.carried_out(token)
 }
 
-fn say(cluster: &mut Cluster, count: usize) {
+pub(crate) fn say(cluster: &mut Cluster, count: usize) {
     for number in 0..count {
         if number % 4 == 0 {
             write(cluster, "ana", SendMessage::new(name("ana").into(), "oi".into()));
@@ -44,7 +45,13 @@ fn say(cluster: &mut Cluster, count: usize) {
 }
 
 fn pass_days(cluster: &mut Cluster, days: i64) {
-    (0..3).for_each(|node| cluster.jump_clock(node, days * DAY));
+    cluster.skip((days * DAY).cast_unsigned());
+}
+
+pub(crate) fn restart_all(cluster: &mut Cluster) {
+    (0..3).for_each(|node| cluster.crash(node));
+    cluster.start_all();
+    cluster.settle();
 }
 
 fn texts_on(cluster: &Cluster, node: usize) -> usize {
@@ -64,6 +71,8 @@ fn one_clock_that_is_ahead_erases_nothing() {
             (0..3).for_each(|node| cluster.crash(node));
             (0..3).filter(|node| *node != absent).for_each(|node| cluster.start(node));
             cluster.settle();
+            // The wrong clock outlasts every wait.
+            pass_days(&mut cluster, 2);
             cluster.pass(3 * S);
             cluster.start(absent);
         }
@@ -72,15 +81,19 @@ fn one_clock_that_is_ahead_erases_nothing() {
     }
 }
 
-/// All clocks were wrong for a moment, which has moved the log's time for good.
+/// All clocks were wrong at a start, which has moved the log's time for good.
 #[test]
 fn an_agreed_time_that_is_ahead_of_the_clocks_erases_nothing() {
     let mut cluster = chat(41);
     write(&mut cluster, "", SetRetention::new(None, 0));
     say(&mut cluster, 4);
-    pass_days(&mut cluster, 100);
+    cluster.set_clock_error(100 * DAY);
+    restart_all(&mut cluster);
     cluster.pass(5 * S);
-    pass_days(&mut cluster, -100);
+    cluster.set_clock_error(0);
+    cluster.pass(5 * S);
+    // No wait is left that could protect the messages.
+    pass_days(&mut cluster, 2);
     cluster.pass(5 * S);
     let set = write(&mut cluster, "", SetRetention::new(None, 10));
     let entries = cluster.reference_log.entries();
@@ -133,6 +146,7 @@ fn a_servidor_that_missed_a_long_sweep_erases_a_part_at_a_time() {
     pass_days(&mut cluster, 2);
     cluster.crash(away);
     cluster.pass(5 * S);
+    let coordinator = cluster.coordinator().expect("two are a majority");
     for number in 0..30 {
         let expiry = Expiry { setting, refused: vec![said; 1000], ..Expiry::default() };
         let token =

@@ -8,6 +8,8 @@
 //! from elsewhere.
 
 mod brokers;
+mod copies;
+mod mending;
 mod people;
 mod proxies;
 mod ranks;
@@ -18,6 +20,7 @@ mod wires;
 use papo_core::clock::{Instant, Now, WallTime};
 use papo_servidor::requests::Job;
 use papo_transport::Frames;
+use papo_wire::reply::Reply;
 
 use self::brokers::Broker;
 use self::people::Person;
@@ -41,6 +44,8 @@ pub(super) struct Services {
     wires: Wires,
     /// Whether brokers only serve clients with keys.
     strict: bool,
+    /// The reply to a direct request that the run waits for.
+    operators_reply: Option<Reply>,
 }
 
 /// An event at one of the services.
@@ -73,6 +78,16 @@ pub(super) enum ServiceEvent {
         node: usize,
         generation: u64,
         job: Job,
+    },
+    MenderTicks {
+        node: usize,
+        generation: u64,
+    },
+    /// A servidor's disk runs a job of its mender.
+    ExaminesChunk {
+        node: usize,
+        generation: u64,
+        job: papo_core::mending::Job,
     },
     /// A servidor sends its heartbeat to the brokers.
     Heartbeat {
@@ -136,6 +151,7 @@ impl Cluster {
             ranks: Ranks::new(),
             wires: Wires::new(seed),
             strict: plan.strict,
+            operators_reply: None,
         };
         self.services = Some(Box::new(services));
         for node in &mut self.nodes {
@@ -156,6 +172,9 @@ impl Cluster {
             self.at(MS, ServiceEvent::Heartbeat { node, generation });
             self.at(2 * MS, ServiceEvent::AsksRank { node, generation });
         }
+        if self.reference_log.is_one_machine {
+            self.resume_mending(node);
+        }
     }
 
     pub(super) fn service_happens(&mut self, event: ServiceEvent) {
@@ -170,6 +189,10 @@ impl Cluster {
             }
             ServiceEvent::RunsJob { node, generation, job } => {
                 self.runs_job(node, generation, job);
+            }
+            ServiceEvent::MenderTicks { node, generation } => self.mender_ticks(node, generation),
+            ServiceEvent::ExaminesChunk { node, generation, job } => {
+                self.examines_chunk(node, generation, job);
             }
             ServiceEvent::Heartbeat { node, generation } => self.heartbeat(node, generation),
             ServiceEvent::AsksRank { node, generation } => self.asks_rank(node, generation),
@@ -198,9 +221,12 @@ impl Cluster {
         }
     }
 
-    /// Whether no person has anything left to do.
+    /// Whether no person has anything left to do, except to wait for a file whose last copy a broken servidor may have.
     pub fn people_are_done(&self) -> bool {
-        self.services.as_ref().is_none_or(|services| services.people.iter().all(Person::is_done))
+        let may_lack_files =
+            || self.reference_log.is_one_machine && (0..self.nodes.len()).any(|node| self.is_broken(node));
+        let is_done = |person: &Person| person.is_done() || person.waits_for_file() && may_lack_files();
+        self.services.as_ref().is_none_or(|services| services.people.iter().all(is_done))
     }
 
     fn services_mut(&mut self) -> &mut Services {

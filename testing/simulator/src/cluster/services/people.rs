@@ -52,6 +52,8 @@ pub(super) struct Person {
     pub(super) subscriptions: BTreeMap<Vec<u8>, Vec<u8>>,
     /// Whether it waits for an answer.
     busy: bool,
+    /// Whether that request needs the bytes of a file.
+    needs_file: bool,
     /// Whether that request is in the log if it succeeds.
     writes: bool,
     logged_in: bool,
@@ -81,6 +83,7 @@ impl Person {
             query: None,
             subscriptions: BTreeMap::new(),
             busy: false,
+            needs_file: false,
             writes: false,
             logged_in: false,
             probes: VecDeque::new(),
@@ -93,6 +96,10 @@ impl Person {
 
     pub(super) fn is_done(&self) -> bool {
         self.requests == 0 && self.probes.is_empty() && !self.busy
+    }
+
+    pub(super) fn waits_for_file(&self) -> bool {
+        self.busy && self.needs_file
     }
 
     /// Queues a write and a read that must be answered before anything else.
@@ -225,6 +232,12 @@ impl Cluster {
         let it = &mut self.services_mut().people[person];
         it.busy = true;
         it.query = if let Ask::Read(query) = &ask { Some(query.clone()) } else { None };
+        it.needs_file = match &ask {
+            Ask::Do(operation) => {
+                operation.extensions().is_some_and(|extensions| !extensions.files.is_empty())
+            }
+            ask => matches!(ask, Ask::Read(Query::Download(_))),
+        };
         // A login with a proven name creates a session without writing to the log.
         let may_write_nothing = match &ask {
             Ask::Login { password, .. } => password.is_some(),

@@ -16,6 +16,7 @@ use papo_store::{PageQuery, ReadError, Records, RecordsQuery, Since, SinceQuery,
 use papo_transport::Frames;
 use papo_wire::envelope::{ServidorHeartbeat, ToBroker, ToServidor};
 use papo_wire::publication::Publication;
+use papo_wire::reply::Reply;
 use papo_wire::request::Registration;
 use papo_wire::stamp::Stamp;
 
@@ -135,7 +136,7 @@ impl Cluster {
     }
 
     /// Returns the clocks, the requests and the core of a running servidor.
-    fn process(&mut self, node: usize) -> (Now, &mut ClientRequests<BrokerLife>, &mut Replica) {
+    pub(super) fn process(&mut self, node: usize) -> (Now, &mut ClientRequests<BrokerLife>, &mut Replica) {
         let process = &mut self.nodes[node];
         let requests =
             self.services.as_mut().expect("there are services").requests.of(node, process.generation);
@@ -196,7 +197,12 @@ impl Cluster {
             Some(Outgoing::Broker { broker, message }) => {
                 self.send_to_broker(node, self.nodes[node].generation, broker, message);
             }
-            Some(Outgoing::Direct { payload, .. }) => self.check_told(node, &payload),
+            Some(Outgoing::Direct { envelope, payload }) if envelope.is_empty() => {
+                self.check_told(node, &payload);
+            }
+            Some(Outgoing::Direct { payload, .. }) => {
+                self.services_mut().operators_reply = Reply::decode(&payload).ok();
+            }
             None => {}
         }
     }

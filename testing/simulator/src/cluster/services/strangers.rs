@@ -126,13 +126,13 @@ impl Cluster {
     }
 
     /// Handles a request that was sent to the servidor itself.
-    pub(in crate::cluster) fn takes_direct(&mut self, node: usize, body: &[Vec<u8>]) {
+    pub(in crate::cluster) fn takes_direct(&mut self, node: usize, envelope: Frames, body: &[Vec<u8>]) {
         let process = &mut self.nodes[node];
         let (now, generation) = (process.clocks.read(self.now), process.generation);
         let services = self.services.as_mut().expect("strangers are among them");
         let replica = process.replica.as_mut().expect("it runs");
         let requests = services.requests.of(node, generation);
-        let answer = requests.asked_directly(now, replica, Frames::new(), body);
+        let answer = requests.asked_directly(now, replica, envelope, body);
         self.send_answer(node, answer);
     }
 

@@ -1,0 +1,171 @@
+//! Jumps of a clock that all servidores share, and the waits after them.
+//!
+//! The cluster itself fails if anything is sent, erased or stamped before its true time.
+
+use papo_core::chat::operation::{ScheduleMessage, SetRetention};
+use papo_core::clock::WallTime;
+use papo_fuzz::samples::name;
+use papo_simulator::cluster::Cluster;
+use papo_simulator::cluster::time::{HOUR, S, Time};
+
+use crate::retention::{DAY, chat, restart_all, say, write};
+
+const MINUTE: Time = 60 * S;
+const YEAR: i64 = 365 * DAY;
+
+/// A chat with a message that expires in a day, and one that is to be sent in two hours.
+fn chat_with_timed_work(seed: u64) -> Cluster {
+    let mut cluster = chat(seed);
+    write(&mut cluster, "", SetRetention::new(None, 1));
+    say(&mut cluster, 1);
+    let at = cluster.reference_log.true_time.now().shifted(2 * HOUR);
+    let mut later = ScheduleMessage::new("depois".into(), at);
+    later.0.channel = Some(name("geral").into());
+    write(&mut cluster, "ana", later);
+    cluster.pass(S);
+    cluster
+}
+
+fn is_sent(cluster: &Cluster) -> bool {
+    cluster.reference_log.messages().any(|said| said.record.text() == Some("depois"))
+}
+
+fn is_erased(cluster: &Cluster) -> bool {
+    let first = cluster.reference_log.messages().next().expect("there is one").record.index;
+    let stored = cluster.nodes[0].disk.content.log[first as usize - 1].payload.operation();
+    stored.and_then(|operation| operation.text()?.as_str()).is_none()
+}
+
+/// Lets this many minutes pass, and simulates a few seconds of each.
+fn wait(cluster: &mut Cluster, minutes: u64) {
+    for _ in 0..minutes {
+        cluster.pass(2 * S);
+        cluster.skip(MINUTE - 4 * S);
+        cluster.pass(2 * S);
+    }
+}
+
+fn step(cluster: &mut Cluster, nanos: i64) {
+    cluster.step_all_clocks(nanos);
+    cluster.pass(2 * S);
+}
+
+fn fail_over(cluster: &mut Cluster) {
+    let coordinator = cluster.coordinator().expect("there is one");
+    cluster.crash(coordinator);
+    cluster.settle();
+    cluster.start(coordinator);
+    cluster.settle();
+}
+
+/// Returns by how many seconds the timestamp of a new message differs from the true time.
+fn error_of_timestamp(cluster: &mut Cluster) -> i64 {
+    cluster.settle();
+    say(cluster, 1);
+    let log = &cluster.reference_log;
+    log.stamps().0.nanos_after(log.true_time.now()).abs() / S as i64
+}
+
+#[track_caller]
+fn assert_all_waits(cluster: &Cluster) {
+    assert!(cluster.reference_log.scheduled.is_overdue(WallTime::NEVER), "the scheduled message is gone");
+    assert!(!is_erased(cluster), "the message is erased");
+}
+
+#[test]
+fn brief_jumps_with_a_failover_leave_no_trace() {
+    let mut cluster = chat_with_timed_work(50);
+    for error in [3 * HOUR, YEAR, -3 * HOUR, -YEAR] {
+        cluster.set_clock_error(error);
+        cluster.pass(2 * S);
+        say(&mut cluster, 1);
+        fail_over(&mut cluster);
+        wait(&mut cluster, 9);
+        cluster.set_clock_error(0);
+        cluster.pass(3 * S);
+        assert_all_waits(&cluster);
+        assert!(error_of_timestamp(&mut cluster) < 2, "after {} h", error / HOUR);
+    }
+    cluster.skip(84 * MINUTE);
+    wait(&mut cluster, 1);
+    assert!(is_sent(&cluster) && !is_erased(&cluster));
+}
+
+#[test]
+fn after_starts_with_a_wrong_clock_everything_happens_at_its_true_time() {
+    let mut cluster = chat_with_timed_work(51);
+    for error in [-YEAR, 3 * HOUR, YEAR, YEAR] {
+        cluster.set_clock_error(error);
+        restart_all(&mut cluster);
+        wait(&mut cluster, 9);
+        cluster.set_clock_error(0);
+        restart_all(&mut cluster);
+        wait(&mut cluster, 2);
+        assert_all_waits(&cluster);
+    }
+    cluster.skip(60 * MINUTE);
+    wait(&mut cluster, 15);
+    assert_all_waits(&cluster);
+    wait(&mut cluster, 2);
+    assert!(is_sent(&cluster) && !is_erased(&cluster));
+    cluster.skip(21 * 60 * MINUTE + 45 * MINUTE);
+    wait(&mut cluster, 15);
+    assert!(is_erased(&cluster));
+}
+
+#[test]
+fn a_step_of_three_days_sends_and_erases_after_ten_minutes() {
+    let mut cluster = chat_with_timed_work(52);
+    step(&mut cluster, 3 * DAY);
+    wait(&mut cluster, 9);
+    cluster.pass(55 * S);
+    assert_all_waits(&cluster);
+    cluster.until("both are done", 10 * S, |cluster| is_sent(cluster) && is_erased(cluster));
+    assert!(error_of_timestamp(&mut cluster) < 2);
+}
+
+#[test]
+fn a_step_of_five_days_sends_after_ten_minutes_and_erases_after_a_day() {
+    let mut cluster = chat_with_timed_work(53);
+    // Without the step, the message would outlast the wait.
+    write(&mut cluster, "", SetRetention::new(None, 2));
+    step(&mut cluster, 5 * DAY);
+    wait(&mut cluster, 9);
+    assert_all_waits(&cluster);
+    wait(&mut cluster, 2);
+    assert!(is_sent(&cluster));
+    restart_all(&mut cluster);
+    cluster.skip((24 * 60 - 13) * MINUTE);
+    wait(&mut cluster, 1);
+    assert!(!is_erased(&cluster));
+    wait(&mut cluster, 2);
+    assert!(is_erased(&cluster));
+}
+
+#[test]
+fn an_operator_ends_the_wait_but_not_a_later_one() {
+    let mut cluster = chat_with_timed_work(54);
+    cluster.accept_clock();
+    cluster.until("the operator has an answer", 5 * S, Cluster::clients_are_done);
+    step(&mut cluster, YEAR);
+    assert_all_waits(&cluster);
+    cluster.accept_clock();
+    cluster.until("both are done", 5 * S, |cluster| is_sent(cluster) && is_erased(cluster));
+    assert!(error_of_timestamp(&mut cluster) < 2);
+}
+
+#[test]
+fn restarts_and_failovers_neither_shorten_a_wait_nor_begin_it_anew() {
+    for interrupt in [restart_all, fail_over] {
+        let mut cluster = chat_with_timed_work(55);
+        cluster.step_all_clocks(3 * DAY);
+        for _ in 0..3 {
+            interrupt(&mut cluster);
+            wait(&mut cluster, 3);
+            assert_all_waits(&cluster);
+        }
+        interrupt(&mut cluster);
+        wait(&mut cluster, 2);
+        assert!(is_sent(&cluster) && is_erased(&cluster));
+    }
+}
