@@ -14,7 +14,7 @@ use crate::log::{Entry, Index, Payload};
 const TOLERANCE_NANOS: i64 = 5_000_000_000;
 /// A start takes all the time since the last entry for a step. So an idle chat logs a reading this often,
 const IDLE_INTERVAL: Duration = Duration::from_hours(24);
-/// and this often while the wait after a quick restart would delay something.
+/// and this often while the wait after a quick restart would delay something, or prolong a wait.
 const SHORT_INTERVAL: Duration = Duration::from_mins(3);
 const DUE_SOON: Duration = Duration::from_mins(15);
 /// How long the servidores of a machine that has woken may take to see the step.
@@ -110,12 +110,12 @@ impl Replica {
 
     fn is_idle_for_long(&self, timestamp: WallTime, wall: WallTime) -> bool {
         let chat = self.chat();
-        let is_idle_for = |span| chat.time().plus(span) <= timestamp && !self.has_unapplied();
+        let is_idle_for = |span| chat.wall_time().plus(span) <= wall && !self.has_unapplied();
         let soon = wall.plus(DUE_SOON);
         let has_work_soon = || chat.due_messages(soon).is_some() || chat.due_reminders(soon).next().is_some();
         chat.cluster_version() >= ClockReading::SINCE_VERSION
             && is_idle_for(SHORT_INTERVAL)
-            && (is_idle_for(IDLE_INTERVAL) || has_work_soon())
+            && (is_idle_for(IDLE_INTERVAL) || chat.logged_clock().is_doubted(timestamp) || has_work_soon())
     }
 
     /// Until an upgrade is finished, only a large jump can be logged. Other readings are kept in memory.

@@ -36,7 +36,7 @@ const SMALL_LEAD_NANOS: i64 = 10_000_000_000;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct ClockNews {
-    /// It was taken over from the log, because this servidor has known no coordinator since its start.
+    /// It was taken over from the log, because this servidor has known no coordinator since its start, and seen no step.
     pub is_start: bool,
     /// It has jumped ahead by this many nanoseconds.
     pub jump: i64,
@@ -52,6 +52,7 @@ pub struct AgreedClock {
     inherited: Option<Estimate>,
     /// The median of the voters' wall clocks at an instant, if enough of them are known.
     voters_time: Option<(Instant, WallTime)>,
+    has_seen_step: bool,
     news: ClockNews,
 }
 
@@ -104,6 +105,11 @@ impl AgreedClock {
         }
     }
 
+    /// Notes that this host's wall clock has taken a large step, which no pause of the cluster explains.
+    pub const fn note_step(&mut self) {
+        self.has_seen_step = true;
+    }
+
     /// Returns what has happened since the last call.
     pub fn take_news(&mut self) -> ClockNews {
         std::mem::take(&mut self.news)
@@ -136,7 +142,10 @@ impl AgreedClock {
         let near_median = self.now(now).clamp(median.shifted(-slack), median.shifted(slack)).max(min_time);
         let is_far = near_median.nanos_after(reached) > LARGE_STEP_NANOS;
         let time = if is_far { reached } else { near_median };
-        self.news = ClockNews { is_start: previous.is_none(), jump: time.nanos_after(reached).max(0) };
+        self.news = ClockNews {
+            is_start: previous.is_none() && !self.has_seen_step,
+            jump: time.nanos_after(reached).max(0),
+        };
         self.time_base = Some(TimeBase { since: now.instant, time, is_slewing: false });
         self.coordinator_clock.reset();
         self.inherited = None;

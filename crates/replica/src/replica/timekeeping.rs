@@ -107,6 +107,7 @@ impl<S: StateMachine> SharedState<S> {
         let expected = before.wall.plus(now.instant.duration_since(before.instant));
         if now.wall.nanos_after(expected).saturating_abs() > LARGE_STEP_NANOS {
             self.next_hello = now.instant;
+            self.clock.note_step();
             self.observe_voters(now);
         }
     }

@@ -169,3 +169,17 @@ fn restarts_and_failovers_neither_shorten_a_wait_nor_begin_it_anew() {
         assert!(is_sent(&cluster) && is_erased(&cluster));
     }
 }
+
+/// A start takes the time since the last entry for a step, and an idle chat has few entries.
+#[test]
+fn an_idle_chat_that_restarts_every_seven_minutes_comes_to_the_end_of_its_wait() {
+    let mut cluster = chat(56);
+    write(&mut cluster, "", SetRetention::new(None, 1));
+    say(&mut cluster, 1);
+    step(&mut cluster, 3 * DAY);
+    for _ in 0..2 {
+        cluster.pass(7 * MINUTE);
+        restart_all(&mut cluster);
+    }
+    assert!(is_erased(&cluster));
+}

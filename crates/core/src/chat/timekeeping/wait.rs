@@ -32,6 +32,9 @@ impl Wait {
         if step.saturating_abs() <= LARGE_STEP_NANOS {
             return earlier;
         }
+        // A step back may have been the correction, so it excuses only the step ahead that undoes it.
+        let is_undone = |wait: &Self| wait.steps.saturating_add(step).saturating_abs() <= LARGE_STEP_NANOS;
+        let earlier = earlier.filter(|wait| wait.steps > 0 || step < 0 || is_undone(wait));
         let steps = earlier.map_or(0, |wait| wait.steps).saturating_add(step);
         let until = match earlier {
             _ if steps <= HUGE_STEP_NANOS => wall.plus(SHORT_WAIT),
@@ -47,5 +50,21 @@ impl Wait {
     /// Whether it delays anything at that wall time.
     pub(super) fn delays(self, wall: WallTime) -> bool {
         self.steps > 0 && wall < self.until
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_step_back_excuses_only_its_own_correction() {
+        let hour = |count| WallTime::UNIX_EPOCH.plus(Duration::from_hours(count));
+        let back = Wait::after(None, hour(10), hour(7), LONG_WAIT);
+        assert_eq!(Wait::after(back, hour(7), hour(10), LONG_WAIT), None);
+        for later in [hour(8), hour(1000)] {
+            let wait = Wait::after(back, hour(7), later, LONG_WAIT).unwrap();
+            assert_eq!(later.shifted(-wait.steps), hour(7));
+        }
     }
 }
