@@ -235,7 +235,7 @@ fn the_layout_changes_only_with_the_version() {
     let found = (snapshot_of(&log).state[0], &hasher.finalize().to_hex()[..16]);
     assert_eq!(
         found,
-        (15, "185e6cede1b68857"),
+        (16, "674873a8d7b5b4da"),
         "if the state's fields have changed since the last release, raise VERSION in replica/snapshot.rs"
     );
 }

@@ -36,9 +36,12 @@ fn before_and_after_the_finish_everything_is_as_the_release_left_it() {
     chat.assert_answers(RELEASE.reads());
     assert_browser_continues(&mut chat, "do terminal");
     assert_bot_continues(&mut chat);
-    until("the overdue message is sent", PATIENCE, || sent_to_dora(&mut chat).pop());
     assert_eq!(cluster_versions(&chat.cluster), [4; 3]);
     assert_finish_brings_details(&mut chat);
+    // The pause since the release counts as a step of the clock.
+    assert!(sent_to_dora(&mut chat).is_empty());
+    chat.accept_clock();
+    until("the overdue message is sent", PATIENCE, || sent_to_dora(&mut chat).pop());
     assert_as_left(&mut chat);
     assert_usable(&mut chat);
     assert_eq!(sent_to_dora(&mut chat), [OVERDUE]);

@@ -162,6 +162,10 @@ impl OldChat {
         }
     }
 
+    pub(crate) fn accept_clock(&self) {
+        run(papo(&self.cluster).args(["clock", "accept"]));
+    }
+
     /// Returns everybody who can log in.
     pub(crate) fn people(&self) -> Vec<String> {
         self.release.json("logins.json").as_object().expect("a map").keys().cloned().collect()
