@@ -16,7 +16,7 @@ use super::{PREFIX, call_room, event_schemas, link_preview, mail, manifest};
 use crate::routes::posting;
 
 /// The statuses of failures, each with the name and the description of its response.
-const FAILURES: [(&str, &str, &str); 12] = [
+const FAILURES: [(&str, &str, &str); 13] = [
     ("400", "BadRequest", "The body is not a JSON object, or a key or a header is missing or not valid."),
     (
         "401",
@@ -27,6 +27,7 @@ const FAILURES: [(&str, &str, &str); 12] = [
     ("404", "NotFound", "There is no such channel, user, message or token, or the account may not see it."),
     ("408", "Timeout", "The request took too long. It may have taken effect."),
     ("409", "Conflict", "The state of the chat does not allow this: a name is taken, or a limit is reached."),
+    ("410", "Gone", "The file is lost: the chat no longer has a good copy."),
     ("413", "TooLarge", "The body or the file is too large, or exceeds the account's quota."),
     ("422", "KeyReused", "The Idempotency-Key was used for another request."),
     ("429", "TooManyRequests", "Too many requests, streams, transfers or wrong codes. Nothing has happened."),
@@ -370,7 +371,6 @@ fn file() -> Value {
     let mut downloads = responses(json!({ "description": "The file.", "content": bytes("*/*") }));
     downloads["206"] = json!({ "description": "The range.", "content": bytes("*/*") });
     downloads["304"] = json!({ "description": "The client has the file, and may still read it." });
-    downloads["410"] = failure("410", "The file is lost: the chat no longer has a good copy.");
     downloads["416"] = failure("416", "The range lies beyond the file.");
     json!({
         "parameters": [{ "name": "id", "in": "path", "required": true, "schema": file_id() }],
