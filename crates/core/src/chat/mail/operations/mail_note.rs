@@ -33,6 +33,8 @@ pub(in crate::chat::mail) enum MailEvent {
     Sent,
     /// A letter is no longer needed or allowed.
     Discarded,
+    /// The server has refused a letter for good. Before cluster version 5, that is noted as `Sent`.
+    Refused,
 }
 
 impl NoteMail {
@@ -51,7 +53,7 @@ impl NoteMail {
 
 impl OperationHandler for NoteMail {
     fn since_version(&self) -> u32 {
-        4
+        if self.happening == MailEvent::Refused { 5 } else { 4 }
     }
 
     fn requester(&self) -> Requester {
@@ -76,7 +78,7 @@ impl OperationHandler for NoteMail {
                 }
                 MailEvent::Forgot | MailEvent::Unread => {}
                 MailEvent::Back => chat.note_return(user, index),
-                MailEvent::Sent => {
+                MailEvent::Sent | MailEvent::Refused => {
                     chat.remove_letter(id);
                 }
                 MailEvent::Discarded => chat.discard_letter(id),
