@@ -45,9 +45,11 @@ impl Received {
     ) -> WriteRequest {
         let attempt = format!("{} {:?} {:?}", self.service(), self.id(fallback), self.session);
         let id = chat.derive_token("", prelude.subject.reveal().as_bytes(), attempt.as_bytes());
+        // An authenticated sign-on would connect its identity again, if that was disconnected meanwhile.
+        let is_sign_on = matches!(prelude.operation, Operation::SingleSignOn(_));
         WriteRequest {
             author: prelude.author.map(|user| chat.account_name(user)),
-            authenticated_user: prelude.author,
+            authenticated_user: prelude.author.filter(|_| !is_sign_on),
             request_id: RequestId::Operator(id.unwrap_or_default()),
             payload: prelude.operation.into(),
             lamport: self.clock,

@@ -197,6 +197,12 @@ impl Received {
                 return self.within_password_rules(chat, at, next);
             }
             Body::Write(Operation::SsoClaims(_)) => return self.weigh_claims(chat, at),
+            Body::Write(Operation::SsoDismiss(told)) => {
+                return Ok(match told.dismissal(chat) {
+                    Some((user, write)) => Prelude::step(chat, Some(user), write, None),
+                    None => Step::Answer(self.done(chat, at)),
+                });
+            }
             Body::Write(Operation::SsoEmail(told)) => {
                 let Some(user) = chat.account_to_tell(told)? else {
                     return Ok(Step::Answer(self.done(chat, at)));

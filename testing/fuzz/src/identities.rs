@@ -7,8 +7,9 @@ use crate::MemoryChat;
 use crate::chat::USERS;
 use crate::samples::name;
 
-pub(crate) const SERVICES: [&str; 11] = [
+pub(crate) const SERVICES: [&str; 12] = [
     "sso_claims",
+    "sso_dismiss",
     "login_refused",
     "connect_login",
     "dismiss_login",
@@ -39,6 +40,8 @@ pub(crate) fn act(
             write(chat, Some(user), "sso_login", &keys);
             write(chat, Some(user), service, &keys);
         }
+        "sso_dismiss" if chat.state.cluster_version() < 5 => {}
+        "sso_dismiss" => write(chat, Some(user), service, &keys),
         "keep_traces" => write(chat, Some(author), service, &keys),
         "login_refused" => write(chat, None, service, &keys),
         "connect_login" | "dismiss_login" => {

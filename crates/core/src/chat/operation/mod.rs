@@ -150,6 +150,8 @@ operations! {
     "mail_note" mail::mail_note::NoteMail,
     "free_handle" handles::free_handle::FreeHandle,
     "accept_clock" timekeeping::accept_clock::AcceptClock,
+    "invited_email" mail::invited_email::KeepInvitedEmail,
+    "sso_dismiss" logins::sso_dismiss::SsoDismiss,
 }
 pub use self::invalid::InvalidKey;
 pub use self::reply::{OperationReply, Uncalled};

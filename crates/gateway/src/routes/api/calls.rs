@@ -364,6 +364,7 @@ mod tests {
                 "save_markers",
                 "setup_link",
                 "sso_claims",
+                "sso_dismiss",
                 "sso_email",
                 "sso_login",
                 "status",

@@ -16,6 +16,7 @@ pub(in crate::chat) mod password_rules;
 pub(in crate::chat) mod require_second_factor;
 pub(in crate::chat) mod revoke_invitation;
 pub(in crate::chat) mod sso_claims;
+pub(in crate::chat) mod sso_dismiss;
 pub(in crate::chat) mod sso_email;
 pub(in crate::chat) mod sso_login;
 pub(in crate::chat) mod use_code;

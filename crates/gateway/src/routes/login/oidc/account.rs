@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
-use papo_client::operation::{OperationReply, SetProfile, SingleSignOn, SsoClaims, SsoEmail};
+use papo_client::operation::{OperationReply, SetProfile, SingleSignOn, SsoClaims, SsoDismiss, SsoEmail};
 use papo_client::{Answer, Operation, Reason, Refusal, Secret};
 use papo_core::log::Name;
 use papo_wire::request::{Body, Request};
 use serde::{Deserialize, Serialize};
-use tokio::time::timeout;
+use tokio::time::{Instant, timeout, timeout_at};
 
 use super::claims::Identity;
 use super::failure::{Cause, Failure};
@@ -139,6 +139,26 @@ pub(super) async fn connect(
     write(web, person.login(provider), any_name(), Some(session), code).await?;
     person.add_address(web, provider).await;
     Ok(())
+}
+
+/// Takes away the role that a login would have taken, for a sign-on that ends without one.
+pub(super) async fn dismiss(web: &Web, provider: &Provider, identity: &Identity, deadline: Instant) {
+    if !identity.lacks_admin_group(&provider.settings) {
+        return;
+    }
+    let dismissal = SsoDismiss::new(provider.identity_of(&identity.subject));
+    let (web, subject) = (web.clone(), identity.subject.clone());
+    // A task of its own goes on after the deadline, and after the browser has hung up.
+    let task = tokio::spawn(async move {
+        if let Err(why) = write(&web, dismissal.into(), any_name(), None, None).await {
+            tracing::warn!(
+                subject,
+                reason = why.reason.as_str(),
+                "the chat was not told that this person is no administrator: check their role"
+            );
+        }
+    });
+    drop(timeout_at(deadline, task).await);
 }
 
 /// Translates a refusal of the chat.

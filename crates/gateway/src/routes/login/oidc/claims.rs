@@ -60,6 +60,13 @@ impl Identity {
         Err(Cause::NotInGroup.because(format!("subject {subject} is not in the group {wanted}: {found}")))
     }
 
+    /// Whether the provider says that the person is no administrator. Many providers leave out the claim of somebody without groups.
+    pub(super) fn lacks_admin_group(&self, settings: &OidcSettings) -> bool {
+        let claim = &settings.groups_claim;
+        !self.withholds(claim)
+            && settings.admin_group.as_deref().is_some_and(|group| !self.groups(claim).contains(&group))
+    }
+
     /// Whether the claims have all that a login needs.
     pub(super) fn is_complete(&self, settings: &OidcSettings) -> bool {
         let claim = &settings.groups_claim;
@@ -181,6 +188,22 @@ mod tests {
         ] {
             let admitted = identity(sources.clone()).admit(&parse(flags).unwrap());
             assert_eq!(admitted.map_err(|failure| failure.cause), expected, "{flags}: {sources}");
+        }
+    }
+
+    #[test]
+    fn only_a_provider_that_decides_the_role_and_withholds_no_groups_dismisses() {
+        let both = "group=chat admin-group=ops";
+        for (flags, claims, expected) in [
+            (both, json!({ "groups": [] }), true),
+            (both, json!({}), true),
+            (both, json!({ "groups": ["ops"] }), false),
+            (both, json!({ "hasgroups": true }), false),
+            (both, json!({ "_claim_names": { "groups": "src1" } }), false),
+            ("group=chat", json!({ "groups": [] }), false),
+        ] {
+            let person = identity(json!([claims]));
+            assert_eq!(person.lacks_admin_group(&parse(flags).unwrap()), expected, "{flags}: {claims}");
         }
     }
 

@@ -176,9 +176,14 @@ async fn finish(
     })?;
     let identity = within(deadline, Cause::ProviderDown, provider.identify(attempt, code(query)?)).await?;
     if let Some(session) = &attempt.connects {
+        account::dismiss(web, provider, &identity, deadline).await;
         return Ok((confirmation::ask(provider, &identity, session, visitor.is_secure)?, Some("confirm")));
     }
-    let entered = within(deadline, Cause::Unavailable, account::enter(web, provider, &identity)).await?;
+    let entered = within(deadline, Cause::Unavailable, account::enter(web, provider, &identity)).await;
+    if entered.is_err() {
+        account::dismiss(web, provider, &identity, deadline).await;
+    }
+    let entered = entered?;
     let own = OwnCookies { chat: entered.chat, has_shared: attempt.has_shared_cookie };
     let cookies = own.store_under(attempt.page.cookie_path(), &entered.proof, visitor.is_secure);
     Ok((cookies, entered.is_new.then_some("registered")))
