@@ -132,6 +132,13 @@ impl ChatState {
         if let Operation::FreeHandle(free) = operation {
             copy.payload = Payload::Chat(free.for_backup(self)?.into());
         }
+        // A backup has no mailed invitations, and a restore renumbers their entries.
+        if let Some(Operation::Login(login)) = copy.payload.operation_mut() {
+            login.grant = login.grant.map(super::InvitationGrant::for_backup);
+        }
+        if let Some(Operation::AcceptInvitation(accept)) = copy.payload.operation_mut() {
+            accept.mail = None;
+        }
         Some(copy)
     }
 
@@ -179,6 +186,7 @@ impl ChatState {
             _ if self.is_handle(user) => Err(Refusal::UserExists),
             RestoreStep::Record { operation, .. } => {
                 operation.handler().apply(self, context)?;
+                self.remind_of_note(operation, context);
                 self.note_restore_step();
                 // A text that was erased in this log has its hash, so every replica decides alike.
                 let has_expired = operation.extensions().is_some_and(|extensions| extensions.expired);

@@ -50,7 +50,13 @@ impl DueMessage {
 
     /// The id and the payload of one attempt to send `message`. Each gets another id, so that the state decides about it, and not what
     /// the log remembers of ids.
-    pub fn attempt(&self, chat: &ChatState, message: Operation, Salt(random): Salt) -> (RequestId, Payload) {
+    pub fn attempt(
+        &self,
+        chat: &ChatState,
+        mut message: Operation,
+        Salt(random): Salt,
+    ) -> (RequestId, Payload) {
+        chat.mention_author_of_note(self.author, &mut message);
         let random = u128::from_le_bytes(random) as u64;
         let extras = MessageExtras { scheduled: Some(self.entry), ..MessageExtras::default() };
         let id = if chat.cluster_version() < MessageExtras::SINCE_VERSION {
@@ -127,6 +133,7 @@ impl ChatState {
             return Err(Refusal::AccountDeactivated);
         }
         message.handler().apply(self, context)?;
+        self.remind_of_note(message, context);
         self.end_scheduled(author, scheduled, &[]);
         Ok(())
     }

@@ -24,6 +24,8 @@ pub enum Mark {
     ReadWithEarlier,
     /// They follow its thread, or have stopped.
     Following(bool),
+    /// They have scheduled it to themselves, and it has just arrived. It calls them, and is unread.
+    Due,
 }
 
 /// How far a user has read a conversation or a thread.
@@ -162,6 +164,10 @@ impl Conversation<'_> {
         match mark {
             Mark::Following(is_following) => self.follow(thread.unwrap_or(message), user, is_following),
             Mark::Unread => self.hold(at, user, message, place),
+            Mark::Due => {
+                self.address(Message { index: message, thread, author: user }, user);
+                self.hold(at, user, message, thread);
+            }
             Mark::Read | Mark::ReadWithEarlier => {
                 self.rows.delete(List::Replies(user, of), message);
                 if place.is_none() {

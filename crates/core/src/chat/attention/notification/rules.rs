@@ -60,7 +60,8 @@ pub(super) fn candidates(
                 let is_marked = it.thread.is_none()
                     || chat.cluster_version() < 3
                     || it.marked.binary_search(&user).is_ok();
-                it.author != user
+                let is_reminder = conversation == ConversationId::User(user) && it.marked.contains(&user);
+                (it.author != user || is_reminder)
                     && (is_called || level == NotifyLevel::All && it.at == it.index && is_marked)
             };
             let mut threads = BTreeSet::new();

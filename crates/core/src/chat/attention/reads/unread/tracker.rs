@@ -72,6 +72,10 @@ impl UnreadTracker {
             (_, Some(_)) if record.may_be_imported() => Advance::Gap,
             (_, Some(extensions)) => {
                 let mention = is_mention(extensions.reply_to, &extensions.mentions, extensions.mentions_all);
+                // A note that the reader has scheduled to themselves looks like this, and is unread.
+                if is_own && mention && self.counts.with.as_deref() == Some(reader) {
+                    return Advance::Gap;
+                }
                 let is_follower = is_follower.map(|took_part| took_part || self.counts.follows_all);
                 if extensions.reply_to.is_some_and(|root| self.may_have_chosen(root)) {
                     return Advance::Gap;
