@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use papo_core::chat::operation::{ConversationRef, Uncalled};
+use papo_core::chat::operation::{ConversationRef, Mentions, Uncalled};
 use papo_core::chat::{ChatState, ConversationId, Operation, Record, Refusal};
 use papo_core::log::{Entry, Index, Name, NameKind, NameRef};
 use papo_markup::{Crowd, MAX_MENTIONS};
@@ -93,6 +93,27 @@ impl<'a> Readers<'a> {
             ambiguous: false,
         };
         members.filter(is_outside).take(MAX_UNCALLED).map(missed).collect()
+    }
+
+    /// Warns of a handle that may not reach whom its author means. The result never depends on who is in a channel that they cannot read.
+    fn doubt_about_handle(&self, handle: Index, called: &Mentions) -> Option<Uncalled> {
+        let (chat, name) = (self.chat, self.chat.account_name(handle));
+        // Pages of 0.4.0 would say that nobody was notified.
+        let channel = chat.channel_of_handle(handle).filter(|_| chat.cluster_version() >= 5)?;
+        let is_shown = chat.may_read(self.author, channel);
+        let is_other = |user| Some(user) != self.author && !chat.is_removed(user);
+        let is_called = |user| {
+            is_shown && chat.is_member(user, channel) || called.0.contains(&chat.account_name(user).into())
+        };
+        let ambiguous = chat
+            .also_known_as(&name)
+            .any(|user| is_other(user) && self.has(user) && !chat.is_bot(user) && !is_called(user));
+        let may_call_nobody = !is_shown || !chat.members(channel).any(is_other);
+        (ambiguous || may_call_nobody).then(|| Uncalled {
+            text: format!("@{}", name.display),
+            user: None,
+            ambiguous,
+        })
     }
 
     /// The name of an account comes first, because nobody else can take it.
@@ -261,7 +282,11 @@ pub(crate) fn uncalled(chat: &ChatState, author: &Name, mut operation: Operation
     let missed = meant.into_iter().filter_map(|meant| match meant {
         Meant::Handle(handle) => {
             let name = chat.account_name(handle);
-            mentions.0.iter().all(|it| it.name() != Some(&name)).then(|| written(&name.display))
+            if mentions.0.iter().any(|called| called.name() == Some(&name)) {
+                readers.doubt_about_handle(handle, mentions)
+            } else {
+                Some(written(&name.display))
+            }
         }
         Meant::User(user) if Some(user) == readers.author => None,
         Meant::User(user) => {

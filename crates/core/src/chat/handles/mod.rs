@@ -7,6 +7,7 @@
 //!
 //! **Uses** `accounts` and `channels`. Against the order, it asks `logins` who is invited.
 
+mod former;
 pub(super) mod operations;
 pub(super) mod reads;
 

@@ -86,7 +86,7 @@ pub struct OperationReply {
     pub link: Option<String>,
 }
 
-/// A mention that called nobody.
+/// A mention that called nobody. For a handle, it may also have called only some of those whom its author meant.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Uncalled {
     /// What was written, with the `@`.

@@ -69,7 +69,7 @@ pub struct AuditEvent {
     pub by: Option<String>,
     /// What kind of actor did it.
     pub source: AuditSource,
-    /// To whom.
+    /// To whom. In `audit`, that is the address of a newcomer who was invited by mail.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub user: Option<String>,
     /// The present names of its channels; empty texts for deleted ones.
@@ -110,7 +110,8 @@ impl QueryHandler for Audit {
 
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         plan(&AuditTrail::new(self.clone()), &asker, |TrailPage { events, next }| {
-            let events = events.into_iter().map(|it| it.event).collect();
+            let plain = |TrailEvent { event, email, .. }| AuditEvent { user: event.user.or(email), ..event };
+            let events = events.into_iter().map(plain).collect();
             QueryReply::Audit(Box::new(AuditPage { events, next }))
         })
     }
@@ -197,7 +198,10 @@ impl Filter {
                 channels.filter(|id| self.is_readable.get(id) == Some(&true)).collect()
             }
             _ if act.channel == 0 => Vec::new(),
-            _ => self.is_readable.get(&act.channel).copied().unwrap_or(knew).then(|| vec![act.channel])?,
+            _ if self.is_readable.get(&act.channel).copied().unwrap_or(knew) => vec![act.channel],
+            // A handle concerns the whole chat, so only its channel is hidden.
+            Some(Operation::SetHandle(_) | Operation::FreeHandle(_)) => Vec::new(),
+            _ => return None,
         };
         let fits = self.actor.is_none_or(|it| Some(it) == actor)
             && self.channel.is_none_or(|it| channels.contains(&it))
@@ -229,13 +233,15 @@ fn describe(chat: &ChatState, &Found { act, ref entry, ref channels }: &Found) -
         |id: &Index| if chat.is_deleted_channel(*id) { String::new() } else { chat.present_name(*id) };
     let (source, actor) = actor_of(act, entry);
     let details = details_of(entry);
+    // The erased name of a handle must not look like a deleted account.
+    let user = Some(act.user).filter(|user| *user != 0 && chat.channel_of_former_handle(*user).is_none());
     let mut event = AuditEvent {
         index: entry.index,
         timestamp: timestamp::format(time_of(act, entry)),
         action: act.action.as_str().to_owned(),
         by: actor.map(name),
         source,
-        user: (act.user != 0).then(|| name(act.user)),
+        user: user.map(name),
         channels: channels.iter().map(channel).collect(),
         id: details.created.or(details.revoked),
         days: details.days,
@@ -252,9 +258,10 @@ fn describe(chat: &ChatState, &Found { act, ref entry, ref channels }: &Found) -
     TrailEvent {
         event,
         by_number: actor.filter(is_deleted),
-        user_number: Some(act.user).filter(is_deleted),
+        user_number: user.filter(is_deleted),
         channel_number: channels.iter().copied().find(|id| chat.is_deleted_channel(*id)),
         other: details.other.map(name),
         place: details.place,
+        email: chat.invited_address(entry.index, act.user).map(str::to_owned),
     }
 }

@@ -18,7 +18,7 @@ use crate::log::{Index, NameKind, NameRef};
 pub struct SetHandle {
     /// The channel. It has one handle at most.
     pub channel: NameRef,
-    /// One word, which no account and no other channel has, and under which nobody is invited.
+    /// One word, which no account and no other channel has, which is nobody's first name, and under which nobody is invited.
     pub handle: Option<NameRef>,
     /// Whether the channel loses its handle.
     #[serde(default)]
@@ -30,6 +30,15 @@ impl SetHandle {
     pub const fn new(channel: NameRef, handle: Option<NameRef>) -> Self {
         Self { channel, remove: handle.is_none(), handle }
     }
+}
+
+/// Whether the word calls somebody by their display name or their first name. A handle would take those mentions.
+fn calls_a_person(chat: &ChatState, word: &NameRef) -> bool {
+    // A channel may repeat the handle that it has, and applying refuses every other name that is taken.
+    word.name().is_some_and(|name| {
+        !chat.is_taken(name)
+            && chat.also_known_as(name).any(|user| chat.is_person(user) && !chat.is_removed(user))
+    })
 }
 
 impl OperationHandler for SetHandle {
@@ -71,8 +80,9 @@ impl OperationHandler for SetHandle {
         let channel = self.channel.name().and_then(|name| chat.id_of(NameKind::Channel, name));
         // Others must not learn who is invited.
         let is_allowed = channel.is_some_and(|channel| chat.may_moderate(author, channel));
-        let is_promised = self.handle.as_ref().is_some_and(|name| chat.is_promised(name));
-        if is_allowed && is_promised { Err(Refusal::HandleTaken) } else { Ok(()) }
+        let is_wanted =
+            self.handle.as_ref().is_some_and(|name| chat.is_promised(name) || calls_a_person(chat, name));
+        if is_allowed && is_wanted { Err(Refusal::HandleTaken) } else { Ok(()) }
     }
 
     fn is_erased_if_refused(&self) -> bool {

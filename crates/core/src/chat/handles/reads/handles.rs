@@ -3,6 +3,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::Refusal;
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::log::Index;
 
 /// Lists the handles that the asker can mention. The signal `team_changed` tells of a change.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -15,6 +16,9 @@ pub struct ListHandles {}
 pub struct HandleList {
     /// The oldest first.
     pub handles: Vec<HandleInfo>,
+    /// The ids of the renamed and removed handles of the asker's channels. Messages have them in `former_handles`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub former: Vec<Index>,
 }
 
 /// One handle.
@@ -57,6 +61,7 @@ impl QueryHandler for ListHandles {
                 by: author.map(|author| chat.user_names().display(*author).to_owned()),
             }
         });
-        Ok(Plan::Reply(QueryReply::ListHandles(Box::new(HandleList { handles: handles.collect() }))))
+        let former = chat.handles_of(user).filter(|handle| !chat.is_handle(*handle)).collect();
+        Ok(Plan::Reply(QueryReply::ListHandles(Box::new(HandleList { handles: handles.collect(), former }))))
     }
 }

@@ -42,6 +42,9 @@ pub struct MessageDetails {
     /// Those of its files and their thumbnails that are known to be lost.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub lost_files: Vec<FileId>,
+    /// The ids of the handles that it has called, and that were renamed or removed since.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub former_handles: Vec<Index>,
 }
 
 impl FullMessage {
@@ -110,6 +113,10 @@ impl MessageForm for FullMessage {
             repliers: Some(repliers.collect()),
             // Only the servidor knows them.
             lost_files: Vec::new(),
+            former_handles: stored
+                .mentions()
+                .map(|logged| chat.former_handles_in(logged))
+                .unwrap_or_default(),
         };
         Some(Self { present, details })
     }

@@ -4,7 +4,7 @@ use std::ops::RangeInclusive;
 
 use super::Messages;
 use crate::chat::messages::reads::repliers::last_repliers;
-use crate::chat::operation::ConversationRef;
+use crate::chat::operation::{ConversationRef, Mentions, Operation};
 use crate::chat::views::{ALL, Call, EVERYBODY, List, Order, Row, RowKind, Tables, follows, present};
 use crate::chat::{ConversationId, Timeline};
 use crate::log::{Entry, Index};
@@ -49,6 +49,16 @@ impl Stored {
             details: Vec::new(),
             repliers: Vec::new(),
         })
+    }
+
+    /// The mentions of its present text, with ids; `None` if it has lost its text.
+    pub(in crate::chat::messages) fn mentions(&self) -> Option<&Mentions> {
+        let message = self.entry.payload.operation()?;
+        message.text()?.as_str()?;
+        match self.last_edit.as_ref().and_then(|edit| edit.payload.operation()) {
+            Some(Operation::EditMessage(edit)) => Some(&edit.mentions),
+            _ => Some(&message.extensions()?.mentions),
+        }
     }
 
     /// The last entry of which it shows something: itself, an edit, a reaction, a reply, a pin or a `mention`.

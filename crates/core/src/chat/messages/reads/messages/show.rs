@@ -120,6 +120,9 @@ pub(in crate::chat) fn message(
         _ => record.operation.extensions().map(|it| (&it.mentions.0[..], it.mentions_all.0))?,
     };
     let mut mentions: Vec<_> = mentions.iter().map(|user| user.display().to_owned()).collect();
+    if let Some((text, logged)) = record.text().zip(stored.mentions()) {
+        mentions.extend(chat.words_of_former_handles(text, logged));
+    }
     for (user, _) in stored.newcomers.iter().filter(|(user, _)| chat.user_names().has(*user)) {
         let name = chat.user_names().display(*user).to_owned();
         if !mentions.contains(&name) {
