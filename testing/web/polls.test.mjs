@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { readPollCommand } from '../../crates/gateway/page/logic/polls/command.js';
-import { changesVotes, NUMBERS, pollOf, pollText, votersOf, withoutVotes } from '../../crates/gateway/page/logic/polls/poll.js';
+import { optionsIn, readPollCommand } from '../../crates/gateway/page/logic/polls/command.js';
+import { changesVotes, NUMBERS, pollOf, pollText, repeatedIn, votersOf, withEarlierNumbers, withoutVotes } from '../../crates/gateway/page/logic/polls/poll.js';
 import { withReaction } from '../../crates/gateway/page/logic/reactions.js';
 import { randomTexts } from './random-texts.mjs';
 
@@ -17,8 +17,8 @@ test('the command takes quotes of any kind, or lines', () => {
   assert.deepEqual(readPollCommand(''), { question: '', options: [], stray: '' });
 });
 
-test('a list is no poll without the mark, with a gap, or with a line after it', () => {
-  for (const other of [text.slice(3), '📊 Sales\n1. North\n2. South', text.replace('2', '3'), `${text}\nand more`, pollText('Lunch?', ['Pizza'])]) {
+test('a list is no poll without the mark, with a number twice, or with a line after it', () => {
+  for (const other of [text.slice(3), '📊 Sales\n1. North\n2. South', text.replace('2', '1'), `${text}\nand more`, pollText('Lunch?', ['Pizza'])]) {
     assert.equal(pollOf({ text: other }), undefined, other);
   }
   assert.deepEqual(labels({ text: text.replaceAll('\ufe0f', '').replace('\n', '\n\n') }), ['Pizza', 'Sushi']);
@@ -31,6 +31,25 @@ test('variants of a number are one vote, and only a change of a voted option is 
   assert.deepEqual(withoutVotes(entry, pollOf(entry)).reaction_groups.map(({ emoji }) => emoji), [NUMBERS[2]]);
   const edits = [pollText('Lunch?', ['Sushi', 'Pizza']), 'never mind', pollText('Lunch today?', ['Pizza', 'Soup'])];
   assert.deepEqual(edits.map((edit) => changesVotes(entry, edit)), [true, true, false]);
+});
+
+test('numbers are removed only if they count up from 1, and the options differ without them', () => {
+  assert.deepEqual(optionsIn('1. Pizza\n2) 3. March'), ['Pizza', '3. March']);
+  for (const lines of [['3. March', '10. March', '17. March'], ['1. March', '2. March'], ['1. May', '8. June'], ['1. May', 'Never'], ['1. May']]) {
+    assert.deepEqual(optionsIn(lines.join('\n')), lines);
+  }
+  assert.equal(repeatedIn(['Pizza', 'Sushi', 'pizza']), 'pizza');
+});
+
+test('options keep their votes when others are removed, moved or inserted', () => {
+  const entry = withReaction({ text: pollText('Lunch?', ['Pizza', 'Sushi', 'Soup']) }, NUMBERS[1], 'ana', true);
+  const renumbered = [['Sushi', 'Soup'], ['Soup', 'Pizza', 'Sushi'], ['Salad', 'Pizza', 'Sushi', 'Soup']].map((options) => pollText('Lunch?', options));
+  for (const edit of [entry.text.replace(/\n.*Pizza/, ''), ...renumbered]) {
+    const saved = { text: withEarlierNumbers(entry, edit) };
+    assert.deepEqual(labels(saved), labels({ text: edit }));
+    assert.deepEqual(pollOf(saved).options.filter(({ emoji }) => votersOf(entry, emoji).length).map(({ words }) => words), [['Sushi']]);
+    assert.equal(changesVotes(entry, saved.text), false);
+  }
 });
 
 test('whatever the command reads comes back from its text', () => {

@@ -25,6 +25,9 @@ test('a poll is posted by a command or a form, and counts reactions as votes', a
 
   await voter.tap('[name=poll]');
   await voter.fill('[name=question]', 'Quanto dá?');
+  await voter.fill('dialog [name=options]', 'Cinco\ncinco');
+  await voter.tap('dialog .primary');
+  await voter.waitForSelector('dialog .error:has-text("duas vezes")');
   await voter.fill('dialog [name=options]', '*2 + 3\n4 + 5*');
   await inspect(voter, 'polls-form');
   await conclude(voter);
@@ -44,6 +47,14 @@ test('a poll is posted by a command or a form, and counts reactions as votes', a
   await asker.waitForSelector('dialog:has-text("options that have votes")');
   await conclude(asker);
   await voter.waitForSelector(`${option(1)}:has-text("Salad")`);
+
+  await asker.click(`${option(1)} .vote`);
+  await shows(voter, `${LUNCH} .poll-count`, ['0', '1', '0']);
+  await act(asker, LUNCH, 'edit');
+  await asker.fill('.editor textarea', (await asker.inputValue('.editor textarea')).replace(/\n.*Salad.*/, ''));
+  await asker.keyboard.press('Enter');
+  await shows(voter, `${LUNCH} .poll-count`, ['1', '0']);
+  await shows(voter, `${LUNCH} .vote`, ['2', '3']);
   await request(asker, [{ service: 'archive', channel: 'cardápio' }]);
   await gone(voter, '.vote:enabled');
 });

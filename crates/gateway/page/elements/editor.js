@@ -2,6 +2,7 @@ import { button, h } from '../dom.js';
 import { commandIn } from '../logic/commands.js';
 import { editable } from '../logic/forwards.js';
 import { flawOf } from '../logic/outgoing.js';
+import { withEarlierNumbers } from '../logic/polls/poll.js';
 import { keyOf } from '../logic/rows.js';
 import { holdsToken } from '../logic/tokens.js';
 import { t } from '../settings.js';
@@ -46,10 +47,11 @@ export function createEditor(timeline, entry, close) {
     isEdit: () => true,
     written: () => edits.set(entry.index, field.textarea.value === own ? undefined : field.textarea.value),
     async submit(typed) {
-      const text = complete(typed);
+      const present = timeline.entryOf(keyOf(entry)) ?? entry;
+      const text = withEarlierNumbers(present, complete(typed));
       if (!text && !entry.files?.length) return client.notice((t) => t.editor.empty);
       if (!(await confirmEdit({ client, conversation }, entry, text))) return;
-      if (!(await confirmPollEdit(timeline.entryOf(keyOf(entry)) ?? entry, text))) return;
+      if (!(await confirmPollEdit(present, text))) return;
       if (text !== entry.text || entry.write?.failure) {
         forgetUncalled(conversation);
         client.edit(conversation.id, entry, text);

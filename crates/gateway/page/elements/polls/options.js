@@ -1,6 +1,6 @@
 /** The options of a poll, under its question. */
 import { button, h, icon } from '../../dom.js';
-import { votersOf } from '../../logic/polls/poll.js';
+import { NUMBERS, votersOf } from '../../logic/polls/poll.js';
 import { plainText, withDisplayNames } from '../../logic/tree.js';
 import { t } from '../../settings.js';
 import { drawTree } from '../formatted.js';
@@ -23,12 +23,13 @@ export function drawPollOptions({ question, options }, entry, client) {
   const called = (entry.mentions ?? []).flatMap((name) => people.get(name) ?? []);
   const items = options.map(({ emoji, words }, n) => {
     const voters = votes[n];
+    const number = NUMBERS.indexOf(emoji) + 1;
     const isChosen = voters.includes(user);
     const names = voters.slice(0, NAMED).map((name) => people.inSentence(name)).join(', ');
     // The button covers its option, but cannot contain it: an option may have links.
-    const vote = button(isChosen ? icon('check') : String(n + 1), null, 'vote', {
+    const vote = button(isChosen ? icon('check') : String(number), null, 'vote', {
       tabIndex: -1, disabled: !mayVote, 'data-action': 'toggle', 'data-emoji': emoji, 'aria-pressed': String(isChosen),
-      'aria-label': `${n + 1}. ${plainText(words)}, ${texts.votes(voters.length)}`,
+      'aria-label': `${number}. ${plainText(words)}, ${texts.votes(voters.length)}`,
     });
     const bar = h('span', { class: 'poll-bar' });
     bar.style.setProperty('--share', `${Math.round((100 * voters.length) / (total || 1))}%`);

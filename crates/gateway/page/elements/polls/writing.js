@@ -2,7 +2,7 @@
 import { button, h } from '../../dom.js';
 import { flawOf, withoutControls } from '../../logic/outgoing.js';
 import { optionsIn, readPollCommand } from '../../logic/polls/command.js';
-import { changesVotes, NUMBERS, pollText } from '../../logic/polls/poll.js';
+import { changesVotes, NUMBERS, pollText, repeatedIn, typedOptions } from '../../logic/polls/poll.js';
 import { confirm, openDialog } from '../../parts/dialog.js';
 import { field, form } from '../../parts/forms.js';
 import { t } from '../../settings.js';
@@ -16,6 +16,8 @@ const texts = t.polls;
 function checkedText(question, options) {
   if (!question) throw complaint(texts.needsQuestion);
   if (options.length < 2 || options.length > NUMBERS.length) throw complaint(texts.needsOptions);
+  const repeated = repeatedIn(options);
+  if (repeated) throw complaint(texts.repeated(repeated));
   const text = withoutControls(pollText(question, options));
   const flaw = flawOf(text);
   if (flaw && 'excess' in flaw) throw complaint(t.writing.tooLong(flaw.excess));
@@ -38,5 +40,15 @@ export async function createPoll(typed, post) {
   return new Promise((resolve) => dialog.addEventListener('close', () => resolve(dialog.returnValue === 'done')));
 }
 
-/** Asks before an edit gives votes another meaning. @param {import('../../logic/entry.js').Entry} entry @param {string} text @returns {Promise<boolean>} */
-export const confirmPollEdit = async (entry, text) => !changesVotes(entry, text) || confirm({ title: texts.editTitle, text: texts.editText, action: t.save });
+/**
+ * Asks before an edit ends a poll, or gives votes another meaning. Throws if it makes two options equal.
+ * @param {import('../../logic/entry.js').Entry} entry @param {string} text @returns {Promise<boolean>}
+ */
+export async function confirmPollEdit(entry, text) {
+  const before = [...typedOptions(entry.text).values()];
+  const after = [...typedOptions(text).values()];
+  const repeated = repeatedIn(after);
+  if (repeated && !repeatedIn(before)) throw complaint(texts.repeated(repeated));
+  if (before.length && !after.length) return confirm({ title: texts.endTitle, text: texts.endText, action: t.save });
+  return !changesVotes(entry, text) || confirm({ title: texts.editTitle, text: texts.editText, action: t.save });
+}

@@ -1,14 +1,23 @@
+import { repeatedIn } from './poll.js';
+
 /** Phones and word processors replace straight quotes, and not always in pairs. */
 const QUOTE = '["“”„«»]';
 const QUOTED = new RegExp(`^${QUOTE}([^]*)${QUOTE}([^]*)$`);
 const BETWEEN = new RegExp(String.raw`${QUOTE}[\s,]*${QUOTE}`);
-const BULLET = /^(?:[-*•]|\d{1,2}[.)])\s+/;
+const BULLET = /^[-*•]\s+/;
+const NUMBER = /^(\d{1,2})[.)]\s+/;
 
 /** @param {string[]} parts @returns {string[]} */
 const tidied = (parts) => parts.map((part) => part.replace(/\s+/g, ' ').trim()).filter(Boolean);
 
 /** The options in a text that has one on each line. @param {string} text @returns {string[]} */
-export const optionsIn = (text) => tidied(text.split('\n')).map((line) => line.replace(BULLET, ''));
+export function optionsIn(text) {
+  const lines = tidied(text.split('\n'));
+  const items = lines.map((line) => line.replace(BULLET.test(line) ? BULLET : NUMBER, ''));
+  const countsUp = lines.length > 1 && lines.every((line, n) => BULLET.test(line) || Number(NUMBER.exec(line)?.[1]) === n + 1);
+  // The numbers of "1. March" and "2. March" count up too, but the options need them.
+  return countsUp && !repeatedIn(items) ? items : lines.map((line) => line.replace(BULLET, ''));
+}
 
 /**
  * Reads what follows `/poll`: the question and the options, each in quotes or on a line of its own.

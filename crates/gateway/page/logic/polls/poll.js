@@ -12,6 +12,15 @@ const NUMBERED = /^\s*(\d\ufe0f?\u20e3|🔟)\ufe0f?\s*/u;
 /** @param {string} question @param {string[]} options @returns {string} */
 export const pollText = (question, options) => [`${MARK} ${question}`, ...options.map((option, n) => `${NUMBERS[n]} ${option}`)].join('\n');
 
+/** An option that comes twice, if there is one. @param {string[]} options @returns {string | undefined} */
+export function repeatedIn(options) {
+  const keys = options.map((option) => option.normalize().toLowerCase());
+  return options.find((_, n) => keys.indexOf(keys[n]) < n);
+}
+
+/** The one of `NUMBERS` with which a line begins. @param {string} line @returns {string | undefined} */
+const numberOf = (line) => NUMBERS.find((emoji) => bare(emoji) === bare(NUMBERED.exec(line)?.[1] ?? ''));
+
 /** The lines of a text, without the empty ones. There are none unless it has only paragraphs. @param {TextNode[]} tree @returns {TextNode[][]} */
 function linesOf(tree) {
   /** @type {TextNode[][]} */
@@ -32,10 +41,14 @@ function linesOf(tree) {
 function pollIn(tree) {
   const [question, ...lines] = linesOf(tree);
   if (lines.length < 2 || lines.length > NUMBERS.length || typeof question[0] !== 'string' || !question[0].startsWith(MARK)) return undefined;
+  /** @type {Poll['options']} */
   const options = [];
-  for (const [n, [first, ...rest]] of lines.entries()) {
-    if (typeof first !== 'string' || bare(NUMBERED.exec(first)?.[1] ?? '') !== bare(NUMBERS[n])) return undefined;
-    options.push({ emoji: NUMBERS[n], words: [first.replace(NUMBERED, ''), ...rest] });
+  for (const [first, ...rest] of lines) {
+    if (typeof first !== 'string') return undefined;
+    // An edit may remove or move options, and the others keep their numbers.
+    const emoji = numberOf(first);
+    if (!emoji || options.some((option) => option.emoji === emoji)) return undefined;
+    options.push({ emoji, words: [first.replace(NUMBERED, ''), ...rest] });
   }
   return { question: [{ type: 'paragraph', children: question }], options };
 }
@@ -57,9 +70,27 @@ export const votersOf = (entry, emoji) =>
 export const withoutVotes = (entry, { options }) =>
   ({ ...entry, reaction_groups: groupsOf(entry).filter((group) => !options.some(({ emoji }) => bare(group.emoji) === bare(emoji))) });
 
-/** Whether an edit changes or removes an option that has votes. @param {Entry} entry @param {string} text @returns {boolean} */
+/** The options as they were typed, by their emoji. A text that is no poll has none. @param {Entry['text']} text @returns {Map<string, string>} */
+export const typedOptions = (text) => new Map(pollOf({ text })?.options.map(({ emoji, words }) => [emoji, words.join('').trim()]));
+
+/** Whether an edit of a poll gives another meaning to a number that has votes. @param {Entry} entry @param {string} text @returns {boolean} */
 export function changesVotes(entry, text) {
-  const before = pollOf({ text: entry.text })?.options ?? [];
-  const after = pollOf({ text })?.options ?? [];
-  return before.some(({ emoji, words }, n) => votersOf(entry, emoji).length > 0 && words.join('').trim() !== after[n]?.words.join('').trim());
+  const before = typedOptions(entry.text);
+  const after = typedOptions(text);
+  return before.size > 0 && NUMBERS.some((emoji) => votersOf(entry, emoji).length > 0 && before.get(emoji) !== after.get(emoji));
+}
+
+/** Undoes a renumbering that would part options from their votes. @param {Entry} entry @param {string} text of the edit @returns {string} */
+export function withEarlierNumbers(entry, text) {
+  const options = [...typedOptions(text)];
+  if (!changesVotes(entry, text) || repeatedIn(options.map(([, words]) => words))) return text;
+  const earlier = new Map([...typedOptions(entry.text)].map(([emoji, words]) => [words, emoji]));
+  const kept = options.map(([, words]) => earlier.get(words));
+  const wanted = options.map(([emoji], n) => kept[n] ?? (kept.includes(emoji) ? undefined : emoji));
+  const free = NUMBERS.filter((emoji) => !wanted.includes(emoji)).sort((a, b) => votersOf(entry, a).length - votersOf(entry, b).length);
+  const numbers = new Map(options.map(([emoji], n) => [emoji, wanted[n] ?? free.shift()]));
+  return text.split('\n').map((line) => {
+    const number = numbers.get(numberOf(line) ?? '');
+    return number ? line.replace(NUMBERED, `${number} `) : line;
+  }).join('\n');
 }

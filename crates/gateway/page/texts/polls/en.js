@@ -10,6 +10,9 @@ export default {
   votes: (n) => (n === 1 ? '1 vote' : `${n.toLocaleString('en')} votes`),
   voted: (n) => (n === 1 ? '1 person has voted' : `${n.toLocaleString('en')} people have voted`),
   noVotes: 'No votes yet. Everybody sees who votes.',
+  repeated: (option) => `“${option}” is there twice. Each option must be different.`,
+  endTitle: 'Turn the poll into plain text?',
+  endText: 'A poll has 📊 and its question on the first line, and then 2 to 10 lines that each begin with a different number, such as 1️⃣.',
   editTitle: 'Change options that have votes?',
   editText: 'A vote stays with its number, so it will count for whatever you write there.',
 };

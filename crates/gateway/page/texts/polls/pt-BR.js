@@ -12,6 +12,10 @@ export default {
   /** @param {number} n */
   voted: (n) => (n === 1 ? '1 pessoa votou' : `${n.toLocaleString('pt-BR')} pessoas votaram`),
   noVotes: 'Ainda sem votos. Todos veem quem vota.',
+  /** @param {string} option */
+  repeated: (option) => `“${option}” aparece duas vezes. As opções precisam ser diferentes.`,
+  endTitle: 'Transformar a enquete em texto comum?',
+  endText: 'Uma enquete tem 📊 e a pergunta na primeira linha, e depois de 2 a 10 linhas, cada uma começando com um número diferente, como 1️⃣.',
   editTitle: 'Alterar opções que já têm votos?',
   editText: 'Cada voto fica com o seu número, e passa a valer para o que você escrever ali.',
 };
