@@ -225,6 +225,14 @@ describe('single sign-on', () => {
     await inChat(chief);
     const { user, admin } = await whoIs(chief);
     assert.deepEqual([user, admin], ['chief.sso', false]);
+
+    accounts.chief = member('chief.sso', ['chat-admins']);
+    assert.equal((await tryLogin('chief')).admin, true);
+    accounts.chief = member('chief.sso', []);
+    assert.equal((await tryLogin('chief')).outcome, 'not_in_group');
+    await chief.reload();
+    await inChat(chief);
+    assert.equal((await whoIs(chief)).admin, false);
   });
 
   test('two tabs log in at once, and no other browser can finish their login', async (context) => {

@@ -10,6 +10,7 @@ mod mentions;
 mod permissions;
 mod places;
 mod read_tokens;
+mod refused_sign_on;
 mod second_factor;
 mod servidor;
 mod setup;
