@@ -2,7 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use papo_core::chat::operation::{ConversationRef, Mentions, Uncalled};
+use papo_core::chat::operation::{
+    ConversationRef, Mentions, ScheduleFields, SendMessage, SendToChannel, Uncalled,
+};
 use papo_core::chat::{ChatState, ConversationId, Operation, Record, Refusal};
 use papo_core::log::{Entry, Index, Name, NameKind, NameRef};
 use papo_markup::{Crowd, MAX_MENTIONS};
@@ -263,6 +265,21 @@ pub fn find_mentions(
         mentions.0 = names.chain(former_handles).take(MAX_MENTIONS).collect();
         all.0 = is_crowded || crowd(Crowd::All).is_some();
     }
+}
+
+/// Returns what [`uncalled`] would if a scheduled message were sent now. Nobody gets the answer when it is sent.
+pub(crate) fn uncalled_if_sent(chat: &ChatState, author: &Name, keys: &ScheduleFields) -> Vec<Uncalled> {
+    let mut message: Operation = match (keys.message.clone(), keys.channel.clone(), keys.dst.clone()) {
+        (Some(text), Some(channel), _) => SendToChannel::new(channel, text).into(),
+        (Some(text), _, Some(dst)) => SendMessage::new(dst, text).into(),
+        _ => return Vec::new(),
+    };
+    if let Some(extensions) = message.extensions_mut() {
+        extensions.reply_to = keys.reply_to;
+    }
+    // Anybody may be online by then.
+    find_mentions(chat, Some(author), &mut message, &|_| true);
+    uncalled(chat, author, message)
 }
 
 /// Returns the mentions that called nobody, in an operation that [`find_mentions`] has completed.

@@ -14,7 +14,7 @@ use papo_wire::Secret;
 use papo_wire::reply::{Answer, Features, Reason};
 use papo_wire::request::{Body, Request, Sender};
 
-use crate::mentions::uncalled;
+use crate::mentions::{uncalled, uncalled_if_sent};
 use crate::{EarlierImport, IsOnline, Prelude, Received, find_mentions};
 
 /// What a decision depends on, besides the state of the chat.
@@ -377,6 +377,12 @@ impl Received {
             && operation.may_mention()
         {
             done.uncalled = uncalled(chat, &author, operation.clone());
+        }
+        // Pages of 0.4.0 would take the message for sent.
+        if let Body::Write(Operation::ScheduleMessage(scheduled)) = &self.body
+            && chat.cluster_version() >= 5
+        {
+            done.uncalled = uncalled_if_sent(chat, &author, &scheduled.0);
         }
         done
     }

@@ -38,8 +38,20 @@ test('a handle is set, completed and removed, and calls only the members of its 
   await member.tap('papo-sidebar a[title=vernissage]:has(.badge.calls)');
   await member.waitForSelector(`${message('a poster?')}.calls mark:text("@ilustra"):not([data-person])`);
   await inspect(member, 'handles-called');
+  await lead.ask('handle', { channel, handle: 'desenho' });
+  await member.waitForSelector(`${message('a poster?')}.calls span.mention:text("@ilustra")`);
+  await member.reload();
+  await member.waitForSelector(`${message('a poster?')}.calls .mention:text("@ilustra")`);
   await others[0].ask('leave', { channel });
   await member.waitForSelector(`${message('a poster?')}:not(.calls) span.mention`);
+  await member.fill('textarea', '@desenho alguém?');
+  await member.tap('.writing .send');
+  await member.waitForSelector('.uncalled :text("só avisa os membros que estão nesta conversa")');
+  await inspect(member, 'handles-hidden');
+  await others[0].ask('profile', { display_name: 'Desenho Livre' });
+  await say(owner, '@Desenho hello');
+  await owner.waitForSelector('.uncalled :text("not the person of that name")');
+  await inspect(owner, 'handles-namesake');
 
   await join(owner, channel);
   await openDetails(owner, 'settings');

@@ -103,3 +103,15 @@ test('a phone offers the start of the working hours, schedules once after an out
   await conclude(page);
   await gone(page, 'papo-returned button');
 });
+
+test('a message that is scheduled to oneself is unread until it is seen', async (context) => {
+  const me = await Account.register('Honorina');
+  const page = await comeBack(context, me.user, { locale: 'en' });
+  await meet('lembretes', page);
+  await scheduleForTomorrow(page, '@nobody-at-all hello');
+  await page.waitForSelector('.uncalled :text("will notify nobody")');
+  await me.ask('schedule', { dst: me.user, message: 'Water the plants', now: true });
+  await page.click('papo-sidebar a[href*=Honorina]:has(.badge.calls)');
+  await page.waitForSelector(message('Water the plants'));
+  await eventually(async () => assert.deepEqual((await me.ask('activity', { unread: true })).messages, []));
+});

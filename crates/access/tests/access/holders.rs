@@ -88,7 +88,10 @@ fn an_administrator_traces_and_frees_the_handle_of_a_hidden_channel() {
             Err(Refusal::NoSuchHandle.into())
         );
     }
-    assert!(!ask(chat, "ana", "audit_trail", json!({})).unwrap().to_string().contains("oculto"));
+    let events = ask(chat, "ana", "audit_trail", json!({})).unwrap()["events"].take();
+    assert!(!events.to_string().contains("oculto"));
+    let acts = [&events[0], &events[1]].map(|event| ["action", "by", "user"].map(|key| &event[key]));
+    assert_eq!(json!(acts), json!([["remove_handle", "ana", null], ["set_handle", "eva", null]]));
     ask(chat, "ana", "invitation", json!({"for": "carla"})).unwrap();
 }
 
@@ -102,10 +105,15 @@ fn the_call_of_a_former_handle_lasts_while_the_text_has_its_word() {
         ask(chat, "mara", "publish", json!({"channel": "geral", "message": "@carla vjea"})).unwrap();
         let target = chat.state.last_applied();
         ask(chat, "eva", "handle", change).unwrap();
-        let found = chat.ask("mara", "lookup", json!({"targets": [target]})).unwrap();
-        assert_eq!(found["messages"][0].get("mentions").unwrap_or(&json!([])), &json!([]));
         if is_taken_again {
             chat.invite("carla", false);
+        }
+        let found =
+            chat.ask("mara", "full_lookup", json!({"targets": [target]})).unwrap()["messages"][0].take();
+        assert_eq!(found["mentions"][0], json!((!is_taken_again).then_some("carla")));
+        for (user, was_called) in [("eva", true), ("olga", false)] {
+            let own = chat.ask(user, "handles", json!({})).unwrap();
+            assert_eq!(own["former"] == found["former_handles"], was_called, "{user}");
         }
 
         for (text, calls) in [("@carla veja", 1), ("@olga e @Carla, vejam", 1), ("@olga e @outra, vejam", 0)]
@@ -117,6 +125,45 @@ fn the_call_of_a_former_handle_lasts_while_the_text_has_its_word() {
                 let found = chat.ask("eva", service, keys).unwrap();
                 assert_eq!(found["messages"].as_array().unwrap().len(), calls, "{service} after {text}");
             }
+        }
+    }
+}
+
+fn warnings(chat: &mut MemoryChat, service: &str, text: &str) -> serde_json::Value {
+    let keys = json!({"channel": "geral", "message": text, "now": true});
+    ask(chat, "mara", service, keys).unwrap()["uncalled"].take()
+}
+
+#[test]
+fn a_handle_takes_no_first_name_and_writers_are_warned_of_a_later_namesake() {
+    let (chat, _) = &mut team();
+    let handle = json!({"channel": "avisos", "handle": "marta"});
+    let profile = json!({"display_name": "Marta Silva"});
+    let earlier = &mut chat.clone();
+    ask(earlier, "eva", "profile", profile.clone()).unwrap();
+    assert_eq!(ask(earlier, "olga", "handle", handle.clone()), Err(Refusal::HandleTaken.into()));
+
+    ask(chat, "olga", "handle", handle.clone()).unwrap();
+    ask(chat, "eva", "profile", profile).unwrap();
+    ask(chat, "olga", "handle", handle).expect("the channel has it already");
+    assert!(warnings(chat, "publish", "@Marta oi").is_null(), "the handle calls her too");
+    chat.must("eva", "leave", json!({"channel": "avisos"}));
+    assert_eq!(warnings(chat, "publish", "@Marta oi"), json!([{"text": "@marta", "ambiguous": true}]));
+    assert!(warnings(chat, "publish", "@Marta Silva e @marta").is_null());
+}
+
+#[test]
+fn the_warning_about_a_hidden_handle_does_not_tell_whether_it_has_called_anybody() {
+    let (chat, _) = &mut team();
+    hide_handle(chat);
+    for change in ["leave", "join"] {
+        chat.must("eva", change, json!({"channel": "geral"}));
+        for service in ["publish", "schedule"] {
+            assert_eq!(
+                warnings(chat, service, "@carla"),
+                json!([{"text": "@carla"}]),
+                "{service} after {change}"
+            );
         }
     }
 }

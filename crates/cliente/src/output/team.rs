@@ -269,6 +269,13 @@ impl Writer<'_> {
                 say!("ninguém aqui se chama assim; veja: /pessoas", "nobody here is called so; see: /people")
             }
         };
+        // The answer also warns of handles, and the terminal does not know their names.
+        if uncalled.user.is_none() && crowd.is_none() && self.known.features.offers("free_handle") {
+            return self.text.paint.open(&say!(
+                "* {text} não chamou ninguém (se é de um canal, só os membros dele que estão aqui): {why}",
+                "* {text} called nobody (if it is a channel's handle, only its members who are here): {why}"
+            ));
+        }
         self.text.paint.open(&say!("* {text} não chamou ninguém: {why}", "* {text} called nobody: {why}"))
     }
 

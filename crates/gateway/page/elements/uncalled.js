@@ -8,7 +8,10 @@ import { View } from './view.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
 /** @typedef {import('../logic/store.js').Conversation} Conversation */
-/** A mention in the message `target`. It has a `user` if that person is outside. @typedef {{text: string, user?: string, ambiguous?: boolean, target: number}} Uncalled */
+/**
+ * A mention in the message `target`. It has a `user` if that person is outside.
+ * @typedef {{text: string, user?: string, ambiguous?: boolean, target: number, isScheduled: boolean}} Uncalled
+ */
 
 /** The maximum number of mentions listed. */
 const SHOWN = 4;
@@ -24,10 +27,12 @@ export function watchUncalled(client) {
     const conversation = client.store.get(client.store.idOf(write.request) ?? '');
     const earlier = (latest.get(conversation) ?? []).filter(({ text }) => !uncalled.some((/** @type {Uncalled} */ one) => one.text === text));
     const target = write.request.target ?? index;
-    latest.set(conversation, [...uncalled.map((/** @type {Uncalled} */ one) => ({ ...one, target })), ...earlier]);
+    const isScheduled = write.request.service === 'schedule';
+    const missed = uncalled.map((/** @type {Uncalled} */ one) => ({ ...one, target, isScheduled }));
+    latest.set(conversation, [...missed, ...earlier]);
     const bar = document.querySelector('papo-uncalled');
     if (bar instanceof UncalledBar) bar.conversation = conversation;
-    else if (conversation.id !== client.store.shown || client.store.panel?.pinned) client.notice(() => `${isolate(labelOf(conversation))}: ${sentence(client, uncalled[0])}`);
+    else if (conversation.id !== client.store.shown || client.store.panel?.pinned) client.notice(() => `${isolate(labelOf(conversation))}: ${sentence(client, missed[0])}`);
   });
 }
 
@@ -35,8 +40,11 @@ export function watchUncalled(client) {
 export const forgetUncalled = (conversation) => void latest.delete(conversation);
 
 /** @param {Client} client @param {Uncalled} uncalled @returns {string} */
-function sentence(client, { text, user, ambiguous }) {
-  if (user && client.handles.find(text.slice(1))) return t.handles.outside(isolate(client.people.label(user)), isolate(text));
+function sentence(client, { text, user, ambiguous, isScheduled }) {
+  const handle = client.handles.find(text.slice(1));
+  if (handle && !user) return t.handles[ambiguous ? 'namesake' : 'onlyHere'](isolate(text));
+  if (isScheduled) return user ? t.handles.scheduled.outside(isolate(client.people.label(user))) : t.handles.scheduled.nobody(isolate(text));
+  if (user && handle) return t.handles.outside(isolate(client.people.label(user)), isolate(text));
   if (user) return t.uncalled.outside(isolate(client.people.label(user)));
   return t.uncalled[ambiguous ? 'ambiguous' : callToAll(text) === text ? 'everybody' : 'nobody'](isolate(text));
 }
@@ -73,7 +81,7 @@ export class UncalledNote {
   update(client, conversation, isShown, done) {
     const hasJoined = (/** @type {Uncalled} */ { user }) => !!user && !!conversation.about?.users.includes(user);
     const all = isShown ? latest.get(conversation) ?? [] : [];
-    const missed = all.filter((one) => !hasJoined(one) || client.features.offers('mention'));
+    const missed = all.filter((one) => !hasJoined(one) || (!one.isScheduled && client.features.offers('mention')));
     const more = missed.slice(SHOWN).some(({ user }) => user) && h('p', null, t.handles.more);
     const dismiss = () => {
       forgetUncalled(conversation);
@@ -87,7 +95,7 @@ export class UncalledNote {
         done();
       };
       if (hasJoined(one)) return h('p', null, t.writing.newcomer.joined(name), ' ', button(t.writing.newcomer.notify(name), accept, 'link'));
-      const mayAdd = one.user && client.may(conversation, 'invite');
+      const mayAdd = one.user && !one.isScheduled && client.may(conversation, 'invite');
       return h('p', null, sentence(client, one), ' ', mayAdd && button(t.uncalled.add(name), accept, 'link'));
     };
     redraw(this.element, missed.length > 0 && [icon('alert'), h('div', null, missed.slice(0, SHOWN).map(line), more), iconButton('close', t.close, dismiss)]);

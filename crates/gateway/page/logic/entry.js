@@ -26,6 +26,7 @@ import { carryControls } from './bots/controls.js';
  * @property {string[]} [lost_files]  The ids of those files and thumbnails that the chat has lost.
  * @property {string[]} [mentions]
  * @property {boolean} [mentions_all]
+ * @property {number[]} [former_handles]  The ids of the handles that it has called, and that were renamed or removed since.
  * @property {Record<string, string[]>} [reactions]
  * @property {import('./reactions.js').ReactionGroup[]} [reaction_groups]
  * @property {number} [replies]

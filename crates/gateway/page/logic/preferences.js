@@ -98,10 +98,12 @@ export class Preferences {
    * Whether a message notifies the user, by the same rules as the servidor's pushes.
    * @param {Conversation} conversation @param {ChatEvent} message @returns {boolean}
    */
-  calls(conversation, { index, from, mentions, mentions_all, reply_to, also_to_channel }) {
+  calls(conversation, { index, from, mentions, mentions_all, reply_to, also_to_channel, request_id }) {
     const { user, features, handles } = this.#client;
     const level = this.levelOf(conversation);
-    if (from === user || level === 'none' || this.isPaused || this.isOffHours) return false;
+    // The chat sends a scheduled note without a request id, and lets it mention its author.
+    const isReminder = !conversation.isChannel && conversation.name === user && !request_id && handles.callsUser(mentions);
+    if ((from === user && !isReminder) || level === 'none' || this.isPaused || this.isOffHours) return false;
     if (handles.callsUser(mentions)) return true;
     // Before cluster version 3, the level makes nobody follow a thread.
     if ((!reply_to || also_to_channel || !features.hasActivity) && (level === 'all' || mentions_all)) return true;

@@ -8,7 +8,8 @@ import { counterOf, recount } from './unread.js';
 /** @typedef {Pick<import('./client.js').Client, 'user' | 'handles'>} Reader */
 
 /** Whether a message or an edit mentions the user. @param {Record<string, any>} keys @param {Reader} reader @returns {boolean} */
-export const isMention = ({ from, mentions, mentions_all }, { user, handles }) => from !== user && (!!mentions_all || handles.callsUser(mentions));
+export const isMention = ({ from, mentions, mentions_all, former_handles }, { user, handles }) =>
+  from !== user && (!!mentions_all || handles.callsUser(mentions) || handles.calledUser({ mentions, former_handles }));
 
 /** The user's progress through a conversation, or through one of its threads. */
 export class Progress {

@@ -39,7 +39,7 @@ fn a_handle_calls_its_members_and_tells_only_them_who_is_missing() {
     say(&caio, "`@criação-visual`");
     let of_outsider = say(&caio, "(@criação-visual, vejam)");
     let of_member = say(&ana, "@criação-visual!");
-    assert_eq!(of_outsider["uncalled"], Value::Null);
+    assert_eq!(of_outsider["uncalled"], json!([{"text": "@Criação-Visual"}]));
     assert_eq!(of_member["uncalled"], json!([{"text": "@Criação-Visual", "user": "dora"}]));
     assert_eq!([&bia, &caio, &dora].map(|session| calls(session)), [2, 0, 0].map(Some));
 

@@ -93,6 +93,13 @@ fn a_private_message_is_pushed_once_after_the_delay_and_never_to_its_author() {
 }
 
 #[test]
+fn a_message_that_was_scheduled_to_oneself_is_pushed() {
+    let mut scene = Scene::new();
+    scheduling::remind(&mut scene.chat, None);
+    assert_eq!(scene.pushes(), ["bia: surpresa"]);
+}
+
+#[test]
 fn a_channel_pushes_mentions_and_followed_threads_to_its_members() {
     let mut scene = Scene::new();
     let root = say(&mut scene.chat, "bia", "geral", "sem menção");

@@ -167,3 +167,29 @@ fn it_returns_when_its_author_ends_all_sessions_and_not_with_one() {
         assert!(chat.tables.log.iter().all(|entry| entry.payload.required_version() <= version));
     }
 }
+
+/// Bia schedules a message to herself, and it arrives.
+pub(super) fn remind(chat: &mut MemoryChat, reply_to: Option<Index>) -> Index {
+    schedule(chat, json!({"dst": "bia", "reply_to": reply_to})).unwrap();
+    let due = due_in_an_hour(chat);
+    let message = due.message(&chat.state).unwrap();
+    send(chat, &due, &message).unwrap()
+}
+
+#[test]
+fn a_note_to_oneself_is_unread_only_if_it_was_scheduled() {
+    let chat = &mut team();
+    let unread = |chat: &mut MemoryChat| {
+        indices(&chat.ask("bia", "activity", json!({"unread": true})).unwrap()["messages"])
+    };
+    let first = remind(chat, None);
+    let typed = chat.must("bia", "message", json!({"dst": "bia", "message": "@bia", "mentions": ["bia"]}));
+    let second = remind(chat, None);
+    let reply = remind(chat, Some(typed));
+    chat.must("bia", "edit", json!({"target": second, "message": "outra"}));
+    assert_eq!(unread(chat), [reply, second, first]);
+    chat.ask("bia", "read", json!({"with": "bia", "upto": first})).unwrap();
+    chat.must("bia", "mark_read", json!({"target": reply}));
+    assert_eq!(unread(chat), [second]);
+    assert_eq!(listed(chat, "activity"), [reply, second, first]);
+}

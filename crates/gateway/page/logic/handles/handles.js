@@ -20,6 +20,10 @@ export class Handles {
   #isOutdated = true;
   /** The device keeps them, so that the first screen shows their mentions. @type {string[]} */
   #own;
+  /** The ids of the handles that the user's channels had before. @type {number[]} */
+  #former = [];
+  /** The names of those that have ended while the page was open. Messages that it had by then lack the ids. @type {string[]} */
+  #ended = [];
   #client;
 
   /** @param {import('../client.js').Client} client */
@@ -37,6 +41,12 @@ export class Handles {
   /** Whether one of a message's mentions is the user's name, or a handle of theirs. @param {string[]} [mentions] @returns {boolean} */
   callsUser(mentions) {
     return !!mentions?.some((name) => name === this.#client.user || this.#own.includes(name));
+  }
+
+  /** The same for a handle of theirs that was renamed or removed. @param {{mentions?: string[], former_handles?: number[]}} message @returns {boolean} */
+  calledUser({ mentions = [], former_handles = [] }) {
+    return former_handles.some((id) => this.#former.includes(id))
+      || mentions.some((name) => this.#ended.includes(name) && !this.#client.people.get(name));
   }
 
   /** @param {string} name @returns {Handle | undefined} */
@@ -73,14 +83,18 @@ export class Handles {
   /** @returns {Promise<void>} */
   async #fetch() {
     const { connection, drawer } = this.#client;
+    const before = [...this.#own, ...this.#former].join(' ');
     try {
-      this.all = (await connection.ask('handles')).handles;
+      const { handles, former = [] } = await connection.ask('handles');
+      this.all = handles;
+      this.#former = former;
     } finally {
       // A failure must not hold notifications back.
       this.#isOutdated = false;
     }
     const own = this.all.filter(({ joined }) => joined).map(({ handle }) => handle);
-    if (own.join(' ') === this.#own.join(' ')) return;
+    this.#ended = [...this.#ended, ...this.#own].filter((name) => !this.find(name));
+    if ([...own, ...this.#former].join(' ') === before) return;
     this.#own = own;
     this.version += 1;
     drawer.set('handles', own.length ? own : undefined);

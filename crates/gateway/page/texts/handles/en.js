@@ -16,6 +16,12 @@ export default {
   callText: (handles, n) => `With ${handles}, this message calls up to ${n.toLocaleString('en')} people.`,
   more: 'More people were not notified.',
   outside: (name, handle) => `${name} belongs to ${handle}, but is not in this conversation, and was not notified.`,
+  onlyHere: (handle) => `${handle} notifies only those of its members who are in this conversation, which may be nobody.`,
+  namesake: (handle) => `${handle} calls a channel’s members, and not the person of that name. To mention the person, type @ and choose them from the list.`,
+  scheduled: {
+    outside: (name) => `${name} is not in this conversation, so the scheduled message will not notify them.`,
+    nobody: (text) => `${text} will notify nobody here. You can still change the scheduled message.`,
+  },
   all: {
     title: 'Handles',
     hint: 'No person or bot can have the name of a handle. Free the handle if somebody needs its name.',
@@ -26,7 +32,7 @@ export default {
   },
   refusals: {
     no_such_handle: 'No channel has this handle any more.',
-    handle_taken: 'An account, an invitation or another channel has this name already.',
+    handle_taken: 'Somebody is called so, or an invitation or another channel has this name. Choose another word.',
     too_many_handles: 'The chat has 1,000 handles already. Remove one first.',
   },
 };

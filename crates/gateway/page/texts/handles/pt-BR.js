@@ -19,6 +19,16 @@ export default {
   more: 'Outras pessoas também não receberam notificação.',
   /** @param {string} name @param {string} handle */
   outside: (name, handle) => `${name} faz parte de ${handle}, mas não está nesta conversa, e não recebeu notificação.`,
+  /** @param {string} handle */
+  onlyHere: (handle) => `${handle} só avisa os membros que estão nesta conversa, e pode ser que nenhum esteja.`,
+  /** @param {string} handle */
+  namesake: (handle) => `${handle} chama os membros de um canal, e não a pessoa com esse nome. Para mencionar a pessoa, digite @ e escolha na lista.`,
+  scheduled: {
+    /** @param {string} name */
+    outside: (name) => `${name} não está nesta conversa, e não vai receber notificação da mensagem agendada.`,
+    /** @param {string} text */
+    nobody: (text) => `${text} não vai avisar ninguém aqui. Você ainda pode alterar a mensagem agendada.`,
+  },
   all: {
     title: 'Nomes para menções',
     hint: 'Nenhuma pessoa ou bot pode ter um destes nomes. Libere o nome se alguém precisar dele.',
@@ -30,7 +40,7 @@ export default {
   },
   refusals: {
     no_such_handle: 'Nenhum canal tem mais este nome para menções.',
-    handle_taken: 'Uma conta, um convite ou outro canal já usa este nome.',
+    handle_taken: 'Alguém se chama assim, ou um convite ou outro canal já usa este nome. Escolha outra palavra.',
     too_many_handles: 'Já há 1.000 canais com um nome para menções. Remova algum antes.',
   },
 };
