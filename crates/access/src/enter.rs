@@ -8,14 +8,14 @@
 //! An invitation lets a new user register, or an existing user set a new password. A retry finds that the invitation is
 //! used and the password is set, and continues like any login.
 
-use papo_core::chat::operation::Field;
+use papo_core::chat::operation::{Field, KeepInvitedEmail};
 use papo_core::chat::{ChatState, InvitationGrant, Operation, Password, PasswordHash, Refusal};
 use papo_core::clock::WallTime;
 use papo_core::log::{Name, NameKind};
 use papo_wire::reply::Reason;
 use papo_wire::request::{Access, Body, Registration, Sender};
 
-use crate::{Moment, Received, Step};
+use crate::{Moment, Prelude, Received, Step};
 
 impl Received {
     /// Whether this is a login to a name with a password. Then the password must be checked, whatever the log decided.
@@ -63,28 +63,72 @@ impl Received {
         if !sets_password && self.proof(chat, at.now).is_some() {
             return Ok(Step::Answer(self.done(chat, at)));
         }
+        if let Some(check) = self.try_as_address(chat, at)? {
+            return Ok(check);
+        }
         // Only the session could have said whose login this is.
         let author = self.author.clone().ok_or(Reason::InvalidSession)?;
         let Some(password) = self.password.clone() else { return self.enter_without_password(chat, &author) };
         let known = match self.known_password(chat) {
             Some(known) => known,
             None if chat.is_taken(&author) => return Err(Refusal::UserExists.into()),
-            None if self.invitation.is_some() => return Err(Refusal::InvitationUsed.into()),
+            None if self.invitation.is_some() => return Err(self.refusal(chat, at)),
             None if made.is_some() => return Ok(Step::Order),
             None => return Ok(Step::Hash(password)),
         };
         // The stored hash was made from the password of this request.
         let is_ours = made.is_some_and(|made| made.as_str() == Some(&*known.hash));
         match at.found(&known) {
-            _ if is_ours => self.after_code(chat, at, Step::Answer(self.done(chat, at))),
+            _ if is_ours => self.let_in(chat, at),
             None => Ok(Step::Check { password: known, tried: vec![password] }),
-            Some(Some(_)) => self.after_code(chat, at, Step::Answer(self.done(chat, at))),
+            Some(Some(_)) => self.let_in(chat, at),
             Some(None) if self.link_grant(chat, at.now).is_some() || self.sets_up_taken_name(chat, at) => {
                 Err(Refusal::UserExists.into())
             }
-            Some(None) if self.invitation.is_some() => Err(Refusal::InvitationUsed.into()),
-            Some(None) => Err(Reason::WrongPassword),
+            Some(None) => Err(self.refusal(chat, at)),
         }
+    }
+
+    /// Why a login fails that neither its password nor its invitation lets in.
+    fn refusal(&self, chat: &ChatState, at: &Moment) -> Reason {
+        self.invitation.as_ref().map_or(Reason::WrongPassword, |invitation| {
+            chat.refusal_of_invitation(invitation.reveal(), &self.author(), at.now).into()
+        })
+    }
+
+    /// The last steps of a login whose password is right.
+    fn let_in(&self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
+        let author = chat.id_of(NameKind::User, &self.author());
+        let next = match author.and_then(|user| KeepInvitedEmail::after_login(chat, user)) {
+            Some(keep) => {
+                // All attempts share one entry.
+                let subject = "invited address".to_owned().into();
+                Step::Prelude(Box::new(Prelude { author, operation: keep.into(), subject, refusal: None }))
+            }
+            None => Step::Answer(self.done(chat, at)),
+        };
+        self.after_code(chat, at, next)
+    }
+
+    /// If the author's name is the address of an account, returns the step that checks that account's password. The right one makes
+    /// the account the author. A wrong one is answered as if nobody had the address.
+    fn try_as_address(&mut self, chat: &ChatState, at: &Moment) -> Result<Option<Step>, Reason> {
+        let typed = self.author();
+        let Some(tried) = self.password.clone().filter(|_| self.invitation.is_none()) else {
+            return Ok(None);
+        };
+        let Some(owner) = chat.account_with_login_address(&typed.display) else { return Ok(None) };
+        let is_registering = self.hash().is_some_and(|hash| hash.is_some());
+        let Some(password) = chat.password(&owner).filter(|_| !is_registering) else { return Ok(None) };
+        match at.found(password) {
+            // An account with that very name is tried first.
+            None if chat.password(&typed).is_some_and(|own| at.found(own) != Some(None)) => {}
+            None => return Ok(Some(Step::Check { password: password.clone(), tried: vec![tried] })),
+            Some(Some(_)) => self.author = Some(owner),
+            Some(None) if self.known_password(chat).is_some() => return Err(Reason::WrongPassword),
+            Some(None) => {}
+        }
+        Ok(None)
     }
 
     /// Returns the password that proves the author's name. Bots, expelled people, and unused names where registration is not
@@ -115,6 +159,7 @@ impl Received {
         let author = self.author.as_ref()?;
         let single = chat.invitation_grant(self.invitation.as_ref()?.reveal(), author, now);
         single
+            .filter(|grant| self.access.registration != Registration::Closed || !chat.is_of_link(*grant))
             .or_else(|| self.link_grant(chat, now))
             .filter(|grant| grant.is_named() || !chat.is_taken(author))
     }

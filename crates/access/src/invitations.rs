@@ -80,18 +80,25 @@ impl Received {
         Ok(Step::Answer(Answer::Invitation(invitation.into())))
     }
 
-    /// Checks the secret of a guest's link, and gives its id to the operation. The log decides whether the link is still open.
+    /// Checks the secret of a guest's link or mail, and gives its id to the operation. The log decides whether the link is still open.
     pub(crate) fn accept_invitation(&mut self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
         self.require_version(chat)?;
         let invitation =
             self.invitation.as_ref().filter(|_| self.access.registration != Registration::Closed);
-        let link = invitation.and_then(|it| chat.guest_link(it.reveal())).ok_or(Refusal::InvitationUsed)?;
-        // An entry would use up a place of the link.
-        if self.authenticated_user.is_some_and(|user| chat.has_channels_of_link(user, link)) {
+        let code = invitation.ok_or(Refusal::InvitationUsed)?.reveal();
+        let user = self.authenticated_user.ok_or(Reason::InvalidSession)?;
+        let (link, mail) = match chat.mailed_guest_link(code, user, at.now) {
+            Some((link, mail)) => (link, Some(mail)),
+            None if chat.has_accepted_mail(code, user) => return Ok(Step::Answer(self.done(chat, at))),
+            None => (chat.guest_link(code).ok_or(Refusal::InvitationUsed)?, None),
+        };
+        // An entry would use up a place of the link. A mail must be used up all the same.
+        if mail.is_none() && chat.has_channels_of_link(user, link) {
             return Ok(Step::Answer(self.done(chat, at)));
         }
         if let Body::Write(Operation::AcceptInvitation(accept)) = &mut self.body {
             accept.id = link;
+            accept.mail = mail;
         }
         Ok(Step::Order)
     }

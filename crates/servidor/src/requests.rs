@@ -142,11 +142,6 @@ struct Pending<B> {
 }
 
 impl<B> Pending<B> {
-    /// Returns the key of the author's name, or an empty text if there is no author.
-    fn user(&self) -> &str {
-        self.request.author.as_ref().map_or("", |author| &author.key)
-    }
-
     fn new(origin: Origin<B>, request: Received, fallback: RequestId, deadline: Instant) -> Self {
         Self {
             origin,

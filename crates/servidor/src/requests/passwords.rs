@@ -8,9 +8,9 @@ use argon2::password_hash::phc::PasswordHash;
 use argon2::password_hash::{PasswordHasher, PasswordVerifier};
 use argon2::{Argon2, Params};
 use papo_access::Checked;
-use papo_core::chat::Password;
+use papo_core::chat::{ChatState, Password};
 use papo_core::clock::Instant;
-use papo_core::log::{Index, Salt};
+use papo_core::log::{Index, Name, Salt};
 use papo_core::replica::RequestToken;
 use papo_service::Activity;
 use papo_wire::Secret;
@@ -35,26 +35,55 @@ const PAUSE: Duration = Duration::from_secs(60);
 /// well: otherwise the pause would reveal which names exist.
 ///
 /// Each password of a name has its own count, by the entry that set it. So a new password ends the pause on all servidores.
+///
+/// A name and an address lead to the same password, so that has a count too. A pause for this count would reveal whose address it is.
+/// Instead, every guess is wrong while the count is full.
 #[derive(Debug, Default)]
-pub(super) struct Guesses(HashMap<(String, Index), (u32, Instant)>);
+pub(super) struct Guesses(HashMap<Target, (u32, Instant)>);
+
+/// What guesses are counted for. Each index is the entry that set a password.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) enum Target {
+    Name(String, Index),
+    Password(Index),
+}
+
+impl Target {
+    /// The name that a request gives, which may be an address.
+    pub(super) fn of(chat: &ChatState, author: Option<&Name>) -> Self {
+        let name = author.cloned().unwrap_or_default();
+        let set = chat.password(&name).map_or(0, |password| password.set);
+        Self::Name(name.key, set)
+    }
+}
 
 impl Guesses {
-    /// Returns how long to wait before the next password for that name, zero if it may be tried now.
-    pub(super) fn pause(&self, now: Instant, user: &str, against: Index) -> Duration {
-        match self.0.get(&(user.to_owned(), against)) {
+    /// Returns how long to wait before the next guess, zero if it may be tried now.
+    pub(super) fn pause(&self, now: Instant, target: &Target) -> Duration {
+        match self.0.get(target) {
             Some((MOST_WRONG.., last)) => PAUSE.saturating_sub(now.duration_since(*last)),
             _ => Duration::ZERO,
         }
     }
 
-    /// Notes whether a password was right.
-    pub(super) fn tried(&mut self, now: Instant, user: &str, checked: Checked) {
-        let key = (user.to_owned(), checked.against);
+    /// Notes whether a password was right, and returns the result that counts.
+    pub(super) fn tried(&mut self, now: Instant, name: Target, mut checked: Checked) -> Checked {
+        let password = Target::Password(checked.against);
+        if self.pause(now, &password).is_zero() {
+            self.count(now, password, checked);
+        } else {
+            checked.right = None;
+        }
+        self.count(now, name, checked);
+        checked
+    }
+
+    fn count(&mut self, now: Instant, target: Target, checked: Checked) {
         if checked.right.is_some() {
-            self.0.remove(&key);
+            self.0.remove(&target);
         } else {
             self.0.retain(|_, (_, last)| now.duration_since(*last) < PAUSE);
-            let (wrong, last) = self.0.entry(key).or_insert((0, now));
+            let (wrong, last) = self.0.entry(target).or_insert((0, now));
             (*wrong, *last) = (*wrong + 1, now);
         }
     }
@@ -172,8 +201,9 @@ mod tests {
     fn wrong_passwords_pause_only_the_name_they_were_tried_for() {
         let at = |seconds| Instant::ZERO + Duration::from_secs(seconds);
         let mut guesses = Guesses::default();
-        let mut guess = |second, user, is_right: bool| {
-            let is_tried = guesses.pause(at(second), user, 5).is_zero();
+        let mut guess = |second, user: &str, is_right: bool| {
+            let user = Target::Name(user.to_owned(), 5);
+            let is_tried = guesses.pause(at(second), &user).is_zero();
             if is_tried {
                 guesses.tried(at(second), user, Checked { against: 5, right: is_right.then_some(0) });
             }
@@ -184,6 +214,19 @@ mod tests {
         assert!(!guess(60, "ana", true));
         assert!(guess(61, "ana", true));
         assert_eq!((0..1000).filter(|_| guess(62, "ana", false)).count(), 10);
+    }
+
+    #[test]
+    fn an_address_gives_no_further_guesses_and_no_pause_tells_whose_it_is() {
+        let mut guesses = Guesses::default();
+        let address = || Target::Name("ana@example.org".to_owned(), 0);
+        let [wrong, right] = [None, Some(0)].map(|right| Checked { against: 5, right });
+        for _ in 0..MOST_WRONG {
+            guesses.tried(Instant::ZERO, Target::Name("ana".to_owned(), 5), wrong);
+        }
+        assert!(guesses.pause(Instant::ZERO, &address()).is_zero());
+        assert_eq!(guesses.tried(Instant::ZERO + PAUSE / 2, address(), right), wrong);
+        assert_eq!(guesses.tried(Instant::ZERO + PAUSE, address(), right), right);
     }
 
     #[test]

@@ -16,7 +16,7 @@ use papo_wire::reply::{Answer, Failure, Reason};
 use papo_wire::request::{BadRequest, Body};
 
 use super::lookup::{Found, Lookup, Material, Read, ReadDone};
-use super::passwords::{Made, Work};
+use super::passwords::{Made, Target, Work};
 use super::queue::Next;
 use super::{ClientRequests, Hashed, Hashing, Origin, Outgoing, Pending, answers, audit, health};
 use crate::bugs::{BUG, contain};
@@ -254,9 +254,9 @@ impl<B> ClientRequests<B> {
         token: RequestToken,
         work: Work,
     ) -> Option<Outgoing<B>> {
-        let user = self.pending.get(&token)?.user();
+        let name = Target::of(replica.chat(), self.pending.get(&token)?.request.author.as_ref());
         let pause = match &work {
-            Work::Check { password, .. } => self.guesses.pause(now.instant, user, password.set),
+            Work::Check { .. } => self.guesses.pause(now.instant, &name),
             Work::Make { .. } => Duration::ZERO,
         };
         if !pause.is_zero() {
@@ -332,13 +332,13 @@ impl<B> ClientRequests<B> {
         let pending = self.pending.get_mut(&done.token)?;
         match done.made {
             Made::Checked(checked) => {
+                let name = Target::of(replica.chat(), pending.request.author.as_ref());
                 // Guesses that were queued before the pause began must not be answered either.
-                let pause = self.guesses.pause(now.instant, pending.user(), checked.against);
+                let pause = self.guesses.pause(now.instant, &name);
                 if !pause.is_zero() {
                     return self.turn_away(now, replica, done.token, pause);
                 }
-                pending.checked = Some(checked);
-                self.guesses.tried(now.instant, pending.user(), checked);
+                pending.checked = Some(self.guesses.tried(now.instant, name, checked));
             }
             Made::Hash(Ok(hash)) => pending.request.hashed(&hash),
             Made::Bug => return self.answer(now, replica, done.token, Err(BUG)),

@@ -127,7 +127,7 @@ fn a_guess_that_was_queued_before_the_pause_is_refused_even_if_right() {
     for _ in 0..10 {
         room.requests.guesses.tried(
             START,
-            pending.user(),
+            passwords::Target::of(room.replica.chat(), pending.request.author.as_ref()),
             Checked { against: Index::default(), right: None },
         );
     }

@@ -56,6 +56,7 @@ impl ChatState {
         Candidate {
             id: user,
             standing,
+            deleted_at: self.accounts.deletion_of(user),
             usage,
             is_safe_from_admins: self.is_safe_from_admins(user),
             address: self.email(user),

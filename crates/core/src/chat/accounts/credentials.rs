@@ -93,6 +93,8 @@ pub(super) struct Account {
     role: Role,
     /// The id and the `valid_from` of one earlier session that goes on.
     spared: Option<(u64, Index)>,
+    /// Whether a deactivation has ended its password, and it has had none since.
+    has_lost_password: bool,
 }
 
 /// What proves an account, or why nothing does.
@@ -159,6 +161,12 @@ impl Accounts {
         Some(self.get(user)?.valid_from)
     }
 
+    /// The entry that has deleted the user's account.
+    pub(super) fn deletion_of(&self, user: Index) -> Option<Index> {
+        let account = self.by_user.get(&user)?;
+        (account.state == AccountState::Deleted).then_some(account.valid_from)
+    }
+
     /// The user's password, if there is one.
     pub(in crate::chat) fn password(&self, user: Index) -> Option<&Password> {
         let AccountState::Password(password) = self.state(user)? else { return None };
@@ -188,7 +196,16 @@ impl Accounts {
     /// Creates the account, or changes its state at the entry `index`. All earlier sessions end.
     pub(in crate::chat) fn set_state(&mut self, user: Index, state: AccountState, index: Index) {
         let role = if state == AccountState::Deleted { Role::Member } else { self.role(user) };
-        self.by_user.insert(user, Account { state, valid_from: index, role, ..Account::default() });
+        let had_lost_it = self.get(user).is_some_and(|account| account.has_lost_password);
+        let has_lost_password = match state {
+            AccountState::Expelled => had_lost_it || self.password(user).is_some(),
+            AccountState::Passwordless => had_lost_it,
+            AccountState::Unprotected | AccountState::Password(_) | AccountState::Deleted => false,
+        };
+        self.by_user.insert(
+            user,
+            Account { state, valid_from: index, role, has_lost_password, ..Account::default() },
+        );
         self.reindex(user);
     }
 
@@ -313,6 +330,24 @@ impl ChatState {
     /// Whether only a token or single sign-on proves that account.
     pub fn is_without_password(&self, user: Index) -> bool {
         self.accounts.state(user) == Some(&AccountState::Passwordless)
+    }
+
+    /// Whether the user was reactivated, and still lacks the password that they had.
+    pub(in crate::chat) fn has_returned_without_password(&self, user: Index) -> bool {
+        self.cluster_version() >= 5
+            && self.is_without_password(user)
+            && self.accounts.get(user).is_some_and(|account| account.has_lost_password)
+    }
+
+    /// The account that somebody means who logs in with this address. A later holder of the address does not displace an earlier one.
+    pub fn account_with_login_address(&self, address: &str) -> Option<Name> {
+        let may_log_in =
+            |user: &Index| self.accounts.password(*user).is_some() && !self.has_unconfirmed_address(*user);
+        let user = self
+            .accounts_with_address(address)
+            .filter(may_log_in)
+            .min_by_key(|user| self.email_set_at(*user))?;
+        Some(self.account_name(user))
     }
 
     /// Whether an administrator has removed the user from the chat.

@@ -1,7 +1,7 @@
-//! **The one rule for who somebody is**, for single sign-on, directories and imports.
+//! **The one rule for who somebody is**, for single sign-on, directories, imports and invitations by mail.
 //!
 //! [`identify`] compares what is claimed about a person with each account. It reads erasable texts, so it runs where a request
-//! enters, and the log gets its result. Passwords and invitations name their account, and need no such decision.
+//! enters, and the log gets its result. Passwords and other invitations name their account, and need no such decision.
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -21,6 +21,8 @@ pub(in crate::chat) enum Source {
     DirectoryUpdate,
     /// The export of another chat.
     Import,
+    /// The invitation that this entry has mailed to an address.
+    Invitation { entry: Index },
 }
 
 /// What is said about a person.
@@ -48,6 +50,8 @@ pub struct Claims<'a> {
 pub struct Candidate<'a> {
     pub(super) id: Index,
     pub(super) standing: Standing,
+    /// The entry that has deleted it.
+    pub(super) deleted_at: Option<Index>,
     pub(super) usage: Usage,
     pub(super) is_safe_from_admins: bool,
     pub(super) address: Option<&'a str>,
@@ -164,6 +168,8 @@ pub fn identify<'a>(
         }
         // An export may be older than the day on which the address went to somebody else.
         Source::Import if !others.is_empty() => ambiguous,
+        Source::Invitation { .. } if others.is_empty() => best,
+        Source::Invitation { .. } => ambiguous,
         // A directory lets nobody in by adopting one of two accounts, and its deactivation reaches a twin.
         Source::Import | Source::Directory | Source::DirectoryUpdate => best,
     }
@@ -201,6 +207,7 @@ impl<'a> Person<'a> {
                 return Some(((false, Evidence::ExternalId), self.for_update(account)));
             }
             Source::Directory | Source::Import => self.for_directory(account, evidence?)?,
+            Source::Invitation { entry } => evidence.and_then(|_| self.for_invitation(account, entry))?,
         };
         let evidence = evidence?;
         // Addresses are given to new people, so an active account comes before that of somebody who has left.
@@ -294,6 +301,22 @@ impl<'a> Person<'a> {
             .then_some(Identification::Doubtful(account.id, doubt))
     }
 
+    /// Whoever reads a mail has proved its address.
+    fn for_invitation(&self, account: &Candidate<'_>, entry: Index) -> Option<Identification> {
+        let doubt = match (account.standing, account.usage) {
+            // An administrator who invites somebody after their deletion has decided that they may return.
+            (Standing::Deleted { .. }, _) if account.deleted_at < Some(entry) => return None,
+            (Standing::Deleted { .. }, _) => Doubt::Deleted,
+            (Standing::Deactivated, _) => Doubt::Deactivated,
+            (_, Usage::Blank | Usage::Unclaimed) if self.is_addressee_of(account) => {
+                return Some(Identification::Proven(account.id));
+            }
+            (_, Usage::Blank | Usage::Unclaimed) => Doubt::Unverified,
+            (_, Usage::Used | Usage::Connected) => Doubt::InUse,
+        };
+        Some(Identification::Doubtful(account.id, doubt))
+    }
+
     /// An export is as trustworthy as a directory, and its importer knows of no directory entries.
     fn for_directory(&self, account: &Candidate<'_>, evidence: Evidence) -> Option<Identification> {
         let is_listed = account.user_name.is_some();
@@ -333,6 +356,11 @@ impl<'a> Claims<'a> {
     /// What the export of another chat says.
     pub const fn imported(address: &'a str) -> Self {
         Self { address: Some(address), ..Self::from(Source::Import) }
+    }
+
+    /// What is known of the person whom that entry invites. Some directories send an address only as the user name.
+    pub(in crate::chat) const fn invited(address: &'a str, entry: Index) -> Self {
+        Self { address: Some(address), user_name: Some(address), ..Self::from(Source::Invitation { entry }) }
     }
 
     /// The texts by which the indexes find every account that has [evidence](Person::evidence), besides those that the claims name.

@@ -3,7 +3,7 @@
 //! They are in the log, unlike [single ones](super::invitations), because administrators list and revoke them. Each is written as
 //! `convite.<id>.<secret>`. Both parts are random, so a link also works after a restore.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
@@ -31,6 +31,8 @@ pub(super) struct InvitationLink {
     /// The channels in which its users are guests, if they are.
     pub(super) guest_of: Option<Vec<Index>>,
     pub(super) guest_until: Option<WallTime>,
+    /// Who has mailed its secret, as mails did before cluster version 5. Such a mail ends only with the link.
+    pub(super) mailed_by: BTreeSet<Index>,
 }
 
 impl InvitationLink {
@@ -79,15 +81,26 @@ impl ChatState {
 
     /// Returns what a link allows, if it is open.
     pub fn invitation_link_grant(&self, invitation: &str, now: WallTime) -> Option<InvitationGrant> {
-        let (id, link) = self.find_link(invitation)?;
-        let grant = InvitationGrant {
-            id,
-            until: link.until,
-            is_admin: false,
-            is_named: false,
+        self.link_grant(self.find_link(invitation)?.0, now)
+    }
+
+    pub(in crate::chat) fn link_grant(&self, id: u64, now: WallTime) -> Option<InvitationGrant> {
+        let link = self.logins.invitation_links.get(&id).filter(|link| link.is_open(now))?;
+        Some(InvitationGrant {
             is_guest: link.guest_of.is_some(),
-        };
-        link.is_open(now).then_some(grant)
+            ..InvitationGrant::single(id, link.until, false)
+        })
+    }
+
+    /// Whether the grant takes a place of a link.
+    pub fn is_of_link(&self, grant: InvitationGrant) -> bool {
+        self.logins.invitation_links.contains_key(&grant.id)
+    }
+
+    pub(in crate::chat) fn note_mailed_secret(&mut self, link: u64, author: Index) {
+        if let Some(link) = self.logins.invitation_links.get_mut(&link) {
+            link.mailed_by.insert(author);
+        }
     }
 
     /// Counts a use of an invitation of either kind. Returns false if it cannot be used. A restored use was allowed.
@@ -103,10 +116,15 @@ impl ChatState {
 
     /// Revokes the links that `is_meant` selects, and erases their secrets.
     pub(super) fn revoke_invitation_links(&mut self, is_meant: impl Fn(u64, &InvitationLink) -> bool) {
-        for (_, link) in self.logins.invitation_links.iter_mut().filter(|(id, link)| is_meant(**id, link)) {
+        let mut revoked = Vec::new();
+        for (id, link) in self.logins.invitation_links.iter_mut().filter(|(id, link)| is_meant(**id, link)) {
             if !std::mem::replace(&mut link.is_revoked, true) {
                 self.erasures.push(ErasableData::Text(link.secret.set));
+                revoked.push(*id);
             }
+        }
+        for id in revoked {
+            self.end_mails_of_link(id);
         }
     }
 

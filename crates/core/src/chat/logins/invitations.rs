@@ -5,8 +5,10 @@
 
 use std::time::Duration;
 
-use serde::{Deserialize, Serialize};
+use serde::ser::SerializeStruct;
+use serde::{Deserialize, Serialize, Serializer};
 
+use super::issuers::GrantOrigin;
 use super::reset_links::is_reset_link;
 use super::setup_links::is_setup_link;
 use crate::chat::accounts::holders::Holder;
@@ -19,22 +21,51 @@ use crate::log::{Index, Name};
 pub const INVITATION_LIFETIME: Duration = Duration::from_secs(7 * 24 * 3600);
 
 /// What an invitation allows. The login that uses the invitation carries this into the log.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Deserialize)]
 pub struct InvitationGrant {
     pub(in crate::chat) id: u64,
-    pub(super) until: WallTime,
+    pub(in crate::chat) until: WallTime,
     pub(super) is_admin: bool,
     /// Whether the invitation is for one name only.
     pub(super) is_named: bool,
     /// Its link says so too, but a guest must stay one even if a restore lacks the link.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[serde(default)]
     pub(super) is_guest: bool,
+    #[serde(default)]
+    pub(super) origin: Option<GrantOrigin>,
+}
+
+/// Leaves out the last fields while they have their defaults. The log stores fields by position, so `origin` needs `is_guest`.
+impl Serialize for InvitationGrant {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let optional = if self.origin.is_some() { 2 } else { usize::from(self.is_guest) };
+        let mut fields = serializer.serialize_struct("InvitationGrant", 4 + optional)?;
+        fields.serialize_field("id", &self.id)?;
+        fields.serialize_field("until", &self.until)?;
+        fields.serialize_field("is_admin", &self.is_admin)?;
+        fields.serialize_field("is_named", &self.is_named)?;
+        if optional > 0 {
+            fields.serialize_field("is_guest", &self.is_guest)?;
+        }
+        if self.origin.is_some() {
+            fields.serialize_field("origin", &self.origin)?;
+        }
+        fields.end()
+    }
 }
 
 impl InvitationGrant {
     /// Makes a guest who is in no channel. A restore uses it for an account whose login it leaves out.
-    pub const GUEST: Self =
-        Self { id: 0, until: WallTime::NEVER, is_admin: false, is_named: false, is_guest: true };
+    pub const GUEST: Self = Self { is_guest: true, ..Self::single(0, WallTime::NEVER, false) };
+
+    /// Lets one member in.
+    pub(in crate::chat) const fn single(id: u64, until: WallTime, is_named: bool) -> Self {
+        Self { id, until, is_admin: false, is_named, is_guest: false, origin: None }
+    }
+
+    pub(in crate::chat) const fn for_backup(self) -> Self {
+        Self { origin: None, ..self }
+    }
 
     /// Whether it makes its user an administrator.
     pub const fn is_admin(&self) -> bool {
@@ -56,7 +87,12 @@ impl ChatState {
     /// Uses an invitation for one person. Returns false if it was used before or has expired.
     pub(super) fn use_single_invitation(&mut self, grant: InvitationGrant) -> bool {
         self.logins.invitations.expire(self.erasing_time());
-        grant.until > self.wall_time() && self.logins.invitations.insert(grant.id, grant.until)
+        grant.until > self.wall_time() && self.spend_invitation(grant.id, grant.until)
+    }
+
+    /// Returns false if it was spent before.
+    pub(in crate::chat) fn spend_invitation(&mut self, id: u64, until: WallTime) -> bool {
+        self.logins.invitations.insert(id, until)
     }
 
     /// Signs an invitation; `None` before the cluster is founded.
@@ -66,7 +102,10 @@ impl ChatState {
 
     /// Signs the invitation of an administrator, or of an operator for `None`. It ends with that person's role.
     pub fn sign_invitation_by(&self, issuer: Option<Index>, invitation: &Invitation) -> Option<String> {
-        let version = self.account_version(invitation.user.as_deref().unwrap_or_default());
+        let version = match &invitation.user {
+            Some(key) => self.account_version(key),
+            None => issuer.map_or(0, |issuer| self.issuer_version(issuer)),
+        };
         Some(self.session_key()?.sign_invitation(invitation, version, issuer))
     }
 
@@ -116,12 +155,18 @@ impl ChatState {
         if is_reset_link(invitation) {
             return self.reset_grant(invitation, user, now);
         }
-        let (Invitation { id, until, is_admin, user: named }, version, issuer) =
-            self.session_key()?.read_invitation(invitation)?;
+        if let Some(entry) = self.mail_of_code(invitation) {
+            return self.mail_grant(entry, user, now).ok();
+        }
+        let (signed, version, issuer) = self.session_key()?.read_invitation(invitation)?;
+        if issuer.is_some_and(|issuer| self.is_cut_off(issuer, &signed, version)) {
+            return None;
+        }
+        let Invitation { id, until, is_admin, user: named } = signed;
         let is_for = |named: &String| {
             *named == user.key
                 && version == self.account_version(named)
-                && !self.has_invitation_ended(id, user)
+                && !self.has_invitation_ended(id, user, now)
         };
         let is_for_user = named.as_ref().is_none_or(is_for);
         let is_unused = until > now && !self.logins.invitations.remembers(id);
@@ -130,12 +175,21 @@ impl ChatState {
             self.user_names().find(user).filter(|user| named.is_some() && self.is_safe_from_admins(*user));
         let is_allowed = issuer
             .is_none_or(|issuer| self.accounts.is_admin(issuer) && other_admin.is_none_or(|it| it == issuer));
-        (is_for_user && is_unused && is_allowed).then_some(InvitationGrant {
-            id,
-            until,
-            is_admin,
-            is_named: named.is_some(),
-            is_guest: false,
-        })
+        let grant = InvitationGrant { is_admin, ..InvitationGrant::single(id, until, named.is_some()) };
+        (is_for_user && is_unused && is_allowed)
+            .then(|| issuer.map_or(grant, |issuer| self.with_origin(grant, issuer, None)))
+    }
+
+    /// Why an invitation for one person lets nobody in under that name.
+    pub fn refusal_of_invitation(&self, invitation: &str, user: &Name, now: WallTime) -> Refusal {
+        let grant = match self.mail_of_code(invitation) {
+            Some(entry) => self.mail_grant(entry, user, now),
+            None => self.invitation_grant(invitation, user, now).ok_or(Refusal::InvitationUsed),
+        };
+        match grant {
+            Ok(_) if self.is_taken(user) => Refusal::UserExists,
+            Ok(_) => Refusal::InvitationUsed,
+            Err(refusal) => refusal,
+        }
     }
 }

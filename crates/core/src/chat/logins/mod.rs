@@ -3,10 +3,12 @@
 //! **Keeps** identities, refused logins, second factors, invitations, and the rules for passwords. A password is part of its account.
 //!
 //! **Uses** `accounts`, `channels`, `programs` and `attention`, because topics, tokens and push subscriptions end with a session.
+//! Against the order, it asks `mail` about the invitations that were mailed.
 
 mod identities;
 mod invitation_links;
 pub(super) mod invitations;
+mod issuers;
 mod named_invitations;
 pub(super) mod operations;
 pub(super) mod passwords;
@@ -21,10 +23,13 @@ pub(super) mod sign_on;
 mod standing;
 pub(super) mod totp;
 
+use std::collections::BTreeMap;
+
 use serde::{Deserialize, Serialize};
 
 use self::identities::Identities;
 use self::invitation_links::InvitationLinks;
+use self::issuers::Cutoff;
 use self::named_invitations::InvitationNotes;
 use self::passwords::Passwords;
 use self::refusals::Refusals;
@@ -42,6 +47,8 @@ pub(super) struct Logins {
     invitations: SpentIds,
     invitation_links: InvitationLinks,
     invitation_notes: InvitationNotes,
+    /// By the issuers of invitations.
+    cutoffs: BTreeMap<Index, Cutoff>,
     refusals: Refusals,
     passwords: Passwords,
 }
@@ -63,7 +70,7 @@ impl Logins {
 impl ChatState {
     fn forget_user_in_logins(&mut self, user: Index) {
         self.remove_second_factor(user);
-        self.revoke_invitation_links(|_, link| link.author == user);
+        self.end_invitations_by(user);
         self.logins.identities.remove_user(user);
         if !self.is_remembered(user) {
             self.logins.identities.forget_former(user);
@@ -71,11 +78,6 @@ impl ChatState {
         self.end_invitations_for(user);
         self.remove_refused_logins(|refusal| refusal.account == Some(user));
         self.logins.passwords.exempt.remove(&user);
-    }
-
-    pub(super) fn end_invitations_by(&mut self, author: Index) {
-        self.revoke_invitation_links(|_, link| link.author == author);
-        self.erase_invitation_notes(|note| note.author == author);
     }
 
     pub(super) fn end_invitations_for(&mut self, user: Index) {
@@ -93,7 +95,11 @@ impl ChatState {
     pub(super) fn end_in_logins(&mut self, ending: Ending) {
         match ending {
             Ending::SessionKey => self.end_named_invitations(),
-            Ending::Credentials(user) => self.end_invitations_by(user),
+            Ending::Credentials(user) => {
+                self.end_invitations_by(user);
+                // This ending erases notes before cluster version 5 too.
+                self.erase_invitation_notes(|note| note.author == user);
+            }
             Ending::AccountDeactivated(user) => self.remove_second_factor(user),
             Ending::AccountDeleted(user) => self.forget_user_in_logins(user),
             Ending::Sessions(..) | Ending::ChannelDeleted(_) => {}

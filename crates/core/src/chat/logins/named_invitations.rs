@@ -33,6 +33,8 @@ pub(super) struct InvitationNote {
     pub(super) until: WallTime,
     pub(super) is_admin: bool,
     pub(super) has_ended: bool,
+    /// The entry of the letter in which it is mailed.
+    pub(super) letter: Option<Index>,
 }
 
 impl InvitationNotes {
@@ -77,6 +79,7 @@ impl ChatState {
             user: self.user(name).map(|_| name.clone().into()),
             admin,
             replaces: self.notes_for(name).next().map(|(id, _)| *id),
+            letter: None,
         }
     }
 
@@ -86,28 +89,38 @@ impl ChatState {
         Some((*id, note.until))
     }
 
-    /// The last invitation for an account that was noted after an entry: its id, and its end unless it was revoked.
-    pub(in crate::chat) fn invitation_noted_after(
-        &self,
-        entry: Index,
-        user: Index,
-    ) -> Option<(u64, Option<WallTime>)> {
-        let notes = &self.logins.invitation_notes;
-        let id = notes.of_user(user).next_back().filter(|id| *id >= entry)?;
-        let note = notes.by_id.get(&id)?;
-        Some((id, (!note.has_ended).then_some(note.until)))
+    /// The last invitation for an account, if it was noted after that entry.
+    pub(in crate::chat) fn invitation_noted_after(&self, entry: Index, user: Index) -> Option<Index> {
+        self.logins.invitation_notes.of_user(user).next_back().filter(|id| *id >= entry)
+    }
+
+    /// When an invitation expires, unless it was revoked.
+    pub(in crate::chat) fn end_of_note(&self, id: Index) -> Option<WallTime> {
+        self.logins.invitation_notes.by_id.get(&id).filter(|note| !note.has_ended).map(|note| note.until)
+    }
+
+    /// The letter's entry and the account of a note whose mailed invitation decides about it.
+    pub(super) fn mail_of_note(&self, id: Index) -> Option<(Index, Index)> {
+        let note = self.logins.invitation_notes.by_id.get(&id).filter(|_| self.tracks_invitations())?;
+        note.letter.zip(note.user)
+    }
+
+    pub(super) fn has_note_ended(&self, id: u64, now: WallTime) -> bool {
+        self.logins.invitation_notes.by_id.get(&id).is_some_and(|note| note.has_ended)
+            || self.mail_of_note(id).is_some_and(|(entry, user)| !self.is_open_claim(entry, user, now))
     }
 
     /// Whether an invitation for this name was revoked or replaced. One from before cluster version 4 has no note.
-    pub(super) fn has_invitation_ended(&self, id: u64, name: &Name) -> bool {
-        self.logins.invitation_notes.by_id.get(&id).is_some_and(|note| note.has_ended)
-            || self.notes_for(name).next().is_some_and(|(newest, _)| *newest != id)
+    pub(super) fn has_invitation_ended(&self, id: u64, name: &Name, now: WallTime) -> bool {
+        let has_newer = self.notes_for(name).next().is_some_and(|(newest, _)| *newest != id);
+        self.has_note_ended(id, now) || has_newer && self.mail_of_note(id).is_none()
     }
 
     pub(super) fn is_open_note(&self, id: Index, note: &InvitationNote, now: WallTime) -> bool {
         !note.has_ended
             && now < note.until
             && self.administers(note.author)
+            && !self.is_cut_off_after(note.author, id)
             && self.account_version(&note.key.text) < id
     }
 
@@ -125,7 +138,7 @@ impl ChatState {
     }
 
     /// Ends an invitation, and erases its name.
-    pub(super) fn erase_invitation_note(&mut self, id: Index) {
+    pub(in crate::chat) fn erase_invitation_note(&mut self, id: Index) {
         let Some(note) = self.logins.invitation_notes.by_id.get_mut(&id) else { return };
         note.has_ended = true;
         note.name.text = "".into();

@@ -30,7 +30,7 @@ impl ChatState {
     /// Whether the reset that the entry `asked` has asked for may replace the user's password.
     pub(in crate::chat) fn may_reset(&self, user: Index, asked: Index, now: WallTime) -> bool {
         // A deactivated account has no password.
-        self.accounts.password(user).is_some()
+        (self.accounts.password(user).is_some() || self.has_returned_without_password(user))
             && self.allows_password(None)
             && !self.has_identity(user)
             && !self.has_unconfirmed_address(user)
@@ -61,7 +61,7 @@ impl ChatState {
         let is_valid = named? == name.key
             && is_within_lifetime(until, RESET_LINK_LIFETIME, now)
             && self.may_reset(self.user_names().find(name)?, asked, now);
-        is_valid.then_some(InvitationGrant { id, until, is_admin: false, is_named: true, is_guest: false })
+        is_valid.then_some(InvitationGrant::single(id, until, true))
     }
 
     /// Whether the grant is that of a reset which has ceased to be allowed while its login was on its way.

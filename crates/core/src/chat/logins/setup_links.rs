@@ -66,7 +66,7 @@ impl ChatState {
         }
         let account = self.id_of(NameKind::User, user);
         let is_named = account.is_some_and(|it| self.is_claimable(it) && !self.is_removed(it));
-        Some(InvitationGrant { id, until, is_admin: false, is_named, is_guest: false })
+        Some(InvitationGrant::single(id, until, is_named))
     }
 
     /// Whether the chat's only account was made with this link. Then stricter rules for passwords cannot break anybody's program.

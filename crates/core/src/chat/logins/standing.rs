@@ -10,7 +10,7 @@ impl ChatState {
     pub(in crate::chat) fn set_admin(&mut self, user: Index, is_admin: bool) {
         if !is_admin {
             self.accounts.set_role(user, Role::Member);
-            self.revoke_invitation_links(|_, link| link.author == user);
+            self.end_invitations_by(user);
         } else if !self.accounts.is_admin(user) {
             self.accounts.set_role(user, Role::Admin);
         }

@@ -51,7 +51,7 @@ pub enum MailContent {
         code: Option<String>,
         /// When that expires.
         until: Option<WallTime>,
-        /// The code for `confirm_email`, with which a new account gets this address.
+        /// The code for `confirm_email`, with which a new account gets this address before cluster version 5.
         confirmation: Option<String>,
     },
     /// To choose a new password.
@@ -113,7 +113,20 @@ impl ChatState {
         letter.kind == LetterKind::Claim
             && self.allows_password(None)
             && self.may_send_claim(id, letter)
-            && self.invitation_noted_after(id.entry, id.user).is_none()
+            && self.note_of_letter(id).is_none()
+            && !self.has_lost_invitation(id, self.wall_time())
+    }
+
+    fn note_of_letter(&self, id: LetterId) -> Option<Index> {
+        if self.tracks_invitations() {
+            self.mails.invitations.get(id)?.note
+        } else {
+            self.invitation_noted_after(id.entry, id.user)
+        }
+    }
+
+    fn has_lost_invitation(&self, id: LetterId, now: WallTime) -> bool {
+        self.tracks_invitations() && !self.is_open_mail(id, now)
     }
 
     /// A later address may be the choice of somebody who could not have invited this person.
@@ -128,10 +141,12 @@ impl ChatState {
         let confirmation =
             |invitation| self.sign_confirmation(id, invitation, self.address_of(id, letter)?, now);
         match letter.kind {
+            LetterKind::Invitation { .. } | LetterKind::Claim if self.has_lost_invitation(id, now) => None,
             LetterKind::Invitation { link }
                 if self.administers(letter.author) && (link.is_none() || self.allows_password(None)) =>
             {
                 self.invitation(letter.author, confirmation(link.unwrap_or(id.entry)), || match link {
+                    _ if self.tracks_invitations() => self.sign_mail(id, now),
                     Some(link) => self.open_link(link, now),
                     // A repeated mail has the same invitation, which still admits only one person.
                     None => self.sign_for(letter, id.entry, letter.time.plus(INVITATION_LIFETIME), None),
@@ -139,8 +154,8 @@ impl ChatState {
             }
             LetterKind::Claim if self.may_send_claim(id, letter) => {
                 self.invitation(letter.author, None, || {
-                    let (note, until) = self.invitation_noted_after(id.entry, id.user)?;
-                    self.sign_for(letter, note, until?, Some(self.account_name(id.user).key))
+                    let note = self.note_of_letter(id)?;
+                    self.sign_for(letter, note, self.end_of_note(note)?, Some(self.account_name(id.user).key))
                 })
             }
             LetterKind::Reset => {

@@ -3,24 +3,26 @@
 //! A *letter* is a mail that waits. It is logged before it is sent, and struck off afterwards. So a change of coordinator may repeat a
 //! mail, but loses none. A letter holds no secret: its link is signed when the [mailer] sends it, if it is still allowed then.
 //!
-//! **Keeps** the letters, each person's choices, and who has not been back since their last mail.
+//! **Keeps** the letters, the mailed invitations, each person's choices, and who has not been back since their last mail.
 //!
 //! **Uses** `accounts`, `channels`, `attention` and `logins`. Against the order, it asks `administration` for the team's name.
 
 pub(super) mod content;
 pub(super) mod health;
+pub(super) mod invitations;
 mod links;
 pub(super) mod mailer;
 pub(super) mod operations;
 pub(super) mod reads;
 mod unread;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use self::invitations::MailedInvitations;
 use super::ending::Ending;
 use super::erasable_text::ErasableText;
 use super::operation::ApplyContext;
@@ -51,9 +53,8 @@ pub enum MailLanguage {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Mails {
     letters: BTreeMap<LetterId, Letter>,
-    /// The letters that are no claims. A forgotten password must not wait behind the invitations of a whole company.
-    urgent: BTreeSet<LetterId>,
     people: BTreeMap<Index, Recipient>,
+    invitations: MailedInvitations,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -80,7 +81,7 @@ enum LetterKind {
     Invitation {
         link: Option<u64>,
     },
-    /// To take an imported or provisioned account.
+    /// To take an account that nobody can log in to.
     Claim,
     Reset,
     Confirmation,
@@ -96,6 +97,7 @@ struct Recipient {
     awaited_since: Option<Index>,
     /// The entry by which they were last back. They have seen the marks of all earlier calls.
     returned_at: Index,
+    /// Counts only before cluster version 5.
     invited_at: Option<WallTime>,
     /// The id of the invitation with which they have made their account, and when they did.
     registration: Option<(u64, WallTime)>,
@@ -119,6 +121,7 @@ impl Letter {
 impl Mails {
     /// Reads the texts that a snapshot lacks.
     pub(super) fn load(&mut self, texts: &mut Texts<'_>) -> Option<()> {
+        self.invitations.load(texts)?;
         let mut addresses = self.letters.values_mut().filter_map(|letter| letter.address.as_mut());
         addresses.try_for_each(|address| texts.fill(address, "email"))
     }
@@ -143,16 +146,7 @@ impl Mails {
             }
             LetterKind::Invitation { .. } | LetterKind::Test => {}
         }
-        if letter.kind != LetterKind::Claim {
-            self.urgent.insert(LetterId { entry, user });
-        }
         self.letters.insert(LetterId { entry, user }, letter);
-    }
-
-    /// The urgent letters and then the claims, each with the newest first.
-    fn in_sending_order(&self) -> impl Iterator<Item = (&LetterId, &Letter)> {
-        let urgent = self.urgent.iter().rev().filter_map(|id| self.letters.get_key_value(id));
-        urgent.chain(self.letters.iter().rev().filter(|(_, letter)| letter.kind == LetterKind::Claim))
     }
 
     fn recipient(&mut self, user: Index) -> &mut Recipient {
@@ -161,17 +155,22 @@ impl Mails {
 }
 
 impl ChatState {
-    /// Strikes off a letter, and erases its address.
+    /// Strikes off a letter, and erases its address unless its invitation goes on.
     fn remove_letter(&mut self, id: LetterId) -> Option<LetterKind> {
         let letter = self.mails.letters.remove(&id)?;
-        self.mails.urgent.remove(&id);
-        self.erasures.extend(letter.address.map(|address| ErasableData::Text(address.set)));
+        if !self.tracks_invitations() || self.mails.invitations.get(id).is_none() {
+            self.erasures.extend(letter.address.map(|address| ErasableData::Text(address.set)));
+        }
         Some(letter.kind)
     }
 
     /// The same for one that was not sent, so that it keeps no later mail away.
     fn discard_letter(&mut self, id: LetterId) {
-        match self.remove_letter(id) {
+        let kind = self.remove_letter(id);
+        if kind.is_some() {
+            self.end_mailed_invitation(id);
+        }
+        match kind {
             Some(LetterKind::Claim) => self.mails.recipient(id.user).invited_at = None,
             Some(LetterKind::Unread) => self.mails.recipient(id.user).awaited_since = None,
             Some(
@@ -213,6 +212,7 @@ impl ChatState {
             self.discard_letters(|recipient, _| recipient == user);
             self.end_invitations_for(user);
         }
+        self.end_mailed_invitations_for(user);
     }
 
     /// Call it for every accepted entry.
@@ -244,6 +244,7 @@ impl ChatState {
         {
             self.discard_letter(id);
         }
+        self.expire_mailed_invitations();
     }
 
     /// Call it when the clock was set back to `now`, so that mails from the future count against no limit.
@@ -253,9 +254,16 @@ impl ChatState {
         }
     }
 
+    /// Whether the account waits for its person, or has lost every way in, as by a deactivation.
+    fn needs_invitation(&self, user: Index) -> bool {
+        self.is_claimable(user)
+            || self.tracks_invitations() && self.is_without_password(user) && !self.has_identity(user)
+    }
+
     /// Whether `author` may invite somebody to take that account.
     fn may_offer(&self, author: Index, user: Index) -> bool {
-        self.is_claimable(user)
+        self.needs_invitation(user)
+            && (author != user || self.is_claimable(user))
             && self.is_person(user)
             && !self.is_removed(user)
             && self.may_give_away(author, user)
@@ -264,10 +272,14 @@ impl ChatState {
     /// The accounts that wait for their people, who have no mailed invitation that still works.
     fn uninvited(&self, author: Index, now: WallTime) -> impl Iterator<Item = Index> {
         let is_invited = move |user: &Index| {
+            if self.tracks_invitations() {
+                return self.is_invited_by_mail(*user, now);
+            }
             let invited_at = self.mails.people.get(user).and_then(|it| it.invited_at);
             invited_at.is_some_and(|time| now < time.plus(INVITATION_LIFETIME))
         };
-        self.user_names().listed().filter(move |user| self.may_offer(author, *user) && !is_invited(user))
+        let waiting = self.user_names().listed().filter(|user| self.is_claimable(*user));
+        waiting.filter(move |user| self.may_offer(author, *user) && !is_invited(user))
     }
 
     /// Whether the user decides their own address. Otherwise a provider or the company's directory does.
@@ -281,11 +293,12 @@ impl ChatState {
             Ending::AccountDeleted(user) => {
                 self.discard_letters(|recipient, _| recipient == user);
                 self.mails.people.remove(&user);
+                self.end_mailed_invitations_for(user);
+                self.forget_accepted_mails(user);
             }
-            Ending::Sessions(..)
-            | Ending::SessionKey
-            | Ending::AccountDeactivated(_)
-            | Ending::ChannelDeleted(_) => {}
+            Ending::AccountDeactivated(user) => self.end_mailed_invitations_for(user),
+            Ending::SessionKey => self.end_signed_mails(),
+            Ending::Sessions(..) | Ending::ChannelDeleted(_) => {}
         }
     }
 }

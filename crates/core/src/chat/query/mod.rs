@@ -63,6 +63,7 @@ pub use super::logins::reads::refused_logins::{RefusedLogin, RefusedLoginList};
 pub use super::logins::reads::second_factor::SecondFactorState;
 pub use super::logins::reads::setup_link::SetupLink;
 pub use super::mail::health::MailAttempt;
+pub use super::mail::invitations::MailDelivery;
 pub use super::mail::reads::mail_status::MailStatus;
 pub use super::mail::reads::own_mail::OwnMail;
 pub use super::messages::reads::full_message::{FullMessage, MessageDetails};

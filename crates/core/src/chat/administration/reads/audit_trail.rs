@@ -57,6 +57,9 @@ pub struct TrailEvent {
     /// The place of an archive.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub place: Option<String>,
+    /// The address to which an invitation was mailed, until it is erased.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub email: Option<String>,
 }
 
 impl QueryHandler for AuditTrail {

@@ -42,12 +42,15 @@ pub struct Greeting {
     /// The name of the team. Only the holder of a link that still works is told.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub team: Option<String>,
-    /// For a setup link or a reset link that no longer works: the reason with which it would be refused.
+    /// For a setup link, a reset link or a mailed invitation that no longer works: the reason with which it would be refused.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ended: Option<String>,
     /// Whether somebody who has forgotten their password can ask for a mail.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub resets: bool,
+    /// The account that waits for the reader of a mailed invitation.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub user: Option<String>,
 }
 
 impl QueryHandler for Greet {
@@ -58,9 +61,13 @@ impl QueryHandler for Greet {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let chat = asker.chat;
         let link = self.link.as_deref().unwrap_or_default();
-        let is_open = chat.is_open_invitation(link, asker.time);
+        let mailed = chat.mail_of_code(link).map(|entry| chat.invited_account(entry, asker.time));
+        let user = mailed.and_then(Result::ok).flatten();
+        let is_open = user.is_some() || chat.is_open_invitation(link, asker.time);
         let ended = if is_setup_link(link) {
             chat.check_setup_link(link, asker.time).err()
+        } else if let Some(account) = mailed {
+            account.err()
         } else {
             (is_reset_link(link) && !is_open).then_some(Refusal::InvitationUsed)
         };
@@ -69,6 +76,7 @@ impl QueryHandler for Greet {
             empty: chat.people_with_accounts().next().is_none(),
             team: team.map(str::to_owned),
             ended: ended.map(|refusal| refusal.as_str().to_owned()),
+            user: user.map(|user| chat.user_names().display(user).to_owned()),
             resets: asker.live.sends_mail(chat) && chat.allows_password(None),
         }))))
     }

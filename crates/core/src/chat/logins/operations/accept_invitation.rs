@@ -6,7 +6,7 @@ use crate::chat::consequences::{
 };
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
-use crate::log::NameRef;
+use crate::log::{Index, NameRef};
 
 /// Lets a guest into the channels of a link for guests, which the request has as its `invitation`. The guest's end date stays.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
@@ -16,11 +16,15 @@ pub struct AcceptInvitation {
     /// The id of the link. Set by the servidor; a client's value is ignored.
     #[schemars(skip)]
     pub id: u64,
+    /// The entry that has mailed the invitation, if one has. Set by the servidor; a client's value is ignored.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schemars(skip)]
+    pub mail: Option<Index>,
 }
 
 impl OperationHandler for AcceptInvitation {
     fn since_version(&self) -> u32 {
-        4
+        if self.mail.is_some() { 5 } else { 4 }
     }
 
     fn requester(&self) -> Requester {
@@ -41,6 +45,12 @@ impl OperationHandler for AcceptInvitation {
         }
         if !context.is_restored && !link.is_open(chat.wall_time()) {
             return Err(Refusal::InvitationUsed);
+        }
+        if let Some(mail) = self.mail.filter(|_| !context.is_restored) {
+            if !chat.may_accept_mail(mail, user) {
+                return Err(Refusal::InvitationUsed);
+            }
+            chat.accept_mail(mail, user, false);
         }
         chat.logins
             .invitation_links

@@ -1,3 +1,4 @@
+use std::collections::BTreeSet;
 use std::hash::{Hash, Hasher};
 use std::time::Duration;
 
@@ -122,6 +123,7 @@ impl OperationHandler for CreateInvitationLink {
             is_revoked: false,
             guest_of,
             guest_until,
+            mailed_by: BTreeSet::new(),
         };
         chat.logins.invitation_links.entry(self.id).or_insert(link);
         Ok(())

@@ -12,7 +12,8 @@ use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, INVITATION_LIFETIME, Refusal};
 use crate::log::{Index, NameKind, NameRef, Text};
 
-/// Notes an invitation for one name, and ends the one before. A servidor writes this in its author's name.
+/// Notes an invitation for one name, and ends those before, except that a mail ends no other mail.
+/// A servidor writes this in its author's name.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[non_exhaustive]
 pub struct NoteInvitation {
@@ -26,6 +27,9 @@ pub struct NoteInvitation {
     pub admin: bool,
     /// The id of the invitation before.
     pub replaces: Option<Index>,
+    /// The entry that has asked to mail it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub letter: Option<Index>,
 }
 
 impl NoteInvitation {
@@ -42,7 +46,7 @@ impl Hash for NoteInvitation {
 
 impl OperationHandler for NoteInvitation {
     fn since_version(&self) -> u32 {
-        4
+        if self.letter.is_some() { 5 } else { 4 }
     }
 
     fn requester(&self) -> Requester {
@@ -64,17 +68,24 @@ impl OperationHandler for NoteInvitation {
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         context.require(true)?;
-        if let Some(replaced) = self.replaces {
+        let user = self.user.as_ref().map(|user| user.id(context.index));
+        let until = chat.wall_time().plus(INVITATION_LIFETIME);
+        let letter = match user {
+            Some(user) => chat.attach_note(user, self.letter, context.index, until)?,
+            None => None,
+        };
+        if let Some(replaced) = self.replaces.filter(|id| chat.mail_of_note(*id).is_none()) {
             chat.erase_invitation_note(replaced);
         }
         let note = InvitationNote {
             name: ErasableText::new(context.index, &self.name),
             key: ErasableText::new(context.index, &self.key),
-            user: self.user.as_ref().map(|user| user.id(context.index)),
+            user,
             author: context.author,
-            until: chat.wall_time().plus(INVITATION_LIFETIME),
+            until,
             is_admin: self.admin,
             has_ended: false,
+            letter,
         };
         chat.logins.invitation_notes.insert(context.index, note);
         Ok(())

@@ -30,7 +30,11 @@ pub struct Login {
 
 impl OperationHandler for Login {
     fn since_version(&self) -> u32 {
-        if self.grant.is_some_and(|grant| grant.is_guest) { 3 } else { 1 }
+        match self.grant {
+            Some(grant) if grant.origin.is_some() => 5,
+            Some(grant) if grant.is_guest => 3,
+            Some(_) | None => 1,
+        }
     }
 
     fn requester(&self) -> Requester {
@@ -62,9 +66,10 @@ impl OperationHandler for Login {
         if is_taken && (!replaces || !chat.is_person(context.author)) && !context.is_restored {
             return Err(Refusal::UserExists);
         }
-        if !context.is_restored
-            && self.grant.is_some_and(|grant| chat.is_outdated_reset(context.author, grant))
-        {
+        let is_outdated = |grant| {
+            chat.is_outdated_reset(context.author, grant) || chat.is_outdated_grant(context.author, grant)
+        };
+        if !context.is_restored && self.grant.is_some_and(is_outdated) {
             return Err(Refusal::InvitationUsed);
         }
         if self.grant.is_some_and(|grant| !chat.use_invitation(grant, context.is_restored)) {
@@ -109,6 +114,12 @@ impl OperationHandler for Login {
         }
         chat.list_user(context.author);
         chat.note_password(context.author);
+        if let Some(grant) = self.grant.filter(|_| !context.is_restored) {
+            // Before cluster version 5 a grant has no origin, and the id of a mailed one is its entry.
+            let mail = grant.origin.and_then(|origin| origin.mail).unwrap_or(grant.id);
+            chat.accept_mail(mail, context.author, !chat.has_had_email(context.author));
+            chat.end_mailed_invitations_for(context.author);
+        }
         if was_removed {
             chat.welcome_back(context.author, chat.wall_time_of(context));
         } else if self.grant.is_some_and(|grant| grant.is_admin) {
@@ -166,7 +177,8 @@ impl Consequences for Login {
         if scene.chat.accounts.has(scene.context.author) {
             return Some(format!("the password of {author} was reset"));
         }
-        match scene.chat.logins.invitation_links.get(&grant.id) {
+        let is_mailed = grant.origin.is_some_and(|origin| origin.mail.is_some());
+        match scene.chat.logins.invitation_links.get(&grant.id).filter(|_| !is_mailed) {
             Some(link) => {
                 link.uses.map(|_| format!("{author} used up a place of the invitation link {}", grant.id))
             }

@@ -8,7 +8,8 @@ use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::NameRef;
 
-/// Ends an invitation link, or an invitation for one name. The author is an administrator or an operator. People who have used it stay.
+/// Ends an invitation link, an invitation for one name, or all that were mailed to one person. The author is an administrator or an
+/// operator. People who have used it stay.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct RevokeInvitation {
     /// Its id.
@@ -31,6 +32,9 @@ impl OperationHandler for RevokeInvitation {
             return Err(Refusal::NotAuthenticated);
         }
         context.require(chat.administers(context.author))?;
+        if chat.tracks_invitations() && !context.is_restored && chat.revoke_mailed_invitations(self.id) {
+            return Ok(());
+        }
         if let Some(note) =
             chat.logins.invitation_notes.by_id.get_mut(&self.id).filter(|_| !context.is_restored)
         {

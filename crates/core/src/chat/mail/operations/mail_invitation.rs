@@ -1,36 +1,72 @@
+use std::hash::{Hash, Hasher};
+
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::accounts::identify::{Claims, Doubt, Identification};
 use crate::chat::accounts::operations::email::check_address;
 use crate::chat::consequences::{
     Act, AuditAction, AuditDetails, Consequences, Effects, Policy, Scene, Senders,
 };
-use crate::chat::mail::{Letter, LetterKind, MailLanguage};
+use crate::chat::mail::{Letter, LetterId, LetterKind, MailLanguage};
 use crate::chat::operation::invalid::require;
 use crate::chat::operation::{ApplyContext, Field, InvalidKey, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{Index, NameKind, NameRef, Text};
 
 /// Sends invitations by e-mail. For administrators and operators. It takes one of `email`, `user` and `everybody`.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+/// Repeat it to send an invitation again. Each mail works until one of them is used.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
 #[non_exhaustive]
 pub struct MailInvitation {
     /// The address of a newcomer, who chooses their own name.
     pub email: Option<Text>,
-    /// With `email`: the id of the invitation link to send, such as one for guests. Without it, the mail admits one member.
+    /// With `email`: the id of an invitation link, such as one for guests, of which the mail gives one place. Without it, the mail admits
+    /// one member.
     pub link_id: Option<u64>,
-    /// An imported or provisioned account that nobody has used. The mail goes to its address.
+    /// An imported or provisioned account that nobody has used, or a reactivated one. The mail goes to its address.
     pub user: Option<NameRef>,
-    /// All such accounts that have an address, and have had no mailed invitation in the last 7 days.
+    /// All unused accounts that have an address, except those with an open invitation whose mail waits or was sent.
     pub everybody: bool,
     /// The language of the mail. If that is unknown, the mail has both.
     pub language: Option<MailLanguage>,
+    /// The entry that first invited this address, if it is invited already. Set by the servidor; a client's value is ignored.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schemars(skip)]
+    pub repeats: Option<Index>,
+}
+
+impl MailInvitation {
+    fn address(&self) -> Option<&str> {
+        self.email.as_ref()?.as_str()
+    }
+}
+
+/// Leaves out what differs between the attempts of one request.
+impl Hash for MailInvitation {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        (&self.email, self.link_id, &self.user, self.everybody, self.language).hash(state);
+    }
+}
+
+/// A second account would split a person's messages, or let them escape a deactivation.
+fn require_stranger(chat: &ChatState, address: &str) -> Result<(), Refusal> {
+    if chat.accounts_with_address(address).next().is_some() {
+        return Err(Refusal::AddressTaken);
+    }
+    match chat.identify(&Claims::invited(address, chat.last_applied() + 1)) {
+        Identification::Stranger => Ok(()),
+        Identification::Doubtful(_, Doubt::Deactivated) => Err(Refusal::AccountDeactivated),
+        Identification::Known(_) | Identification::Proven(_) | Identification::Doubtful(..) => {
+            Err(Refusal::AddressTaken)
+        }
+    }
 }
 
 impl OperationHandler for MailInvitation {
     fn since_version(&self) -> u32 {
-        4
+        if self.repeats.is_some() { 5 } else { 4 }
     }
 
     fn requester(&self) -> Requester {
@@ -67,18 +103,17 @@ impl OperationHandler for MailInvitation {
         )
     }
 
+    fn use_state(&mut self, chat: &ChatState) {
+        let address = self.address().filter(|_| chat.tracks_invitations());
+        self.repeats = address.and_then(|address| chat.mails.invitations.invitee_at(address));
+    }
+
     fn check_texts(&self, chat: &ChatState, author: Index) -> Result<(), Refusal> {
         if !chat.administers(author) {
             return Err(Refusal::Denied);
         }
-        // A second account would split that person's messages.
-        if self
-            .email
-            .as_ref()
-            .and_then(Text::as_str)
-            .is_some_and(|it| chat.accounts_with_address(it).next().is_some())
-        {
-            return Err(Refusal::AddressTaken);
+        if let Some(address) = self.address() {
+            require_stranger(chat, address)?;
         }
         if let Some(name) = self.user.as_ref().and_then(NameRef::name) {
             chat.require_invitable(name)?;
@@ -96,6 +131,7 @@ impl OperationHandler for MailInvitation {
         context.require(chat.administers(author))?;
         chat.mails.require_room()?;
         let letter = |kind| Letter::new(kind, context, time, self.language, self.email.as_ref());
+        let id = |user| LetterId { entry: index, user };
         if self.email.is_some() {
             if self.link_id.is_some_and(|link| !chat.may_pass_on_link(author, link)) {
                 return Err(Refusal::NoSuchInvitation);
@@ -104,22 +140,26 @@ impl OperationHandler for MailInvitation {
             if self.link_id.is_some() && !chat.allows_password(None) {
                 return Err(Refusal::PasswordsOff);
             }
-            chat.mails.add(index, 0, letter(LetterKind::Invitation { link: self.link_id }));
+            let letter = letter(LetterKind::Invitation { link: self.link_id });
+            chat.add_mailed_invitation(id(0), self.repeats.unwrap_or(index), letter);
         } else if let Some(user) = &self.user {
             let user = chat.require_managed_person(context, user)?;
             if chat.is_removed(user) {
                 return Err(Refusal::AccountDeactivated);
             }
-            if !chat.is_claimable(user) {
+            if !chat.needs_invitation(user) {
                 return Err(Refusal::AccountInUse);
             }
             context.require(chat.may_offer(author, user))?;
-            chat.mails.add(index, user, letter(LetterKind::Claim));
+            if chat.tracks_invitations() && chat.has_unconfirmed_address(user) {
+                return Err(Refusal::NoAddress);
+            }
+            chat.add_mailed_invitation(id(user), user, letter(LetterKind::Claim));
         } else if self.everybody {
             let users: Vec<_> =
                 chat.uninvited(author, time).filter(|user| chat.has_had_email(*user)).collect();
             for user in users {
-                chat.mails.add(index, user, letter(LetterKind::Claim));
+                chat.add_mailed_invitation(id(user), user, letter(LetterKind::Claim));
             }
         }
         Ok(())

@@ -2,6 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Policy, Scene, Senders};
+use crate::chat::mail::invitations::MailDelivery;
 use crate::chat::mail::{Letter, LetterId, LetterKind, MailLanguage};
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
@@ -29,7 +30,7 @@ pub(in crate::chat::mail) enum MailEvent {
     Unread,
     /// They have read something since their mail.
     Back,
-    /// The server has given its last word on a letter.
+    /// The server has taken a letter.
     Sent,
     /// A letter is no longer needed or allowed.
     Discarded,
@@ -78,9 +79,8 @@ impl OperationHandler for NoteMail {
                 }
                 MailEvent::Forgot | MailEvent::Unread => {}
                 MailEvent::Back => chat.note_return(user, index),
-                MailEvent::Sent | MailEvent::Refused => {
-                    chat.remove_letter(id);
-                }
+                MailEvent::Sent => chat.finish_letter(id, MailDelivery::Sent),
+                MailEvent::Refused => chat.finish_letter(id, MailDelivery::Refused),
                 MailEvent::Discarded => chat.discard_letter(id),
             }
         }
