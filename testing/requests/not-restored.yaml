@@ -18,6 +18,8 @@
 # Invitations for one person are lost, and so are mails.
 - named_invitations
 - mail_status
+# Everybody logs in again.
+- devices
 # Scheduled messages return to their authors.
 - scheduled.refused
 # Bots get no events from before the restore.

@@ -30,6 +30,7 @@ sequels:
   refused_logins: [connect_login, dismiss_login]
   hook: [publish]
   handle: [publish]
+  devices: [end_device]
   command: [listen, run_command]
   controls: [listen, press]
   run_command: [interaction_state, show_ephemeral, acknowledge]
@@ -86,6 +87,7 @@ rules:
   - {keys: [revision], chance: 10}
   - {keys: [link, links], seen: [link], chance: 15}
   - {keys: [revoke_invitation.id, link_id], seen: [invitations.id, named_invitations.id]}
+  - {keys: [end_device.id], values: [older], seen: [devices.id]}
   - {keys: [id, ids], seen: [id]}
 
   - {keys: [chunk.file, cancel_upload.file], seen: [upload.file]}

@@ -250,7 +250,7 @@ impl Received {
             }
             Body::Import { .. } | Body::Restore(_) => self.import_step(chat)?,
             Body::Read(query) => {
-                let query = query.clone();
+                let mut query = query.clone();
                 if self.service().is_live() {
                     self.require_version(chat)?;
                 }
@@ -258,7 +258,10 @@ impl Received {
                     return Err(Refusal::Denied.into());
                 }
                 // A query that needs no session may still show more with one.
-                self.proof(chat, at.now);
+                let session = self.proof(chat, at.now);
+                if let Query::ListDevices(list) = &mut query {
+                    list.asker = session.filter(|_| !self.has_token());
+                }
                 if matches!(query, Query::MakeSetupLink(_))
                     && let Some(note) = self.before_setup_link(chat, at)?
                 {

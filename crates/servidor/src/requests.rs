@@ -11,6 +11,7 @@ mod archivers;
 mod audit;
 mod budget;
 mod bulk_deletion;
+mod devices;
 mod direct;
 mod elections;
 mod expiry;
@@ -167,6 +168,7 @@ pub struct ClientRequests<B> {
     /// Operators that wait until their change of the members is committed.
     changes: HashMap<RequestToken, members::PendingChange>,
     series: series::Waiting<B>,
+    devices: devices::Devices<B>,
     next: RequestToken,
     clock: Lamport,
     about: About,
@@ -213,6 +215,7 @@ impl<B> ClientRequests<B> {
             pending,
             changes,
             series: series::Waiting::new(),
+            devices: devices::Devices::new(),
             next: 1,
             clock: Lamport::default(),
             about,
@@ -280,6 +283,7 @@ impl<B> ClientRequests<B> {
             }
             self.check_subscription(&request)?;
             papo_legacy::sessions::exchange_on_arrival(replica.chat(), &mut request);
+            self.devices.hear(now, replica, &request);
             Ok(request.ask(replica.chat(), replica.trusted_time(now), seen, &fallback, salt, is_online))
         });
         let client_request = match checked.map_err(|reason| Failure::new(service, reason)).flatten() {
@@ -333,6 +337,9 @@ impl<B> ClientRequests<B> {
             return Some(answer);
         }
         self.repeats.decided(token, verdict);
+        if let Some(answer) = self.device_decided(now, replica, token, verdict) {
+            return Some(answer);
+        }
         self.upkeep_decided(now, token, verdict);
         self.schedule_decided(now, replica, token, verdict);
         if let Some(next) = self.pending.get_mut(&token).and_then(|pending| pending.after_prelude.take()) {
@@ -376,8 +383,7 @@ impl<B> ClientRequests<B> {
             let (time, clock) = entry.first_written();
             done.link = Some(Record::link_at(time, clock));
         }
-        audit::tell(&request, &answer);
-        Some(self.reply(now, replica, origin, answer, index))
+        self.reply_once_listed(now, replica, &request, devices::Finished { origin, answer, index })
     }
 
     /// Signals what applied entries have changed outside of conversations, if this servidor coordinates.

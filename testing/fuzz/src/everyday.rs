@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use papo_core::chat::Refusal;
+use papo_core::chat::{DeviceId, DeviceLabel, Operation, Refusal};
 use papo_core::clock::timestamp;
 use papo_core::log::{NameKind, Salt};
 use serde_json::json;
@@ -12,7 +12,7 @@ use crate::apps::{checked, write};
 use crate::chat::USERS;
 use crate::samples::name;
 
-pub(crate) const SERVICES: [&str; 13] = [
+pub(crate) const SERVICES: [&str; 15] = [
     "handle",
     "free_handle",
     "schedule",
@@ -26,6 +26,8 @@ pub(crate) const SERVICES: [&str; 13] = [
     "confirm_email",
     "mail_choices",
     "mail_note",
+    "device_note",
+    "end_device",
 ];
 
 const HANDLES: [&str; 2] = ["equipe", "plantao"];
@@ -47,7 +49,18 @@ pub(crate) fn act(
                 json!({"channel": channel, "handle": random.choice(HANDLES), "remove": random.u8(..4) == 0});
             write_as_anybody(chat, service, &keys);
         }
-        "free_handle" if chat.state.cluster_version() < 5 => {}
+        "free_handle" | "device_note" | "end_device" if chat.state.cluster_version() < 5 => {}
+        "device_note" | "end_device" => {
+            let id = random.u64(..3);
+            let session = chat.state.sign_session(&name(person), chat.time, id).unwrap_or_default();
+            if let Some(note) = chat.state.note_before_giving(&session, DeviceLabel::default()) {
+                chat.append(None, false, None, Operation::from(note).into()).expect("it is never refused");
+            }
+            if service == "end_device" {
+                let id = if id == 2 { DeviceId::Older } else { DeviceId::Session(id) };
+                write(chat, person, service, &json!({"id": id}));
+            }
+        }
         "free_handle" => {
             let keys = json!({"channel": channel, "handle": random.choice(HANDLES)});
             write_as_anybody(chat, "handle", &keys);

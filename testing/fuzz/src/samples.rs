@@ -59,6 +59,10 @@ fn own_keys(service: &str, bot: &str, text: &str) -> Value {
         }),
         "acknowledge" => json!({"interaction": 2}),
         "expire_interactions" | "heard" => json!({"upto": 2}),
+        "end_device" => json!({"id": "older"}),
+        "device_note" => json!({
+            "sessions": [{"user": 7, "valid_from": 7, "until": TIME, "id": 9}], "device": {"program": "firefox", "system": "linux"},
+        }),
         "listen" => json!({"keep_position": true}),
         "handle" | "free_handle" => json!({"handle": "equipe"}),
         "schedule" => json!({"dst": null, "at": "2025-11-10T12:00:00.000000Z", "files": [FILE]}),
@@ -278,6 +282,10 @@ pub fn query_reply(service: &str, channel: &str, user: &str, text: &str, index: 
         "previews" => {
             json!({"previews": [{"index": index, "address": "https://example.org/obra", "title": text, "description": text}]})
         }
+        "devices" => json!({"incomplete": true, "devices": [{
+            "id": "5041470000000009", "current": true, "login": "page", "program": "firefox", "system": "linux",
+            "first_seen": time, "last_used": time,
+        }]}),
         "own_mail" => {
             json!({"enabled": true, "email": "ana@example.org", "unconfirmed": true, "may_choose": true, "unread": true, "language": "pt"})
         }

@@ -27,7 +27,7 @@ pub use call::CallId;
 pub(crate) use call::Effect;
 use papo_core::chat::operation::OperationReply;
 use papo_core::chat::query::QueryReply;
-use papo_core::chat::{ConversationName, ConversationTopic, Record, Signal};
+use papo_core::chat::{ConversationName, ConversationTopic, DeviceLabel, Record, Signal};
 use papo_core::clock::{Instant, Lamport, Now, WallTime};
 use papo_core::log::{Index, Name};
 use papo_wire::publication::Tip;
@@ -98,6 +98,8 @@ pub struct Session {
     waiting: VecDeque<Waiting>,
     writing: Option<CallId>,
     account: Option<Account>,
+    /// What its last login has said of the device. A new password gives a new session, which must say the same.
+    device: DeviceLabel,
     pulse: Pulse,
     /// The ids of this session's writes, to recognize their records.
     own: Recent,
@@ -150,6 +152,7 @@ impl Session {
             waiting: VecDeque::new(),
             writing: None,
             account: None,
+            device: DeviceLabel::default(),
             pulse: Pulse::new(),
             own: Recent::default(),
             out: VecDeque::new(),
@@ -499,7 +502,7 @@ impl Session {
         now: Now,
         purpose: Purpose,
         body: Body,
-        extras: RequestExtras,
+        mut extras: RequestExtras,
         deadline: Option<Instant>,
     ) -> CallId {
         self.clock = self.clock.tick();
@@ -518,8 +521,10 @@ impl Session {
             if let Effect::SetPassword { new, present } = effect {
                 request.password.clone_from(present);
                 request.new = Some(new.clone());
+                extras.device = self.device;
             }
             if let Effect::LogIn { user, saved, password, invitation, register } = effect {
+                self.device = extras.device;
                 request.author.clone_from(user);
                 request.password = password.clone();
                 request.invitation = invitation.clone();

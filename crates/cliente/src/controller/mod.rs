@@ -35,7 +35,8 @@ use std::time::{Duration, Instant};
 use papo_client::operation::{CreateGroup, RenameChannel, SetNotifyLevel};
 use papo_client::query::{Channels, Directory};
 use papo_client::{
-    Ask, ConversationName, Event, Handle, Operation, Record, RequestId, SessionId, SessionOptions, Shown,
+    Ask, ConversationName, DeviceLabel, DeviceProgram, DeviceSystem, Event, Handle, Operation, Record,
+    RequestExtras, RequestId, SessionId, SessionOptions, Shown,
 };
 use papo_core::clock::Lamport;
 use papo_wire::Secret;
@@ -83,7 +84,16 @@ impl Chat for Handle {
     }
 
     fn ask(&self, session: SessionId, request: RequestId, ask: Ask, patience: Option<Duration>) {
-        self.ask_as(session, request, ask, patience);
+        let mut extras = RequestExtras::default();
+        if matches!(ask, Ask::Login { .. }) {
+            let system = match std::env::consts::OS {
+                "linux" => DeviceSystem::Linux,
+                "macos" => DeviceSystem::Macos,
+                _ => DeviceSystem::Unknown,
+            };
+            extras.device = DeviceLabel::new(DeviceProgram::Terminal, system);
+        }
+        self.ask_with_extras(session, request, ask, extras, patience);
     }
 
     fn change_password(&self, session: SessionId, request: RequestId, present: Secret, new: Secret) {

@@ -82,6 +82,7 @@ pub mod views;
 mod tests;
 
 pub use accounts::credentials::{Password, PasswordHash, SESSION_LIFETIME};
+pub use accounts::device_label::{DeviceLabel, DeviceProgram, DeviceSystem};
 pub use accounts::identify::{Candidate, Claims, Doubt, Identification, identify};
 pub use accounts::sessions::{INVITATION_PREFIX, Invitation, SessionClaims};
 pub use accounts::traces::Trace;
@@ -108,6 +109,7 @@ pub use files::{
 };
 pub use handles::HandleCall;
 pub use logins::invitations::{INVITATION_LIFETIME, InvitationGrant};
+pub use logins::operations::end_device::DeviceId;
 pub use logins::passwords::check_new_password;
 pub use logins::reset_links::{RESET_LINK_LIFETIME, is_reset_link};
 pub use logins::session_kind::SessionKind;

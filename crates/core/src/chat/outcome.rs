@@ -329,6 +329,9 @@ refusals! {
     /// No servidor has a good copy of a chunk, or the bucket has lost it. Only a servidor says so, never the log.
     FileLost = 97, "file_lost", "Este arquivo se perdeu: o chat não tem mais uma cópia intacta. Ele precisa ser enviado de novo.",
         "This file is lost: the chat no longer has a good copy. It must be sent again.";
+    /// The author's list of devices has no such row.
+    NoSuchDevice = 98, "no_such_device", "Este aparelho não está na sua lista. Consulte a lista de novo.",
+        "This device is not in your list. Look at the list again.";
 }
 
 /// An outcome as one byte. It is part of the state's digest.

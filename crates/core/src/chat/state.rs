@@ -12,6 +12,7 @@ use super::cluster::Cluster;
 use super::files::Files;
 use super::handles::Handles;
 use super::logins::Logins;
+use super::logins::devices::DEVICES_VERSION;
 use super::mail::Mails;
 use super::messages::Messages;
 use super::names::Names;
@@ -279,6 +280,9 @@ impl ChatState {
             version <= CLUSTER_VERSION,
             "the log needs cluster version {version}, and this build supports {CLUSTER_VERSION} at most"
         );
+        if self.cluster_version() < DEVICES_VERSION && version >= DEVICES_VERSION {
+            self.expect_unknown_sessions();
+        }
         let had_inheritance = self.has_inheritance();
         self.cluster.raise_version(version, self.applied.index + 1);
         if self.has_inheritance() && !had_inheritance {

@@ -15,6 +15,7 @@ use papo_wire::Service;
 use papo_wire::reply::{Answer, Failure, Reason};
 use papo_wire::request::{BadRequest, Body};
 
+use super::devices::Finished;
 use super::lookup::{Found, Lookup, Material, Read, ReadDone};
 use super::passwords::{Made, Target, Work};
 use super::queue::Next;
@@ -162,7 +163,11 @@ impl<B> ClientRequests<B> {
                 return self.queue_up(now, replica, token, Read::Records(RecordsQuery { after, limit }));
             }
             Ok(Step::Status) => return self.tell_status(now, replica, token),
-            Ok(Step::Answer(answer)) => Ok(exchanged.restore(answer)),
+            Ok(Step::Answer(answer)) => {
+                let Pending { origin, request, .. } = self.pending.remove(&token)?;
+                let finished = Finished { origin, answer: Ok(exchanged.restore(answer)), index: None };
+                return self.reply_once_listed(now, replica, &request, finished);
+            }
             Err(reason) => Err(reason),
         };
         self.answer(now, replica, token, answer)

@@ -1,3 +1,4 @@
+use papo_core::chat::DeviceLabel;
 use serde::{Deserialize, Serialize};
 
 use crate::codec::{Opened, is_default};
@@ -13,6 +14,9 @@ pub struct RequestExtras {
     /// Whether a person has sent this login on the page. That makes the rules for passwords stricter, so any client may claim it.
     #[serde(skip_serializing_if = "is_default")]
     pub from_page: bool,
+    /// What the list of devices shows for the session that this request gives.
+    #[serde(skip_serializing_if = "is_default")]
+    pub device: DeviceLabel,
 }
 
 impl RequestExtras {

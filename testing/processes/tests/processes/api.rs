@@ -103,6 +103,30 @@ fn a_program_does_what_a_person_can_and_speaks_only_for_itself() {
 }
 
 #[test]
+fn every_session_is_listed_as_a_device_until_it_is_ended() {
+    let cluster = small_cluster();
+    let gateway = Gateway::start(&cluster, "gateway", &[]);
+    let session = |bearer: &str, service, agent, keys| {
+        let reply = gateway.call_with(bearer, service, &[agent], &keys).ok();
+        reply["session"].as_str().expect("a session").to_owned()
+    };
+    let lost = session(&gateway.session("ana"), "password", "user-agent: curl/8", json!({ "new": PASSWORD }));
+    let own = session("none", "login", "user-agent: other", json!({ "user": "ana", "password": PASSWORD }));
+    let renewed = session(&lost, "login", "user-agent: Wget/1", json!({}));
+    let list = gateway.call(&own, "devices", &json!({})).ok();
+    let devices = list["devices"].as_array().expect("a list");
+    let shown: Value = devices.iter().map(|device| json!([device["program"], device["current"]])).collect();
+    assert_eq!(shown, json!([["unknown", true], ["curl", false]]));
+
+    let end = json!({ "id": devices[1]["id"] });
+    gateway.call(&own, "end_device", &end).ok();
+    for ended in [&lost, &renewed] {
+        assert_eq!(gateway.call(ended, "login", &json!({})).status, 401);
+    }
+    assert_eq!(gateway.call(&own, "end_device", &end).refusal(), (404, "no_such_device"));
+}
+
+#[test]
 fn bad_requests_get_a_fitting_status_and_their_cause() {
     let cluster = small_cluster();
     let gateway = Gateway::start(&cluster, "gateway", &[]);

@@ -245,6 +245,7 @@ fn every_operation_of_the_openapi_document_succeeds() {
         "audit",
         "audit_trail",
         "cluster",
+        "devices",
         "dismiss_notices",
         "doubles",
         "login_rules",
@@ -285,6 +286,7 @@ fn every_operation_of_the_openapi_document_succeeds() {
     api.call(&bia, "delete_channel", &json!({ "channel": "sala" }));
     api.call(&bia, "password", &json!({ "new": "outro segredo" }));
     api.call(&caio, "forget", &json!({}));
+    api.call(&ana, "end_device", &json!({ "id": "older" }));
     api.call(&ana, "logout", &json!({}));
     assert_eq!(api.missing(), [""; 0], "each operation of the document needs a request here");
 }

@@ -5,8 +5,9 @@
 //! name.
 //!
 //! Sessions are not stored. What can be checked without the log is in the session itself
-//! ([`super::sessions`]). This module records which sessions ended early.
+//! ([`super::sessions`]). This module records which sessions ended early, and drops their [devices](super::devices) in the same step.
 
+use std::collections::BTreeSet;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 use std::time::Duration;
@@ -14,6 +15,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use super::Accounts;
+use super::devices::Devices;
 use super::sessions::SessionClaims;
 use crate::chat::operation::ApplyContext;
 use crate::chat::snapshot::Texts;
@@ -95,6 +97,18 @@ pub(super) struct Account {
     spared: Option<(u64, Index)>,
     /// Whether a deactivation has ended its password, and it has had none since.
     has_lost_password: bool,
+    devices: Devices,
+    /// The entry that last ended the sessions without a row in `devices`. Unlike `valid_from`, it ends no invitation or link.
+    unlisted_ended_at: Index,
+    /// The sessions that had a row then.
+    listed_then: BTreeSet<u64>,
+}
+
+impl Account {
+    /// The `valid_from` of new sessions.
+    fn sessions_from(&self) -> Index {
+        self.valid_from.max(self.unlisted_ended_at)
+    }
 }
 
 /// What proves an account, or why nothing does.
@@ -261,6 +275,7 @@ impl Accounts {
             account.valid_from = index;
             account.revoked_sessions = SpentIds::default();
             account.spared = None;
+            account.devices = Devices::default();
         }
     }
 
@@ -274,7 +289,39 @@ impl Accounts {
         if let Some(account) = self.by_user.get_mut(&context.author) {
             let before = std::mem::replace(&mut account.valid_from, context.index);
             account.spared = account.spared.filter(|(id, _)| *id == session).or(Some((session, before)));
+            account.devices.by_session.retain(|id, _| *id == session);
+            account.devices.older = None;
         }
+    }
+
+    /// Ends the sessions of the user that have no row of their own in the list of devices.
+    pub(in crate::chat) fn end_unlisted(&mut self, user: Index, index: Index) {
+        if let Some(account) = self.by_user.get_mut(&user) {
+            account.unlisted_ended_at = index;
+            account.listed_then = account.devices.by_session.keys().copied().collect();
+            account.devices.older = None;
+        }
+    }
+
+    /// The entry that last ended the user's unlisted sessions, alone or with all others.
+    pub(in crate::chat) fn sessions_from(&self, user: Index) -> Option<Index> {
+        Some(self.get(user)?.sessions_from())
+    }
+
+    pub(in crate::chat) fn devices(&self, user: Index) -> Option<&Devices> {
+        Some(&self.get(user)?.devices)
+    }
+
+    pub(in crate::chat) fn has_device(&self, user: Index, session: u64) -> bool {
+        self.devices(user).is_some_and(|devices| devices.by_session.contains_key(&session))
+    }
+
+    pub(in crate::chat) fn devices_mut(&mut self, user: Index) -> Option<&mut Devices> {
+        Some(&mut self.by_user.get_mut(&user)?.devices)
+    }
+
+    pub(in crate::chat) fn all_devices_mut(&mut self) -> impl Iterator<Item = &mut Devices> {
+        self.by_user.values_mut().map(|account| &mut account.devices)
     }
 
     /// Whether that session was ended, however long ago.
@@ -285,6 +332,7 @@ impl Accounts {
     /// Ends one session of the user. The clock may show any time from `earliest` to `latest`.
     pub(in crate::chat) fn end(&mut self, user: Index, session: u64, earliest: WallTime, latest: WallTime) {
         let Some(account) = self.by_user.get_mut(&user) else { return };
+        account.devices.by_session.remove(&session);
         account.revoked_sessions.expire(earliest);
         // The session may have been extended a moment ago.
         account.revoked_sessions.insert(session, latest.plus(SESSION_LIFETIME));
@@ -295,7 +343,7 @@ impl Accounts {
         let account = self.get(user)?;
         // Without a password, a user whose session expires would lose the name.
         let until = if self.is_protected(user) { now.plus(SESSION_LIFETIME) } else { WallTime::NEVER };
-        Some(SessionClaims { user, valid_from: account.valid_from, until, id })
+        Some(SessionClaims { user, valid_from: account.sessions_from(), until, id })
     }
 
     /// Whether a correctly signed session is still valid.
@@ -304,7 +352,11 @@ impl Accounts {
         account.is_some_and(|account| {
             let is_spared =
                 account.spared.is_some_and(|(id, from)| id == session.id && from <= session.valid_from);
-            (session.valid_from == account.valid_from || is_spared)
+            let is_current = (account.valid_from..=account.sessions_from()).contains(&session.valid_from);
+            let was_unlisted =
+                session.valid_from < account.unlisted_ended_at && !account.listed_then.contains(&session.id);
+            (is_current || is_spared)
+                && !was_unlisted
                 && now < session.until
                 && !account.revoked_sessions.has(session.id)
         })

@@ -9,6 +9,8 @@
 pub(super) mod bots;
 mod candidates;
 pub(super) mod credentials;
+pub(super) mod device_label;
+pub(super) mod devices;
 mod directory;
 pub(super) mod holders;
 pub(super) mod identify;

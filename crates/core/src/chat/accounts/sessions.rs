@@ -3,6 +3,7 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
+use super::devices::Devices;
 use crate::chat::{ChatState, ConversationId};
 use crate::clock::WallTime;
 use crate::log::{ClusterId, Index};
@@ -11,7 +12,7 @@ use crate::log::{ClusterId, Index};
 pub const INVITATION_PREFIX: &str = "convite";
 
 /// The content of a session. Whether the session is still valid depends on the state of the chat.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct SessionClaims {
     /// The user's id.
     pub(in crate::chat) user: Index,
@@ -24,6 +25,17 @@ pub struct SessionClaims {
 }
 
 impl SessionClaims {
+    /// What a session claims. This checks no signature.
+    pub(in crate::chat) fn parse(session: &str) -> Option<Self> {
+        let mut parts = session.split('.').skip(1);
+        Some(Self {
+            user: parts.next()?.parse().ok()?,
+            valid_from: parts.next()?.parse().ok()?,
+            until: WallTime::from_nanos(parts.next()?.parse().ok()?),
+            id: u64::from_str_radix(parts.next()?, 16).ok()?,
+        })
+    }
+
     /// The user's id.
     pub fn user(&self) -> Index {
         self.user
@@ -57,7 +69,7 @@ pub struct Invitation {
 /// The key that signs sessions. All servidores of a cluster share it.
 ///
 /// A session is `v1.<user>.<valid_from>.<until>.<id>.<keyed BLAKE3 of all before it, in hexadecimal>`. Any
-/// servidor can check it with the log alone, and creating one writes nothing.
+/// servidor can check it with the log alone.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(in crate::chat) struct SessionKey(Vec<u8>, Vec<(Index, ClusterId)>);
 
@@ -148,13 +160,7 @@ impl SessionKey {
     /// signature is right.
     pub(in crate::chat) fn read(&self, session: &str) -> Option<SessionClaims> {
         let (signed_part, signature) = session.rsplit_once('.')?;
-        let mut parts = signed_part.split('.').skip(1);
-        let claims = SessionClaims {
-            user: parts.next()?.parse().ok()?,
-            valid_from: parts.next()?.parse().ok()?,
-            until: WallTime::from_nanos(parts.next()?.parse().ok()?),
-            id: u64::from_str_radix(parts.next()?, 16).ok()?,
-        };
+        let claims = SessionClaims::parse(session)?;
         self.verify("session", claims.valid_from, signed_part, signature)?;
         Some(claims)
     }
@@ -231,6 +237,7 @@ impl ChatState {
     /// Ends all sessions and invitations that the key before has signed.
     pub(in crate::chat) fn set_session_key(&mut self, key: &[u8]) {
         self.accounts.session_key = Some(SessionKey::new(key));
+        self.accounts.all_devices_mut().for_each(|devices| *devices = Devices::default());
     }
 
     /// See [`SessionKey::fork`].

@@ -103,6 +103,14 @@ impl ChatState {
         })
     }
 
+    /// The session of each subscription of a user, and when that subscription expires.
+    pub(in crate::chat) fn pushed_sessions(&self, user: Index) -> impl Iterator<Item = (u64, WallTime)> {
+        self.attention.subscriptions.ids_of(user).into_iter().map(|id| {
+            let stored = &self.attention.subscriptions.by_id[&id];
+            (stored.session_id, stored.until)
+        })
+    }
+
     /// The private VAPID key of new subscriptions; `None` before the cluster is founded.
     pub fn push_signing_key(&self) -> Option<[u8; 32]> {
         let mut key = blake3::derive_key("papo push", self.session_key()?.secret());

@@ -74,6 +74,7 @@ impl ChatState {
                 let (index, digest) = (self.last_applied(), self.digest());
                 self.cluster.forks.push(Fork { index, digest, until, history, is_rehearsal: true });
                 self.fork_session_key(index, history);
+                self.expect_unknown_sessions();
                 self.files.forget_storage();
                 self.skip_all_backlogs(index);
                 self.discard_letters(|_, _| true);
@@ -86,6 +87,7 @@ impl ChatState {
             ForkStep::Promote => {
                 if self.is_rehearsal() {
                     self.return_overdue_messages();
+                    self.expect_unknown_sessions();
                 }
                 self.cluster.forks.iter_mut().for_each(|fork| fork.is_rehearsal = false);
             }

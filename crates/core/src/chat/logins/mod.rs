@@ -5,6 +5,7 @@
 //! **Uses** `accounts`, `channels`, `programs` and `attention`, because topics, tokens and push subscriptions end with a session.
 //! Against the order, it asks `mail` about the invitations that were mailed.
 
+pub(super) mod devices;
 mod identities;
 mod invitation_links;
 pub(super) mod invitations;
@@ -27,6 +28,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
+use self::devices::UnknownSessions;
 use self::identities::Identities;
 use self::invitation_links::InvitationLinks;
 use self::issuers::Cutoff;
@@ -51,6 +53,7 @@ pub(super) struct Logins {
     cutoffs: BTreeMap<Index, Cutoff>,
     refusals: Refusals,
     passwords: Passwords,
+    unknown_sessions: Option<UnknownSessions>,
 }
 
 impl Logins {
@@ -94,7 +97,10 @@ impl ChatState {
 
     pub(super) fn end_in_logins(&mut self, ending: Ending) {
         match ending {
-            Ending::SessionKey => self.end_named_invitations(),
+            Ending::SessionKey => {
+                self.end_named_invitations();
+                self.logins.unknown_sessions = None;
+            }
             Ending::Credentials(user) => {
                 self.end_invitations_by(user);
                 // This ending erases notes before cluster version 5 too.

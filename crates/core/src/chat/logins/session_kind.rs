@@ -1,12 +1,16 @@
 //! How a session began. Its id says so, because that is signed, outlasts renewals, and is kept by push subscriptions.
 
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
 /// The bits of an id that stay random.
 const RANDOM_BITS: u32 = 40;
 const PAGE_TAG: u64 = 0x50_4147;
 const SIGN_ON_TAG: u64 = 0x53_534f;
 
 /// How a session began.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum SessionKind {
     /// With the login of a program, or under a release that did not tell. Tokens count too.

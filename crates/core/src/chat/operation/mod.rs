@@ -150,6 +150,8 @@ operations! {
     "mail_note" mail::mail_note::NoteMail,
     "free_handle" handles::free_handle::FreeHandle,
     "accept_clock" timekeeping::accept_clock::AcceptClock,
+    "device_note" logins::device_note::NoteDevices,
+    "end_device" logins::end_device::EndDevice,
     "invited_email" mail::invited_email::KeepInvitedEmail,
     "sso_dismiss" logins::sso_dismiss::SsoDismiss,
 }

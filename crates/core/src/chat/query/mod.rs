@@ -56,6 +56,7 @@ pub use super::files::reads::download::FilePart;
 pub use super::files::reads::file::FileState;
 pub use super::files::reads::storage::{AccountStorage, StorageInfo};
 pub use super::handles::reads::handles::{HandleInfo, HandleList};
+pub use super::logins::reads::devices::{DeviceInfo, DeviceList};
 pub use super::logins::reads::invitations::{OpenInvitation, OpenInvitations};
 pub use super::logins::reads::login_rules::PasswordRules;
 pub use super::logins::reads::named_invitations::{NamedInvitation, NamedInvitationPage};
@@ -161,6 +162,7 @@ queries! {
     "full_activity" 5 attention::activity::FullActivity => FullListPage,
     "full_threads" 5 attention::threads::FullThreads => FullListPage,
     "full_saved" 5 attention::saved::FullSavedMessages => FullListPage,
+    "devices" 5 logins::devices::ListDevices => DeviceList,
 }
 
 /// Handles one kind of query.
@@ -238,6 +240,7 @@ impl Query {
 
     /// Whether the query with this name uses the [state outside the log](super::Live). That is kept by the coordinator, and
     /// only once an upgrade is finished. SCIM's reads count too: it writes what differs from them, so they must not lag.
+    /// Nor must the list of devices, which would lack a login of a moment ago.
     pub fn is_live(wire_name: &str) -> bool {
         matches!(
             wire_name,
@@ -254,6 +257,7 @@ impl Query {
                 | "bot_socket"
                 | "bot_status"
                 | "mail_status"
+                | "devices"
         )
     }
 
@@ -326,6 +330,7 @@ impl Query {
             | Self::DescribeInteraction(_)
             | Self::FindIds(_)
             | Self::BotEvents(_)
+            | Self::ListDevices(_)
             | Self::ListHandles(_)
             | Self::ListScheduled(_)
             | Self::ListPreviews(_)

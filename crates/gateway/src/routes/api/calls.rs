@@ -26,7 +26,7 @@ use crate::routes::credentials::{bearer, owner, prove, succeeded};
 use crate::routes::login::second_factor;
 use crate::routes::posting::Additions;
 use crate::routes::refused::Refused;
-use crate::routes::{Web, full_reads};
+use crate::routes::{Web, full_reads, user_agent};
 
 const IDEMPOTENCY_KEY: &str = "idempotency-key";
 pub(in crate::routes) const LOGIN: &str = "login";
@@ -70,7 +70,7 @@ pub(super) async fn answer(
     let has_id = data.as_ref().is_ok_and(|data| data.get("request_id").is_some_and(Value::is_string));
     let reply = if service.as_str() == LOGIN && data.as_ref().map_or(true, has_password) {
         web.limits.admit_login(visitor.home)?;
-        Box::pin(log_in(web, service, data?)).await
+        Box::pin(log_in(web, service, data?, user_agent::extras(headers))).await
     } else {
         let bearer = bearer(headers).map_err(|refused| match service.as_str() {
             LOGIN => Refused::new(
@@ -100,7 +100,13 @@ pub(super) async fn answer(
         if request.new.is_some() || request.password.is_some() || request.code.is_some() {
             web.limits.admit_login(visitor.home)?;
         }
-        match attempt.send(web, bearer, &Additions::read(body)).await {
+        let sent = if request.body.operation().is_some_and(|operation| operation.handler().gives_a_session())
+        {
+            Box::pin(call(&web.people, request.clone(), user_agent::extras(headers), bearer)).await
+        } else {
+            attempt.send(web, bearer, &Additions::read(body)).await
+        };
+        match sent {
             Err(refused) => Err(Box::pin(files::name_limit(web, bearer, refused)).await),
             Ok(reply) => Ok((attempt.request, reply)),
         }
@@ -234,7 +240,12 @@ fn takes_link(service: Service) -> bool {
 }
 
 /// Logs in with a password. A bearer is ignored: it may be the expired session that this login replaces.
-async fn log_in(web: &Web, service: Service, data: Map<String, Value>) -> Result<(Request, Reply), Refused> {
+async fn log_in(
+    web: &Web,
+    service: Service,
+    data: Map<String, Value>,
+    extras: RequestExtras,
+) -> Result<(Request, Reply), Refused> {
     let mut request = decoding(|| json::request(service, &data))??;
     if web.registration != Registration::Open && request.invitation.is_none() {
         if data.get("register") == Some(&Value::Bool(true)) {
@@ -244,7 +255,7 @@ async fn log_in(web: &Web, service: Service, data: Map<String, Value>) -> Result
     }
     // The parsed keys may be far larger than the body, and a login can wait for seconds.
     drop(data);
-    succeeded(web.people.call(request.clone()).await).map(|reply| (request, reply))
+    succeeded(web.people.call_with_extras(request.clone(), extras).await).map(|reply| (request, reply))
 }
 
 pub(in crate::routes) async fn call(
@@ -292,7 +303,7 @@ async fn call_proven(
             if request.new.is_some() && request.author.is_none() {
                 request.author = owner(people, bearer).await?;
             }
-            people.call(request).await
+            people.call_with_extras(request, extras).await
         }
         Body::Features | Body::Write(Operation::EnableSecondFactor(_)) => {
             prove_before_setup(people, bearer, &request).await?;

@@ -6,7 +6,9 @@
 use axum::http::header::{COOKIE, SET_COOKIE};
 use axum::http::{HeaderMap, HeaderValue};
 use axum_extra::extract::cookie::{Cookie, SameSite};
-use papo_core::chat::SESSION_LIFETIME;
+use papo_core::chat::{DeviceLabel, SESSION_LIFETIME};
+
+use crate::routes::user_agent;
 
 /// The name that all chats share.
 const SHARED: &str = "papo";
@@ -27,6 +29,8 @@ pub(in crate::routes) struct Cookies {
     named: Vec<(String, Proof)>,
     /// A chat under a path also receives the one of a chat at the root.
     shared: Vec<Proof>,
+    /// The browser that has sent them.
+    pub(super) device: DeviceLabel,
 }
 
 /// The cookies that one chat may set and delete in one browser.
@@ -45,7 +49,7 @@ impl Proof {
 
 impl Cookies {
     pub(in crate::routes) fn read(headers: &HeaderMap) -> Self {
-        let mut cookies = Self::default();
+        let mut cookies = Self { device: user_agent::extras(headers).device, ..Self::default() };
         for header in headers.get_all(COOKIE) {
             // Other programs on this host may set cookies that are not ASCII.
             let header = String::from_utf8_lossy(header.as_bytes());

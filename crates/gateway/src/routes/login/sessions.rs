@@ -11,7 +11,7 @@ use papo_client::query::{LoginRules, QueryReply};
 use papo_client::{
     Answer, Ask, Failure, Reason, Refusal, RequestId, RequestOutcome, Saved, Secret, Service, json,
 };
-use papo_core::chat::{PAGE_LOGIN, SessionClaims, check_new_password};
+use papo_core::chat::{DeviceLabel, PAGE_LOGIN, SessionClaims, check_new_password};
 use papo_wire::limits::REQUEST_ID_BYTES;
 use papo_wire::request::{Body, Registration, Request, RequestExtras};
 use serde::Deserialize;
@@ -24,7 +24,7 @@ use crate::admission::body::decoding;
 use crate::admission::visit::Visitor;
 use crate::feed::people::Person;
 use crate::feed::version::REQUEST_EXTRAS;
-use crate::routes::Web;
+use crate::routes::{Web, user_agent};
 
 /// How long a browser without a cookie waits for the chat's id and rules. It can show the login form without them.
 pub(super) const GLANCE: Duration = Duration::from_secs(2);
@@ -120,17 +120,17 @@ pub(super) async fn begin(
     }
     let cookies = Cookies::read(&headers);
     // Checked first, because an invitation that resets a password ends that session.
-    let is_older_valid = resume(&web, cookies.of_older_gateway()).await?.is_some();
+    let is_older_valid = resume(&web, cookies.of_older_gateway(), cookies.device).await?.is_some();
     let id = page_id(&web, &request_id).await?;
     let done = if code.is_some() {
         let keys = json!({
             "user": user, "password": password, "invitation": invitation, "register": register, "code": code, "request_id": id.as_str(),
         });
-        call(&web, "login", keys).await?
+        call(&web, "login", keys, cookies.device).await?
     } else {
         let ask =
             Ask::Login { user: user.clone(), saved: None, password: Some(password), invitation, register };
-        settle(&mut web.people.join(false), id, ask, from_page()).await?
+        settle(&mut web.people.join(false), id, ask, from_page(cookies.device)).await?
     };
     let proof =
         Proof { user: done.user.clone().unwrap_or(user), token: done.session.clone().unwrap_or_default() };
@@ -145,25 +145,31 @@ pub(super) async fn change(
     headers: HeaderMap,
     Json(Change { password, current, code }): Json<Change>,
 ) -> Result<Response, Refused> {
-    let (own, resumed) = enter(&web, &Cookies::read(&headers)).await?;
+    let cookies = Cookies::read(&headers);
+    let (own, resumed) = enter(&web, &cookies).await?;
     let Proof { user, token } = resumed.ok_or_else(Refused::no_session)?.proof;
     let current = current.ok_or_else(|| Refused::by("password", Reason::PasswordRequired))?;
     check_new_password(&user, password.reveal()).map_err(|why| Refused::by("password", why.into()))?;
-    check_password(&web, &user, &current).await?;
+    check_password(&web, &user, &current, user_agent::extras(&headers)).await?;
     let id = page_id(&web, RequestId::random().as_str()).await?;
     let keys = json!({
         "user": user, "session": token, "password": current, "new": password, "code": code, "request_id": id.as_str(),
     });
-    let done = call(&web, "password", keys).await?;
+    let done = call(&web, "password", keys, cookies.device).await?;
     let proof = Proof { user, token: done.session.clone().unwrap_or_default() };
     Ok(welcome(&web, visitor, &own, &proof, &done))
 }
 
 /// Checks a password by logging in, since the request `password` ignores it if the account has none.
-async fn check_password(web: &Web, user: &str, password: &Secret) -> Result<(), Refused> {
+async fn check_password(
+    web: &Web,
+    user: &str,
+    password: &Secret,
+    extras: RequestExtras,
+) -> Result<(), Refused> {
     let password = Some(password.clone());
     let ask = Ask::Login { user: user.to_owned(), saved: None, password, invitation: None, register: false };
-    match settle(&mut web.people.join(false), RequestId::random(), ask, RequestExtras::default()).await {
+    match settle(&mut web.people.join(false), RequestId::random(), ask, extras).await {
         Err(Refused(why)) if why.reason != Refusal::CodeRequired.into() => Err(Refused(why)),
         // Only a right password is asked for a code.
         _ => Ok(()),
@@ -180,9 +186,10 @@ async fn page_id(web: &Web, id: &str) -> Result<RequestId, Refused> {
     Ok(RequestId::from(id.as_str()))
 }
 
-fn from_page() -> RequestExtras {
+fn from_page(device: DeviceLabel) -> RequestExtras {
     let mut extras = RequestExtras::default();
     extras.from_page = true;
+    extras.device = device;
     extras
 }
 
@@ -227,19 +234,19 @@ pub(super) async fn present(web: &Web, cookies: &Cookies) -> Result<(OwnCookies,
 async fn enter(web: &Web, cookies: &Cookies) -> Result<(OwnCookies, Option<Resumed>), Refused> {
     let chat = chat_id(web).await?;
     // This gateway writes both cookies alike. So if an older one has changed its cookie, that is the later login.
-    if let Some(resumed) = resume(web, cookies.of_older_gateway()).await? {
+    if let Some(resumed) = resume(web, cookies.of_older_gateway(), cookies.device).await? {
         return Ok((cookies.own(chat, true), Some(resumed)));
     }
-    let resumed = resume(web, cookies.of(&chat)).await?;
+    let resumed = resume(web, cookies.of(&chat), cookies.device).await?;
     Ok((cookies.own(chat, false), resumed))
 }
 
 /// Returns `None` if there is no proof, or if this chat does not accept it.
-async fn resume(web: &Web, proof: Option<&Proof>) -> Result<Option<Resumed>, Refused> {
+async fn resume(web: &Web, proof: Option<&Proof>, device: DeviceLabel) -> Result<Option<Resumed>, Refused> {
     let Some(mut proof) = proof.cloned() else { return Ok(None) };
     let mut person = web.people.join(false);
     let id = page_id(web, RequestId::random().as_str()).await?;
-    match settle(&mut person, id, proof.ask(Saved::default()), from_page()).await {
+    match settle(&mut person, id, proof.ask(Saved::default()), from_page(device)).await {
         Ok(done) => {
             proof.token = done.session.clone().unwrap_or(proof.token);
             Ok(Some(Resumed { person, proof, done }))
@@ -282,11 +289,11 @@ impl Proof {
 }
 
 /// Sends a write that an [`Ask`] cannot express.
-async fn call(web: &Web, service: &str, keys: Value) -> Result<OperationReply, Refused> {
+async fn call(web: &Web, service: &str, keys: Value, device: DeviceLabel) -> Result<OperationReply, Refused> {
     let (service, keys) = Service::parse(service).zip(keys.as_object()).expect("a service and its keys");
     let decoded = decoding(|| papo_wire::json::request(service, keys)).map_err(Refused)?;
     let request = decoded.map_err(|bad| Refused(Failure::from(&bad)))?;
-    match web.people.call_with_extras(request, from_page()).await.answer.map_err(Refused)? {
+    match web.people.call_with_extras(request, from_page(device)).await.answer.map_err(Refused)? {
         Answer::Done(_, done) => Ok(done),
         _ => Err(Refused::unavailable()),
     }

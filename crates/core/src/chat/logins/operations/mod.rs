@@ -2,10 +2,12 @@
 
 pub(in crate::chat) mod accept_invitation;
 pub(in crate::chat) mod connect_login;
+pub(in crate::chat) mod device_note;
 pub(in crate::chat) mod disable_second_factor;
 pub(in crate::chat) mod dismiss_login;
 pub(in crate::chat) mod drop_password;
 pub(in crate::chat) mod enable_second_factor;
+pub(in crate::chat) mod end_device;
 pub(in crate::chat) mod invitation_link;
 pub(in crate::chat) mod invitation_note;
 pub(in crate::chat) mod login;

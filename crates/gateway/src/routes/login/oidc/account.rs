@@ -2,10 +2,12 @@
 
 use std::time::Duration;
 
-use papo_client::operation::{OperationReply, SetProfile, SingleSignOn, SsoClaims, SsoDismiss, SsoEmail};
+use papo_client::operation::{
+    Logout, OperationReply, SetProfile, SingleSignOn, SsoClaims, SsoDismiss, SsoEmail,
+};
 use papo_client::{Answer, Operation, Reason, Refusal, Secret};
 use papo_core::log::Name;
-use papo_wire::request::{Body, Request};
+use papo_wire::request::{Body, Request, RequestExtras};
 use serde::{Deserialize, Serialize};
 use tokio::time::{Instant, timeout, timeout_at};
 
@@ -99,12 +101,18 @@ impl Admitted {
 }
 
 /// Enters the identity's account, claims the one that waits for its address, or creates one under the first name that is free.
-pub(super) async fn enter(web: &Web, provider: &Provider, identity: &Identity) -> Result<Entered, Failure> {
+pub(super) async fn enter(
+    web: &Web,
+    provider: &Provider,
+    identity: &Identity,
+    extras: RequestExtras,
+) -> Result<Entered, Failure> {
     let person = Admitted::new(provider, identity)?;
     // A login that went on after a failure here would make a second account, for good.
     person.introduce(web, provider, identity.user_names().next()).await?;
     for name in identity.user_names() {
-        let done = match write(web, person.login(provider), Some(name), None, None).await {
+        let login = Request { author: Some(name), ..Request::new(Body::Write(person.login(provider))) };
+        let done = match send(web, login, extras).await {
             Err(why) if why.reason == TAKEN => continue,
             other => other.map_err(|why| explain(&why))?,
         };
@@ -136,7 +144,11 @@ pub(super) async fn connect(
     session: &str,
     code: Option<Secret>,
 ) -> Result<(), papo_client::Failure> {
-    write(web, person.login(provider), any_name(), Some(session), code).await?;
+    let done = write(web, person.login(provider), any_name(), Some(session), code).await?;
+    // The browser keeps its own session, so the new one would be listed as a device that nobody has.
+    if let Some(unused) = &done.session {
+        drop(timeout(GLANCE, write(web, Logout::default().into(), None, Some(unused), None)).await);
+    }
     person.add_address(web, provider).await;
     Ok(())
 }
@@ -201,7 +213,15 @@ async fn write(
 ) -> Result<OperationReply, papo_client::Failure> {
     let request =
         Request { author, code, session: session.map(str::to_owned), ..Request::new(Body::Write(operation)) };
-    match web.people.call(request).await.answer? {
+    send(web, request, RequestExtras::default()).await
+}
+
+async fn send(
+    web: &Web,
+    request: Request,
+    extras: RequestExtras,
+) -> Result<OperationReply, papo_client::Failure> {
+    match web.people.call_with_extras(request, extras).await.answer? {
         Answer::Done(_, done) => Ok(done),
         _ => Err(papo_client::Failure::new(None, Reason::Unavailable)),
     }

@@ -26,6 +26,7 @@ use axum::http::{HeaderMap, Uri};
 use axum::response::{IntoResponse, Redirect, Response};
 use axum::routing::{get, post};
 use axum::{Extension, Json, Router};
+use papo_wire::request::RequestExtras;
 use serde::Deserialize;
 use serde_json::{Value, json};
 use tokio::time::{Instant, timeout_at};
@@ -39,7 +40,7 @@ pub(crate) use self::settings::OidcSettings;
 use super::cookie::{Cookies, OwnCookies};
 use super::sessions;
 use crate::admission::visit::Visitor;
-use crate::routes::Web;
+use crate::routes::{Web, user_agent};
 
 /// The longest time for a request. The guard gives up a little later, with an empty page.
 const PATIENCE: Duration = Duration::from_secs(18);
@@ -152,7 +153,8 @@ async fn callback(
     headers: HeaderMap,
 ) -> Response {
     let attempt = parameter(query.as_deref(), "state").and_then(|state| Attempt::find(&headers, &state));
-    let finished = finish(&web, visitor, attempt.as_ref(), query.as_deref()).await;
+    let finished =
+        finish(&web, visitor, attempt.as_ref(), query.as_deref(), user_agent::extras(&headers)).await;
     let (mut cookies, outcome) =
         finished.unwrap_or_else(|failure| (HeaderMap::new(), Some(failure.report())));
     for (name, value) in &attempt.as_ref().map(Attempt::forget).unwrap_or_default() {
@@ -167,6 +169,7 @@ async fn finish(
     visitor: Visitor,
     attempt: Option<&Attempt>,
     query: Option<&str>,
+    extras: RequestExtras,
 ) -> Result<(HeaderMap, Option<&'static str>), Failure> {
     let deadline = Instant::now() + PATIENCE;
     let provider = admit(web, visitor)?;
@@ -179,7 +182,8 @@ async fn finish(
         account::dismiss(web, provider, &identity, deadline).await;
         return Ok((confirmation::ask(provider, &identity, session, visitor.is_secure)?, Some("confirm")));
     }
-    let entered = within(deadline, Cause::Unavailable, account::enter(web, provider, &identity)).await;
+    let entered =
+        within(deadline, Cause::Unavailable, account::enter(web, provider, &identity, extras)).await;
     if entered.is_err() {
         account::dismiss(web, provider, &identity, deadline).await;
     }

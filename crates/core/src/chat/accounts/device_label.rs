@@ -1,0 +1,65 @@
+//! What a device says that it is. Both lists are closed, so the log gets no text that would have to be erased.
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+/// What a device says that it is. Nothing proves that.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[serde(default)]
+#[non_exhaustive]
+pub struct DeviceLabel {
+    /// The browser or the program.
+    pub program: DeviceProgram,
+    /// The system on which that runs.
+    pub system: DeviceSystem,
+}
+
+impl DeviceLabel {
+    /// The label of that program on that system.
+    pub const fn new(program: DeviceProgram, system: DeviceSystem) -> Self {
+        Self { program, system }
+    }
+}
+
+/// A browser or another program. The log holds it, so a new one needs a new cluster version.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+#[allow(missing_docs, reason = "the variants are names of products")]
+pub enum DeviceProgram {
+    Chrome,
+    Edge,
+    Firefox,
+    Opera,
+    Safari,
+    SamsungInternet,
+    Terminal,
+    Curl,
+    Wget,
+    Python,
+    Node,
+    Go,
+    Java,
+    Powershell,
+    #[default]
+    #[serde(other)]
+    Unknown,
+}
+
+/// An operating system. The log holds it, so a new one needs a new cluster version.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+#[allow(missing_docs, reason = "the variants are names of products")]
+pub enum DeviceSystem {
+    Android,
+    Chromeos,
+    Ipad,
+    Iphone,
+    Linux,
+    Macos,
+    Windows,
+    #[default]
+    #[serde(other)]
+    Unknown,
+}

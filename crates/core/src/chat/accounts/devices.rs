@@ -1,0 +1,88 @@
+//! The devices of one account. A device is a session with all its renewals.
+//!
+//! The list is bounded, but a full list ends no session, because a script's logins would then log its owner out. The devices that
+//! make room share one row instead, and can be ended together.
+
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, HashMap};
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use super::device_label::DeviceLabel;
+use crate::chat::SessionKind;
+use crate::clock::WallTime;
+
+/// How many devices of an account have a row of their own.
+const MAX_DEVICES: usize = 100;
+/// A use is logged only if the last logged one is this long ago.
+const USE_PRECISION: Duration = Duration::from_hours(1);
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::chat) struct Device {
+    pub(in crate::chat) label: DeviceLabel,
+    pub(in crate::chat) first_seen: WallTime,
+    pub(in crate::chat) last_used: WallTime,
+    /// No renewal of its session works from then on.
+    pub(in crate::chat) until: WallTime,
+}
+
+impl Device {
+    /// A use in the future does not count, because the clock has been set back since.
+    fn was_just_used(&self, now: WallTime) -> bool {
+        now < self.last_used.plus(USE_PRECISION) && self.last_used < now.plus(USE_PRECISION)
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::chat) struct Devices {
+    pub(in crate::chat) by_session: BTreeMap<u64, Device>,
+    /// Stands for all devices that have made room.
+    pub(in crate::chat) older: Option<Device>,
+}
+
+impl Devices {
+    /// Whether a use of that session would tell nothing new.
+    pub(in crate::chat) fn knows_use(&self, session: u64, now: WallTime) -> bool {
+        // More sessions in use than there are rows would otherwise displace each other without end.
+        let shared = self.older.as_ref().filter(|_| self.by_session.len() >= MAX_DEVICES);
+        self.by_session.get(&session).or(shared).is_some_and(|device| device.was_just_used(now))
+    }
+
+    pub(in crate::chat) fn expire(&mut self, now: WallTime) {
+        self.by_session.retain(|_, device| now < device.until);
+        self.older.take_if(|older| older.until <= now);
+    }
+
+    /// Adds a device, or updates it. Its first label stays, so that its owner still recognises it after a theft.
+    pub(in crate::chat) fn note(&mut self, session: u64, seen: Device) {
+        if !self.by_session.contains_key(&session) && self.by_session.len() >= MAX_DEVICES {
+            self.make_room();
+        }
+        let device = self.by_session.entry(session).or_insert(seen);
+        device.last_used = seen.last_used;
+        device.until = device.until.max(seen.until);
+        if device.label == DeviceLabel::default() {
+            device.label = seen.label;
+        }
+    }
+
+    /// The least recently used device of the most frequent sort makes room, so a script displaces only its own logins.
+    fn make_room(&mut self) {
+        let sort_of = |session: u64, device: &Device| (SessionKind::of(session), device.label);
+        let mut counts = HashMap::<_, usize>::new();
+        for (session, device) in &self.by_session {
+            *counts.entry(sort_of(*session, device)).or_default() += 1;
+        }
+        let chosen = self
+            .by_session
+            .iter()
+            .max_by_key(|(session, device)| (counts[&sort_of(**session, device)], Reverse(device.last_used)));
+        let Some((&session, &device)) = chosen else { return };
+        self.by_session.remove(&session);
+        let older = self.older.get_or_insert(Device { label: DeviceLabel::default(), ..device });
+        older.first_seen = older.first_seen.min(device.first_seen);
+        older.last_used = older.last_used.max(device.last_used);
+        older.until = older.until.max(device.until);
+    }
+}

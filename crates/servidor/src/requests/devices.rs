@@ -1,0 +1,108 @@
+//! Tells the log of devices: of a session before it is handed out, and of uses in batches.
+
+use std::collections::{BTreeMap, HashMap};
+use std::time::Duration;
+
+use papo_access::Received;
+use papo_core::chat::operation::NoteDevices;
+use papo_core::chat::{DeviceLabel, Operation, Outcome, SessionClaims};
+use papo_core::clock::{Instant, Now};
+use papo_core::log::Index;
+use papo_core::replica::{Answer as Verdict, Replica, RequestToken};
+use papo_wire::reply::{Answer, Failure, Reason};
+
+use super::{ClientRequests, Origin, Outgoing, audit};
+
+/// How long a use waits for others to share its entry.
+const BATCH_TIME: Duration = Duration::from_secs(5);
+/// The most uses in one entry.
+const BATCH_SIZE: usize = 256;
+
+/// The answer to a request, before it is sent.
+pub(super) struct Finished<B> {
+    pub(super) origin: Origin<B>,
+    pub(super) answer: Result<Answer, Failure>,
+    /// The entry that the reply names, if not the last applied one.
+    pub(super) index: Option<Index>,
+}
+
+pub(super) struct Devices<B> {
+    /// The answers that wait for the note of their session, by the token of that write.
+    held: HashMap<RequestToken, Finished<B>>,
+    /// The uses that the log lacks, by user and session. If their write fails, the next request brings them again.
+    uses: BTreeMap<(Index, u64), SessionClaims>,
+    batch_due: Option<Instant>,
+}
+
+impl<B> Devices<B> {
+    pub(super) fn new() -> Self {
+        Self { held: HashMap::new(), uses: BTreeMap::new(), batch_due: None }
+    }
+
+    /// Counts a request as a use of its session.
+    pub(super) fn hear(&mut self, now: Now, replica: &Replica, request: &Received) {
+        if let Some(session) = &request.session
+            && let Some(session) = replica.chat().unnoted_use(session, replica.wall_time(now))
+        {
+            self.uses.insert((session.user(), session.id()), session);
+            self.batch_due.get_or_insert(now.instant + BATCH_TIME);
+        }
+    }
+}
+
+impl<B> ClientRequests<B> {
+    /// Sends an answer. One with a session waits until the list of devices has that.
+    pub(super) fn reply_once_listed(
+        &mut self,
+        now: Now,
+        replica: &mut Replica,
+        request: &Received,
+        finished: Finished<B>,
+    ) -> Option<Outgoing<B>> {
+        audit::tell(request, &finished.answer);
+        if let Ok(Answer::Done(_, done)) = &finished.answer
+            && let Some(session) = &done.session
+            && let Some(note) = replica.chat().note_before_giving(session, request.1.device)
+        {
+            let token = self.submit(now, replica, None, Operation::from(note).into());
+            self.devices.held.insert(token, finished);
+            return None;
+        }
+        Some(self.reply(now, replica, finished.origin, finished.answer, finished.index))
+    }
+
+    /// Returns the answer that has waited for this write, if there is one.
+    pub(super) fn device_decided(
+        &mut self,
+        now: Now,
+        replica: &Replica,
+        token: RequestToken,
+        verdict: Verdict,
+    ) -> Option<Outgoing<B>> {
+        let Finished { origin, answer, index } = self.devices.held.remove(&token)?;
+        match (verdict, answer) {
+            (Verdict::Written { outcome: Outcome::Done, .. }, answer) | (_, answer @ Err(_)) => {
+                Some(self.reply(now, replica, origin, answer, index))
+            }
+            // The request may have set a password already. Its next attempt finds that, and gets a session.
+            (Verdict::NotServing, Ok(answer)) => self.elsewhere(now, replica, origin, answer.service(), true),
+            (_, Ok(answer)) => {
+                let failure = Failure::new(answer.service(), Reason::Unknown);
+                Some(self.reply(now, replica, origin, Err(failure), None))
+            }
+        }
+    }
+
+    pub(super) fn keep_up_devices(&mut self, now: Now, replica: &mut Replica) {
+        if self.devices.batch_due.take_if(|due| *due <= now.instant).is_none() {
+            return;
+        }
+        let mut uses: Vec<_> = std::mem::take(&mut self.devices.uses).into_values().collect();
+        // Another servidor may have logged some of them meanwhile.
+        uses.retain(|session| replica.chat().lacks_use(session, replica.wall_time(now)));
+        for batch in uses.chunks(BATCH_SIZE) {
+            let note = NoteDevices::new(batch.to_vec(), DeviceLabel::default());
+            self.submit(now, replica, None, Operation::from(note).into());
+        }
+    }
+}
