@@ -81,6 +81,9 @@ pub struct GatewaySettings {
     /// Sites of your own that get previews, although they have a private address or another port than 80 and 443
     #[arg(long, value_name = "HOST[:PORT],...", value_delimiter = ',')]
     pub(crate) link_preview_hosts: Vec<papo_preview::Host>,
+    /// Sites that get no previews and are never contacted, with their subdomains
+    #[arg(long, value_name = "HOST[:PORT],...", value_delimiter = ',')]
+    pub(crate) link_preview_excluded_hosts: Vec<papo_preview::Host>,
     /// The command that lets other computers reach the page. The page shows it instead of links that only this computer can open
     #[arg(long, value_name = "COMMAND")]
     pub(crate) share_command: Option<String>,

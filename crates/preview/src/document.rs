@@ -1,5 +1,6 @@
 //! Turns the bytes of a page into a title and a description.
 
+use std::borrow::Cow;
 use std::io::Read;
 
 use encoding_rs::{Encoding, UTF_8, WINDOWS_1252};
@@ -8,10 +9,11 @@ use papo_core::chat::operation::AddPreview;
 use unicode_properties::{GeneralCategory, UnicodeGeneralCategory};
 use unicode_segmentation::UnicodeSegmentation;
 
+use crate::obstacle::has_login_title;
 use crate::tags::{Tags, charset_in};
 
-/// The most bytes of a page that are used, before and after decompression.
-pub(crate) const MAX_BYTES: usize = 512 * 1024;
+/// The most bytes of a page that are used, before and after decompression. YouTube's title follows 700 kB of script.
+pub(crate) const MAX_BYTES: usize = 2 * 1024 * 1024;
 /// Emoji and some scripts need these invisible characters.
 const JOINERS: [char; 2] = ['\u{200c}', '\u{200d}'];
 
@@ -34,17 +36,37 @@ pub struct Summary {
     pub description: Option<String>,
 }
 
+/// A document, with what was found in it so far.
+#[non_exhaustive]
+pub struct Parsed {
+    pub(crate) document: Document,
+    pub(crate) tags: Tags,
+    /// Whether the rest of the page is not needed.
+    pub(crate) is_enough: bool,
+}
+
 impl Document {
-    /// Returns `None` if the page has no title. This can take many milliseconds, so call it outside an event loop.
-    pub fn summary(self) -> Option<Summary> {
-        let bytes = if self.is_gzip { decompress(&self.bytes) } else { self.bytes };
+    /// Finds the tags. This can take many milliseconds, so call it outside an event loop.
+    pub fn parse(self) -> Parsed {
+        let bytes = if self.is_gzip { Cow::from(decompress(&self.bytes)) } else { Cow::from(&self.bytes) };
         let declared = charset_in(&self.content_type).or_else(|| Tags::of(&bytes).charset);
         // A byte order mark overrules the encoding here.
         let (html, ..) = declared.unwrap_or_else(|| guess(&bytes)).decode(&bytes);
         let tags = Tags::of(html.as_bytes());
+        // Some sites have a general title in the head, and their Open Graph tags in the body.
+        let is_described = tags.has_whole_head && !tags.open_graph_title.is_empty();
+        // A form in the body tells a login from an article about logins.
+        let is_enough = bytes.len() >= MAX_BYTES || (is_described && !has_login_title(&tags));
+        Parsed { document: self, tags, is_enough }
+    }
+}
+
+impl Summary {
+    /// Returns `None` if the page has no title.
+    pub(crate) fn of(tags: &Tags) -> Option<Self> {
         let title = line(&tags.open_graph_title).or_else(|| line(&tags.title))?;
         let description = line(&tags.open_graph_description).or_else(|| line(&tags.description));
-        Some(Summary { description: description.filter(|it| *it != title), title })
+        Some(Self { description: description.filter(|it| *it != title), title })
     }
 }
 

@@ -14,12 +14,12 @@ use crate::NoPreview;
 
 const WEB_PORTS: [u16; 2] = [80, 443];
 
-/// A site that an operator admits, whatever its address.
+/// A site that an operator admits or excludes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Host {
     name: url::Host,
-    /// `None` admits the two ports of the web.
+    /// `None` admits the two ports of the web, and excludes all ports.
     port: Option<u16>,
 }
 
@@ -37,10 +37,23 @@ impl FromStr for Host {
     }
 }
 
-/// Admits sites on the internet, and those that the operator lists.
+impl Host {
+    /// Whether a link leads to this host or to one of its subdomains.
+    fn covers(&self, url: &Url) -> bool {
+        // A name means the same with a final dot.
+        let dotted = |name: &str| format!(".{}", name.trim_matches('.'));
+        dotted(url.host_str().unwrap_or_default()).ends_with(&dotted(&self.name.to_string()))
+            && self.port.is_none_or(|port| url.port_or_known_default() == Some(port))
+    }
+}
+
+/// Admits sites on the internet and those that the operator lists, unless the operator excludes them.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
-pub struct Guard(pub(crate) Arc<[Host]>);
+pub struct Guard {
+    pub(crate) listed: Arc<[Host]>,
+    pub(crate) excluded: Arc<[Host]>,
+}
 
 impl Guard {
     /// Checks what a link shows before its name is resolved.
@@ -49,6 +62,8 @@ impl Guard {
             matches!(url.scheme(), "http" | "https") && url.username().is_empty() && url.password().is_none();
         if !is_plain {
             Err(NoPreview::BadLink)
+        } else if self.excluded.iter().any(|host| host.covers(url)) {
+            Err(NoPreview::Excluded)
         } else if self.lists(url) || (has_web_port(url) && url.host_str().is_some_and(may_be_public)) {
             Ok(())
         } else {
@@ -57,7 +72,7 @@ impl Guard {
     }
 
     fn lists(&self, url: &Url) -> bool {
-        let mut named = self.0.iter().filter(|host| url.host().is_some_and(|name| name == host.name));
+        let mut named = self.listed.iter().filter(|host| url.host().is_some_and(|name| name == host.name));
         named.any(|host| match host.port {
             Some(port) => url.port_or_known_default() == Some(port),
             None => has_web_port(url),

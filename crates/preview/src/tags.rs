@@ -17,6 +17,10 @@ pub(crate) struct Tags {
     pub(crate) title: String,
     pub(crate) description: String,
     pub(crate) charset: Option<&'static Encoding>,
+    pub(crate) refresh: String,
+    pub(crate) has_password_field: bool,
+    /// Whether the end of the `head` element was reached.
+    pub(crate) has_whole_head: bool,
 }
 
 /// The attributes of a `meta` tag.
@@ -59,6 +63,7 @@ impl Tags {
                 "og:title" => keep_first(&mut self.open_graph_title, &meta.content),
                 "og:description" => keep_first(&mut self.open_graph_description, &meta.content),
                 "description" => keep_first(&mut self.description, &meta.content),
+                "refresh" => keep_first(&mut self.refresh, &meta.content),
                 "content-type" => charset = charset.or_else(|| charset_in(&meta.content)),
                 _ => {}
             }
@@ -74,6 +79,7 @@ impl Reader {
             CallbackEvent::OpenStartTag { name } => {
                 name.clone_into(&mut self.tag);
                 self.meta = Meta::default();
+                self.tags.has_whole_head |= name == b"body";
             }
             CallbackEvent::AttributeName { name } => name.clone_into(&mut self.attribute),
             CallbackEvent::AttributeValue { value } if self.tag == b"meta" => match &self.attribute[..] {
@@ -83,6 +89,9 @@ impl Reader {
                 b"charset" => self.meta.charset = text(value),
                 _ => {}
             },
+            CallbackEvent::AttributeValue { value } if self.tag == b"input" && self.attribute == b"type" => {
+                self.tags.has_password_field |= value.eq_ignore_ascii_case(b"password");
+            }
             CallbackEvent::CloseStartTag { .. } if self.tag == b"meta" => self.tags.add(&self.meta),
             CallbackEvent::CloseStartTag { self_closing: false } if self.tag == b"svg" => self.drawings += 1,
             CallbackEvent::String { value } if self.tag == b"title" && self.drawings == 0 => {
@@ -90,6 +99,7 @@ impl Reader {
             }
             CallbackEvent::EndTag { name } => {
                 self.tag.clear();
+                self.tags.has_whole_head |= name == b"head";
                 self.drawings = self.drawings.saturating_sub(usize::from(name == b"svg"));
             }
             _ => {}

@@ -53,7 +53,7 @@ pub(crate) const CHUNKS_UP: usize = 8;
 pub(super) const CHUNKS_DOWN: usize = 32;
 /// Downloads of an account's data at once. Each holds a chunk or a page, and the names of its files.
 pub(super) const ZIPS: usize = 4;
-/// Linked pages that are fetched at once. Each holds half a megabyte until it is parsed.
+/// Linked pages that are fetched at once. Each holds up to two megabytes until it is parsed.
 pub(crate) const LINK_FETCHES: usize = 4;
 /// Links that wait for their preview. Each holds a few kilobytes.
 pub(crate) const LINK_TASKS: usize = 128;

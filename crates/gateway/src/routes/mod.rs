@@ -29,6 +29,7 @@ mod refused;
 mod scim;
 mod slack;
 mod status;
+mod user_agent;
 
 use std::sync::Arc;
 
@@ -98,7 +99,9 @@ pub(crate) fn router(
         wrong_tokens: Arc::new(hooks::WrongTokens::new()),
         rendering: Rendering::default(),
         oidc: oidc::start(&settings.oidc)?,
-        sites: settings.link_previews.then(|| previews::Sites::new(&settings.link_preview_hosts)),
+        sites: settings.link_previews.then(|| {
+            previews::Sites::new(&settings.link_preview_hosts, &settings.link_preview_excluded_hosts)
+        }),
         stopping: server.stopping.clone(),
     });
     let router = page::routes()

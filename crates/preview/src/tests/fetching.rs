@@ -31,7 +31,11 @@ impl AddressGuard for StandIn {
 }
 
 fn guard() -> Guard {
-    Guard(["Wiki.example", "[::1]:3000"].map(|host| host.parse().unwrap()).into())
+    let hosts = |names: &[&str]| names.iter().map(|host| host.parse().unwrap()).collect();
+    Guard {
+        listed: hosts(&["Wiki.example", "[::1]:3000", "jira.example"]),
+        excluded: hosts(&["Jira.example"]),
+    }
 }
 
 struct Site {
@@ -58,8 +62,8 @@ impl Site {
 
     /// Returns the title or the failure, and the paths that the site was asked for.
     async fn fetch(&self, link: &str) -> (String, Vec<String>) {
-        let outcome = match self.fetcher.fetch(link).await {
-            Ok(document) => document.summary().map(|it| it.title).unwrap_or_default(),
+        let outcome = match self.fetcher.fetch(link, |document| async { Some(document.parse()) }).await {
+            Ok(summary) => summary.title,
             Err(failure) => failure.to_string(),
         };
         (outcome, std::mem::take(&mut self.paths.lock().unwrap()))
@@ -74,6 +78,14 @@ fn answer(mut stream: TcpStream, paths: &Mutex<Vec<String>>) -> io::Result<()> {
     match path.split_once('?').unwrap_or((path, "")) {
         ("/to", next) | (next @ "/loop", _) => {
             write!(stream, "HTTP/1.1 302 Found\r\nlocation: {next}\r\n\r\n")
+        }
+        ("/refresh", next) => {
+            write!(stream, "{PAGE}\r\n<meta http-equiv=Refresh content='0;{next}'><title>Moved")
+        }
+        ("/late", _) => write!(stream, "{PAGE}\r\n<script>{}</script><title>Olá", ";".repeat(1_500_000)),
+        ("/described", _) => {
+            stream.write_all(format!("{PAGE}\r\n<meta name=og:title content=Olá></head>").as_bytes())?;
+            io::copy(&mut stream, &mut io::sink()).map(drop)
         }
         ("/gone", _) => write!(stream, "{}\r\n<title>Gone", PAGE.replace("200", "404")),
         ("/file", _) => write!(stream, "HTTP/1.1 200 OK\r\ncontent-type: text/plain\r\n\r\n<title>File"),
@@ -106,9 +118,13 @@ async fn a_private_address_is_not_reached_directly_nor_by_a_redirect() {
         ("http://[::1]/", "not public"),
         ("http://[::ffff:127.0.0.1]/", "not public"),
         ("http://ana:segredo@wiki.example/", "not a plain"),
+        ("http://jira.example/", "excluded"),
+        ("http://eu.JIRA.example./", "excluded"),
+        ("http://nojira.example/", "not public"),
         ("ftp://wiki.example:80/", "not a plain"),
     ] {
-        for (link, requests) in [(link, 0), (&format!("http://wiki.example/to?{link}"), 1)] {
+        let [redirect, refresh] = ["to", "refresh"].map(|path| format!("http://wiki.example/{path}?{link}"));
+        for (link, requests) in [(link, 0), (&redirect, 1), (&refresh, 1)] {
             let (outcome, paths) = site.fetch(link).await;
             assert!(outcome.contains(cause) && paths.len() == requests, "{link}: {outcome}, {paths:?}");
         }
@@ -127,10 +143,16 @@ async fn redirects_bytes_and_time_are_limited() {
         ("file", "it is not HTML", 1),
         ("gzip", "Olá", 1),
         ("endless", "Olá", 1),
+        ("late", "Olá", 1),
+        ("refresh?/a", "Olá", 2),
+        ("to?/login", "it leads to a login, or to a page that only says to wait", 2),
     ] {
         let (outcome, paths) = site.fetch(&format!("http://wiki.example/{path}")).await;
         assert_eq!((outcome.as_str(), paths.len()), (expected, requests));
     }
+    let described =
+        tokio::time::timeout(site.fetcher.patience / 2, site.fetch("http://wiki.example/described"));
+    assert_eq!(described.await.expect("the body is not awaited").0, "Olá");
     site.fetcher.patience = Duration::from_millis(50);
     assert!(site.fetch("http://wiki.example/silent").await.0.contains("no answer"));
     // On a busy machine, the start of the page may need longer.

@@ -6,12 +6,16 @@ use flate2::write::GzEncoder;
 use papo_core::chat::operation::AddPreview;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
+use url::Url;
 
 use crate::document::MAX_BYTES;
+use crate::obstacle::{is_obstacle, refresh_target};
+use crate::tags::Tags;
 use crate::{Document, Host, Summary, first_link};
 
 fn summary(content_type: &str, is_gzip: bool, bytes: &[u8]) -> Option<Summary> {
-    Document { content_type: content_type.to_owned(), is_gzip, bytes: bytes.to_vec() }.summary()
+    let document = Document { content_type: content_type.to_owned(), is_gzip, bytes: bytes.to_vec() };
+    Summary::of(&document.parse().tags)
 }
 
 pub(super) fn gzip(text: &str) -> Vec<u8> {
@@ -84,6 +88,47 @@ fn code_and_the_addresses_of_a_chat_are_passed_over() {
     }
 }
 
+fn address(reference: &str) -> Url {
+    Url::parse("https://a.example/issues/7").unwrap().join(reference).unwrap()
+}
+
+#[test]
+fn a_login_is_told_from_a_page_that_has_moved_or_is_about_logins() {
+    for (link, reached, html, expected) in [
+        ("", "/users/sign_in", "<title>GitLab", true),
+        ("", "/Login.jsp;id=1", "<title>Jira", true),
+        ("", "//login.b.example/", "<title>Acme", true),
+        ("", "/session/new?return_to=%2Fissues%2F7", "<title>Acme", true),
+        ("", "/door", "<title>Acme - Log in", true),
+        ("/", "/door", "<title>Sign in to Acme", true),
+        ("", "/door", "<input type=Password><title>Acme", true),
+        ("", "", "<input type=password><title>Sign in · Acme", true),
+        ("", "", "<title>Redirecting&hellip;", true),
+        ("", "", "<input type=password><title>A thread", false),
+        ("", "/thread", "<input type=password><meta name=og:title content=Thread>", false),
+        ("", "/bugs/7?redirected_from=/issues/7", "<title>Login fails on Mondays", false),
+        ("", "/blog/login-forms", "<title>Loading ships", false),
+        ("/wiki/login", "//www.a.example/en/wiki/Login/", "<title>Login - Wiki", false),
+    ] {
+        let tags = Tags::of(html.as_bytes());
+        assert_eq!(is_obstacle(&address(link), &address(reached), &tags), expected, "{reached} {html}");
+    }
+}
+
+#[test]
+fn only_a_prompt_refresh_to_another_page_is_a_redirect() {
+    for refresh in ["0;url=/b?c=d", "0.5 , URL = '/b?c=d' ", "3; /b?c=d"] {
+        assert_eq!(refresh_target(refresh, &address("")), Some(address("/b?c=d")), "{refresh}");
+    }
+    for refresh in ["", "5", "0;", "0; url=7#top", "900; url=/logout", "soon; url=/b"] {
+        assert_eq!(refresh_target(refresh, &address("")), None, "{refresh}");
+    }
+    assert_eq!(
+        Tags::of(b"<noscript><meta http-equiv=refresh content='0;/no-script'></noscript>").refresh,
+        ""
+    );
+}
+
 const HTML: &str = "(</?(title|svg|script)>|<meta charset=(gbk|utf-16|iso-2022-jp)>|<meta name=(og:title|description) content='|'>\
                     |<!--|&#x?[0-9a-f]{1,9};?|[<>&\"=/ \n\0\u{202e}\u{200d}\u{301}]|é{150}|.){0,30}";
 
@@ -108,6 +153,16 @@ proptest! {
             let is_plain = !text.contains(|c: char| c.is_control() || c == '\u{202e}');
             prop_assert!(is_plain && (1..=AddPreview::TEXT_CHARS).contains(&text.chars().count()));
         }
+    }
+
+    #[test]
+    fn any_refresh_leads_elsewhere_or_nowhere(
+        refresh in "(0|NaN|1e99|.)[;,](url=|data:|//|login|next=|[?#%'= /]|.){0,8}",
+        html in HTML,
+    ) {
+        let Some(target) = refresh_target(&refresh, &address("")) else { return Ok(()) };
+        prop_assert_ne!(&target, &address(""));
+        prop_assert!(!is_obstacle(&target, &target, &Tags::of(html.as_bytes())));
     }
 
     #[test]

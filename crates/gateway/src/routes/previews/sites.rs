@@ -5,7 +5,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use papo_https::Roots;
-use papo_preview::{Fetcher, Host, Summary};
+use papo_preview::{Document, Fetcher, Host, Summary};
 use papo_service::{Buckets, Clock, RateLimit};
 use tokio::time::{Instant, timeout_at};
 
@@ -40,13 +40,13 @@ struct Cached {
 }
 
 impl Sites {
-    pub(in crate::routes) fn new(hosts: &[Host]) -> Self {
+    pub(in crate::routes) fn new(listed: &[Host], excluded: &[Host]) -> Self {
         let roots = Roots::of_system();
         if roots.is_empty() {
             tracing::error!("no https link can get a preview: install ca-certificates, or set SSL_CERT_FILE");
         }
         Self {
-            fetcher: Fetcher::new(roots, hosts),
+            fetcher: Fetcher::new(roots, listed, excluded),
             tasks: Pool::new(LINK_TASKS),
             fetches: Pool::new(LINK_FETCHES),
             turns: Shares::new(1),
@@ -87,12 +87,12 @@ impl Sites {
     }
 
     async fn fetch(&self, memory: &Memory, link: &str) -> Option<Summary> {
-        let document = match self.fetcher.fetch(link).await {
-            Ok(document) => document,
-            Err(cause) => return without_preview(&cause.to_string()),
-        };
-        let summary = parse_in_turn(memory, move || document.summary()).await.ok()?;
-        summary.or_else(|| without_preview("the page has no title"))
+        let parse =
+            |document: Document| async move { parse_in_turn(memory, move || document.parse()).await.ok() };
+        match self.fetcher.fetch(link, parse).await {
+            Ok(summary) => Some(summary),
+            Err(cause) => without_preview(&cause.to_string()),
+        }
     }
 
     fn cached(&self, key: blake3::Hash) -> Option<Cached> {
