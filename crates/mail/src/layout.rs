@@ -5,6 +5,8 @@ const BUTTON_STYLE: &str = "display:inline-block;padding:10px 20px;border-radius
 const LINK_STYLE: &str = "color:#0b7a5c";
 const NOTE_STYLE: &str = "font-size:14px;color:#5c6662";
 const RULE_STYLE: &str = "margin:32px 0;border:0;border-top:1px solid #ccc";
+/// Asks SendGrid and SES not to lead a link, which may be a secret, through their counters of clicks.
+const NO_TRACKING: &str = "clicktracking=\"off\" ses:no-track";
 
 /// A mail in one language.
 pub(crate) struct Version {
@@ -42,7 +44,7 @@ pub(crate) fn html(versions: &[Version]) -> String {
 
 fn html_section(Version { language, subject, blocks }: &Version) -> String {
     let link = |label: &str, url: &str, style| {
-        format!("<p><a href=\"{}\" style=\"{style}\">{}</a></p>\n", escape(url), escape(label))
+        format!("<p><a {NO_TRACKING} href=\"{}\" style=\"{style}\">{}</a></p>\n", escape(url), escape(label))
     };
     let paragraphs = blocks.iter().map(|block| match block {
         Block::Text(text) => format!("<p>{}</p>\n", escape(text)),

@@ -2,10 +2,14 @@
 //!
 //! The core's [`Mailer`](papo_core::chat::Mailer) decides who gets which mail, and when a failed one is tried again.
 
+mod connection;
 mod failure;
 mod layout;
+mod login;
 mod message;
-mod password;
+mod oauth;
+mod oauth_settings;
+mod secret;
 mod sender;
 mod settings;
 mod smtp;

@@ -11,6 +11,8 @@ use uuid::Uuid;
 
 use crate::{layout, words};
 
+const SENDGRID_OPTIONS: &str = r#"{"filters": {"clicktrack": {"settings": {"enable": 0}}}}"#;
+
 pub(crate) struct Composer {
     pub(crate) from: Mailbox,
     /// The address of the page, without a slash at its end.
@@ -32,7 +34,10 @@ impl Composer {
             .message_id(Some(format!("<{}@{}>", Uuid::new_v4().simple(), self.from.email.domain())))
             .raw_header(header("Auto-Submitted", "auto-generated"))
             // Exchange needs this one to hold back its out-of-office replies.
-            .raw_header(header("X-Auto-Response-Suppress", "OOF, AutoReply"));
+            .raw_header(header("X-Auto-Response-Suppress", "OOF, AutoReply"))
+            // SendGrid and Mailgun would also rewrite the links of the plain text, to count clicks.
+            .raw_header(header("X-SMTPAPI", SENDGRID_OPTIONS))
+            .raw_header(header("X-Mailgun-Track-Clicks", "no"));
         if let MailContent::Unread { stop, .. } = &mail.content
             && let Ok(url) =
                 Url::parse_with_params(&format!("{}/api/v1/stop_mail", self.page), [("link", stop)])

@@ -34,12 +34,9 @@ impl SmtpUrl {
             return Err(INVALID);
         }
         // `Url` interprets the host only for the schemes of the web.
-        let (is_loopback, host) =
-            match url.host_str().and_then(|host| Host::parse(host).ok()).ok_or(INVALID)? {
-                Host::Domain(name) => (name == "localhost", name),
-                Host::Ipv4(address) => (address.is_loopback(), address.to_string()),
-                Host::Ipv6(address) => (address.is_loopback(), address.to_string()),
-            };
+        let host = url.host_str().and_then(|host| Host::parse(host).ok()).ok_or(INVALID)?;
+        let is_loopback = is_loopback(&host);
+        let host = host.to_string().trim_matches(['[', ']']).to_owned();
         let encryption = match (url.scheme(), url.query()) {
             ("smtps", None | Some("tls=required")) => Encryption::Implicit,
             ("smtp", None) if is_loopback => Encryption::IfOffered,
@@ -54,5 +51,13 @@ impl SmtpUrl {
         let decode = |part| percent_decode_str(part).decode_utf8().map(String::from).map_err(|_| INVALID);
         let (user, password) = (decode(url.username())?, decode(url.password().unwrap_or_default())?);
         Ok(Self { host, port, is_loopback, encryption, user, password })
+    }
+}
+
+pub(crate) fn is_loopback(host: &Host) -> bool {
+    match host {
+        Host::Domain(name) => name == "localhost",
+        Host::Ipv4(address) => address.is_loopback(),
+        Host::Ipv6(address) => address.is_loopback(),
     }
 }

@@ -38,6 +38,7 @@ impl Mails {
         if let Some(sender) = &sender {
             tracing::info!(server = %sender, "mail is on");
             requests.turn_on_mail(settings.mail.delay());
+            requests.pace_mail(settings.mail.per_minute());
         }
         Ok(Self {
             sender,
@@ -58,6 +59,13 @@ impl Mails {
         }
     }
 
+    /// Call it while no mail waits.
+    pub(crate) fn rest(&mut self) {
+        if let Some(sender) = &mut self.sender {
+            sender.rest();
+        }
+    }
+
     /// Returns the result of the attempt, once it has ended.
     pub(crate) fn take_result(&mut self) -> Option<Result<(), MailFailure>> {
         let result = self.sender.as_mut()?.poll(Instant::now())?;
@@ -74,14 +82,13 @@ impl Mails {
 
     fn note_failure(&mut self, failure: &MailFailure) {
         self.failed.inc();
-        if let MailFailure::Rejected(error) = failure {
+        let error = failure.text();
+        if matches!(failure, MailFailure::Rejected(_)) {
             self.rejected.inc();
             tracing::warn!(error, "a mail is given up");
-        } else if let MailFailure::Server(error) | MailFailure::Deferred(error) = failure
-            && self.last_failure.as_ref() != Some(error)
-        {
+        } else if self.last_failure.as_deref() != Some(error) {
             tracing::warn!(error, "cannot send a mail");
-            self.last_failure = Some(error.clone());
+            self.last_failure = Some(error.to_owned());
         }
     }
 

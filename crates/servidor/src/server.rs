@@ -297,6 +297,8 @@ impl<N: Net> Server<N> {
         self.keep_up();
         if let Some(mail) = self.requests.take_mail() {
             self.mails.send(mail);
+        } else if self.replica.chat().waiting_mails() == 0 {
+            self.mails.rest();
         }
         self.proxies.turn(&mut self.net, self.replica.has_unapplied());
         if let Some(failure) = self.contradiction.take() {

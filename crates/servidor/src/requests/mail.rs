@@ -25,6 +25,11 @@ impl<B> ClientRequests<B> {
         self.live.turn_on_mail();
     }
 
+    /// Sets the [pace](Mailer::set_pace), after mail was turned on.
+    pub fn pace_mail(&mut self, per_minute: u32) {
+        self.mailing.mailer.set_pace(per_minute);
+    }
+
     /// The mail to send. The next one comes only after [`ClientRequests::mail_finished`].
     pub fn take_mail(&mut self) -> Option<Mail> {
         self.mailing.outgoing.take().map(|mail| *mail)

@@ -2,9 +2,12 @@
 //!
 //! The mailer never learns what became of its reads and writes. Each can be repeated, so it asks again for what has not shown up in time.
 
-use std::collections::{BTreeMap, BTreeSet};
+mod queue;
+
+use std::collections::BTreeMap;
 use std::time::Duration;
 
+use self::queue::{Priority, Queue};
 use super::content::{Mail, MailContent};
 use super::health::MailAttempt;
 use super::operations::mail_note::{MailEvent, NoteMail};
@@ -28,6 +31,12 @@ const SERVER_PAUSE: Duration = Duration::from_secs(30);
 const LETTER_PAUSE: Duration = Duration::from_mins(30);
 /// If this many letters in a row are put off, the server is throttling or refusing the chat, and not their recipients.
 const DEFERRED_IN_A_ROW: usize = 5;
+/// The server also has a problem if it has put a letter off for this long, and has taken no other.
+const STALLED: Duration = Duration::from_mins(2);
+/// So many letters may leave at once, whatever the pace.
+const BURST: u32 = 10;
+/// The most letters that one look at the state considers.
+const MOST_CONSIDERED: usize = 1000;
 /// How many people one read looks at, and how many writes one look at the letters makes.
 const BATCH: usize = 50;
 
@@ -52,6 +61,19 @@ pub enum MailFailure {
     Deferred(String),
     /// The address does not exist, so the mail is given up.
     Rejected(String),
+    /// The recipient may take this mail later, as with a full mailbox. That says nothing about the server.
+    DeferredRecipient(String),
+}
+
+impl MailFailure {
+    /// The words of the server or the network.
+    pub fn text(&self) -> &str {
+        let (Self::Server(text)
+        | Self::Deferred(text)
+        | Self::Rejected(text)
+        | Self::DeferredRecipient(text)) = self;
+        text
+    }
 }
 
 /// A read for the thread that has the views.
@@ -117,11 +139,13 @@ pub struct Mailer {
     reading: Option<(LetterId, Instant)>,
     /// The letter that the server is getting.
     sending: Option<(LetterId, MailAttempt)>,
-    /// The letters that the server has taken, until the log says so.
-    sent: BTreeSet<LetterId>,
-    /// The letters whose invitation is being noted, and when that is given up.
-    noting: BTreeMap<LetterId, Instant>,
-    delayed: BTreeMap<LetterId, Backoff>,
+    queue: Queue,
+    /// The average time between two paced letters, and when a whole burst is allowed again.
+    pace: Duration,
+    rested_at: Instant,
+    /// Whether the cluster version has [`MailEvent::Refused`].
+    notes_refusals: bool,
+    last_success: Option<Instant>,
     server: Backoff,
     /// How many letters were put off at their first attempt since the last success.
     deferred: usize,
@@ -131,6 +155,11 @@ impl Mailer {
     /// People get a mail about what is unread after `delay`.
     pub fn new(delay: Duration) -> Self {
         Self { delay, ..Self::default() }
+    }
+
+    /// Limits invitations and mails about unread messages to so many a minute. 0 means no limit, which is the default.
+    pub fn set_pace(&mut self, per_minute: u32) {
+        self.pace = Duration::from_mins(1).checked_div(per_minute).unwrap_or_default();
     }
 
     /// Call it instead of [`Mailer::poll`] while this servidor does not coordinate.
@@ -152,22 +181,26 @@ impl Mailer {
             return Vec::new();
         }
         self.next_poll = instant + INTERVAL;
-        let waits = |id: &LetterId| chat.mails.letters.contains_key(id);
-        self.sent.retain(waits);
-        self.delayed.retain(|id, _| waits(id));
-        self.noting.retain(|_, deadline| instant < *deadline);
+        self.notes_refusals = chat.cluster_version() >= 5;
+        self.queue.refresh(&chat.mails.letters, instant);
         self.reading.take_if(|(_, deadline)| *deadline <= instant);
         let mut steps: Vec<_> = self.search(chat, live, instant, now).into_iter().collect();
-        for (&id, letter) in chat.mails.in_sending_order() {
+        for _ in 0..MOST_CONSIDERED {
             if self.sending.is_some() || self.reading.is_some() || steps.len() >= BATCH {
                 break;
             }
-            let is_paused = instant < self.server.until && letter.kind != LetterKind::Test;
-            if !is_paused && self.delayed.get(&id).is_none_or(|delay| delay.until <= instant) {
-                steps.extend(self.advance(id, chat, live, instant, now));
-            }
+            let Some(id) = self.next_letter(instant) else { break };
+            steps.extend(self.advance(id, chat, live, instant, now));
         }
         steps
+    }
+
+    /// Whatever holds back the first letter also holds back all that follow.
+    fn next_letter(&self, instant: Instant) -> Option<LetterId> {
+        let (priority, id) = self.queue.first()?;
+        let is_paused = priority != Priority::Urgent && instant < self.server.until;
+        let is_early = priority.is_paced() && instant + self.pace * (BURST - 1) < self.rested_at;
+        (!is_paused && !is_early).then_some(id)
     }
 
     /// Goes on through the people who could get a mail about unread messages.
@@ -209,9 +242,13 @@ impl Mailer {
         instant: Instant,
         now: DueTime,
     ) -> Option<MailStep> {
-        let letter = chat.mails.letters.get(&id)?;
-        if self.sent.contains(&id) {
-            return Some(self.strike_off(id, MailEvent::Sent, instant));
+        let Some(letter) = chat.mails.letters.get(&id) else {
+            self.queue.remove(id);
+            return None;
+        };
+        let progress = self.queue.postpone(id, instant + PATIENCE)?;
+        if let Some(outcome) = progress.outcome {
+            return Some(self.strike_off(id, outcome, instant));
         }
         // A wrong clock would discard the letter for its age, or for that of its link.
         if now.has_stepped_since(id.entry) {
@@ -221,11 +258,12 @@ impl Mailer {
             return self.send(id, None, chat, instant);
         }
         if chat.lacks_note(id, letter) {
-            if self.noting.contains_key(&id) {
+            self.queue.postpone(id, instant);
+            if instant < progress.noting_until {
                 return None;
             }
-            self.noting.insert(id, instant + PATIENCE);
-            let note = chat.invitation_note(&chat.account_name(id.user), false);
+            self.queue.update(id, |progress| progress.noting_until = instant + PATIENCE);
+            let note = chat.note_for_letter(id);
             return Some(MailStep::Write((letter.author != OPERATOR).then_some(letter.author), note.into()));
         }
         // A letter that has waited into somebody's evening is discarded, and the search finds them again in the morning.
@@ -263,11 +301,14 @@ impl Mailer {
             ..MailAttempt::default()
         };
         self.sending = Some((id, attempt));
+        if Priority::of(letter.kind).is_paced() {
+            self.rested_at = self.rested_at.max(instant) + self.pace;
+        }
         Some(MailStep::Send(Box::new(mail)))
     }
 
     fn strike_off(&mut self, id: LetterId, event: MailEvent, instant: Instant) -> MailStep {
-        self.delayed.entry(id).or_default().until = instant + PATIENCE;
+        self.queue.postpone(id, instant + PATIENCE);
         MailStep::Write(None, NoteMail { entry: id.entry, ..NoteMail::new(event, vec![id.user]) }.into())
     }
 
@@ -307,39 +348,61 @@ impl Mailer {
     ) -> Option<MailStep> {
         let (id, attempt) = self.sending.take()?;
         self.next_poll = instant;
-        // Whoever asks for a test wants its result now, and no mail on another day.
-        let is_final = attempt.test || matches!(result, Ok(()) | Err(MailFailure::Rejected(_)));
-        let error = match result {
+        let outcome = match result {
+            Err(MailFailure::Rejected(_)) if self.notes_refusals => Some(MailEvent::Refused),
+            Ok(()) | Err(MailFailure::Rejected(_)) => Some(MailEvent::Sent),
+            // Whoever asks for a test wants its result now, and no mail on another day.
+            Err(_) => attempt.test.then_some(MailEvent::Sent),
+        };
+        match &result {
             Ok(()) => {
                 self.server = Backoff::default();
                 self.deferred = 0;
-                None
+                self.last_success = Some(instant);
             }
             Err(MailFailure::Server(error)) => {
                 self.server.extend(instant, SERVER_PAUSE);
-                // Another letter comes first after the pause, in case this one is the cause.
-                self.delayed.entry(id).or_default().until = self.server.until + Duration::from_secs(1);
+                self.queue.update(id, |progress| {
+                    progress.priority = progress.priority.min(Priority::UrgentAgain);
+                    // Another letter comes first after the pause, in case this one is the cause.
+                    progress.wait.until = self.server.until + Duration::from_secs(1);
+                });
                 live.mail.problem = Some(error.clone());
-                Some(error)
             }
             Err(MailFailure::Deferred(error)) => {
-                let delay = self.delayed.entry(id).or_default();
-                let is_first = delay.last.is_zero();
-                delay.extend(instant, LETTER_PAUSE);
-                self.deferred += usize::from(is_first);
-                if is_first && self.deferred >= DEFERRED_IN_A_ROW {
-                    self.server.extend(instant, SERVER_PAUSE);
+                self.defer(id, instant);
+                if self.count_deferral(id, instant) {
                     live.mail.problem = Some(error.clone());
                 }
-                Some(error)
             }
-            Err(MailFailure::Rejected(error)) => Some(error),
-        };
-        live.mail.note(MailAttempt { timestamp: timestamp::format(now), error, ..attempt });
-        if !is_final {
-            return None;
+            Err(MailFailure::DeferredRecipient(_)) => self.defer(id, instant),
+            Err(MailFailure::Rejected(_)) => {}
         }
-        self.sent.insert(id);
-        Some(self.strike_off(id, MailEvent::Sent, instant))
+        let error = result.err().map(|failure| failure.text().to_owned());
+        live.mail.note(MailAttempt { timestamp: timestamp::format(now), error, ..attempt });
+        self.queue.update(id, |progress| progress.outcome = outcome);
+        Some(self.strike_off(id, outcome?, instant))
+    }
+
+    fn defer(&mut self, id: LetterId, instant: Instant) {
+        self.queue.update(id, |progress| {
+            progress.priority =
+                if progress.priority.is_paced() { Priority::Deferred } else { Priority::UrgentAgain };
+            progress.wait.extend(instant, LETTER_PAUSE);
+        });
+    }
+
+    /// Returns whether the deferrals so far show a problem of the server.
+    fn count_deferral(&mut self, id: LetterId, instant: Instant) -> bool {
+        if let Some(since) = self.queue.get(id).and_then(|progress| progress.deferred_at) {
+            return since + STALLED <= instant && self.last_success < Some(since);
+        }
+        self.queue.update(id, |progress| progress.deferred_at = Some(instant));
+        self.deferred += 1;
+        let is_throttled = self.deferred >= DEFERRED_IN_A_ROW;
+        if is_throttled {
+            self.server.extend(instant, SERVER_PAUSE);
+        }
+        is_throttled
     }
 }
