@@ -186,7 +186,6 @@ impl ChatState {
             _ if self.is_handle(user) => Err(Refusal::UserExists),
             RestoreStep::Record { operation, .. } => {
                 operation.handler().apply(self, context)?;
-                self.remind_of_note(operation, context);
                 self.note_restore_step();
                 // A text that was erased in this log has its hash, so every replica decides alike.
                 let has_expired = operation.extensions().is_some_and(|extensions| extensions.expired);

@@ -1,6 +1,6 @@
 import { alarm } from './alarm.js';
 import { Arrangement, byConversation } from './arrangement.js';
-import { isRoom, placeOf } from './store.js';
+import { isReminder, isRoom, placeOf } from './store.js';
 import { throttle } from './throttle.js';
 import { isCounted } from './unread.js';
 
@@ -98,12 +98,10 @@ export class Preferences {
    * Whether a message notifies the user, by the same rules as the servidor's pushes.
    * @param {Conversation} conversation @param {ChatEvent} message @returns {boolean}
    */
-  calls(conversation, { index, from, mentions, mentions_all, reply_to, also_to_channel, request_id }) {
+  calls(conversation, { index, from, mentions, mentions_all, reply_to, also_to_channel }) {
     const { user, features, handles } = this.#client;
     const level = this.levelOf(conversation);
-    // The chat sends a scheduled note without a request id, and lets it mention its author.
-    const isReminder = !conversation.isChannel && conversation.name === user && !request_id && handles.callsUser(mentions);
-    if ((from === user && !isReminder) || level === 'none' || this.isPaused || this.isOffHours) return false;
+    if ((from === user && !isReminder(conversation, user, mentions)) || level === 'none' || this.isPaused || this.isOffHours) return false;
     if (handles.callsUser(mentions)) return true;
     // Before cluster version 3, the level makes nobody follow a thread.
     if ((!reply_to || also_to_channel || !features.hasActivity) && (level === 'all' || mentions_all)) return true;

@@ -62,6 +62,12 @@ export const labelOf = (conversation) => (isRoom(conversation) ? '#' : '') + iso
 /** The number of unread messages that are meant for the user. @param {Conversation} conversation */
 export const callsOf = (conversation) => (isRoom(conversation) ? conversation.mentions : conversation.unread);
 
+/**
+ * Whether a message of the user calls them: it is in their own notes and mentions them, as a scheduled one does.
+ * @param {Conversation} conversation @param {string} user @param {string[]} [mentions] @returns {boolean}
+ */
+export const isReminder = ({ isChannel, name }, user, mentions) => !isChannel && name === user && !!mentions?.includes(user);
+
 /** The page's copy of the chat: conversations and their messages. Independent of the connection and of the display. */
 export class Store {
   /** By id in lower case, since the chat ignores case in names. @type {Map<string, Conversation>} */
@@ -290,8 +296,9 @@ export class Store {
   }
 
   /** @param {Conversation} conversation @param {ChatEvent} message @returns {boolean} whether the user has not seen it */
-  #hearMessage(conversation, { index, from, reply_to, also_to_channel }) {
-    const [isOwn, isInFeed, counter] = [from === this.user, !reply_to || also_to_channel, counterOf(conversation, reply_to)];
+  #hearMessage(conversation, { index, from, reply_to, also_to_channel, mentions }) {
+    const isOwn = from === this.user && !isReminder(conversation, this.user, mentions);
+    const [isInFeed, counter] = [!reply_to || also_to_channel, counterOf(conversation, reply_to)];
     if (isInFeed) conversation.last = Math.max(conversation.last, index);
     if (!isOwn) counter.last = Math.max(counter.last, index);
     return !isOwn && index > counter.read && !(isInFeed && this.attentive && conversation.id === this.shown);

@@ -7,7 +7,6 @@
 //!
 //! **Uses** `accounts`, `channels`, `files` and `messages`. Against the order, deleting all messages of a person erases theirs here.
 
-mod notes;
 pub(super) mod operations;
 pub(super) mod reads;
 pub(super) mod sending;

@@ -116,6 +116,19 @@ impl ChatState {
         (!entries.is_empty()).then_some(DueRead(entries))
     }
 
+    /// A message that somebody has scheduled to themselves is a reminder. This mention makes it unread, also in a backup.
+    fn mention_author_of_note(&self, author: Index, message: &mut Operation) {
+        let name = self.account_name(author);
+        if let Operation::SendMessage(SendMessage { dst, extensions, .. }) = message
+            && self.cluster_version() >= 5
+            && dst.name() == Some(&name)
+            && !extensions.mentions.0.contains(dst)
+        {
+            extensions.mentions.0.insert(0, dst.clone());
+            extensions.mentions.0.truncate(papo_markup::MAX_MENTIONS);
+        }
+    }
+
     /// Applies the message that sends a scheduled one.
     pub(in crate::chat) fn send_scheduled(
         &mut self,
@@ -133,7 +146,6 @@ impl ChatState {
             return Err(Refusal::AccountDeactivated);
         }
         message.handler().apply(self, context)?;
-        self.remind_of_note(message, context);
         self.end_scheduled(author, scheduled, &[]);
         Ok(())
     }

@@ -24,7 +24,7 @@ pub enum Mark {
     ReadWithEarlier,
     /// They follow its thread, or have stopped.
     Following(bool),
-    /// They have scheduled it to themselves, and it has just arrived. It calls them, and is unread.
+    /// It has just arrived in their own notes, and mentions them. So it calls them, and is unread.
     Due,
 }
 

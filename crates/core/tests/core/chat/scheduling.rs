@@ -177,13 +177,13 @@ pub(super) fn remind(chat: &mut MemoryChat, reply_to: Option<Index>) -> Index {
 }
 
 #[test]
-fn a_note_to_oneself_is_unread_only_if_it_was_scheduled() {
+fn a_scheduled_note_to_oneself_is_unread_and_a_plain_one_is_not() {
     let chat = &mut team();
     let unread = |chat: &mut MemoryChat| {
         indices(&chat.ask("bia", "activity", json!({"unread": true})).unwrap()["messages"])
     };
     let first = remind(chat, None);
-    let typed = chat.must("bia", "message", json!({"dst": "bia", "message": "@bia", "mentions": ["bia"]}));
+    let typed = chat.must("bia", "message", json!({"dst": "bia", "message": "nota"}));
     let second = remind(chat, None);
     let reply = remind(chat, Some(typed));
     chat.must("bia", "edit", json!({"target": second, "message": "outra"}));

@@ -189,7 +189,7 @@ impl MemoryChat {
                 }
                 let is_section = keys.keys().eq(["id", "name"]);
                 for (key, value) in keys {
-                    let indices = "index joined reply_to thread last found at first marked section closed all reminders chosen_threads targets declined";
+                    let indices = "index joined reply_to thread last found at first marked section closed all reminders chosen_threads targets declined former former_handles";
                     if !(indices.split(' ').any(|it| it == key) || is_section) {
                         self.portable(value);
                         continue;

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize, Serializer};
 
 use super::target;
 use crate::chat::operation::{ApplyContext, Color, ConversationRef, Field, Requester};
-use crate::chat::views::{Change, EVERYBODY};
+use crate::chat::views::{Change, EVERYBODY, Mark};
 use crate::chat::{Attachment, ChatState, FileId, Record, Refusal, Timeline};
 use crate::log::{Index, Name, NameKind, NameRef};
 
@@ -219,6 +219,18 @@ impl Extensions {
             is_tracked,
         });
         let timeline = Timeline::between(author, conversation.id(context.index));
+        // Authors call themselves only in their own notes, where a scheduled message does it for them.
+        let is_reminder = timeline == Timeline::pair(author, author)
+            && self.mentions.0.iter().any(|name| name.id(0) == author);
+        if is_reminder && is_tracked && chat.cluster_version() >= 5 {
+            chat.note(Change::Marked {
+                user: author,
+                conversation: conversation.id(context.index),
+                message: context.index,
+                thread: self.reply_to,
+                mark: Mark::Due,
+            });
+        }
         let is_in_timeline = self.reply_to.is_none() || self.also_to_channel;
         if is_in_timeline {
             chat.note_time_of_message(timeline, context);

@@ -72,8 +72,9 @@ impl UnreadTracker {
             (_, Some(_)) if record.may_be_imported() => Advance::Gap,
             (_, Some(extensions)) => {
                 let mention = is_mention(extensions.reply_to, &extensions.mentions, extensions.mentions_all);
-                // A note that the reader has scheduled to themselves looks like this, and is unread.
-                if is_own && mention && self.counts.with.as_deref() == Some(reader) {
+                // A note that mentions its own author is marked as unread.
+                let is_named = is_mention(None, &extensions.mentions, MentionsAll(false));
+                if is_own && is_named && self.counts.with.as_deref() == Some(reader) {
                     return Advance::Gap;
                 }
                 let is_follower = is_follower.map(|took_part| took_part || self.counts.follows_all);
