@@ -283,7 +283,6 @@ impl<B> ClientRequests<B> {
             }
             self.check_subscription(&request)?;
             papo_legacy::sessions::exchange_on_arrival(replica.chat(), &mut request);
-            self.devices.hear(now, replica, &request);
             Ok(request.ask(replica.chat(), replica.trusted_time(now), seen, &fallback, salt, is_online))
         });
         let client_request = match checked.map_err(|reason| Failure::new(service, reason)).flatten() {
@@ -294,6 +293,7 @@ impl<B> ClientRequests<B> {
             Err(failure) => return Some(self.reply(now, replica, origin, Err(failure), None)),
         };
         self.clock = self.clock.receive(request.clock);
+        self.devices.hear(now, replica, &request);
         // A transfer takes thousands of requests, and must not use up the limit of its account's messages.
         let is_transfer = request.body.file().is_some();
         if matches!(client_request, replica::ClientRequest::Write(_)) {

@@ -4,7 +4,7 @@
 //! make room share one row instead, and can be ended together.
 
 use std::cmp::Reverse;
-use std::collections::{BTreeMap, HashMap};
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
@@ -70,7 +70,7 @@ impl Devices {
     /// The least recently used device of the most frequent sort makes room, so a script displaces only its own logins.
     fn make_room(&mut self) {
         let sort_of = |session: u64, device: &Device| (SessionKind::of(session), device.label);
-        let mut counts = HashMap::<_, usize>::new();
+        let mut counts = BTreeMap::<_, usize>::new();
         for (session, device) in &self.by_session {
             *counts.entry(sort_of(*session, device)).or_default() += 1;
         }

@@ -9,7 +9,7 @@ const PAGE_TAG: u64 = 0x50_4147;
 const SIGN_ON_TAG: u64 = 0x53_534f;
 
 /// How a session began.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum SessionKind {
