@@ -18,6 +18,8 @@
 # Invitations for one person are lost, and so are mails.
 - named_invitations
 - mail_status
+# A backup has neither replaced passwords nor who has invited a person. `own_mail` and `people` show what is suspended.
+- review
 # Everybody logs in again.
 - devices
 # Scheduled messages return to their authors.

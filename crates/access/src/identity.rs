@@ -1,6 +1,8 @@
 //! The requests that decide who somebody is, or whose effect depends on that. The core says what must be written first.
 
-use papo_core::chat::operation::{Ban, Deactivate, DeleteAccount, DirectoryStatus, KeepTraces, SetEmail};
+use papo_core::chat::operation::{
+    Ban, ConnectLogin, Deactivate, DeleteAccount, DirectoryStatus, KeepTraces, Reinstate, SetEmail,
+};
 use papo_core::chat::{ChatState, Operation, Refusal};
 use papo_core::log::{Index, NameKind, NameRef};
 use papo_wire::reply::Reason;
@@ -20,6 +22,7 @@ impl Received {
                     | Operation::SetEmail(_)
                     | Operation::DeleteAccount(_)
                     | Operation::ConnectLogin(_)
+                    | Operation::Reinstate(_)
                     | Operation::KeepAccount(_)
                     | Operation::DismissLogin(_)
                     | Operation::SetTwin(_)
@@ -54,8 +57,9 @@ impl Received {
                 author.and_then(|user| KeepTraces::before_deleting(chat, user)).map(Operation::from)
             }
             Operation::SetTwin(twin) => twin.missed_deactivation(chat).map(Operation::from),
-            Operation::ConnectLogin(connect) => {
-                self.require_right_to_connect(chat, &connect.user)?;
+            Operation::ConnectLogin(ConnectLogin { user, .. })
+            | Operation::Reinstate(Reinstate { user, .. }) => {
+                self.require_right_to_connect(chat, user)?;
                 None
             }
             Operation::KeepAccount(keep) => {

@@ -1,6 +1,6 @@
 //! What each mail says, in Portuguese and in English.
 
-use papo_core::chat::{Mail, MailContent, MailLanguage, Missed, RESET_LINK_LIFETIME};
+use papo_core::chat::{AccountChange, Mail, MailContent, MailLanguage, Missed, RESET_LINK_LIFETIME};
 use papo_core::clock::{WallTime, timestamp};
 
 use crate::layout::Block::{Button, Link, Note, Text};
@@ -60,6 +60,10 @@ impl Writer<'_> {
                 say!(self, "Você tem mensagens não lidas", "You have unread messages"),
                 self.unread(missed, *more, stop),
             ),
+            MailContent::Alert { changes, time } => (
+                say!(self, "O acesso à sua conta mudou", "Access to your account has changed"),
+                self.alert(changes, *time),
+            ),
             MailContent::Test => (say!(self, "E-mail de teste", "Test mail"), self.test()),
         };
         Version { language: if self.is_portuguese { "pt-BR" } else { "en" }, subject, blocks }
@@ -114,12 +118,11 @@ impl Writer<'_> {
                 format!("{page}/#convite={code}{email}"),
             ),
         ];
-        if let Some(until) = until.map(timestamp::format) {
-            let (year, month, day, time) = (&until[..4], &until[5..7], &until[8..10], &until[11..16]);
+        if let Some(until) = until.map(|until| self.moment(until)) {
             blocks.push(Note(say!(
                 self,
-                "O convite vale até {day}/{month}/{year}, às {time} UTC.",
-                "The invitation is valid until {year}-{month}-{day}, {time} UTC."
+                "O convite vale até {until}.",
+                "The invitation is valid until {until}."
             )));
         }
         blocks.push(Note(say!(
@@ -231,6 +234,54 @@ impl Writer<'_> {
                 self,
                 "{count} mensagens privadas de {authors}",
                 "{count} private messages from {authors}"
+            ),
+        }
+    }
+
+    fn moment(&self, time: WallTime) -> String {
+        let text = timestamp::format(time);
+        let (year, month, day, time) = (&text[..4], &text[5..7], &text[8..10], &text[11..16]);
+        say!(self, "{day}/{month}/{year}, às {time} UTC", "{year}-{month}-{day}, {time} UTC")
+    }
+
+    /// This mail has no greeting, because a thief may have chosen the display name.
+    fn alert(&self, changes: &[AccountChange], time: WallTime) -> Vec<Block> {
+        let Self { team, user, .. } = self;
+        let time = self.moment(time);
+        let mut blocks = vec![Text(say!(
+            self,
+            "A sua conta “{user}” no chat {team} foi alterada em {time}.",
+            "Your account “{user}” in the {team} chat was changed on {time}."
+        ))];
+        blocks.extend(changes.iter().map(|change| Text(self.change(*change))));
+        blocks.push(Text(say!(
+            self,
+            "Se você não fez nem pediu isso, outra pessoa pode estar com a sua conta. Peça agora a quem administra o chat que encerre todas as suas sessões.",
+            "If you neither did this nor asked for it, somebody else may have your account. Ask an administrator now to end all your sessions."
+        )));
+        blocks.push(self.open_chat());
+        blocks
+    }
+
+    fn change(&self, change: AccountChange) -> String {
+        match change {
+            AccountChange::Address => say!(
+                self,
+                "Este endereço de e-mail foi trocado ou removido.",
+                "This e-mail address was replaced or removed."
+            ),
+            AccountChange::Password => {
+                say!(self, "A senha foi trocada ou removida.", "The password was changed or removed.")
+            }
+            AccountChange::SecondFactor => say!(
+                self,
+                "A verificação em duas etapas foi ativada ou desativada.",
+                "The second factor was turned on or off."
+            ),
+            AccountChange::Login => say!(
+                self,
+                "Um login único foi conectado ou desconectado.",
+                "A login of single sign-on was connected or disconnected."
             ),
         }
     }

@@ -7,7 +7,7 @@ use crate::MemoryChat;
 use crate::chat::USERS;
 use crate::samples::name;
 
-pub(crate) const SERVICES: [&str; 12] = [
+pub(crate) const SERVICES: [&str; 13] = [
     "sso_claims",
     "sso_dismiss",
     "login_refused",
@@ -18,6 +18,7 @@ pub(crate) const SERVICES: [&str; 12] = [
     "twin",
     "keep_account",
     "end_sessions",
+    "reinstate",
     "password_rules",
     "accept_invitation",
 ];
@@ -40,8 +41,9 @@ pub(crate) fn act(
             write(chat, Some(user), "sso_login", &keys);
             write(chat, Some(user), service, &keys);
         }
-        "sso_dismiss" if chat.state.cluster_version() < 5 => {}
+        "sso_dismiss" | "reinstate" if chat.state.cluster_version() < 5 => {}
         "sso_dismiss" => write(chat, Some(user), service, &keys),
+        "reinstate" => write(chat, Some(admin), service, &json!({"user": user, "login": keys["same"]})),
         "keep_traces" => write(chat, Some(author), service, &keys),
         "login_refused" => write(chat, None, service, &keys),
         "connect_login" | "dismiss_login" => {

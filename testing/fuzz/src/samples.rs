@@ -301,6 +301,10 @@ pub fn query_reply(service: &str, channel: &str, user: &str, text: &str, index: 
         "named_invitations" => {
             json!({"invitations": [{"id": 7, "user": user, "by": user, "admin": true, "until": time}], "next": index})
         }
+        "review" => json!({"total": 2, "hidden": 1, "items": [{
+            "kind": "address", "timestamp": time, "suspended": true, "replaced": false, "user": user, "by": user, "channel": channel,
+            "email": "ana@example.org", "id": 7, "action": "make_public",
+        }]}),
         "notices" => {
             json!({"notices": [{"timestamp": time, "kind": "admin_left", "by": user, "user": user, "number": index}]})
         }
@@ -613,6 +617,7 @@ pub fn write_requests(version: u32) -> Vec<WriteRequest> {
         "accept_invitation",
     ];
     let administered = administered.chain(of_identities.into_iter().filter(|_| version >= 4));
+    let administered = administered.chain(["reinstate"].into_iter().filter(|_| version >= 5));
     let of_the_chat = ["make_public", "setup", "team_name", "team_picture", "device_copies"];
     let administered = administered.chain(of_the_chat.into_iter().filter(|_| version >= 4));
     let restored = restored.chain(administered.map(|service| {

@@ -93,6 +93,7 @@ impl ChatState {
         let operation = entry.payload.operation();
         let erases = operation.map(|operation| operation.handler().erases(self, context)).unwrap_or_default();
         let (act, newcomer) = (self.act_of(entry, context), self.newcomer(entry));
+        let watched = operation.and_then(|operation| self.watch_account(operation, context, act));
         let result = match self.carry_out(entry, context) {
             Ok(()) => {
                 self.audit(entry, act);
@@ -102,6 +103,9 @@ impl ChatState {
                 self.note_history(context.author);
                 self.note_in_apps(entry, context);
                 self.note_in_mail(entry, context);
+                if let Some((operation, before)) = operation.zip(watched) {
+                    self.note_in_recovery(operation, context, act, before);
+                }
                 // The steps of a restore must leave the chat as it was.
                 if operation.is_some() {
                     self.expire_in_logins();
@@ -189,6 +193,9 @@ impl ChatState {
             | Payload::Imported { operation, .. } => {
                 let is_deleted = self.user_names().is_deleted(context.author);
                 if is_deleted || !context.is_authenticated && self.needs_proof(operation, context.author) {
+                    return Err(Refusal::NotAuthenticated);
+                }
+                if self.is_overtaken_by_recovery(entry, context) {
                     return Err(Refusal::NotAuthenticated);
                 }
                 if context.is_imported && self.is_handle(context.author) {

@@ -47,6 +47,7 @@ impl ChatState {
             retention: _,
             logins: _,
             mails: _,
+            recovery: _,
             // These keep nothing for a session, an account or a channel. A preview ends with the text of its message.
             previews: _,
             administration: _,
@@ -63,6 +64,7 @@ impl ChatState {
         self.end_in_apps(ending);
         self.end_in_schedule(ending);
         self.end_in_mail(ending);
+        self.end_in_recovery(ending);
         self.end_in_retention(ending);
         self.end_in_logins(ending);
         // Accounts go last, because the other subjects still ask who has the name.

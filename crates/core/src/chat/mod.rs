@@ -34,6 +34,7 @@
 //! | `retention` | erasing old messages |
 //! | `logins` | passwords, single sign-on, second factors, invitations |
 //! | `mail` | invitations, forgotten passwords and unread messages by e-mail |
+//! | `recovery` | what the thief of an account may have set up |
 //! | `administration` | deactivating, deleting accounts and channels, the audit trail |
 //!
 //! Everything else here is machinery that all subjects share.
@@ -66,6 +67,7 @@ mod previews;
 mod programs;
 pub mod query;
 mod record;
+mod recovery;
 mod requests;
 mod restore;
 mod retention;
@@ -117,6 +119,7 @@ pub use logins::setup_links::{SETUP_LINK_LIFETIME, is_setup_link};
 pub use logins::sign_on::SignOnStep;
 pub use logins::totp::Totp;
 pub use mail::MailLanguage;
+pub use mail::alerts::AccountChange;
 pub use mail::content::{Mail, MailContent, Missed};
 pub use mail::mailer::{MailFailure, MailRead, MailReadDone, MailStep, Mailer};
 pub use messages::authored::BulkDeletion;

@@ -20,6 +20,7 @@ use super::operation::{Field, Operation};
 use super::previews::Previews;
 use super::programs::Programs;
 use super::record::Record;
+use super::recovery::Recovery;
 use super::requests::dedup_table::{DedupTable, RecordedOutcome};
 use super::requests::fingerprint::RequestKey;
 use super::retention::Retention;
@@ -54,6 +55,7 @@ pub struct ChatState {
     pub(super) retention: Retention,
     pub(super) logins: Logins,
     pub(super) mails: Mails,
+    pub(super) recovery: Recovery,
     pub(super) administration: Administration,
     /// What the entry that is being applied changes in the views. Empty between entries.
     #[serde(skip)]
@@ -117,6 +119,7 @@ impl ChatState {
             retention: Retention::default(),
             logins: Logins::default(),
             mails: Mails::default(),
+            recovery: Recovery::default(),
             administration: Administration::default(),
             changes: Vec::new(),
             erasures: Vec::new(),

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::identify::{Standing, Usage, identify};
 use crate::chat::ChatState;
-use crate::chat::accounts::identify::{Candidate, Claims, Identification};
+use crate::chat::accounts::identify::{Candidate, Claims, Doubt, Identification, Source};
 use crate::chat::operation::{ApplyContext, DirectoryStatus};
 use crate::log::Index;
 
@@ -25,7 +25,13 @@ impl ChatState {
             accounts = self.people().filter(|user| found.contains(user)).collect();
         }
         accounts.extend(found.into_iter().filter(|user| self.is_remembered(*user)));
-        identify(claims, accounts.into_iter().map(|user| self.candidate(user)))
+        let identification = identify(claims, accounts.into_iter().map(|user| self.candidate(user)));
+        if let (Identification::Proven(user), Source::SignOn { .. }) = (identification, claims.source)
+            && self.has_suspended_address(user)
+        {
+            return Identification::Doubtful(user, Doubt::Unverified);
+        }
+        identification
     }
 
     pub(super) fn is_listed_person(&self, user: Index) -> bool {

@@ -53,6 +53,8 @@ pub(super) struct Directory {
     emails: BTreeMap<Index, ErasableText>,
     /// Who has set an address with `email`, if its account was in use by then.
     pub(super) email_setters: BTreeMap<Index, Index>,
+    /// The accounts whose address may be a thief's.
+    suspended: BTreeSet<Index>,
     pub(super) provisioned: BTreeSet<Index>,
     /// The imported people who have come with a password. Their logins write nothing, so nobody knows whether there were any.
     with_password: BTreeSet<Index>,
@@ -144,7 +146,8 @@ impl ChatState {
     }
 
     fn erase_directory_texts(&mut self, user: Index) {
-        let Directory { entries, emails, .. } = &mut self.accounts.directory;
+        let Directory { entries, emails, suspended, .. } = &mut self.accounts.directory;
+        suspended.remove(&user);
         let texts = entries.remove(&user).map(|[first, ..]| first).into_iter().chain(emails.remove(&user));
         self.erasures.extend(texts.map(|text| ErasableData::Text(text.set)));
     }
@@ -225,6 +228,7 @@ impl ChatState {
 
     pub(in crate::chat) fn set_email(&mut self, user: Index, index: Index, email: Option<&Text>) {
         self.accounts.directory.email_setters.remove(&user);
+        self.accounts.directory.suspended.remove(&user);
         let replaced = self.accounts.directory.emails.insert(user, stored(index, email));
         self.erasures.extend(replaced.map(|email| ErasableData::Text(email.set)));
         self.accounts.reindex(user);
@@ -241,7 +245,27 @@ impl ChatState {
     /// setting it needs no password, so the thief of a session or a token could have.
     pub(in crate::chat) fn has_unconfirmed_address(&self, user: Index) -> bool {
         let setter = self.accounts.directory.email_setters.get(&user);
-        setter.is_some_and(|setter| *setter == user || !self.may_give_away(*setter, user))
+        self.has_suspended_address(user)
+            || setter.is_some_and(|setter| *setter == user || !self.may_give_away(*setter, user))
+    }
+
+    /// Whether a recovery has suspended the address. It then gets no mail and proves nobody, until it is set again or reinstated.
+    pub(in crate::chat) fn has_suspended_address(&self, user: Index) -> bool {
+        self.accounts.directory.suspended.contains(&user)
+    }
+
+    pub(in crate::chat) fn set_address_suspended(&mut self, user: Index, is_suspended: bool) {
+        if is_suspended {
+            self.accounts.directory.suspended.insert(user);
+        } else {
+            self.accounts.directory.suspended.remove(&user);
+        }
+        self.note(Change::Account { user });
+    }
+
+    /// The address with its entry. The text of an erased one is empty.
+    pub(in crate::chat) fn stored_address(&self, user: Index) -> Option<&ErasableText> {
+        self.accounts.directory.emails.get(&user)
     }
 
     /// Whether the account was provisioned, and nobody has claimed it.

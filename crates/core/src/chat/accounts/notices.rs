@@ -21,6 +21,8 @@ pub(in crate::chat) enum NoticeKind {
     SessionsEnded,
     SecondFactorReset,
     AdminLeft,
+    AddressSuspended,
+    LoginSuspended,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -54,8 +56,10 @@ impl ChatState {
     }
 
     fn tell(&mut self, context: ApplyContext, reader: Index, notice: StoredNotice) {
+        // Whoever recovers their own account is logged out by that, and needs the notice to find the review.
+        let is_recovery = notice.kind == NoticeKind::SessionsEnded && self.cluster_version() >= 5;
         // An upgrade must not bring up old acts.
-        if reader != context.author && self.cluster_version() >= 4 {
+        if (reader != context.author || is_recovery) && self.cluster_version() >= 4 {
             self.accounts.notices.entry(reader).or_default().insert(notice, context.time);
             self.note(Change::Account { user: reader });
         }

@@ -33,6 +33,10 @@ pub enum LaterAction {
     SetHandle,
     RemoveHandle,
     AcceptClock,
+    ChangeAddress,
+    ChangePassword,
+    ReinstateAddress,
+    ReinstateLogin,
 }
 
 impl LaterAction {
@@ -64,14 +68,14 @@ impl Action {
         }
     }
 
-    pub(super) const fn code(self) -> u8 {
+    pub(in crate::chat) const fn code(self) -> u8 {
         match self {
             Self::Released(action) => action as u8,
             Self::Later(action) => FIRST_CODE + action as u8,
         }
     }
 
-    pub(super) fn from_code(code: u8) -> Option<Self> {
+    pub(in crate::chat) fn from_code(code: u8) -> Option<Self> {
         match code.checked_sub(FIRST_CODE) {
             Some(position) => LaterAction::ALL.get(usize::from(position)).copied().map(Self::Later),
             None => AuditAction::ALL.get(usize::from(code)).copied().map(Self::Released),

@@ -1,6 +1,6 @@
 //! The chat just before an operation is applied, with what operations need to describe themselves.
 
-use super::{Act, Action, AuditAction};
+use super::{Act, Action, AuditAction, LaterAction};
 use crate::chat::operation::{ApplyContext, Field};
 use crate::chat::{ChatState, Operation};
 use crate::log::{Index, Name, NameKind, NameRef};
@@ -72,6 +72,11 @@ impl<'a> Scene<'a> {
     pub(in crate::chat) fn own_act(self, action: impl Into<Action>) -> Act {
         let act = self.act(action);
         if act.user == 0 { Act { user: self.context.author, ..act } } else { act }
+    }
+
+    /// A change to a way into the author's own account. The trail has these from cluster version 5 on.
+    pub(in crate::chat) fn own_change(self, action: LaterAction) -> Option<Act> {
+        (self.chat.cluster_version() >= 5).then(|| self.own_act(action))
     }
 
     /// An act on a message in a channel. The trail gets it only if somebody else wrote that message.

@@ -88,6 +88,10 @@ impl ChatState {
         }
     }
 
+    pub(in crate::chat) fn has_devices(&self, user: Index) -> bool {
+        self.accounts.devices(user).is_some_and(|devices| !devices.by_session.is_empty())
+    }
+
     /// Whether a device that no row stands for may still have a session of the user, or get their pushes.
     pub(super) fn may_lack_devices(&self, user: Index, now: WallTime) -> bool {
         let Some(devices) = self.accounts.devices(user).filter(|_| self.lists_devices_of(user)) else {

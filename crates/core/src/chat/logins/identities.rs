@@ -1,6 +1,6 @@
 //! Which account each identity at a provider of single sign-on belongs to.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
@@ -9,14 +9,15 @@ use crate::chat::accounts::identify::{Claims, Source};
 use crate::chat::accounts::notices::NoticeKind;
 use crate::chat::operation::ApplyContext;
 use crate::chat::operation::invalid::{InvalidKey, require};
+use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
 use crate::log::{Index, Name, NameRef};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Identities {
     accounts: BTreeMap<String, Index>,
-    /// The values of `accounts`.
-    users: BTreeSet<Index>,
+    /// The inverse of `accounts`.
+    users: BTreeMap<Index, String>,
     /// The account that a disconnected identity has opened last.
     former: BTreeMap<String, Index>,
     /// The identities that may make an account, each with the one that was taken for theirs; 0 for a deleted one.
@@ -29,21 +30,21 @@ impl Identities {
     }
 
     pub(super) fn has_user(&self, user: Index) -> bool {
-        self.users.contains(&user)
+        self.users.contains_key(&user)
     }
 
     pub(super) fn insert(&mut self, identity: String, user: Index) {
         self.former.remove(&identity);
         self.admitted.remove(&identity);
-        self.users.insert(user);
+        self.users.insert(user, identity.clone());
         // Only a restore or an administrator moves an identity to another account.
         if self.accounts.insert(identity, user).is_some_and(|before| before != user) {
-            self.users = self.accounts.values().copied().collect();
+            self.users = self.accounts.iter().map(|(identity, user)| (*user, identity.clone())).collect();
         }
     }
 
     pub(super) fn remove_user(&mut self, user: Index) {
-        if self.users.remove(&user) {
+        if self.users.remove(&user).is_some() {
             self.former.extend(self.accounts.extract_if(.., |_, of| *of == user));
         }
     }
@@ -98,9 +99,8 @@ impl ChatState {
     pub(super) fn claim_by_sign_on(&mut self, context: ApplyContext, identity: &str) -> Result<(), Refusal> {
         let user = context.author;
         let known = self.logins.identities.get(identity).copied();
-        context.require(
-            !self.is_removed(user) && known.map_or_else(|| self.is_claimable(user), |it| it == user),
-        )?;
+        let is_open = self.is_claimable(user) && !self.has_suspended_address(user);
+        context.require(!self.is_removed(user) && known.map_or(is_open, |it| it == user))?;
         if let Some(other) = known {
             // A backup may have another account for the same login.
             self.decide_twins(user, other, true);
@@ -154,6 +154,21 @@ impl ChatState {
             self.accounts.set_state(user, AccountState::Passwordless, index);
         }
         self.note_changed_person(user);
+    }
+
+    /// The identity that was last connected to the account. Only an import can give it a second one.
+    pub(in crate::chat) fn login_of(&self, user: Index) -> Option<&str> {
+        self.logins.identities.users.get(&user).map(String::as_str)
+    }
+
+    /// Has the user's single sign-on refused until it is connected again.
+    pub(in crate::chat) fn disconnect_login(&mut self, user: Index) {
+        self.logins.identities.remove_user(user);
+        self.note(Change::Person { user });
+    }
+
+    pub(in crate::chat) fn withdraw_admission(&mut self, identity: &str) {
+        self.logins.identities.admitted.remove(identity);
     }
 
     /// Whether the user can log in by single sign-on.

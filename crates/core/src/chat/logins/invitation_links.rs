@@ -149,6 +149,12 @@ impl ChatState {
         channels.into_iter().for_each(|channel| self.join(context.author, channel));
     }
 
+    /// The id, the author and the time of each open link.
+    pub(in crate::chat) fn open_links(&self, now: WallTime) -> impl Iterator<Item = (u64, Index, WallTime)> {
+        let open = self.logins.invitation_links.iter().filter(move |(_, link)| link.is_open(now));
+        open.map(|(id, link)| (*id, link.author, link.created))
+    }
+
     /// How many links of that author are open.
     pub(in crate::chat) fn open_links_of(&self, user: Index, now: WallTime) -> usize {
         self.logins.invitation_links.values().filter(|link| link.author == user && link.is_open(now)).count()

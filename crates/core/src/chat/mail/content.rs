@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use super::{Letter, LetterId, LetterKind, MailLanguage};
+use super::{AccountChange, Letter, LetterId, LetterKind, MailLanguage};
 use crate::chat::accounts::roles::OPERATOR;
 use crate::chat::{ChatState, INVITATION_LIFETIME, Invitation};
 use crate::clock::WallTime;
@@ -75,6 +75,13 @@ pub enum MailContent {
     },
     /// That mail works.
     Test,
+    /// That ways into the account have changed.
+    Alert {
+        /// Which of them.
+        changes: Vec<AccountChange>,
+        /// When they did.
+        time: WallTime,
+    },
 }
 
 /// The unread mentions or private messages of one conversation.
@@ -105,7 +112,8 @@ impl ChatState {
     }
 
     pub(super) fn address_of<'a>(&'a self, id: LetterId, letter: &'a Letter) -> Option<&'a str> {
-        letter.address.as_ref().map_or_else(|| self.email(id.user), |address| Some(&address.text))
+        let own = self.email(id.user).filter(|_| !self.has_suspended_address(id.user));
+        letter.address.as_ref().map_or(own, |address| Some(&address.text))
     }
 
     /// Whether an invitation must be noted before this letter can be sent, so that administrators can list and revoke it.
@@ -132,7 +140,7 @@ impl ChatState {
     /// A later address may be the choice of somebody who could not have invited this person.
     fn may_send_claim(&self, id: LetterId, letter: &Letter) -> bool {
         self.may_offer(letter.author, id.user)
-            && self.email(id.user).is_some()
+            && self.address_of(id, letter).is_some()
             && self.email_set_at(id.user) < Some(id.entry)
     }
 
@@ -164,6 +172,7 @@ impl ChatState {
             LetterKind::Confirmation if self.may_choose_address(id.user) => {
                 Some(MailContent::Confirmation { code: confirmation(0)? })
             }
+            LetterKind::Alert => self.alert_content(id, letter),
             LetterKind::Test => Some(MailContent::Test),
             LetterKind::Invitation { .. }
             | LetterKind::Claim

@@ -84,10 +84,19 @@ impl ChatState {
     }
 
     pub(super) fn sign_stop(&self, user: Index) -> Option<String> {
-        Some(self.session_key()?.sign_code(STOP, &user.to_string()))
+        Some(self.session_key()?.sign_code(STOP, &format!("{user}.{}", self.last_applied())))
     }
 
     pub(super) fn read_stop(&self, code: &str) -> Option<Index> {
-        self.session_key()?.read_code(STOP, code)?.first()?.parse().ok()
+        let parts = self.session_key()?.read_code(STOP, code)?;
+        let user = parts.first()?.parse().ok()?;
+        // The links of 0.4.0 name no entry.
+        let signed_at: Index = parts.get(1).map_or(Some(0), |entry| entry.parse().ok())?;
+        self.mails.people.get(&user).is_none_or(|person| person.stops_from <= signed_at).then_some(user)
+    }
+
+    /// Ends the links that stop the user's mails, because a thief may have got one.
+    pub(in crate::chat) fn end_stop_links(&mut self, user: Index, index: Index) {
+        self.mails.recipient(user).stops_from = index;
     }
 }

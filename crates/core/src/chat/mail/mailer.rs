@@ -130,6 +130,7 @@ pub struct Mailer {
     /// How long a call stays unread before a mail.
     delay: Duration,
     next_poll: Instant,
+    next_announcement: Instant,
     /// When the next people are looked at, and after which of them.
     next_search: Instant,
     searched: Index,
@@ -177,6 +178,9 @@ impl Mailer {
         now: impl Into<DueTime>,
     ) -> Vec<MailStep> {
         let now = now.into();
+        if let Some(step) = self.announce(chat, live, instant) {
+            return vec![step];
+        }
         if instant < self.next_poll || !live.sends_mail(chat) {
             return Vec::new();
         }
@@ -201,6 +205,17 @@ impl Mailer {
         let is_paused = priority != Priority::Urgent && instant < self.server.until;
         let is_early = priority.is_paced() && instant + self.pace * (BURST - 1) < self.rested_at;
         (!is_paused && !is_early).then_some(id)
+    }
+
+    /// Tells the log whether mail is on, which applying must know for alerts.
+    fn announce(&mut self, chat: &ChatState, live: &Live, instant: Instant) -> Option<MailStep> {
+        let is_on = live.sends_mail(chat);
+        if is_on == chat.mails.is_on || chat.cluster_version() < 5 || instant < self.next_announcement {
+            return None;
+        }
+        self.next_announcement = instant + PATIENCE;
+        let event = if is_on { MailEvent::TurnedOn } else { MailEvent::TurnedOff };
+        Some(MailStep::Write(None, NoteMail::new(event, Vec::new()).into()))
     }
 
     /// Goes on through the people who could get a mail about unread messages.

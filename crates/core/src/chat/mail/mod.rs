@@ -1,4 +1,4 @@
-//! E-mail: invitations, forgotten passwords, new addresses, and one mail about what somebody has missed.
+//! E-mail: invitations, forgotten passwords, new addresses, alerts, and one mail about what somebody has missed.
 //!
 //! A *letter* is a mail that waits. It is logged before it is sent, and struck off afterwards. So a change of coordinator may repeat a
 //! mail, but loses none. A letter holds no secret: its link is signed when the [mailer] sends it, if it is still allowed then.
@@ -7,6 +7,7 @@
 //!
 //! **Uses** `accounts`, `channels`, `attention` and `logins`. Against the order, it asks `administration` for the team's name.
 
+pub(super) mod alerts;
 pub(super) mod content;
 pub(super) mod health;
 pub(super) mod invitations;
@@ -22,6 +23,7 @@ use std::time::Duration;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use self::alerts::AccountChange;
 use self::invitations::MailedInvitations;
 use super::ending::Ending;
 use super::erasable_text::ErasableText;
@@ -54,6 +56,8 @@ pub enum MailLanguage {
 pub(super) struct Mails {
     letters: BTreeMap<LetterId, Letter>,
     people: BTreeMap<Index, Recipient>,
+    /// Whether the coordinator has noted that it sends mail.
+    is_on: bool,
     invitations: MailedInvitations,
 }
 
@@ -87,6 +91,7 @@ enum LetterKind {
     Confirmation,
     Unread,
     Test,
+    Alert,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -103,6 +108,10 @@ struct Recipient {
     registration: Option<(u64, WallTime)>,
     /// The times of the last resets and confirmations.
     requests: Vec<WallTime>,
+    /// What each waiting alert tells, by its entry.
+    alerts: BTreeMap<Index, Vec<AccountChange>>,
+    /// A link that stops their mails works only if it was signed since this entry.
+    stops_from: Index,
 }
 
 impl Letter {
@@ -144,7 +153,7 @@ impl Mails {
                 requests.push(letter.time);
                 requests.drain(..requests.len().saturating_sub(REQUESTS_AN_HOUR));
             }
-            LetterKind::Invitation { .. } | LetterKind::Test => {}
+            LetterKind::Invitation { .. } | LetterKind::Test | LetterKind::Alert => {}
         }
         self.letters.insert(LetterId { entry, user }, letter);
     }
@@ -158,7 +167,9 @@ impl ChatState {
     /// Strikes off a letter, and erases its address unless its invitation goes on.
     fn remove_letter(&mut self, id: LetterId) -> Option<LetterKind> {
         let letter = self.mails.letters.remove(&id)?;
-        if !self.tracks_invitations() || self.mails.invitations.get(id).is_none() {
+        if letter.kind == LetterKind::Alert {
+            self.end_alert(id, &letter.address?);
+        } else if !self.tracks_invitations() || self.mails.invitations.get(id).is_none() {
             self.erasures.extend(letter.address.map(|address| ErasableData::Text(address.set)));
         }
         Some(letter.kind)
@@ -177,15 +188,17 @@ impl ChatState {
                 LetterKind::Invitation { .. }
                 | LetterKind::Reset
                 | LetterKind::Confirmation
-                | LetterKind::Test,
+                | LetterKind::Test
+                | LetterKind::Alert,
             )
             | None => {}
         }
     }
 
-    /// Discards the letters that `is_meant` selects by their accounts and their authors.
+    /// Discards the letters that `is_meant` selects by their accounts and their authors. Alerts stay, or a thief could suppress them.
     pub(super) fn discard_letters(&mut self, is_meant: impl Fn(Index, Index) -> bool) {
-        let meant = self.mails.letters.iter().filter(|(id, letter)| is_meant(id.user, letter.author));
+        let letters = self.mails.letters.iter().filter(|(_, letter)| letter.kind != LetterKind::Alert);
+        let meant = letters.filter(|(id, letter)| is_meant(id.user, letter.author));
         let meant: Vec<_> = meant.map(|(id, _)| *id).collect();
         for id in meant {
             self.discard_letter(id);
@@ -206,7 +219,7 @@ impl ChatState {
     }
 
     /// The mails so far may have gone to a stranger, or to nobody.
-    fn note_new_address(&mut self, user: Index, index: Index) {
+    pub(super) fn note_new_address(&mut self, user: Index, index: Index) {
         self.note_return(user, index);
         if self.mails.people.get_mut(&user).and_then(|it| it.invited_at.take()).is_some() {
             self.discard_letters(|recipient, _| recipient == user);
@@ -278,7 +291,10 @@ impl ChatState {
             let invited_at = self.mails.people.get(user).and_then(|it| it.invited_at);
             invited_at.is_some_and(|time| now < time.plus(INVITATION_LIFETIME))
         };
-        let waiting = self.user_names().listed().filter(|user| self.is_claimable(*user));
+        let waiting = self
+            .user_names()
+            .listed()
+            .filter(|user| self.is_claimable(*user) && !self.has_suspended_address(*user));
         waiting.filter(move |user| self.may_offer(author, *user) && !is_invited(user))
     }
 
@@ -292,11 +308,15 @@ impl ChatState {
             Ending::Credentials(user) => self.discard_letters(|_, author| author == user),
             Ending::AccountDeleted(user) => {
                 self.discard_letters(|recipient, _| recipient == user);
+                self.discard_alerts_of(user);
                 self.mails.people.remove(&user);
                 self.end_mailed_invitations_for(user);
                 self.forget_accepted_mails(user);
             }
-            Ending::AccountDeactivated(user) => self.end_mailed_invitations_for(user),
+            Ending::AccountDeactivated(user) => {
+                self.end_mailed_invitations_for(user);
+                self.discard_alerts_of(user);
+            }
             Ending::SessionKey => self.end_signed_mails(),
             Ending::Sessions(..) | Ending::ChannelDeleted(_) => {}
         }

@@ -106,6 +106,7 @@ impl ChatState {
             && self.is_person(user)
             && !self.is_removed(user)
             && !self.is_claimable(user)
+            && !self.has_suspended_address(user)
             && !self.mails.people.get(&user).is_some_and(|it| it.has_stopped_unread)
     }
 

@@ -154,6 +154,7 @@ operations! {
     "end_device" logins::end_device::EndDevice,
     "invited_email" mail::invited_email::KeepInvitedEmail,
     "sso_dismiss" logins::sso_dismiss::SsoDismiss,
+    "reinstate" recovery::reinstate::Reinstate,
 }
 pub use self::invalid::InvalidKey;
 pub use self::reply::{OperationReply, Uncalled};

@@ -192,6 +192,11 @@ impl ChatState {
         self.revoke_tokens(|token| token.gives_access_to(user));
     }
 
+    /// The same for those that were made after an entry.
+    pub(in crate::chat) fn revoke_tokens_after(&mut self, user: Index, entry: Index) {
+        self.revoke_tokens(|token| token.gives_access_to(user) && token.entry > entry);
+    }
+
     /// Ends the tokens that the user has made for bots.
     pub(in crate::chat) fn revoke_bot_tokens_of(&mut self, user: Index) {
         self.revoke_tokens(|token| token.user != user && token.gives_access_to(user));

@@ -82,6 +82,7 @@ pub use super::messages::reads::repliers::{ReplierList, ThreadRepliers};
 pub use super::previews::reads::previews::{LinkPreview, PreviewList};
 pub use super::programs::reads::read_tokens::ReadTokenList;
 pub use super::programs::reads::tokens::{TokenInfo, TokenList};
+pub use super::recovery::reads::review::{ReviewItem, ReviewPage};
 pub use super::retention::reads::retention_policy::{ChannelAge, RetentionAges};
 pub use super::schedule::reads::scheduled::{ScheduledMessage, ScheduledPage};
 pub use super::search::reads::search::{FullSearchPage, SearchHit, SearchHitOf, SearchPage, SearchPageOf};
@@ -163,6 +164,7 @@ queries! {
     "full_threads" 5 attention::threads::FullThreads => FullListPage,
     "full_saved" 5 attention::saved::FullSavedMessages => FullListPage,
     "devices" 5 logins::devices::ListDevices => DeviceList,
+    "review" 5 recovery::review::ReviewAccount => ReviewPage,
 }
 
 /// Handles one kind of query.
@@ -314,6 +316,7 @@ impl Query {
             | Self::RefusedLogins(_)
             | Self::NamedInvitations(_)
             | Self::Notices(_)
+            | Self::ReviewAccount(_)
             | Self::Doubles(_)
             | Self::MatchDirectory(_)
             | Self::AuditTrail(_)

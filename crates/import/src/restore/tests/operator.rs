@@ -86,6 +86,7 @@ fn operated_team() -> MemoryChat {
         "twin",
         "keep_account",
         "end_sessions",
+        "reinstate",
         "directory_status",
         "password_rules",
     ] {

@@ -5,7 +5,7 @@ use crate::chat::accounts::directory::is_same_address;
 use crate::chat::accounts::notices::NoticeKind;
 use crate::chat::accounts::roles::OPERATOR;
 use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders,
+    Act, AuditAction, AuditDetails, Consequences, Effects, LaterAction, Matter, Policy, Scene, Senders,
 };
 use crate::chat::operation::invalid::{InvalidKey, normalize_line, require};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
@@ -26,7 +26,7 @@ impl SetEmail {
     /// Whether it could let somebody else into what that account holds.
     pub fn gives_away(&self, chat: &ChatState, user: Index) -> bool {
         match self.email.as_ref().and_then(Text::as_str) {
-            Some(address) if is_same_address(address, chat.email(user)) => false,
+            Some(address) if is_same_address(address, chat.email(user)) => chat.has_suspended_address(user),
             address => chat.is_safe_from_admins(user) || address.is_some() && !chat.is_blank(user),
         }
     }
@@ -117,7 +117,8 @@ impl Consequences for SetEmail {
     }
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        scene.unless_personal(scene.own_act(AuditAction::EditAccount))
+        let edit = scene.unless_personal(scene.own_act(AuditAction::EditAccount));
+        edit.or_else(|| scene.own_change(LaterAction::ChangeAddress))
     }
 
     fn audit_details(&self) -> AuditDetails {

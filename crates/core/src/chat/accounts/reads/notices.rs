@@ -27,7 +27,8 @@ pub struct NoticeList {
 pub struct Notice {
     /// When it last happened.
     pub timestamp: String,
-    /// `login_connected`, `address_changed`, `sessions_ended`, `second_factor_reset` or `admin_left`. Later releases may add words.
+    /// `login_connected`, `address_changed`, `sessions_ended`, `second_factor_reset`, `admin_left`, `address_suspended` or
+    /// `login_suspended`. Later releases may add words.
     pub kind: String,
     /// Who did it, unless that is an operator, or somebody whom a guest cannot see.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -48,8 +49,7 @@ impl QueryHandler for Notices {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, reader) = (asker.chat, asker.user()?);
         let name = |user| {
-            (user != OPERATOR && user != reader && asker.may_see(user))
-                .then(|| chat.user_names().display(user).to_owned())
+            (user != OPERATOR && asker.may_see(user)).then(|| chat.user_names().display(user).to_owned())
         };
         let mut stored: Vec<_> = chat.accounts.notices.get(&reader).into_iter().flatten().collect();
         stored.sort_by_key(|(_, time)| **time);
@@ -57,7 +57,7 @@ impl QueryHandler for Notices {
             timestamp: timestamp::format(*time),
             kind: <&str>::from(notice.kind).to_owned(),
             by: name(notice.by),
-            user: name(notice.about),
+            user: name(notice.about).filter(|_| notice.about != reader),
             number: chat.user_names().is_deleted(notice.about).then_some(notice.about),
         });
         Ok(Plan::Reply(QueryReply::Notices(Box::new(NoticeList { notices: notices.collect() }))))

@@ -1,3 +1,5 @@
+use std::hash::{Hash, Hasher};
+
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -10,26 +12,37 @@ use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
 
-/// Ends all sessions, tokens and pushes of a person, who keeps their account and their ways to log in. The author is an administrator
-/// or an operator. Their links and their invitations for one name end too, because a thief may have made them. For the same reason, their
-/// scheduled messages are returned to them.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+/// Ends all sessions, tokens and pushes of a person, who keeps their account and their password. The author is an administrator
+/// or an operator. Their invitations end too, because a thief may have made them. For the same reason, their scheduled messages are
+/// returned to them, and the addresses and logins that they have set in the last 30 days are suspended. `review` lists those.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[non_exhaustive]
 pub struct EndSessions {
     /// The account.
     pub user: NameRef,
+    /// Releases up to 0.4.0 suspended nothing, so their backups must not either. Set by the servidor; a client's value is ignored.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[schemars(skip)]
+    suspends: bool,
+}
+
+/// Leaves out what may differ between the attempts of one request.
+impl Hash for EndSessions {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        self.user.hash(state);
+    }
 }
 
 impl EndSessions {
     /// The request.
     pub const fn new(user: NameRef) -> Self {
-        Self { user }
+        Self { user, suspends: false }
     }
 }
 
 impl OperationHandler for EndSessions {
     fn since_version(&self) -> u32 {
-        4
+        if self.suspends { 5 } else { 4 }
     }
 
     fn requester(&self) -> Requester {
@@ -44,6 +57,10 @@ impl OperationHandler for EndSessions {
         vec![Field::ExistingName(NameKind::User, "user", &mut self.user)]
     }
 
+    fn use_state(&mut self, chat: &ChatState) {
+        self.suspends = chat.cluster_version() >= 5;
+    }
+
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let user = chat.require_managed(context, &self.user)?;
         if !context.is_restored {
@@ -51,6 +68,9 @@ impl OperationHandler for EndSessions {
         }
         chat.end_sessions_of(user, context.index);
         chat.end(Ending::Credentials(user));
+        if self.suspends {
+            chat.suspend_openings(context, user);
+        }
         chat.tell_owner(context, user, NoticeKind::SessionsEnded);
         Ok(())
     }
@@ -58,7 +78,7 @@ impl OperationHandler for EndSessions {
 
 impl Consequences for EndSessions {
     fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: false }
     }
 
     fn effects(&self, _: &NameRef) -> Effects {

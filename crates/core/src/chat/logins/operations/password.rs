@@ -1,7 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
+use crate::chat::consequences::{
+    Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Policy, Scene, Senders,
+};
 use crate::chat::ending::{EndedSessions, Ending};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, OperationReply, Requester};
 use crate::chat::{ChatState, PasswordHash, Refusal};
@@ -80,8 +82,8 @@ impl Consequences for SetPassword {
         Some(format!("{} changed their password", scene.author()))
     }
 
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
-        None
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        scene.own_change(LaterAction::ChangePassword)
     }
 
     fn audit_details(&self) -> AuditDetails {

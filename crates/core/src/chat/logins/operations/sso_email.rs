@@ -2,7 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders,
+    Act, AuditAction, AuditDetails, Consequences, Effects, LaterAction, Matter, Policy, Scene, Senders,
 };
 use crate::chat::operation::invalid::InvalidKey;
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
@@ -78,7 +78,13 @@ impl Consequences for SsoEmail {
     }
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        (!scene.chat.is_known_identity(&self.identity)).then(|| scene.own_act(AuditAction::Claim))
+        let (chat, user) = (scene.chat, scene.context.author);
+        if !chat.is_known_identity(&self.identity) {
+            return Some(scene.own_act(AuditAction::Claim));
+        }
+        // A first sign-on only verifies the address that the account has, or gives it one.
+        let is_first = !chat.has_verified_address(user) && chat.claimed_traces(user).is_none();
+        scene.own_change(LaterAction::ChangeAddress).filter(|_| !is_first)
     }
 
     fn audit_details(&self) -> AuditDetails {

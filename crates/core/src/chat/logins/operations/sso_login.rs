@@ -5,8 +5,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::credentials::{AccountState, Role};
 use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, AuditSource, Consequences, Effects, Matter, Origin, Policy, Scene,
-    Senders,
+    Act, AuditAction, AuditDetails, AuditSource, Consequences, Effects, LaterAction, Matter, Origin, Policy,
+    Scene, Senders,
 };
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, OperationReply, Requester};
 use crate::chat::{ChatState, Refusal};
@@ -161,10 +161,13 @@ impl Consequences for SingleSignOn {
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
         let user = scene.context.author;
-        match (self.admin?, scene.chat.accounts.role(user)) {
-            (true, Role::Member) if !scene.chat.is_guest(user) => Some(scene.own_act(AuditAction::Appoint)),
-            (false, Role::Admin) => Some(scene.own_act(AuditAction::Dismiss)),
-            _ => None,
+        let connects = scene.context.is_authenticated && !scene.chat.is_known_identity(&self.identity);
+        match (self.admin, scene.chat.accounts.role(user)) {
+            (Some(true), Role::Member) if !scene.chat.is_guest(user) => {
+                Some(scene.own_act(AuditAction::Appoint))
+            }
+            (Some(false), Role::Admin) => Some(scene.own_act(AuditAction::Dismiss)),
+            _ => scene.own_change(LaterAction::ConnectLogin).filter(|_| connects),
         }
     }
 

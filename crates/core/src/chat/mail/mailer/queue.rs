@@ -27,7 +27,9 @@ impl Priority {
         match kind {
             LetterKind::Claim => Self::Bulk,
             LetterKind::Invitation { .. } | LetterKind::Unread => Self::Ordinary,
-            LetterKind::Reset | LetterKind::Confirmation | LetterKind::Test => Self::Urgent,
+            LetterKind::Reset | LetterKind::Confirmation | LetterKind::Test | LetterKind::Alert => {
+                Self::Urgent
+            }
         }
     }
 

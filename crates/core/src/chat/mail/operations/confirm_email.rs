@@ -1,7 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Policy, Scene, Senders};
+use crate::chat::consequences::{
+    Act, AuditDetails, Consequences, Effects, LaterAction, Policy, Scene, Senders,
+};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester, SetEmail};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameRef, Text};
@@ -60,8 +62,8 @@ impl Consequences for ConfirmEmail {
         self.as_change().withdrawal(scene)
     }
 
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
-        None
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        scene.own_change(LaterAction::ChangeAddress)
     }
 
     fn audit_details(&self) -> AuditDetails {

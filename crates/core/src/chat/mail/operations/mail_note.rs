@@ -36,6 +36,9 @@ pub(in crate::chat::mail) enum MailEvent {
     Discarded,
     /// The server has refused a letter for good. Before cluster version 5, that is noted as `Sent`.
     Refused,
+    /// The coordinator sends mail, or no longer does. These two concern no people.
+    TurnedOn,
+    TurnedOff,
 }
 
 impl NoteMail {
@@ -54,7 +57,14 @@ impl NoteMail {
 
 impl OperationHandler for NoteMail {
     fn since_version(&self) -> u32 {
-        if self.happening == MailEvent::Refused { 5 } else { 4 }
+        match self.happening {
+            MailEvent::Forgot
+            | MailEvent::Unread
+            | MailEvent::Back
+            | MailEvent::Sent
+            | MailEvent::Discarded => 4,
+            MailEvent::Refused | MailEvent::TurnedOn | MailEvent::TurnedOff => 5,
+        }
     }
 
     fn requester(&self) -> Requester {
@@ -66,6 +76,9 @@ impl OperationHandler for NoteMail {
         let ApplyContext { index, .. } = context;
         let time = chat.wall_time();
         let letter = |kind| Letter::new(kind, context, time, self.language, None);
+        if matches!(self.happening, MailEvent::TurnedOn | MailEvent::TurnedOff) {
+            chat.switch_alerts(self.happening == MailEvent::TurnedOn);
+        }
         for &user in &self.people {
             let id = LetterId { entry: self.entry, user };
             match self.happening {
@@ -77,7 +90,7 @@ impl OperationHandler for NoteMail {
                 MailEvent::Unread if chat.wants_unread_mail(user) && !chat.is_awaited(user) => {
                     chat.mails.add(index, user, letter(LetterKind::Unread));
                 }
-                MailEvent::Forgot | MailEvent::Unread => {}
+                MailEvent::Forgot | MailEvent::Unread | MailEvent::TurnedOn | MailEvent::TurnedOff => {}
                 MailEvent::Back => chat.note_return(user, index),
                 MailEvent::Sent => chat.finish_letter(id, MailDelivery::Sent),
                 MailEvent::Refused => chat.finish_letter(id, MailDelivery::Refused),

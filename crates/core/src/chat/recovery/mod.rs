@@ -1,0 +1,146 @@
+//! Taking an account back from somebody who has stolen its credentials.
+//!
+//! Nothing tells a thief's requests from the owner's. So the chat notes each *opening*, by which an account gives access that outlasts
+//! its sessions. A recovery suspends the recent addresses and logins, and the read `review` lists them with all other recent openings.
+//!
+//! **Keeps** the openings, and when each account was last recovered.
+//!
+//! **Uses** `accounts`, `channels`, `programs`, `logins` and `mail`.
+
+mod actions;
+pub(super) mod operations;
+pub(super) mod reads;
+mod suspension;
+mod watch;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use super::accounts::roles::OPERATOR;
+use super::ending::Ending;
+use super::operation::ApplyContext;
+use super::{ChatState, Operation};
+use crate::clock::WallTime;
+use crate::log::{Entry, Index, RequestId};
+
+/// How far a recovery looks back: 30 days.
+const PERIOD_NANOS: i64 = 30 * 24 * 3600 * 1_000_000_000;
+/// No request takes longer from its check to the log.
+const LONGEST_WAY: Duration = Duration::from_mins(5);
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Recovery {
+    /// By their authors. Those of a deleted account stay, or a thief could hide them by deleting it.
+    openings: BTreeMap<Index, Openings>,
+    /// The uses of invitations that any administrator may have given. Each of them can copy a link, and neither a backup nor the log of
+    /// 0.4.0 says who has made another invitation.
+    by_any_admin: Openings,
+    /// Everybody who has ever been appointed.
+    appointed: BTreeSet<Index>,
+    /// Who has admitted each refused login that has not made its account yet.
+    admissions: BTreeMap<String, Index>,
+    /// When somebody last connected a login to each account.
+    connected_at: BTreeMap<Index, WallTime>,
+    /// The identity that is suspended for each account.
+    suspended_logins: BTreeMap<Index, String>,
+    recovered_at: BTreeMap<Index, WallTime>,
+}
+
+/// The key has the account that an opening concerns, or 0. Repeating an opening only renews it, so that takes no further room.
+type Openings = BTreeMap<(Index, Opening), Stamp>;
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+enum Opening {
+    Address,
+    Login {
+        identity: String,
+    },
+    Password,
+    SecondFactor,
+    /// The account was made, claimed or let back in, or may see more than before.
+    Account,
+    Role,
+    Bot,
+    Hook {
+        id: u64,
+    },
+    Member {
+        channel: Index,
+    },
+    /// An act of the audit trail, by its code, that changes the rules of a channel or of the chat.
+    Setting {
+        action: u8,
+        channel: Index,
+    },
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+struct Stamp {
+    /// The entries that made the opening first and last.
+    first: Index,
+    last: Index,
+    time: WallTime,
+    /// Whether a recovery has dealt with it. A second one must not suspend what was reinstated since.
+    is_handled: bool,
+}
+
+fn period_before(time: WallTime) -> WallTime {
+    time.shifted(-PERIOD_NANOS)
+}
+
+fn insert(openings: &mut Openings, key: (Index, Opening), entry: Index, time: WallTime) {
+    let first = openings.get(&key).map_or(entry, |stamp| stamp.first);
+    openings.insert(key, Stamp { first, last: entry, time, is_handled: false });
+}
+
+impl ChatState {
+    fn note_opening(&mut self, context: ApplyContext, author: Index, user: Index, opening: Opening) {
+        if author != OPERATOR {
+            let time = self.opening_time(context);
+            insert(self.recovery.openings.entry(author).or_default(), (user, opening), context.index, time);
+        }
+    }
+
+    /// A wrong clock may make an opening seem younger than it is, but never older.
+    fn opening_time(&self, context: ApplyContext) -> WallTime {
+        self.wall_time_of(context).max(context.time)
+    }
+
+    /// Whether the entry was proven by a credential that a recovery has ended while it was on its way to the log. Otherwise a thief who
+    /// asks for tokens in a loop would keep the last one. An entry names no session, but until the next login the account has none.
+    pub(super) fn is_overtaken_by_recovery(&self, entry: &Entry, context: ApplyContext) -> bool {
+        let user = context.author;
+        let Some(recovered_at) = self.recovery.recovered_at.get(&user) else { return false };
+        let is_request = !context.is_imported
+            && matches!(entry.request_id, Some(RequestId::Client(_) | RequestId::Broker { .. }));
+        // The present password proves this one without a session.
+        let needs_session = !matches!(entry.payload.operation(), Some(Operation::SetPassword(_)));
+        is_request
+            && entry.is_authenticated
+            && needs_session
+            && self.erasing_time() < recovered_at.plus(LONGEST_WAY)
+            && !self.has_devices(user)
+            && !self.tokens().any(|token| token.user() == user)
+    }
+
+    fn forget_user_in_recovery(&mut self, user: Index) {
+        let recovery = &mut self.recovery;
+        recovery.connected_at.remove(&user);
+        recovery.suspended_logins.remove(&user);
+        recovery.recovered_at.remove(&user);
+    }
+
+    pub(super) fn end_in_recovery(&mut self, ending: Ending) {
+        match ending {
+            Ending::AccountDeleted(user) => self.forget_user_in_recovery(user),
+            // `end_sessions` itself suspends, because those of earlier releases must not.
+            Ending::Credentials(_)
+            | Ending::Sessions(..)
+            | Ending::SessionKey
+            | Ending::AccountDeactivated(_)
+            | Ending::ChannelDeleted(_) => {}
+        }
+    }
+}

@@ -1,0 +1,92 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::consequences::{
+    Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Policy, Scene, Senders,
+};
+use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::{ChatState, Refusal};
+use crate::log::{NameKind, NameRef};
+
+/// Lets an address or a login work again that `end_sessions` has suspended. If none is suspended, nothing changes. The author has the
+/// right to invite that name.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct Reinstate {
+    /// The account.
+    pub user: NameRef,
+    /// Whether its login of single sign-on is meant, and not its e-mail address.
+    #[serde(default)]
+    pub login: bool,
+}
+
+impl Reinstate {
+    /// The request.
+    pub const fn new(user: NameRef, login: bool) -> Self {
+        Self { user, login }
+    }
+}
+
+impl OperationHandler for Reinstate {
+    fn since_version(&self) -> u32 {
+        5
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::AuthenticatedOrOperator
+    }
+
+    fn author_key(&self) -> &'static str {
+        "by"
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        vec![Field::ExistingName(NameKind::User, "user", &mut self.user)]
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let user = chat.require_connectable(context, &self.user)?;
+        if !self.login {
+            chat.set_address_suspended(user, false);
+        } else if let Some(identity) = chat.suspended_login(user).cloned() {
+            chat.hand_over_login(context, user, &identity);
+        }
+        Ok(())
+    }
+}
+
+impl Consequences for Reinstate {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: false }
+    }
+
+    fn effects(&self, author: &NameRef) -> Effects {
+        let effects = if self.login {
+            Effects::new().grants(Matter::Identity.of_user(&self.user))
+        } else {
+            Effects::new().yields_to(Matter::Email.of_user(&self.user))
+        };
+        effects.yields_to(Matter::Devices.of_user(author)).allowed_by(Matter::Role.of_user(author))
+    }
+
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        let user = scene.id(&self.user);
+        if self.login {
+            scene.chat.suspended_login(user).map(|_| scene.act(LaterAction::ReinstateLogin))
+        } else {
+            scene.chat.has_suspended_address(user).then(|| scene.act(LaterAction::ReinstateAddress))
+        }
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::logged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        false
+    }
+}

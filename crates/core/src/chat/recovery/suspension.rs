@@ -1,0 +1,93 @@
+//! Suspends the addresses and logins that an account has lately set, for itself or for others.
+
+use std::ops::RangeInclusive;
+
+use super::{Opening, Stamp, period_before};
+use crate::chat::ChatState;
+use crate::chat::accounts::notices::NoticeKind;
+use crate::chat::operation::ApplyContext;
+use crate::clock::WallTime;
+use crate::log::Index;
+
+impl ChatState {
+    /// Call it when the credentials of the account have ended.
+    pub(in crate::chat) fn suspend_openings(&mut self, context: ApplyContext, account: Index) {
+        // A clock that has stepped ahead must not shorten the period.
+        let now = self.wall_time_of(context).min(self.erasing_time());
+        // A recovery from a backup knows nothing of what this chat has done since.
+        let end = if context.is_restored { context.time } else { WallTime::NEVER };
+        let period = period_before(now)..=end;
+        self.recovery.recovered_at.insert(account, now);
+        // Each account that the thief may have used, with the entry after which that was possible.
+        let mut entered = vec![(account, 0)];
+        while let Some((author, after)) = entered.pop() {
+            self.withdraw_admissions(author);
+            for (user, opening, stamp) in self.take_suspects(author, after, &period) {
+                if let Opening::Login { identity } = opening {
+                    self.suspend_login(context, user, identity);
+                    if user != author {
+                        self.end_sessions_of(user, context.index);
+                        self.revoke_tokens_after(user, stamp.first);
+                        entered.push((user, stamp.first));
+                    }
+                } else {
+                    self.suspend_address(context, user, stamp);
+                }
+            }
+        }
+    }
+
+    /// Returns the author's addresses and logins that no recovery has handled, and marks them.
+    fn take_suspects(
+        &mut self,
+        author: Index,
+        after: Index,
+        period: &RangeInclusive<WallTime>,
+    ) -> Vec<(Index, Opening, Stamp)> {
+        let mut suspects = Vec::new();
+        for ((user, opening), stamp) in self.recovery.openings.get_mut(&author).into_iter().flatten() {
+            let is_recent = stamp.last > after && period.contains(&stamp.time);
+            if is_recent && !stamp.is_handled && matches!(opening, Opening::Address | Opening::Login { .. }) {
+                stamp.is_handled = true;
+                suspects.push((*user, opening.clone(), *stamp));
+            }
+        }
+        suspects.retain(|(user, ..)| !self.user_names().is_deleted(*user));
+        suspects
+    }
+
+    /// Whether no other address has replaced that of the opening.
+    pub(super) fn is_present_address(&self, user: Index, stamp: Stamp) -> bool {
+        self.email_set_at(user).is_some_and(|set| set <= stamp.last)
+    }
+
+    fn suspend_address(&mut self, context: ApplyContext, user: Index, stamp: Stamp) {
+        self.end_stop_links(user, context.index);
+        if self.is_present_address(user, stamp) {
+            self.set_address_suspended(user, true);
+            self.note_new_address(user, context.index);
+            self.tell_owner(context, user, NoticeKind::AddressSuspended);
+        }
+    }
+
+    fn suspend_login(&mut self, context: ApplyContext, user: Index, identity: String) {
+        if self.login_of(user) == Some(&identity) {
+            self.disconnect_login(user);
+            self.recovery.suspended_logins.insert(user, identity);
+            self.tell_owner(context, user, NoticeKind::LoginSuspended);
+        }
+    }
+
+    /// An admission that nobody has used is an invitation, and ends like one.
+    fn withdraw_admissions(&mut self, author: Index) {
+        let unused: Vec<_> = self.recovery.admissions.extract_if(.., |_, by| *by == author).collect();
+        for (identity, _) in unused {
+            self.withdraw_admission(&identity);
+        }
+    }
+
+    /// The login that `reinstate` would give back. An administrator may have given it to another account since.
+    pub(super) fn suspended_login(&self, user: Index) -> Option<&String> {
+        self.recovery.suspended_logins.get(&user).filter(|identity| !self.is_known_identity(identity))
+    }
+}

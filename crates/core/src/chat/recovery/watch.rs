@@ -1,0 +1,165 @@
+//! Notes the openings of each entry, and has people told when the ways into their account change.
+//!
+//! The account is compared before and after the entry, so an operation cannot forget to report a change.
+
+use super::{Opening, insert, period_before};
+use crate::chat::accounts::roles::OPERATOR;
+use crate::chat::consequences::Act;
+use crate::chat::erasable_text::ErasableText;
+use crate::chat::operation::ApplyContext;
+use crate::chat::{AccountChange, ChatState, Operation};
+use crate::log::Index;
+
+/// The ways into an account at one moment.
+pub(in crate::chat) struct WaysIn {
+    user: Index,
+    /// Whether a person has used the account.
+    is_in_use: bool,
+    address: Option<ErasableText>,
+    is_address_suspended: bool,
+    password: Option<Index>,
+    has_second_factor: bool,
+    login: Option<String>,
+}
+
+impl WaysIn {
+    fn changes_to(&self, later: &Self) -> Vec<AccountChange> {
+        let all = [
+            (AccountChange::Address, self.address != later.address),
+            (AccountChange::Password, self.password != later.password),
+            (AccountChange::SecondFactor, self.has_second_factor != later.has_second_factor),
+            (AccountChange::Login, self.login != later.login),
+        ];
+        all.into_iter().filter_map(|(change, differs)| differs.then_some(change)).collect()
+    }
+}
+
+impl ChatState {
+    /// Call it before an operation is applied. Returns `None` for the many that change nobody's access, such as messages.
+    pub(in crate::chat) fn watch_account(
+        &self,
+        operation: &Operation,
+        context: ApplyContext,
+        act: Option<Act>,
+    ) -> Option<WaysIn> {
+        let is_foreign = context.is_imported && !context.is_restored;
+        let is_ordinary = act.is_none() && operation.policy().fast_path;
+        // This only repeats the address of the invitation, for backups.
+        let is_repetition = matches!(operation, Operation::KeepInvitedEmail(_));
+        (!is_foreign && !is_ordinary && !is_repetition)
+            .then(|| self.ways_in(act.map_or(context.author, |act| act.user)))
+    }
+
+    fn ways_in(&self, user: Index) -> WaysIn {
+        WaysIn {
+            user,
+            is_in_use: self.user_names().is_listed(user) && !self.is_claimable(user),
+            address: self.stored_address(user).cloned(),
+            is_address_suspended: self.has_suspended_address(user),
+            password: self.accounts.password(user).map(|password| password.set),
+            has_second_factor: self.has_second_factor(user),
+            login: self.login_of(user).map(str::to_owned),
+        }
+    }
+
+    /// Call it once that operation is accepted.
+    pub(in crate::chat) fn note_in_recovery(
+        &mut self,
+        operation: &Operation,
+        context: ApplyContext,
+        act: Option<Act>,
+        before: WaysIn,
+    ) {
+        let user = before.user;
+        let after = self.ways_in(user);
+        let changes = before.changes_to(&after);
+        let author = self.answerable_for(operation, context, &before, &after);
+        let mut openings: Vec<_> = act.and_then(|act| self.opening_of(act, operation)).into_iter().collect();
+        if after.is_in_use && !before.is_in_use {
+            openings.push(Opening::Account);
+        } else {
+            let opened =
+                changes.iter().filter_map(|change| self.opened_by(*change, operation, context, &after));
+            openings.extend(opened);
+        }
+        for opening in openings {
+            if matches!(opening, Opening::Login { .. }) {
+                self.recovery.connected_at.insert(user, self.opening_time(context));
+                self.recovery.suspended_logins.remove(&user);
+            }
+            self.note_opening(context, author, user, opening);
+        }
+        if self.accounts.is_admin(user) {
+            self.recovery.appointed.insert(user);
+        }
+        self.note_entrance(operation, context, &before);
+        let is_told = before.is_in_use && after.is_in_use && !before.is_address_suspended;
+        if let Some(address) = before.address.filter(|_| is_told && !changes.is_empty()) {
+            self.alert(context, user, address, changes);
+        }
+    }
+
+    /// Somebody who comes by an invitation or an admission is the author of their entry, but another account has let them in.
+    fn answerable_for(
+        &mut self,
+        operation: &Operation,
+        context: ApplyContext,
+        before: &WaysIn,
+        after: &WaysIn,
+    ) -> Index {
+        if let Operation::Login(login) = operation {
+            return login.grant.and_then(|grant| self.issuer_of(grant)).unwrap_or(context.author);
+        }
+        let admitter = after.login.as_ref().and_then(|login| self.recovery.admissions.remove(login));
+        admitter.filter(|_| !before.is_in_use).unwrap_or(context.author)
+    }
+
+    fn opened_by(
+        &self,
+        change: AccountChange,
+        operation: &Operation,
+        context: ApplyContext,
+        after: &WaysIn,
+    ) -> Option<Opening> {
+        match change {
+            AccountChange::Address => {
+                let is_chosen = after.address.is_some() && !self.is_vouched_for(operation, context);
+                is_chosen.then_some(Opening::Address)
+            }
+            AccountChange::Password => after.password.map(|_| Opening::Password),
+            AccountChange::SecondFactor => after.password.map(|_| Opening::SecondFactor),
+            AccountChange::Login => after.login.clone().map(|identity| Opening::Login { identity }),
+        }
+    }
+
+    /// Whether the address of an operation comes from a provider, where a thief has not chosen it.
+    fn is_vouched_for(&self, operation: &Operation, context: ApplyContext) -> bool {
+        // A login that a thief has connected brings the thief's address.
+        let connected_at = self.recovery.connected_at.get(&context.author);
+        let is_login_old = connected_at.is_none_or(|time| *time < period_before(context.time));
+        matches!(operation, Operation::SsoEmail(_)) && is_login_old
+    }
+
+    /// Notes admitted logins, and the uses of invitations whose giver is uncertain.
+    fn note_entrance(&mut self, operation: &Operation, context: ApplyContext, before: &WaysIn) {
+        if let Operation::DismissLogin(login) = operation
+            && login.admit
+            && context.author != OPERATOR
+        {
+            self.recovery.admissions.insert(login.identity.clone(), context.author);
+        }
+        let opening = if let Operation::Login(login) = operation {
+            let knows_issuer = !context.is_restored && self.cluster_version() >= 5;
+            let grant = login.grant.filter(|grant| !grant.is_admin());
+            let is_uncertain =
+                grant.is_some_and(|grant| !knows_issuer || self.issuer_of_link(grant.id).is_some());
+            is_uncertain.then_some(if before.is_in_use { Opening::Password } else { Opening::Account })
+        } else {
+            matches!(operation, Operation::AcceptInvitation(_)).then_some(Opening::Account)
+        };
+        if let Some(opening) = opening {
+            let time = self.opening_time(context);
+            insert(&mut self.recovery.by_any_admin, (context.author, opening), context.index, time);
+        }
+    }
+}
