@@ -31,7 +31,7 @@ const BAD_RECIPIENT_PHRASES: &[&str] = &[
 /// with 5.4.1 about an unknown address, and Postfix says it with 5.7.1 to a client that has not logged in.
 const VAGUE_RECIPIENT_PHRASES: &[&str] =
     &["address rejected", "recipient rejected", "mailbox unavailable", "does not exist"];
-const POLICY_PHRASES: &[&str] = &[" 5.7.", "relay", "auth", "spam", "block", "policy"];
+const POLICY_PHRASES: &[&str] = &[" 5.7.", " 5.1.7", " 5.1.8", "relay", "auth", "spam", "block", "policy"];
 /// A mailbox or its domain is not found for now, or the mailbox is busy or full.
 const BUSY_RECIPIENT_CODES: &[&str] = &["4.1.1", "4.1.2", "4.2.0", "4.2.1", "4.2.2", "5.2.2"];
 const BUSY_RECIPIENT_PHRASES: &[&str] =

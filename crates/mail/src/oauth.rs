@@ -17,6 +17,8 @@ use crate::secret::hide;
 /// The time for the head of the answer, and again for its body.
 const PATIENCE: Duration = Duration::from_secs(15);
 const MAX_ANSWER: usize = 64 * 1024;
+/// The most characters that are quoted of a refusal. Microsoft ends its own with long ids.
+const MAX_WORDS: usize = 300;
 /// The lifetime of a token whose answer names none, and the longest that is believed.
 const USUAL_LIFETIME: Duration = Duration::from_hours(1);
 const MAX_LIFETIME: Duration = Duration::from_hours(24);
@@ -52,7 +54,7 @@ impl TokenEndpoint {
         let description = answer["error_description"].as_str().unwrap_or_default();
         let in_form: String = form_urlencoded::byte_serialize(secret.as_bytes()).collect();
         let words = hide(&format!("{error} {description}"), &[&in_form, secret]);
-        Err(failure_of(status, text(&format!("{status}: {}", words.trim()))))
+        Err(failure_of(status, text(&format!("{status}: {:.MAX_WORDS$}", words.trim()))))
     }
 
     fn post(&self, secret: &str) -> Result<(StatusCode, Value), String> {

@@ -56,6 +56,15 @@ fn every_mail_has_its_link_in_each_language_and_names_stay_text() {
                 usual.html.split("lang=\"").skip(1).filter_map(|it| it.split('"').next()).collect();
             assert_eq!(found, tags);
             assert_eq!(usual.text.contains(" the "), tags.contains(&"en"));
+            assert!(
+                usual
+                    .html
+                    .split("<a ")
+                    .skip(1)
+                    .all(|link| link.starts_with("clicktracking=\"off\" ses:no-track "))
+            );
+            let options: serde_json::Value = usual.headers["X-SMTPAPI"].parse().expect("it is JSON");
+            assert_eq!(options["filters"]["clicktrack"]["settings"]["enable"], 0);
             assert_eq!(usual.headers["Auto-Submitted"], "auto-generated");
             assert_eq!(usual.headers["From"], "Papo da Ação <papo@example.org>");
             assert_ne!(usual.headers["Message-ID"], odd.headers["Message-ID"]);

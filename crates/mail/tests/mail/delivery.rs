@@ -56,16 +56,27 @@ fn only_a_mail_without_a_recipient_is_given_up_and_no_failure_names_one() {
         ("RCPT", "530 5.7.0 Authentication required", "Server"),
         ("RCPT", "554 5.7.1 <bia@example.org>: Relay access denied", "Deferred"),
         ("RCPT", "550 relay not permitted", "Deferred"),
-        ("RCPT", "450 4.1.1 <bia@example.org>: User unknown", "Deferred"),
-        ("RCPT", "552 5.2.2 Mailbox of \"bia\" is full", "Deferred"),
+        ("RCPT", "450 4.1.1 <bia@example.org>: User unknown", "DeferredRecipient"),
+        ("RCPT", "552 5.2.2 Mailbox of \"bia\" is full", "DeferredRecipient"),
         ("RCPT", "550 5.1.1 <BIA@example.org> is not here", "Rejected"),
         ("RCPT", "550 No such user", "Rejected"),
         ("DATA", "554 5.7.1 Spam: https://chat.example.org/#convite=1.bia.2", "Deferred"),
+        ("RCPT", "550 5.4.1 Recipient address rejected: Access denied. AS(201806281)", "Rejected"),
+        ("RCPT", "550 5.4.1 Relay Access Denied", "Deferred"),
+        ("RCPT", "554 5.7.1 Recipient address rejected: Access denied", "Deferred"),
+        ("RCPT", "550 5.2.1 The email account that you tried to reach is inactive", "Rejected"),
+        ("RCPT", "550 Requested action not taken: mailbox unavailable", "Rejected"),
+        ("RCPT", "450 4.7.1 Recipient address rejected: Greylisted", "DeferredRecipient"),
+        ("DATA", "550 5.1.1 User unknown", "Rejected"),
+        ("DATA", "554 5.2.252 SendAsDenied; a@example.org not allowed to send as papo@example.org", "Server"),
+        ("DATA", "554 Message rejected: Email address is not verified: papo@example.org", "Server"),
+        ("DATA", "554 Message rejected: Email address is not verified: bia@example.org", "Deferred"),
+        ("DATA", "550 5.4.5 Daily user sending limit exceeded", "Server"),
         ("DATA", "421 4.3.2 Shutting down", "Server"),
     ] {
         server.refuse(command, answer);
         let failure = format!("{:?}", send(&mut sender, test_mail()).expect_err(answer));
-        assert!(failure.starts_with(kind) && failure.contains(&answer[..9]), "{failure}");
+        assert!(failure.starts_with(&format!("{kind}(")) && failure.contains(&answer[..9]), "{failure}");
         assert!(!failure.to_lowercase().contains("bia"), "{failure}");
         server.refuse(command, "");
     }

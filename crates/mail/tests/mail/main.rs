@@ -2,6 +2,8 @@
 
 mod contents;
 mod delivery;
+mod logins;
+mod provider;
 mod settings;
 
 use std::sync::mpsc;
@@ -26,8 +28,12 @@ fn sender(url: &str, flags: &[&str]) -> Sender {
 }
 
 fn send(sender: &mut Sender, mail: Mail) -> Result<(), MailFailure> {
+    send_at(sender, Instant::now(), mail)
+}
+
+fn send_at(sender: &mut Sender, now: Instant, mail: Mail) -> Result<(), MailFailure> {
     let (wake, woken) = mpsc::channel();
-    sender.send(mail, move || _ = wake.send(()));
+    sender.send_at(now, mail, move || _ = wake.send(()));
     woken.recv_timeout(PATIENCE).expect("the attempt ends");
-    sender.poll(Instant::now()).expect("it has a result")
+    sender.poll(now).expect("it has a result")
 }

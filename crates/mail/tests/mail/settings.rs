@@ -47,6 +47,31 @@ fn a_wrong_setting_is_named_without_the_password() {
     assert!(mistake.to_string().contains("PAPO_PAGE_URL"));
 }
 
+#[test]
+fn a_wrong_setting_of_oauth_is_named_without_the_secret() {
+    let right = [
+        "--smtp-oauth-token-url=https://login.example.org",
+        "--smtp-oauth-client-id=app",
+        "--smtp-oauth-client-secret=segredo",
+    ];
+    for (flag, words) in [
+        ("--smtp-oauth-token-url=", "token-url: is missing"),
+        ("--smtp-oauth-token-url=segredo", "is not a URL"),
+        ("--smtp-oauth-token-url=http://login.example.org", "unencrypted"),
+        ("--smtp-oauth-token-url=https://app:segredo@login.example.org", "has a user"),
+        ("--smtp-oauth-client-id=", "client-id: is missing"),
+        ("--smtp-oauth-client-secret=", "exactly one"),
+        ("--smtp-oauth-client-secret-file=secret", "exactly one"),
+        ("--smtp-password=segredo", "both a password and OAuth"),
+        ("--smtp-url=smtp://example.org", "no mailbox"),
+        ("--smtp-url=smtp://ana@example.org?tls=off", "unencrypted"),
+    ] {
+        let settings = settings("smtp://ana@example.org", &[&right[..], &[flag]].concat());
+        let said = format!("{} {settings:?}", settings.sender(Some(PAGE)).err().expect(flag));
+        assert!(said.contains(words) && !said.contains("segredo"), "{flag}: {said}");
+    }
+}
+
 proptest! {
     #![proptest_config(papo_fuzz::cases(256))]
 

@@ -1,5 +1,7 @@
 //! Who gets a mail and when, and what its link can do.
 
+mod delivery;
+
 use std::time::Duration;
 
 use papo_core::chat::operation::{Login, NoteMail};
