@@ -218,6 +218,8 @@ gateway:
   linkPreviews: false
   # -- Hosts that get previews although they are not public, as `host` or `host:port`. They also need `linkPreviewEgress`
   linkPreviewHosts: []
+  # -- Hosts that get no previews, with their subdomains
+  linkPreviewExcludedHosts: []
   # -- Extra NetworkPolicy egress rules for previews, such as for those hosts or IPv6: `[{to: [{ipBlock: {cidr: 10.0.0.5/32}}], ports: [{port: 443}]}]`
   linkPreviewEgress: []
   ingress:
@@ -640,10 +642,28 @@ mail:
   from: ""
   # -- How long a mention or a private message stays unread before a mail. Empty means `15m`
   after: ""
+  # -- Invitations and mails about unread messages in a minute, after the first ten. Empty means 60; 0 means no limit
+  perMinute: null
   # -- Secret with the password of the user in `smtpUrl`. A changed password needs no restart
   existingSecret: ""
   # -- Key of the password in that Secret
   secretKey: password
+  oauth:
+    # -- Log in with OAuth instead of a password, and get tokens here, such as at `https://login.microsoftonline.com/TENANT/oauth2/v2.0/token`
+    tokenUrl: ""
+    # -- Id of the application that is registered there
+    clientId: ""
+    # -- Secret with its client secret. A changed one needs no restart
+    existingSecret: ""
+    # -- Key of the client secret in that Secret
+    secretKey: client-secret
+    # -- Scope of the tokens. Empty means that of Microsoft 365 at login.microsoftonline.com, and none elsewhere
+    scope: ""
+    egress:
+      # -- NetworkPolicy peers at which servidores reach `tokenUrl`. Empty means any address
+      to: []
+      # -- Its ports, or those of a proxy. Empty means the port of `tokenUrl`
+      ports: []
   ca:
     # -- Secret with the mail server's certificate authority, if that is a private one
     existingSecret: ""

@@ -10,6 +10,7 @@ gateway:
   callUrl: ""
   linkPreviews: false
   linkPreviewHosts: []
+  linkPreviewExcludedHosts: []
   linkPreviewEgress: []
   ingress:
     enabled: false
@@ -112,8 +113,18 @@ mail:
   smtpUrl: ""
   from: ""
   after: ""
+  perMinute: null
   existingSecret: ""
   secretKey: password
+  oauth:
+    tokenUrl: ""
+    clientId: ""
+    existingSecret: ""
+    secretKey: client-secret
+    scope: ""
+    egress:
+      to: []
+      ports: []
   ca:
     existingSecret: ""
     existingConfigMap: ""

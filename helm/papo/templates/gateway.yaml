@@ -32,6 +32,9 @@ env:
   {{- end }}
   {{- if .linkPreviews }}
   - { name: PAPO_LINK_PREVIEWS, value: "true" }
+  {{- with .linkPreviewExcludedHosts }}
+  - { name: PAPO_LINK_PREVIEW_EXCLUDED_HOSTS, value: {{ join "," . | quote }} }
+  {{- end }}
   {{- with .linkPreviewHosts }}
   - { name: PAPO_LINK_PREVIEW_HOSTS, value: {{ join "," . | quote }} }
   {{- end }}

@@ -31,6 +31,8 @@ OIDC = {"oidc.issuer": "https://login.example/realms/acme", "oidc.clientId": "pa
 """The least that turns single sign-on on."""
 
 MAIL = {"mail.smtpUrl": "smtp://mail.example", "mail.from": "Papo <papo@example.org>", "files.pageUrl": "https://chat.example"}
+MAIL_OAUTH = {**MAIL, "mail.smtpUrl": "smtp://papo@example.org@mail.example", "mail.oauth.tokenUrl": "https://login.example/token",
+              "mail.oauth.clientId": "app", "mail.oauth.existingSecret": "entra"}
 """The least that turns e-mail on."""
 
 BUCKET = {"files.bucket": "s3://chat/files", "s3.existingSecret": "bucket"}

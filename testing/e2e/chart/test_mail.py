@@ -2,7 +2,7 @@
 
 import unittest
 
-from chart import MAIL, Objects, Refused, container, environment, render, rendered
+from chart import MAIL, MAIL_OAUTH, Objects, Refused, container, environment, render, rendered
 
 ACCOUNT = {**MAIL, "mail.smtpUrl": "smtps://papo@example.org@mail.example", "mail.existingSecret": "smtp"}
 
@@ -42,9 +42,38 @@ class Mail(unittest.TestCase):
             self.assertNotIn("segredo", str(refusal.exception))
 
 
+class OAuth(unittest.TestCase):
+    def test_only_servidores_get_the_secret_and_reach_the_token_endpoint(self) -> None:
+        peers = [{"ipBlock": {"cidr": "192.0.2.0/24"}}]
+        objects = render({**MAIL_OAUTH, "mail.egress.to": peers, "mail.perMinute": 0})
+        pod = objects.pod("servidor")
+        self.assertEqual({name: value for name, value in environment(pod).items() if "OAUTH" in name or "MINUTE" in name}, {
+            "PAPO_SMTP_OAUTH_TOKEN_URL": "https://login.example/token", "PAPO_SMTP_OAUTH_CLIENT_ID": "app",
+            "PAPO_SMTP_OAUTH_CLIENT_SECRET_FILE": "/mail/client-secret", "PAPO_MAIL_PER_MINUTE": "0"})
+        (sources,) = [volume["projected"]["sources"] for volume in pod["spec"]["volumes"] if volume["name"] == "mail"]
+        self.assertEqual(sources, [{"secret": {"name": "entra", "items": [{"key": "client-secret", "path": "client-secret"}]}}])
+        self.assertEqual([name for name, pod in objects.pods().items() if "entra" in str(pod)], ["StatefulSet/papo-servidor"])
+        self.assertEqual(added_egress(objects, "servidor"), [([587], peers), ([443], None)])
+        objects = render({**MAIL_OAUTH, "mail.oauth.tokenUrl": "https://login.example:8443/token"})
+        self.assertIn(([8443], None), added_egress(objects, "servidor"))
+
+    def test_wrong_values_are_refused_without_the_secret(self) -> None:
+        for key, value, words in (
+            ("mail.oauth.clientId", "", "all three"),
+            ("mail.oauth.tokenUrl", "https://app:segredo@login.example", "is not a URL"),
+            ("mail.existingSecret", "smtp", "give one"),
+            ("mail.smtpUrl", "smtp://mail.example", "no mailbox"),
+            ("mail.smtpUrl", "smtp://papo@mail.example?tls=off", "unencrypted"),
+        ):
+            with self.assertRaisesRegex(Refused, words) as refusal:
+                render({**MAIL_OAUTH, key: value})
+            self.assertNotIn("segredo", str(refusal.exception))
+
+
 class Previews(unittest.TestCase):
     def test_gateways_reach_only_public_web_servers(self) -> None:
-        objects = render({"gateway.linkPreviews": True})
+        objects = render({"gateway.linkPreviews": True, "gateway.linkPreviewExcludedHosts": ["a.example", "b.example"]})
+        self.assertEqual(environment(objects.pod("gateway"))["PAPO_LINK_PREVIEW_EXCLUDED_HOSTS"], "a.example,b.example")
         self.assertEqual(environment(objects.pod("gateway"))["PAPO_LINK_PREVIEWS"], "true")
         ((ports, (peer,)),) = added_egress(objects, "gateway")
         self.assertEqual(ports, [80, 443])

@@ -4,7 +4,7 @@ import json
 import re
 import unittest
 
-from chart import BUCKET, CHART, EVERYTHING, MAIL, OIDC, Refused, manifests, parse
+from chart import BUCKET, CHART, EVERYTHING, MAIL, MAIL_OAUTH, OIDC, Refused, manifests, parse
 
 PAGE = {"gateway.host": "chat.example", "gateway.tlsSecret": "page", "gateway.httpRoute.parentRefs": [{"name": "mine"}]}
 ARCHIVE = {"archive.bucket": "s3://archive", "archive.keySecret": "key", "s3.existingSecret": "bucket"}
@@ -29,6 +29,7 @@ SCENES = {
     "an archive on a claim": ["archive.enabled=true,archive.keySecret=key,restore.enabled=true", {"archive.existingClaim": "nfs"}],
     "a bucket without an authority": [BUCKET],
     "a relay and previews": [{**MAIL, "gateway.linkPreviews": True}],
+    "mail with OAuth": [MAIL_OAUTH],
     "a mail account": [{**MAIL, "mail.smtpUrl": "smtp://papo@mail.example", "mail.existingSecret": "smtp", "mail.ca.existingSecret": "ca"}],
 }
 
@@ -51,6 +52,8 @@ OTHERS = {
     "mail.smtpUrl": "smtps://other.example",
     "mail.from": "other@example.org",
     "mail.egress.ports": [2525],
+    "mail.oauth.tokenUrl": "https://other.example",
+    "mail.oauth.egress.ports": [3128],
     "push.contact": "mailto:ana@example.org",
     "push.allow": ["push.example:8443"],
     **{f"files.{name}": "7Gi" for name in ("maxSize", "accountQuota", "chatQuota", "messageReserve")},
