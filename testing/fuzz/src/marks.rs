@@ -174,6 +174,11 @@ impl Marks {
         self.messages.insert(index, Message { author, place, also_to_channel, mentions: BTreeMap::new() });
         self.follows.insert((place.1.unwrap_or(index), author), true);
         self.mention(chat, index, &ids(&keys.mentions, keys.mentions_all), index);
+        let is_reminder =
+            of == ConversationId::User(author) && self.messages[&index].mentions.contains_key(&author);
+        if is_reminder && chat.cluster_version() >= 5 {
+            self.flag(author, place, index).held = index;
+        }
         for user in members(chat, place.0).into_iter().filter(|user| *user != author) {
             let by_default = self.is_private(place.0) || chat.notify_level(user, of) == NotifyLevel::All;
             if place.1.is_none_or(|root| *self.follows.get(&(root, user)).unwrap_or(&by_default)) {
