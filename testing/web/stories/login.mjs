@@ -3,8 +3,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import * as chat from '../chat.mjs';
 import { inspect } from '../inspect.mjs';
-import { logIn, open, PHONE } from '../people.mjs';
-import { address, arrive, browser, chooseAtName, comeBack, gone, openSettings } from '../stage.mjs';
+import { eventually, logIn, open, PHONE } from '../people.mjs';
+import { address, arrive, browser, chooseAtName, comeBack, gone, openSettings, SCREENS } from '../stage.mjs';
+import { stored } from '../storage.mjs';
 
 const EN = { locale: 'en' };
 
@@ -64,6 +65,26 @@ test('no way of the page sets a weak password, or replaces one without the prese
     await page.waitForSelector('papo-chat');
   }
   await comeBack(context, 'Bartholomew');
+});
+
+test('a device is listed, and its open page stops and erases its copy when another logs it out', async (context) => {
+  for (const screen of SCREENS) {
+    const user = `Dalva ${screen.locale}`;
+    const lost = await arrive(context, user, { userAgent: 'Mozilla/5.0 (Android 15; Mobile; rv:133.0) Gecko/133.0 Firefox/133.0' });
+    await eventually(async () => assert.notDeepEqual((await stored(lost)).database, []));
+    const page = await comeBack(context, user, screen);
+    await openSettings(page, 'security');
+    const phone = 'papo-devices li:has-text("Firefox"):has-text("Android")';
+    await page.waitForSelector(phone);
+    assert.equal(await page.locator('papo-devices li').count(), 2);
+    await inspect(page, `devices-${screen.locale}`);
+    await page.click(`${phone} button`);
+    await page.click('dialog.small .danger');
+    await lost.waitForSelector('papo-login');
+    await eventually(async () => assert.deepEqual((await stored(lost)).database, []));
+    await gone(page, phone);
+    assert.equal(await page.locator('papo-devices li').count(), 1);
+  }
 });
 
 test('a new password needs the old one, and a logout works without a connection', async (context) => {

@@ -6,6 +6,7 @@ mod apps;
 mod channels;
 mod colors;
 mod consequences;
+mod devices;
 mod dates;
 mod files;
 mod handles;

@@ -9,6 +9,7 @@ import { t } from '../settings.js';
 import { withProvider } from '../sso.js';
 import { withCode } from './code.js';
 import { complaint } from './complaint.js';
+import { DeviceList } from './device-list.js';
 import { downloadLink } from './download.js';
 import { FactorSettings } from './factor-settings.js';
 import { logOut } from './logout.js';
@@ -46,6 +47,7 @@ export class SecuritySettings extends View {
       !me?.sso_only && !me?.bot && setting(texts.password, button(texts.password.action, () => changePassword(client), '', { name: 'change-password' })),
       this.#provider && ssoSection(client, this.#provider),
       features.offers('second_factor') && !me?.bot && keep(`factor ${!me?.sso_only}`, Object.assign(new FactorSettings(), { client })),
+      features.hasAnswer && features.offers('devices') && keep('devices', Object.assign(new DeviceList(), { client })),
       setting(texts.devices, button(texts.devices.action, () => logOut(client, { everywhere: true }), '', { name: 'logout-all' })),
       setting(texts.tokens, button(texts.tokens.action, openTokens, '', { name: 'tokens' })),
       features.offers('own_messages') && setting(texts.data, h('a', { class: 'button', 'data-action': 'own-data', ...download }, texts.data.action)),

@@ -4,6 +4,7 @@ import arranging from './arranging/en.js';
 import audit from './audit/en.js';
 import bots from './bots/en.js';
 import customEmoji from './emoji/en.js';
+import devices from './devices/en.js';
 import files from './files/en.js';
 import handles from './handles/en.js';
 import logins from './logins/en.js';
@@ -129,6 +130,7 @@ export default {
   arranging,
   accounts,
   logins,
+  devices,
   audit,
   customEmoji,
   offline,

@@ -4,6 +4,7 @@ import arranging from './arranging/pt-BR.js';
 import audit from './audit/pt-BR.js';
 import bots from './bots/pt-BR.js';
 import customEmoji from './emoji/pt-BR.js';
+import devices from './devices/pt-BR.js';
 import files from './files/pt-BR.js';
 import handles from './handles/pt-BR.js';
 import logins from './logins/pt-BR.js';
@@ -127,6 +128,7 @@ export default {
   arranging,
   accounts,
   logins,
+  devices,
   audit,
   customEmoji,
   offline,

@@ -20,11 +20,11 @@ fn request(chat: &MemoryChat, user: &str, session: u64, endpoint: &str) -> Opera
     subscribe.into()
 }
 
-fn subscribe(chat: &mut MemoryChat, user: &str, session: u64, endpoint: &str) {
+pub(super) fn subscribe(chat: &mut MemoryChat, user: &str, session: u64, endpoint: &str) {
     chat.write(user, true, request(chat, user, session, endpoint)).expect("it is stored");
 }
 
-fn endpoints(chat: &MemoryChat) -> Vec<String> {
+pub(super) fn endpoints(chat: &MemoryChat) -> Vec<String> {
     let all = chat.state.subscribers().flat_map(|user| chat.state.subscriptions(user));
     all.map(|subscription| subscription.endpoint).collect()
 }

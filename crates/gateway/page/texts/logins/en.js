@@ -6,6 +6,7 @@ export default {
     no_sign_on: 'Connect your own account to single sign-on first, or you could not log in again.',
     account_deactivated: 'That account is deactivated. Reactivate it first, if this person may come back.',
     not_a_person: 'This name belongs to a bot, a webhook or the handle of a channel. A person needs an invitation for another name.',
+    no_such_device: 'That device is no longer in the list.',
     no_such_login: 'That login no longer waits. Ask the person to log in again.',
   },
   onlyOperator: 'Only the chat’s operator can do that for another administrator, or while registration is closed.',

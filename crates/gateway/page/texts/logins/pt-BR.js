@@ -8,6 +8,7 @@ export default {
     no_sign_on: 'Conecte antes a sua própria conta ao login único, senão você não conseguiria entrar de novo.',
     account_deactivated: 'Essa conta está desativada. Reative-a antes, se a pessoa puder voltar.',
     not_a_person: 'Este nome é de um bot, de um webhook ou das menções de um canal. Uma pessoa precisa de um convite para outro nome.',
+    no_such_device: 'Esse aparelho não está mais na lista.',
     no_such_login: 'Esse login não está mais esperando. Peça à pessoa que tente entrar de novo.',
   },
   onlyOperator: 'Só o operador pode fazer isso com outro administrador, ou enquanto o cadastro está fechado.',

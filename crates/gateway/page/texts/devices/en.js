@@ -1,0 +1,25 @@
+/** @type {typeof import('./pt-BR.js').default} */
+export default {
+  title: 'Devices',
+  hint: 'If you do not recognise one, log it out and change your password.',
+  hintWithoutPassword: 'If you do not recognise one, log it out and tell an administrator.',
+  current: 'This device',
+  unknownBrowser: 'Unknown browser',
+  unknownProgram: 'Unknown program',
+  on: (program, system) => `${program} on ${system}`,
+  justUsed: 'Used in the last hour',
+  used: (ago) => `Last used ${ago}`,
+  since: (moment) => `Since ${moment}`,
+  showAll: (count) => `Show all ${count}`,
+  end: 'Log out',
+  endNamed: (name) => `Log out: ${name}`,
+  endTitle: (name) => `Log out ${name}?`,
+  endText: 'It loses its access and its notifications at once. Tokens and scheduled messages stay.',
+  older: {
+    title: 'Older sessions',
+    missing: 'Devices that logged in before the chat was upgraded or restored may be missing from this list.',
+    tooMany: 'There are too many sessions to list one by one.',
+    endTitle: 'Log out the older sessions?',
+    endText: 'This device and the others in the list stay logged in.',
+  },
+};
