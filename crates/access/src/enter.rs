@@ -58,6 +58,7 @@ impl Received {
             let next = self.use_invitation(grant, made.is_some())?;
             return self.after_code(chat, at, next);
         }
+        self.resume_by_address(chat, at.now);
         // A new password that came with an invalid invitation was not set: the session must not hide that.
         let sets_password = self.invitation.is_some() && self.password.is_some();
         if !sets_password && self.proof(chat, at.now).is_some() {
@@ -108,6 +109,18 @@ impl Received {
             None => Step::Answer(self.done(chat, at)),
         };
         self.after_code(chat, at, next)
+    }
+
+    /// A client may have saved its session under the address with which it logged in.
+    fn resume_by_address(&mut self, chat: &ChatState, now: WallTime) {
+        if self.invitation.is_none()
+            && let Some(owner) = chat.account_with_login_address(&self.author().display)
+            && let Some(session) =
+                self.session.as_deref().and_then(|session| chat.verify_session(session, now))
+            && chat.owns(&owner, &session)
+        {
+            self.author = Some(owner);
+        }
     }
 
     /// If the author's name is the address of an account, returns the step that checks that account's password. The right one makes

@@ -103,7 +103,7 @@ export async function askSession(service, keys) {
 
 /**
  * Asks what the login form may tell the holder of a link. The form works without the answer.
- * @param {string} invitation @returns {Promise<{empty?: boolean, team?: string, ended?: string, resets?: boolean}>}
+ * @param {string} invitation @returns {Promise<{empty?: boolean, team?: string, ended?: string, resets?: boolean, user?: string}>}
  */
 export const askGreeting = (invitation) => call('session/greeting', 'POST', { invitation }).catch(() => ({}));
 

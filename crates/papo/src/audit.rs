@@ -148,7 +148,7 @@ fn newest(
 fn table(events: &[TrailEvent]) -> String {
     let deleted = |number: Option<Index>| number.map(|number| format!("{DELETED}{number}"));
     let row =
-        |TrailEvent { event, by_number, user_number, channel_number, other, place, .. }: &TrailEvent| {
+        |TrailEvent { event, by_number, user_number, channel_number, other, place, email, .. }: &TrailEvent| {
             let actor = deleted(*by_number).or_else(|| event.by.clone());
             let user = deleted(*user_number).or_else(|| event.user.clone());
             // The number is that of the first deleted channel.
@@ -166,6 +166,7 @@ fn table(events: &[TrailEvent]) -> String {
             };
             let details = [
                 other.as_ref().map(|other| format!("and {other}")),
+                email.clone(),
                 place.as_deref().map(crate::status::place_name),
                 event.days.map(|days| if days == 0 { "off".to_owned() } else { format!("{days} day(s)") }),
                 event.until.as_ref().map(|until| format!("until {until}")),

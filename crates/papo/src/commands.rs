@@ -57,7 +57,7 @@ enum Papo {
 
     /// Change a person's role
     Role,
-    /// List or revoke the invitations for one name
+    /// List or revoke the invitations for one name or address
     Invitations,
     /// End all access of an account, and show what passes to whom
     Deactivate,

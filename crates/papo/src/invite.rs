@@ -3,7 +3,7 @@
 //! It asks a servidor directly, which requires an operator's key. So people who can run commands in a pod choose the administrators.
 
 mod all;
-mod mail;
+pub(crate) mod mail;
 
 use std::ffi::OsString;
 use std::process::ExitCode;
@@ -32,6 +32,7 @@ const PATIENCE: Duration = Duration::from_secs(15);
 /// After an import from another chat: `papo invite --all --page-url https://chat.example.com > invitations.csv`
 ///
 /// If the chat sends e-mail: `papo invite --mail name@example.org` for a newcomer, and `papo invite --all --mail` after an import.
+/// `papo invitations` shows what has become of the mails.
 #[derive(clap::Parser)]
 #[command(name = "papo invite", version)]
 pub(crate) struct Invite {
@@ -49,7 +50,7 @@ pub(crate) struct Invite {
     #[arg(long, value_name = "URL")]
     page_url: Option<String>,
     /// Send invitations by e-mail instead of printing them. NAME is then the address of a newcomer, or an account that is not
-    /// used yet. With --all, people who were mailed in the last seven days are left out
+    /// used yet or was reactivated. With --all, people whose invitation waits or was sent are left out
     #[arg(long, conflicts_with = "admin")]
     mail: bool,
     /// The language of these mails [default: both]

@@ -12,7 +12,7 @@ use crate::apps::{checked, write};
 use crate::chat::USERS;
 use crate::samples::name;
 
-pub(crate) const SERVICES: [&str; 15] = [
+pub(crate) const SERVICES: [&str; 16] = [
     "handle",
     "free_handle",
     "schedule",
@@ -26,6 +26,7 @@ pub(crate) const SERVICES: [&str; 15] = [
     "confirm_email",
     "mail_choices",
     "mail_note",
+    "invited_email",
     "device_note",
     "end_device",
 ];
@@ -163,6 +164,7 @@ fn mail(chat: &mut MemoryChat, service: &str, person: &str, random: &mut fastran
     });
     match service {
         "mail_invitation" | "test_mail" => _ = write_as_anybody(chat, service, &keys),
+        "invited_email" if chat.state.cluster_version() < 5 => {}
         "mail_note" => {
             let note = json!({
                 "happening": random.choice(["forgot", "unread", "back", "sent", "discarded"]),

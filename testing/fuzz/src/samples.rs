@@ -117,7 +117,7 @@ pub fn operation_at(version: u32, service: &str, channel: &str, user: &str, text
             "other": "eva", "same": true, "admit": true, "verified": true, "doubt": "unverified", "traces": "A07", "state": "inactive",
             "guarded": true, "off": false, "key": service, "replaces": 2, "place": "/mnt/papo",
         }),
-        json!({}),
+        json!({"repeats": 2, "letter": 2, "mail": 2}),
     ];
     let own = own_keys(service, user, text);
     let fields: Value = added[..version as usize]

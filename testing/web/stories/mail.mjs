@@ -108,6 +108,21 @@ test('with a mail server', async (context) => {
     await arrive(context, 'eva', {}, await mailbox.takeLink('eva@example.org', 'convite'));
   });
 
+  await context.test('invitations are listed with their mails, sent again and revoked', async (context) => {
+    const row = (address) => `papo-named-invitations li:has-text("${address}")`;
+    for (const email of ['nobody@example.org', 'rui@example.org']) await ask(admin, 'mail_invitation', { email });
+    const link = await mailbox.takeLink('rui@example.org', 'convite');
+    await admin.click(`${row('rui@')}:has-text("Mail sent") [name=send-again]`);
+    await mailbox.takeLink('rui@example.org', 'convite');
+    await admin.locator(`${row('nobody@')}:has-text("Mail refused")`).scrollIntoViewIfNeeded();
+    await inspectInBothSizes(admin, 'mail-invitations');
+    await admin.click(`${row('rui@')} [name=revoke-named]`);
+    await conclude(admin);
+    await (await visit(context, link)).waitForSelector('[role=alert]:has-text("revogado")');
+    await go(admin, '#/administracao/pessoas');
+    await admin.waitForSelector('[data-user=dora]:has-text("Mail sent")');
+  });
+
   await context.test('only a press stops the mails about unread messages, and the settings turn them on again', async (context) => {
     await ask(admin, 'message', { dst: 'Bia', message: 'Are you there?' });
     const page = await visit(context, await mailbox.takeLink('bia@example.org', 'parar'), PHONE);
@@ -120,7 +135,7 @@ test('with a mail server', async (context) => {
     await page.waitForSelector('h1:text("pararam")');
     assert.doesNotMatch(page.url(), /parar/);
     await page.tap('[type=submit]');
-    await logIn(page, 'Bia');
+    await logIn(page, 'bia@example.org');
     await openSettings(page, 'notifications');
     await page.tap('[name=unread-mail]:not(:checked)');
     await eventually(async () => assert.ok(await isWanted()));

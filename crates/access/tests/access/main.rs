@@ -5,6 +5,7 @@ mod guests;
 mod holders;
 mod invitations;
 mod links;
+mod mailed_invitations;
 mod media;
 mod mentions;
 mod permissions;

@@ -39,7 +39,8 @@ function sentence({ people }, event) {
   const { action, by, source, channels = [] } = event;
   const deleted = deletedIn(event);
   const actor = deleted.actor || (by ? people.inFull(by) : texts.sources[source] ?? source);
-  const user = deleted.person || (event.user ? people.inFull(event.user) : '');
+  const account = deleted.person || (event.user ? people.inFull(event.user) : '');
+  const user = [account, event.email && isolate(event.email)].filter(Boolean).join(', ');
   const other = event.other ? people.inFull(event.other) : people.deletedLabel;
   const nameless = (/** @type {number} */ n) => (n === channels.indexOf('') && deleted.channel) || texts.deletedChannel;
   const channel = list.format(channels.map((name, n) => (name ? `#${isolate(name)}` : nameless(n))));

@@ -103,11 +103,26 @@ export class LoginForm extends HTMLElement {
 
   /** Names the team, which only the holder of a working invitation is told. @returns {Promise<void>} */
   async #greet() {
-    const { team, ended } = await askGreeting(this.#code);
+    const { team, ended, user } = await askGreeting(this.#code);
     if (ended && this.#invitation.isReset) return this.#showMailForm(true);
+    if (!this.current) this.#followMail(ended, user);
     if (!team) return;
     this.#welcome = t.setup.join(isolate(team));
     this.querySelector('h1.invited')?.replaceChildren(this.#welcome);
+  }
+
+  /** Adapts the form to what has happened since an invitation was mailed. @param {string} [ended] @param {string} [user] who has an account by now */
+  #followMail(ended, user) {
+    if (ended === 'address_taken') {
+      this.note = t.mail.invite.hasAccount;
+      this.#show('login');
+    } else if (ended) {
+      this.#complain({ reason: ended });
+    } else if (user) {
+      this.user = user;
+      this.#invitation.user = user;
+      this.#show('named');
+    }
   }
 
   /** @param {Session} current */
@@ -182,7 +197,7 @@ export class LoginForm extends HTMLElement {
         mode === 'register' && this.isEmpty && commandHint(t.setup.emptyChat),
         (!isNew || mode === 'register' || mode === 'setup' || (mode === 'invited' && arePasswordsOff())) && ssoLink(),
         asksInvitation && invitation,
-        field(t.login.name, name, ['register', 'invited', 'setup'].includes(mode) ? t.login.nameHint : ''),
+        field(isNew ? t.login.name : t.mail.forgotten.account, name, ['register', 'invited', 'setup'].includes(mode) ? t.login.nameHint : ''),
         field(isNew ? t.login.newPassword : t.login.password, h('span', { class: 'with-button' }, password, reveal), isNew ? t.logins.passwords.hint : ''),
         h('p', { class: 'error', role: 'alert' }),
         h('button', { class: 'primary', type: 'submit' }, !isNew && this.#connects ? t.sso.enterAndConnect : action),

@@ -162,11 +162,14 @@ async function deactivate(client, user) {
 /** @type {Action} */
 async function reactivate(client, user) {
   const [name, texts] = [client.people.inFull(user), t.accounts.reactivate];
-  const { sso, by_operator } = client.people.get(user) ?? {};
+  const { sso, by_operator, email } = client.people.get(user) ?? {};
   const login = sso ? 'bySso' : by_operator ? 'byOperator' : 'byLink';
   const question = { title: texts.title(name), text: `${texts.text} ${texts[login]}`, action: t.team.manage.readmit, isSafe: true };
   if (!(await askAndSend(client, question, 'reactivate', { user }, texts.done(name)))) return false;
-  return login !== 'byLink' || showLink('reset')(client, user);
+  if (login !== 'byLink') return true;
+  // Reactivated people can be mailed since the cluster version that brought `free_handle`.
+  const canMail = !!email && !!client.mail.state.enabled && client.features.offers('free_handle');
+  return (canMail && await inviteAccount(client, user)) || showLink('reset')(client, user);
 }
 
 /** @type {Action} */

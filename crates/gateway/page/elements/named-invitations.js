@@ -1,47 +1,78 @@
-import { button } from '../dom.js';
+import { button, h, keep } from '../dom.js';
+import { fetchInvitations } from '../logic/invitation.js';
+import { isolate } from '../logic/names.js';
+import { search } from '../logic/text.js';
 import { ask } from '../parts/ask.js';
 import { section } from '../parts/forms.js';
 import { row, rowList } from '../parts/row.js';
 import { t } from '../settings.js';
-import { momentText } from './page.js';
+import { sendAgain } from './mail/invitations.js';
+import { filterField, momentText } from './page.js';
+import { guestTag } from './symbol.js';
 import { View } from './view.js';
 
-/** As the service `named_invitations` reports it. @typedef {{id: number, user: string, by?: string, admin?: boolean, until: string}} Invitation */
+/** @typedef {import('../logic/invitation.js').Invitation} Invitation */
+
+/** A longer list is cut, and gets a search field. */
+const SHOWN = 30;
+/** A long list takes many requests. Each invitation in it puts off the next refresh by this many milliseconds. */
+const PAUSE_EACH = 5;
 
 const texts = t.logins.invitations;
 
-/** Lists and revokes the invitations for one name, which include the links for a new password. */
+/** Lists, revokes and resends the invitations for one name or address, which include the links for a new password. */
 export class NamedInvitations extends View {
+  typed = '';
+  /** Whether it leaves out the invitations that were not mailed. */
+  isForMail = false;
+
   /** @type {Invitation[]} */
   #invitations = [];
+  #fetchedAt = 0;
 
   render() {
-    this.hidden = !this.#invitations.length;
-    return [section({ title: texts.title, level: 'h3' }, rowList(this.#invitations.map((invitation) => this.#draw(invitation))))];
+    const all = this.#invitations;
+    this.hidden = !all.length;
+    const found = this.typed ? search(all, this.typed, ({ user, email = '' }) => `${user} ${email}`) : all;
+    return [section({ title: texts.title },
+      (all.length > SHOWN || this.typed) && keep('filter', filterField(this, t.admin.people.search)),
+      rowList(found.slice(0, SHOWN).map((invitation) => this.#draw(invitation))),
+      found.length > SHOWN && h('p', { class: 'hint' }, t.about.more(found.length - SHOWN)),
+      !found.length && h('p', { class: 'hint' }, t.people.nothing))];
   }
 
   /** @returns {Promise<void>} */
-  async fetch() {
-    const { connection, features } = this.client;
-    if (!features.offers('named_invitations')) return;
-    const pages = [await connection.ask('named_invitations')];
-    while (pages.at(-1)?.next != null) pages.push(await connection.ask('named_invitations', { after: pages.at(-1)?.next }));
-    this.#invitations = pages.flatMap(({ invitations }) => invitations);
+  async refresh() {
+    const pause = Math.max(0, this.#invitations.length - SHOWN) * PAUSE_EACH;
+    if (performance.now() >= this.#fetchedAt + pause) await this.#fetch();
+  }
+
+  /** @returns {Promise<void>} */
+  async #fetch() {
+    this.#fetchedAt = performance.now();
+    const all = (await fetchInvitations(this.client)).filter(({ mail }) => mail || !this.isForMail);
+    // Refused mails come first, because they need a correction.
+    this.#invitations = all.sort((a, b) => Number(b.mail === 'refused') - Number(a.mail === 'refused') || Date.parse(b.until) - Date.parse(a.until));
     this.update();
   }
 
-  /** @param {Invitation} invitation @returns {HTMLElement[]} */
-  #draw({ id, user, by, admin, until }) {
+  /** @param {Invitation} invitation @returns {import('../dom.js').Child[]} */
+  #draw(invitation) {
+    const { id, user, by, admin, until, mail, email, newcomer, guest } = invitation;
     const { client } = this;
     const { invite } = t.team;
-    const name = client.people.inFull(client.people.get(user)?.user ?? user);
-    const revoke = () => ask({ title: `${texts.revoke(name)}?`, text: texts.revokeText, action: invite.revoke, isDangerous: true }, [], async () => {
+    const name = newcomer ? isolate(email ?? t.mail.invite.unknownAddress) : client.people.inFull(client.people.get(user)?.user ?? user);
+    const text = mail ? t.mail.invite.revokeText : texts.revokeText;
+    const revoke = () => ask({ title: `${texts.revoke(name)}?`, text, action: invite.revoke, isDangerous: true }, [], async () => {
       client.requireConnection();
-      await client.connection.ask('revoke_invitation', { id }).finally(() => this.fetch());
+      await client.connection.ask('revoke_invitation', { id }).finally(() => this.#fetch());
     });
-    const facts = [texts.by(by ? client.people.inSentence(by) : ''), admin && t.team.people.admin, invite.until(momentText(until))];
+    const resend = () => client.attempt(sendAgain(client, invitation).finally(() => this.#fetch()));
+    const facts = [!newcomer && email && isolate(email), texts.by(by ? client.people.inSentence(by) : ''), admin && t.team.people.admin, invite.until(momentText(until))];
+    const delivery = mail && [h('span', { class: `mail-${mail}` }, t.mail.invite.delivery[mail]), ' · '];
     return [
-      row({ symbol: 'personAdd', title: name, detail: facts.filter(Boolean).join(' · ') }),
+      row({ symbol: mail ? 'mail' : 'personAdd', title: name, tags: guestTag(guest), detail: h('span', null, delivery, facts.filter(Boolean).join(' · ')) }),
+      email && client.mail.state.enabled && button(t.mail.invite.again, resend, 'quiet', { name: 'send-again', 'aria-label': `${t.mail.invite.again}: ${name}` }),
       button(invite.revoke, revoke, 'danger quiet', { name: 'revoke-named', 'aria-label': texts.revoke(name) }),
     ];
   }

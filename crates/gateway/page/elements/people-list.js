@@ -37,10 +37,18 @@ export class PeopleList extends View {
   #note = h('p', { class: 'hint list-note', role: 'status' });
 
   build() {
-    const { people } = this.client;
     this.replaceChildren(this.#list, this.#note);
-    people.refresh();
-    this.#timer = setInterval(() => document.hidden || people.refresh(), PAUSE);
+    this.refresh();
+    this.#timer = setInterval(() => document.hidden || this.refresh(), PAUSE);
+  }
+
+  refresh() {
+    this.client.people.refresh();
+  }
+
+  /** The part of a row that can change while the person stays the same. @param {string} user @returns {string} */
+  statusOf(user) {
+    return statusText(this.client.people.statusOf(user));
   }
 
   disconnectedCallback() {
@@ -53,7 +61,7 @@ export class PeopleList extends View {
     const { client } = this;
     const found = this.#find();
     const shown = found.slice(0, this.limit);
-    const items = shown.map((person) => ({ person, kind: kindOfPerson(client, person.user), status: statusText(client.people.statusOf(person.user)) }));
+    const items = shown.map((person) => ({ person, kind: kindOfPerson(client, person.user), status: this.statusOf(person.user) }));
     reconcile(this.#list, items, {
       key: ({ person }) => person.user,
       isSame: (item, before) => item.person === before.person && item.kind === before.kind && item.status === before.status,

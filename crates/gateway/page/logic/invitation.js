@@ -6,8 +6,22 @@ export const codeIn = (text) => /convite\.[\w.-]*[\w-]/.exec(text)?.[0] ?? text.
  * @param {string} code @returns {{hasExpired: boolean, isAdmin: boolean, isSetup: boolean, isReset: boolean, user: string}}
  */
 export function readInvitation(code) {
-  const [, nanos, role, hex = ''] = /^convite\.[\da-f]+\.(\d+)\.(admin|user|setup|reset)\.((?:[\da-f]{2})*)\./.exec(code) ?? [];
+  const [, nanos, role, hex = ''] = /^convite\.[\da-f]+\.(\d+)\.(admin|user|setup|reset|mail)\.((?:[\da-f]{2})*)\./.exec(code) ?? [];
   const bytes = Uint8Array.from(hex.match(/../g) ?? [], (byte) => parseInt(byte, 16));
   const user = new TextDecoder().decode(bytes);
   return { hasExpired: Number(nanos) / 1e6 < Date.now(), isAdmin: role === 'admin', isSetup: role === 'setup', isReset: role === 'reset', user };
+}
+
+/**
+ * As the service `named_invitations` reports it.
+ * @typedef {{id: number, user: string, by?: string, admin?: boolean, until: string, mail?: 'waiting' | 'sent' | 'refused', email?: string,
+ *   newcomer?: boolean, link_id?: number, guest?: boolean}} Invitation
+ */
+
+/** All open invitations for one name or address. @param {import('./client.js').Client} client @returns {Promise<Invitation[]>} */
+export async function fetchInvitations({ connection, features }) {
+  if (!features.offers('named_invitations')) return [];
+  const pages = [await connection.ask('named_invitations')];
+  while (pages.at(-1)?.next != null) pages.push(await connection.ask('named_invitations', { after: pages.at(-1)?.next }));
+  return pages.flatMap(({ invitations }) => invitations);
 }

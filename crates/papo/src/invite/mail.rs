@@ -34,7 +34,7 @@ pub(super) fn invite(
     let count = if who.is_some() { 1 } else { before.uninvited };
     print_line(stdout(), format_args!("Invitations queued for e-mail: {count}."));
     if count == 0 {
-        note("Nobody with an address is waiting, except those who were mailed in the last seven days.");
+        note("Nobody with an address is waiting, except those whom `papo invitations` lists.");
     }
     if who.is_none() && before.without_address > 0 {
         note(format_args!(
@@ -48,11 +48,13 @@ pub(super) fn invite(
     Ok(())
 }
 
-fn explain(name: &str, refusal: Refusal) -> String {
+pub(crate) fn explain(name: &str, refusal: Refusal) -> String {
     match refusal {
         Refusal::MailOff => "this chat sends no mail: set PAPO_SMTP_URL for its servidores, or run `papo promote` if it is a rehearsal".to_owned(),
-        Refusal::AddressTaken => format!("an account has the address {name}: give its name, which `papo people` lists"),
+        Refusal::AddressTaken => format!("an account has the address {name}, or is known by it: give its name, which `papo people` lists"),
         Refusal::AccountInUse => format!("{name} has logged in already; without --mail, an invitation replaces their password"),
+        Refusal::AccountDeactivated if name.contains('@') => format!("{name} belongs to a deactivated account: `papo reactivate` lets its person back in"),
+        Refusal::NoAddress => format!("{name} has no confirmed address; without --mail, the invitation is printed"),
         _ => about_account(name, refusal),
     }
 }

@@ -130,10 +130,15 @@ fn invitations_wait_for_the_right_password_and_let_people_in() {
     fs::write(server.file("password"), SMTP_PASSWORD).expect("it is ours");
     let mail = scene.mail_to("nova");
     assert_eq!(mail.headers["Subject"], "[Papo] Convite para o chat");
+    chat.assert_prints("invitations", "nova@example.org");
+    let listed = scene.as_ana("named_invitations", &json!({}));
+    chat.operate(&format!("invitations resend {}", listed["invitations"][0]["id"]));
+    scene.mail_to("nova");
     let invitation = mail.code(&format!("{PAGE}/#convite="));
     let nova = text(&chat.log_in("nova", "invitation", invitation).ok()["session"]);
-    chat.call(&nova, "confirm_email", &json!({"invitation": mail.code("&email=")}));
     assert_eq!(chat.call(&nova, "own_mail", &json!({}))["email"], "nova@example.org");
+    chat.call(&nova, "confirm_email", &json!({"invitation": mail.code("&email=")}));
+    chat.assert_prints("audit --action invitation", "nova@example.org");
     assert_ne!(chat.log_in("outra", "invitation", invitation).status, 200);
     chat.assert_fails("invite --mail nova@example.org", "an account has the address");
     chat.assert_fails("invite --mail nova", "has logged in already");

@@ -6,7 +6,8 @@ use papo_core::chat::{Mail, MailContent, MailFailure, Operation};
 use papo_core::log::{Entry, Text};
 
 /// After these, the author of a waiting mail may have lost the right to it.
-const WITHDRAWALS: [&str; 9] = [
+const WITHDRAWALS: [&str; 10] = [
+    "revoke_invitation",
     "forget",
     "end_sessions",
     "remove",

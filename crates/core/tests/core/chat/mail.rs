@@ -156,7 +156,7 @@ fn a_pause_puts_the_mail_off() {
 }
 
 #[test]
-fn a_letter_outlasts_a_dead_server_and_its_coordinator_and_then_leaves_no_address() {
+fn a_letter_outlasts_a_dead_server_and_its_coordinator_and_its_address_goes_to_the_account() {
     let mut office = Office::new();
     office.answer = Err(MailFailure::Server("535 wrong password".into()));
     office.chat.must("ana", "mail_invitation", json!({"email": "nova@example.org"}));
@@ -171,13 +171,12 @@ fn a_letter_outlasts_a_dead_server_and_its_coordinator_and_then_leaves_no_addres
     else {
         panic!("another mail")
     };
-    assert!(!is_stored(&office.chat, "nova@"));
     office.chat.write("nova", false, office.login_with("nova", &code).unwrap()).unwrap();
     assert!(office.login_with("outra", &code).is_none());
     office.chat.must("outra", "login", json!({"hash": "$argon2id$"}));
     let chat = &office.chat;
     let confirms = |user| chat.state.confirmed_address(chat.user(user).unwrap(), &confirmation, chat.time);
-    assert_eq!(confirms("nova"), Ok(Some("nova@example.org".to_owned())));
+    assert_eq!(confirms("nova"), Ok(None));
     assert_eq!(confirms("outra"), Err(Refusal::BadMailLink));
 }
 

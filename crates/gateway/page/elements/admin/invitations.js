@@ -57,8 +57,8 @@ class Links extends View {
         section({ title: texts.open, level: 'h3' }, h('p', { class: 'hint', role: 'status' }, this.#note), h('ul', { class: 'links' }, links))),
       section({ title: texts.namedTitle, hint: texts.namedHint },
         keep('named', this.#namedForm()),
-        this.#personal && linkField('personal-link', t.team.manage.link, this.#personal),
-        keep('list', Object.assign(new NamedInvitations(), { client }))),
+        this.#personal && linkField('personal-link', t.team.manage.link, this.#personal)),
+      keep('list', Object.assign(new NamedInvitations(), { client })),
     ];
   }
 
@@ -67,7 +67,7 @@ class Links extends View {
     try {
       this.#links = (await this.client.connection.ask('invitations')).invitations;
       this.#note = this.#links.length ? '' : t.team.invite.none;
-      await /** @type {NamedInvitations | null} */ (this.querySelector('papo-named-invitations'))?.fetch();
+      await /** @type {NamedInvitations | null} */ (this.querySelector('papo-named-invitations'))?.refresh();
     } catch (/** @type {any} */ failure) {
       this.#note = t.errorText(failure);
     }

@@ -1,5 +1,6 @@
 /** The section People: all accounts, and the logins and doubled accounts that wait for a decision. */
 import { h, icon, redraw } from '../../dom.js';
+import { fetchInvitations } from '../../logic/invitation.js';
 import { isolate } from '../../logic/names.js';
 import { row } from '../../parts/row.js';
 import { t } from '../../settings.js';
@@ -26,12 +27,31 @@ const FILTERS = {
 class AccountList extends PeopleList {
   includes = FILTERS.all;
 
+  /** @type {Map<string, import('../../logic/invitation.js').Invitation['mail']>} */
+  #mails = new Map();
+
+  async refresh() {
+    super.refresh();
+    // The next refresh tries again.
+    const invitations = await fetchInvitations(this.client).catch(() => undefined);
+    if (!invitations || !this.isConnected) return;
+    this.#mails = new Map(invitations.filter(({ newcomer }) => !newcomer).map(({ user, mail }) => [user, mail]));
+    this.update();
+  }
+
+  /** What has become of the account's invitation by mail. @param {string} user @returns {string} */
+  statusOf(user) {
+    const mail = this.#mails.get(user);
+    return mail ? t.mail.invite.delivery[mail] : '';
+  }
+
   /** @param {import('../people-list.js').Item} item @returns {HTMLElement} */
-  drawRow({ person, kind }) {
+  drawRow({ person, kind, status }) {
     const { client } = this;
     const { user, label, avatar, removed } = person;
+    const detail = [status, ...accountFacts(client, person)].filter(Boolean).join(' · ');
     return row({
-      symbol: drawSymbol(kind, label, avatar), title: label, tags: accountTags(person), detail: accountFacts(client, person).join(' · '), end: icon('forward'),
+      symbol: drawSymbol(kind, label, avatar), title: label, tags: accountTags(person), detail, end: icon('forward'),
       press: () => openManagement(client, user),
     }, { name: 'manage', class: removed && 'is-past', title: t.team.people.manage(isolate(label)), 'aria-haspopup': 'dialog' });
   }

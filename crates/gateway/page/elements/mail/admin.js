@@ -6,6 +6,7 @@ import { field, form, section } from '../../parts/forms.js';
 import { t } from '../../settings.js';
 import { explain } from '../complaint.js';
 import { commandHint } from '../entrance.js';
+import { NamedInvitations } from '../named-invitations.js';
 import { momentText, warning } from '../page.js';
 import { View } from '../view.js';
 import { AddressForm, importedSection } from './invitations.js';
@@ -40,6 +41,7 @@ class MailSection extends View {
   #timer;
   #testSection;
   #addresses;
+  #invitations;
 
   /** @param {Client} client */
   constructor(client) {
@@ -48,6 +50,7 @@ class MailSection extends View {
     this.className = 'sections';
     this.#testSection = this.#createTest();
     this.#addresses = new AddressForm(client);
+    this.#invitations = Object.assign(new NamedInvitations(), { client, isForMail: true });
   }
 
   build() {
@@ -75,6 +78,7 @@ class MailSection extends View {
       keep('test', this.#testSection),
       keep('addresses', this.#addresses.element),
       importedSection(this.client, status, this.#refresh),
+      keep('invitations', this.#invitations),
       failures.length > 0 && section({ title: texts.failures }, h('ul', { class: 'mail-failures' }, failures.map(drawFailure))),
     ];
   }
@@ -112,6 +116,7 @@ class MailSection extends View {
       this.#status = /** @type {any} */ (status);
       this.#failure = '';
       this.#addresses.offer(invitations);
+      await this.#invitations.refresh();
     } catch (/** @type {any} */ failure) {
       this.#failure = t.errorText(failure);
     }

@@ -16,12 +16,18 @@ import { mailLanguage } from './language.js';
 
 const texts = t.mail.invite;
 /** The refusals that concern one address. After any other, the rest of a list would fail too. @type {Record<string, string>} */
-const OF_ADDRESS = { bad_request: t.mail.invalid, address_taken: t.mail.refusals.address_taken };
+const OF_ADDRESS = { bad_request: t.mail.invalid, address_taken: t.mail.refusals.address_taken, account_deactivated: texts.deactivated };
 
 /** @param {Client} client @param {object} keys @returns {Promise<void>} */
 async function invite(client, keys) {
   client.requireConnection();
   await client.connection.ask('mail_invitation', { ...keys, language: mailLanguage }).catch((failure) => Promise.reject(whyNoInvitation(client, failure)));
+}
+
+/** @param {Client} client @param {import('../../logic/invitation.js').Invitation} invitation @returns {Promise<void>} */
+export async function sendAgain(client, { newcomer, email, link_id, user }) {
+  await invite(client, newcomer ? { email, link_id } : { user });
+  client.notice(() => texts.queued(1));
 }
 
 /** @type {import('../manage-person.js').Action} */

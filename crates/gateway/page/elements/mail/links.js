@@ -20,7 +20,7 @@ const codeOfAddress = (key) => new URLSearchParams(location.hash.slice(1)).get(k
 /** The back key must not lead to the code again. */
 const dropCode = () => history.replaceState(null, '', HOME);
 
-/** Gives a new account the address to which its invitation was mailed. The account works without it. @returns {Promise<void>} */
+/** Gives a new account the address to which its invitation was mailed before cluster version 5. The account works without it. @returns {Promise<void>} */
 export async function confirmInvitedAddress() {
   const invitation = codeOfAddress('convite') && codeOfAddress('email');
   if (invitation) await askSession('confirm_email', { invitation }).catch(() => showNotice(texts.notAdopted));

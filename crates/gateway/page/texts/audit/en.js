@@ -35,7 +35,7 @@ export default {
     admin_invitation: ['Administrator invited', ({ user }) => `invited ${user || 'somebody'} to be an administrator`],
     invitation_link: ['Invitation link created', () => 'created an invitation link'],
     guest_link: ['Invitation link for guests', ({ channel, until }) => `created a link for guests${channel && ` of ${channel}`} ${until}`],
-    revoke_invitation: ['Invitation link revoked', () => 'revoked an invitation link'],
+    revoke_invitation: ['Invitation revoked', () => 'revoked an invitation'],
     reset_password: ['Password reset', () => 'set a new password with an invitation'],
     create_channel: ['Channel created', ({ channel }) => `created ${channel}`],
     add_member: ['Added to a channel', ({ user, channel }) => `added ${user} to ${channel}`],

@@ -43,7 +43,7 @@ export default {
     admin_invitation: ['Convite para administrar', ({ user }) => `convidou ${user || 'alguém'} para administrar o chat`],
     invitation_link: ['Link de convite criado', () => 'criou um link de convite'],
     guest_link: ['Link para convidados criado', ({ channel, until }) => `criou um link para convidados${channel && ` de ${channel}`} ${until}`],
-    revoke_invitation: ['Link de convite revogado', () => 'revogou um link de convite'],
+    revoke_invitation: ['Convite revogado', () => 'revogou um convite'],
     reset_password: ['Senha redefinida', () => 'definiu uma senha nova com um convite'],
     create_channel: ['Canal criado', ({ channel }) => `criou ${channel}`],
     add_member: ['Inclusão em canal', ({ user, channel }) => `incluiu ${user} em ${channel}`],

@@ -78,12 +78,18 @@ export default {
     stray: (word) => `“${word}” não é um endereço de e-mail. Nada foi enviado.`,
     /** @param {number} n */
     queued: (n) => (n === 1 ? '1 convite está sendo enviado.' : `${n.toLocaleString('pt-BR')} convites estão sendo enviados.`),
+    delivery: { waiting: 'E-mail na fila', sent: 'E-mail enviado', refused: 'E-mail recusado' },
+    again: 'Reenviar',
+    revokeText: 'Os links de todos os convites enviados a esta pessoa deixam de valer.',
+    unknownAddress: 'Endereço desconhecido',
+    deactivated: 'Este endereço é de uma conta desativada. Você pode reativá-la em Pessoas.',
+    hasAccount: 'O endereço deste convite já tem uma conta. Entre nela, ou fale com quem administra o chat.',
     /** @param {string} name */
     oneTitle: (name) => `Convidar ${name}?`,
     /** @param {string} email */
     oneText: (email) => `O e-mail vai para ${email}. Quem o ler fica com esta conta e com as mensagens dela.`,
     imported: 'Pessoas que ainda não entraram',
-    importedHint: 'Estas contas vieram de uma importação ou de um diretório, e não receberam convite por e-mail nos últimos 7 dias.',
+    importedHint: 'Estas contas vieram de uma importação ou de um diretório, e não têm convite ativo por e-mail, ou o e-mail foi recusado.',
     /** @param {number} n */
     all: (n) => (n === 1 ? 'Convidar 1 pessoa' : `Convidar ${n.toLocaleString('pt-BR')} pessoas`),
     allText: 'Cada pessoa recebe um e-mail que leva à própria conta e às suas mensagens. Não é possível desfazer o envio.',
@@ -92,7 +98,7 @@ export default {
   },
   refusals: {
     mail_off: 'Este chat não envia e-mails. Fale com quem o administra.',
-    no_address: 'Esta conta não tem endereço de e-mail.',
+    no_address: 'Esta conta não tem endereço de e-mail confirmado.',
     too_many_mails: 'Foram pedidos e-mails demais. Tente de novo em uma hora.',
     bad_mail_link: 'Este link venceu, já foi usado, ou é de outra conta.',
     address_taken: 'Outra conta já tem este endereço de e-mail.',

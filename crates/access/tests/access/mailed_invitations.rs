@@ -1,0 +1,319 @@
+//! An invitation by mail belongs to its address, and all invitations end with their issuer's access.
+
+use std::time::Duration;
+
+use papo_core::chat::operation::Login;
+use papo_core::chat::{
+    CLUSTER_VERSION, INVITATION_LIFETIME, MailContent, MailFailure, MailStep, Mailer, Operation,
+    PasswordHash, Refusal,
+};
+use papo_core::log::Payload;
+use papo_fuzz::MemoryChat;
+use papo_fuzz::samples::{TIME, name};
+use papo_wire::reply::Reason;
+use serde_json::{Value, json};
+
+use crate::servidor::{CLIENT, OPERATOR, PASSWORD, ask, send, session};
+
+const EVA: &str = "eva@example.org";
+const ENDED: Result<Value, Reason> = Err(Reason::Refused(Refusal::InvitationUsed));
+
+/// Ana and Bia administer it.
+fn chat(version: u32) -> MemoryChat {
+    let mut chat = MemoryChat::of_version(version, TIME);
+    chat.live.turn_on_mail();
+    chat.invite("ana", true);
+    chat.invite("bia", false);
+    chat.must("ana", "role", json!({"user": "bia", "admin": true}));
+    for channel in ["obra", "loja"] {
+        chat.must("ana", "channel", json!({ "channel": channel }));
+    }
+    chat
+}
+
+/// Works off all letters with this answer of the mail server, and returns their codes.
+fn deliver(chat: &mut MemoryChat, answer: &Result<(), MailFailure>) -> Vec<String> {
+    let mut mailer = Mailer::new(Duration::from_hours(1));
+    let mut codes = Vec::new();
+    for _ in 0..10 * chat.state.waiting_mails() {
+        chat.now = chat.now + Duration::from_mins(1);
+        let mut steps = mailer.poll(&chat.state, &chat.live, chat.now, chat.time);
+        while let Some(step) = steps.pop() {
+            match step {
+                MailStep::Read(_) => {}
+                MailStep::Write(author, operation) => {
+                    let author = author.map(|user| chat.state.account_name(user));
+                    chat.append(author.as_ref(), author.is_some(), None, operation.into()).unwrap();
+                }
+                MailStep::Send(mail) => {
+                    if let MailContent::Invitation { code: Some(code), .. } | MailContent::Reset { code } =
+                        mail.content
+                    {
+                        codes.push(code);
+                    }
+                    steps.extend(mailer.finish(answer.clone(), &mut chat.live, chat.now, chat.time));
+                }
+            }
+        }
+    }
+    assert_eq!(chat.state.waiting_mails(), 0);
+    codes
+}
+
+fn mail(chat: &mut MemoryChat, by: &str, keys: Value) -> String {
+    ask(chat, by, "mail_invitation", keys).unwrap();
+    deliver(chat, &Ok(())).pop().unwrap()
+}
+
+fn make(chat: &mut MemoryChat, by: &str, service: &str, keys: Value) -> String {
+    ask(chat, by, service, keys).unwrap()["invitation"].as_str().unwrap().to_owned()
+}
+
+fn guest_link(chat: &mut MemoryChat, channel: &str) -> u64 {
+    let code = make(chat, "ana", "invitation_link", json!({"guest_of": [channel]}));
+    chat.state.guest_link(&code).unwrap()
+}
+
+fn provision(chat: &mut MemoryChat, user: &str) {
+    chat.must("ana", "provision", json!({ "name": user }));
+    chat.must("ana", "email", json!({"user": user, "email": format!("{user}@example.org")}));
+}
+
+/// The password is no account's, so only the invitation can let somebody in.
+fn accept(chat: &mut MemoryChat, user: &str, code: &str) -> Result<Value, Reason> {
+    send(chat, CLIENT, "login", json!({"user": user, "password": "uma outra frase", "invitation": code}))
+}
+
+fn log_in(chat: &mut MemoryChat, user: &str, password: &str) -> Result<Value, Reason> {
+    send(chat, CLIENT, "login", json!({"user": user, "password": password}))
+        .map(|mut reply| reply["user"].take())
+}
+
+/// One key of all open invitations.
+fn listed(chat: &mut MemoryChat, key: &str) -> Vec<Value> {
+    let mut values = Vec::new();
+    let mut after = json!(0);
+    while !after.is_null() {
+        let page = ask(chat, "ana", "named_invitations", json!({ "after": after })).unwrap();
+        values
+            .extend(page["invitations"].as_array().unwrap().iter().map(|invitation| invitation[key].clone()));
+        after = page["next"].clone();
+    }
+    values
+}
+
+fn audited_address(chat: &mut MemoryChat) -> Value {
+    chat.ask("ana", "audit_trail", json!({"action": "invitation"})).unwrap()["events"][0]["email"].take()
+}
+
+fn stores_address(chat: &MemoryChat) -> bool {
+    let mut texts = chat.tables.log.iter().flat_map(|entry| entry.clone().take_plaintexts()).flatten();
+    texts.any(|plaintext| plaintext.text.eq_ignore_ascii_case(EVA))
+}
+
+#[test]
+fn either_of_two_mails_works_until_one_is_used_or_they_are_revoked() {
+    for keys in [json!({ "email": EVA }), json!({"user": "eva"})] {
+        let chat = &mut chat(CLUSTER_VERSION);
+        if keys["email"].is_null() {
+            provision(chat, "eva");
+        }
+        let codes = ["ana", "bia"].map(|by| mail(chat, by, keys.clone()));
+        assert_eq!(listed(chat, "email"), [EVA]);
+        assert_eq!(listed(chat, "mail"), ["sent"]);
+        assert_eq!(audited_address(chat), EVA);
+        for (used, other) in [(0, 1), (1, 0)] {
+            let chat = &mut chat.clone();
+            accept(chat, "eva", &codes[used]).unwrap();
+            assert!(listed(chat, "id").is_empty());
+            chat.must("ana", "forget", json!({"user": "eva"}));
+            assert_eq!(accept(chat, "eva", &codes[other]), ENDED);
+            assert!(!stores_address(chat));
+        }
+
+        let grant = chat.state.invitation_grant(&codes[0], &name("eva"), chat.time);
+        ask(chat, "ana", "mail_invitation", keys).unwrap();
+        assert_eq!(listed(chat, "mail"), ["waiting"]);
+        let id = listed(chat, "id").remove(0);
+        chat.must("ana", "revoke_invitation", json!({ "id": id }));
+        assert_eq!(chat.state.waiting_mails(), 0);
+        assert_eq!(codes.map(|code| accept(chat, "eva", &code)), [ENDED, ENDED]);
+        let on_its_way = Login { hash: Some(PasswordHash::new("$argon2id$")), grant };
+        assert_eq!(chat.write("eva", false, on_its_way.into()), Err(Refusal::InvitationUsed));
+    }
+}
+
+#[test]
+fn the_address_is_erased_when_its_invitation_ends() {
+    for service in ["revoke_invitation", "end_sessions", "deactivate", "publish"] {
+        let chat = &mut chat(CLUSTER_VERSION);
+        mail(chat, "bia", json!({ "email": EVA }));
+        mail(chat, "bia", json!({"email": " EVA@Example.org"}));
+        assert!(stores_address(chat));
+        let keys = json!({"id": listed(chat, "id")[0], "user": "bia", "channel": "obra", "message": "oi"});
+        if service == "publish" {
+            chat.time = chat.time.plus(INVITATION_LIFETIME);
+        }
+        chat.must("ana", service, keys);
+        assert!(!stores_address(chat) && audited_address(chat).is_null(), "{service}");
+    }
+}
+
+#[test]
+fn refused_mails_are_listed_for_everybody_and_do_not_count_as_invitations() {
+    let chat = &mut chat(CLUSTER_VERSION);
+    for number in 0..24 {
+        provision(chat, &format!("pessoa{number}"));
+    }
+    ask(chat, "ana", "mail_invitation", json!({"everybody": true})).unwrap();
+    assert_eq!(listed(chat, "mail"), ["waiting"; 24]);
+    deliver(chat, &Err(MailFailure::Rejected("550 no such mailbox".into())));
+    assert_eq!(listed(chat, "mail"), ["refused"; 24]);
+    assert_eq!(ask(chat, "ana", "mail_status", json!({})).unwrap()["uninvited"], 24);
+    for number in 0..1100 {
+        chat.must("ana", "mail_invitation", json!({"email": format!("{number}@example.org")}));
+    }
+    assert_eq!(listed(chat, "id").len(), 1124);
+}
+
+#[test]
+fn the_mail_of_a_guest_makes_one_account_and_another_adds_its_channels() {
+    let chat = &mut chat(CLUSTER_VERSION);
+    let links = ["obra", "loja"].map(|channel| guest_link(chat, channel));
+    let codes = links.map(|link| mail(chat, "ana", json!({"email": EVA, "link_id": link})));
+    assert_eq!(accept(chat, "eva", &codes[0]).unwrap()["guest"], true);
+    assert_eq!(accept(chat, "evita", &codes[0]), ENDED);
+    assert_eq!(accept(chat, "evita", &codes[1]), Err(Refusal::AddressTaken.into()));
+    for (link, code) in links.into_iter().zip(codes) {
+        ask(chat, "eva", "accept_invitation", json!({ "invitation": code })).unwrap();
+        assert!(chat.state.has_channels_of_link(chat.user("eva").unwrap(), link));
+    }
+    assert!(listed(chat, "id").is_empty());
+
+    let code = mail(chat, "ana", json!({"email": "rui@example.org", "link_id": links[0]}));
+    chat.must("ana", "revoke_invitation", json!({"id": links[0]}));
+    assert_eq!(accept(chat, "rui", &code), ENDED);
+}
+
+#[test]
+fn somebody_who_has_got_an_account_since_their_mail_gets_no_second_one() {
+    let chat = &mut chat(CLUSTER_VERSION);
+    let code = mail(chat, "ana", json!({"email": "Eva@example.org"}));
+    assert_eq!(accept(chat, "bia", &code), Err(Refusal::UserExists.into()));
+    provision(chat, "eva");
+    assert_eq!(accept(chat, "evita", &code), Err(Refusal::AddressTaken.into()));
+    assert_eq!(send(chat, OPERATOR, "greeting", json!({ "link": code })).unwrap()["user"], "eva");
+    accept(&mut chat.clone(), "eva", &code).unwrap();
+
+    chat.invite("eva", false);
+    ask(chat, "eva", "email", json!({})).unwrap();
+    assert_eq!(accept(chat, "eva", &code), Err(Refusal::AddressTaken.into()));
+    let leaver = &mut chat.clone();
+    leaver.must("ana", "deactivate", json!({"user": "eva"}));
+    assert_eq!(accept(leaver, "evita", &code), ENDED);
+    assert_eq!(
+        ask(leaver, "ana", "mail_invitation", json!({ "email": EVA })),
+        Err(Refusal::AccountDeactivated.into())
+    );
+
+    chat.must("ana", "guest", json!({"user": "eva"}));
+    ask(chat, "eva", "forget", json!({})).unwrap();
+    assert_eq!(accept(chat, "evita", &code), ENDED);
+    let later = mail(chat, "ana", json!({ "email": EVA }));
+    accept(chat, "evita", &later).unwrap();
+}
+
+#[test]
+fn a_reactivated_person_gets_back_in_by_either_mail() {
+    for service in ["mail_invitation", "forgot_password"] {
+        let chat = &mut chat(CLUSTER_VERSION);
+        let code = mail(chat, "ana", json!({ "email": EVA }));
+        accept(chat, "eva", &code).unwrap();
+        chat.must("ana", "deactivate", json!({"user": "eva"}));
+        chat.must("ana", "reactivate", json!({"user": "eva"}));
+        send(chat, OPERATOR, service, json!({"user": "eva", "account": EVA})).unwrap();
+        let codes = deliver(chat, &Ok(()));
+        accept(chat, "eva", &codes[0]).expect(service);
+    }
+}
+
+#[test]
+fn the_invited_address_logs_in_and_reaches_backups() {
+    let chat = &mut chat(CLUSTER_VERSION);
+    let code = mail(chat, "ana", json!({ "email": EVA }));
+    accept(chat, "eva", &code).unwrap();
+    assert_eq!(log_in(chat, "EVA@example.org", PASSWORD).unwrap(), "eva");
+    let mut backup = chat.tables.log.iter().filter_map(|entry| chat.state.exported(entry));
+    assert!(backup.any(|(record, _)| matches!(record.operation, Operation::KeepInvitedEmail(kept) if kept.email.as_ref().unwrap().as_str() == Some(EVA))));
+    assert_eq!(audited_address(chat), EVA);
+    let resume = json!({"user": EVA, "session": session(chat, "eva")});
+    assert_eq!(send(chat, CLIENT, "login", resume).unwrap()["user"], "eva");
+
+    chat.must("ana", "email", json!({"email": "unconfirmed@example.org"}));
+    for (user, password) in
+        [(EVA, "errada"), ("nobody@example.org", PASSWORD), ("unconfirmed@example.org", PASSWORD)]
+    {
+        assert_eq!(log_in(chat, user, password), Err(Reason::WrongPassword), "{user}");
+    }
+    chat.invite(EVA, false);
+    assert_eq!(log_in(chat, EVA, PASSWORD).unwrap(), EVA);
+    assert_eq!(log_in(chat, EVA, "errada"), Err(Reason::WrongPassword));
+}
+
+/// One invitation of each kind by Bia, each with a name for which it works.
+fn all_kinds(chat: &mut MemoryChat) -> [(&'static str, String); 6] {
+    let link = guest_link(chat, "obra");
+    [
+        ("unnamed", make(chat, "bia", "invitation", json!({}))),
+        ("named", make(chat, "bia", "invitation", json!({"for": "named"}))),
+        ("linked", make(chat, "bia", "invitation_link", json!({}))),
+        ("mailed", mail(chat, "bia", json!({ "email": EVA }))),
+        ("guest", mail(chat, "bia", json!({"email": "guest@example.org", "link_id": link}))),
+        ("waiting", mail(chat, "bia", json!({"user": "waiting"}))),
+    ]
+}
+
+#[test]
+fn all_invitations_of_an_issuer_end_for_good_and_later_ones_work() {
+    for version in [4, CLUSTER_VERSION] {
+        for service in ["end_sessions", "role", "deactivate"] {
+            let chat = &mut chat(version);
+            provision(chat, "waiting");
+            let earlier = all_kinds(chat);
+            chat.append(None, false, None, Payload::RaiseClusterVersion(CLUSTER_VERSION)).unwrap();
+            let of_ana = mail(chat, "ana", json!({ "email": EVA }));
+            for (user, code) in &earlier {
+                accept(&mut chat.clone(), user, code).expect(user);
+            }
+            chat.must("ana", service, json!({"user": "bia", "admin": false}));
+            chat.invite("bia", true);
+            let later = all_kinds(chat);
+            for (user, code) in &earlier {
+                assert_eq!(accept(chat, user, code), ENDED, "{version} {service} {user}");
+            }
+            accept(&mut chat.clone(), "eva", &of_ana).unwrap();
+            for (user, code) in &later {
+                let grant = chat.state.invitation_grant(code, &name(user), chat.time);
+                let grant = grant.or_else(|| chat.state.invitation_link_grant(code, chat.time)).expect(user);
+                assert_eq!(chat.state.issuer_of(grant), chat.user("bia"), "{user}");
+                accept(chat, user, code).expect(user);
+            }
+        }
+    }
+}
+
+#[test]
+fn a_mail_from_before_the_upgrade_is_listed_and_revoked_after_it() {
+    let chat = &mut chat(4);
+    provision(chat, "rui");
+    let mails = [
+        ("eva", mail(chat, "ana", json!({ "email": EVA }))),
+        ("rui", mail(chat, "ana", json!({"user": "rui"}))),
+    ];
+    assert!(!stores_address(chat));
+    chat.append(None, false, None, Payload::RaiseClusterVersion(CLUSTER_VERSION)).unwrap();
+    for id in listed(chat, "id") {
+        chat.must("ana", "revoke_invitation", json!({ "id": id }));
+    }
+    assert_eq!(mails.map(|(user, code)| accept(chat, user, &code)), [ENDED, ENDED]);
+}
