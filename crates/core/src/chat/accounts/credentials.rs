@@ -289,8 +289,7 @@ impl Accounts {
         if let Some(account) = self.by_user.get_mut(&context.author) {
             let before = std::mem::replace(&mut account.valid_from, context.index);
             account.spared = account.spared.filter(|(id, _)| *id == session).or(Some((session, before)));
-            account.devices.by_session.retain(|id, _| *id == session);
-            account.devices.older = None;
+            account.devices.keep_only(session);
         }
     }
 

@@ -54,6 +54,12 @@ impl Devices {
         self.older.take_if(|older| older.until <= now);
     }
 
+    /// If that session has no row of its own, it takes over the shared one.
+    pub(super) fn keep_only(&mut self, session: u64) {
+        let kept = self.by_session.get(&session).copied().or(self.older.take());
+        self.by_session = kept.map(|device| (session, device)).into_iter().collect();
+    }
+
     /// Adds a device, or updates it. Its first label stays, so that its owner still recognises it after a theft.
     pub(in crate::chat) fn note(&mut self, session: u64, seen: Device) {
         if !self.by_session.contains_key(&session) && self.by_session.len() >= MAX_DEVICES {

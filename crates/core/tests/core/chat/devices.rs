@@ -122,6 +122,13 @@ fn a_flood_of_logins_ends_no_session_and_hides_none() {
     assert!(listed(&mut chat, "program").contains(&json!("safari")));
     let rows = listed(&mut chat, "id");
     assert_eq!(rows.len(), 101);
+
+    // A second factor ends all sessions but one, which has no row of its own here.
+    let mut spared = chat.clone();
+    assert!(!rows.contains(&json!("0000000000000096")));
+    spared.must("bia", "enable_second_factor", json!({"secret": "GEZDGNBV".repeat(4), "session_id": 0x96}));
+    assert_eq!(listed(&mut spared, "id"), ["0000000000000096"]);
+
     for id in rows.iter().filter(|id| *id != "0000000000000000") {
         chat.must("bia", "end_device", json!({"id": id}));
     }
