@@ -16,7 +16,7 @@ use self::groups::Group;
 use crate::{
     archive, archives, audit, backup, clock, completions, deactivation, disk, doubles, export, files, health,
     import, invitations, invite, keys, local, logins, logout, make_public, members, others, passwords,
-    people, promote, restore, retention, second_factor, setup, status, tokens, upgrade,
+    people, promote, restore, retention, review, second_factor, setup, status, tokens, upgrade,
 };
 
 /// Runs the whole chat on one machine, and operates a running one
@@ -80,6 +80,8 @@ enum Papo {
     Logins,
     /// End one person's sessions and tokens, or everybody's sessions
     Logout,
+    /// List the access that an account has given in the last 30 days
+    Review,
 
     /// Create a webhook that posts to a channel
     Hook,
@@ -156,7 +158,9 @@ impl Papo {
             | Self::MakePublic
             | Self::Retention
             | Self::Audit => Group::Team,
-            Self::Passwords | Self::SecondFactor | Self::Logins | Self::Logout => Group::Logins,
+            Self::Passwords | Self::SecondFactor | Self::Logins | Self::Logout | Self::Review => {
+                Group::Logins
+            }
             Self::Hook | Self::Bot | Self::Token | Self::Tokens | Self::Revoke => Group::Programs,
             Self::Upgrade
             | Self::Clock
@@ -213,6 +217,7 @@ impl Papo {
             Self::Clock => tool::<clock::ClockSettings>(clock::run),
             Self::Keys => tool::<keys::KeySettings>(keys::run),
             Self::Logout => tool::<logout::Logout>(logout::run),
+            Self::Review => tool::<review::Review>(review::run),
             Self::Health => tool::<health::Health>(health::run),
             Self::Disk => tool::<disk::Disk>(disk::run),
             Self::Completions => tool::<completions::Completions>(completions::run),

@@ -2,7 +2,7 @@
 //! leaked with a disk, a backup or an export.
 
 use std::ffi::OsString;
-use std::io::stdout;
+use std::io::{stderr, stdout};
 use std::process::ExitCode;
 use std::time::Duration;
 
@@ -14,13 +14,15 @@ use papo_wire::admin::Change;
 use crate::consent::Consent;
 use crate::members::Work;
 use crate::operator::{Operator, Servidores, about_account, checked};
+use crate::review;
 
 /// Timeout for the agreement of a majority.
 const PATIENCE: Duration = Duration::from_secs(60);
 
 /// End one person's sessions and tokens, or everybody's sessions
 ///
-/// With a name, all sessions, tokens and pushes of that person end. They keep their account and their password.
+/// With a name, all sessions, tokens, pushes, invitations and scheduled messages of that person end. The addresses and logins that they
+/// have set in the last 30 days are suspended, and `papo review NAME` lists them. They keep their account and their password.
 ///
 /// Without a name, the sessions of all users end, and the key that signs them is replaced. At a terminal, it asks first.
 /// Users log in again with their passwords. A name without a password is proven by its session only: `papo invite NAME`
@@ -62,5 +64,17 @@ fn end_sessions(operator: &mut Operator, name: &str) -> Result<(), Failure> {
         _ => Some(about_account(name, refusal)),
     })?;
     print_line(stdout(), format_args!("All sessions, tokens and pushes of {name} have ended."));
+    if !operator.offers("review")? {
+        print_line(
+            stderr(),
+            "No address or login was suspended. Run this again after `papo upgrade finish`.",
+        );
+        return Ok(());
+    }
+    let items = review::read(operator, name)?;
+    if !items.is_empty() {
+        let advice = "Ask them which of these they recognise. `papo review --help` says what to do.";
+        print_line(stderr(), format_args!("\n{}\n\n{advice}", review::table(&items).trim_end()));
+    }
     Ok(())
 }

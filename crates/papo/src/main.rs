@@ -33,6 +33,7 @@ mod people;
 mod promote;
 mod restore;
 mod retention;
+mod review;
 mod s3;
 mod second_factor;
 mod setup;

@@ -23,6 +23,7 @@ mod people_changes;
 mod personal;
 mod reactions;
 mod receipts;
+mod recovery;
 mod repliers;
 mod retention;
 mod scheduling;

@@ -6,6 +6,7 @@ import { confirm, openDialog } from '../parts/dialog.js';
 import { row } from '../parts/row.js';
 import { askSession } from '../session.js';
 import { t } from '../settings.js';
+import { openAccessReview } from './access-review.js';
 import { withCode } from './code.js';
 import { explain } from './complaint.js';
 import { twinWarnings } from './doubles.js';
@@ -35,7 +36,7 @@ export function accountFacts({ people }, { user, removed, unclaimed, bot, owner,
   return /** @type {string[]} */ (facts.filter(Boolean));
 }
 
-/** Opens a dialog with what the user may do with an account. @param {Client} client @param {string} user */
+/** Opens a dialog with what the user may do with an account. @param {Client} client @param {string} user @returns {HTMLDialogElement} */
 export function openManagement(client, user) {
   const { features } = client;
   const person = client.people.get(user) ?? { user };
@@ -57,7 +58,8 @@ export function openManagement(client, user) {
     ['mailInvitation', 'send', isMember && isActive && unclaimed && person.email && client.mail.state.enabled, inviteAccount],
     // Administrators may do this since the cluster version that brought `end_sessions`.
     ['resetFactor', 'lock', isMember && !isProtected && second_factor && features.offers('end_sessions'), resetFactor],
-    ['endSessions', 'close', isActive && !unclaimed && features.offers('end_sessions'), endSessions],
+    ['endSessions', 'close', !bot && !unclaimed && features.offers('end_sessions'), endSessions],
+    ['review', 'search', !unclaimed && features.offers('review'), review],
     ['readmit', 'check', removed && !bot, features.offers('reactivate') ? reactivate : showLink('readmit')],
     ['remove', 'leave', isActive && !isSelf && (!admin || features.offers('deactivate')), deactivate],
     ['deleteMessages', 'trash', isMember && !isProtected && features.offers('delete_messages'), deleteMessages],
@@ -93,6 +95,7 @@ export function openManagement(client, user) {
     admin && !isSelf && h('p', { class: 'hint' }, isProtected ? texts.byOperator : texts.dismissFirst),
     h('div', { class: 'menu' }, rows),
     error);
+  return dialog;
 }
 
 /**
@@ -131,9 +134,20 @@ function makeMember(client, user) {
 }
 
 /** @type {Action} */
-function endSessions(client, user) {
+async function endSessions(client, user) {
   const [name, texts] = [client.people.inFull(user), t.logins.sessions];
-  return askAndSend(client, { title: texts.title(name), text: texts.text, action: t.team.manage.endSessions }, 'end_sessions', { user }, texts.done(name));
+  const suspends = client.features.offers('review');
+  const question = { title: texts.title(name), text: suspends ? `${texts.text} ${t.recovery.suspends}` : texts.text, action: t.team.manage.endSessions };
+  if (!(await askAndSend(client, question, 'end_sessions', { user }, texts.done(name)))) return false;
+  // Whoever ends their own sessions is offered the review after their next login.
+  if (suspends && user !== client.user) await review(client, user);
+  return true;
+}
+
+/** @type {Action} */
+async function review(client, user) {
+  await openAccessReview(client, user, openManagement);
+  return true;
 }
 
 /** @type {Action} */

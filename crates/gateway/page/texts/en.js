@@ -13,6 +13,7 @@ import notifications from './notifications/en.js';
 import polls from './polls/en.js';
 import previews from './previews/en.js';
 import reading from './reading/en.js';
+import recovery from './recovery/en.js';
 import retention from './retention/en.js';
 import scheduled from './scheduled/en.js';
 import search from './search/en.js';
@@ -131,6 +132,7 @@ export default {
   accounts,
   logins,
   devices,
+  recovery,
   audit,
   customEmoji,
   offline,

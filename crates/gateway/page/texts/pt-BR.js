@@ -13,6 +13,7 @@ import notifications from './notifications/pt-BR.js';
 import polls from './polls/pt-BR.js';
 import previews from './previews/pt-BR.js';
 import reading from './reading/pt-BR.js';
+import recovery from './recovery/pt-BR.js';
 import retention from './retention/pt-BR.js';
 import scheduled from './scheduled/pt-BR.js';
 import search from './search/pt-BR.js';
@@ -129,6 +130,7 @@ export default {
   accounts,
   logins,
   devices,
+  recovery,
   audit,
   customEmoji,
   offline,

@@ -1,5 +1,6 @@
 //! Who gets a mail and when, and what its link can do.
 
+mod alerts;
 mod delivery;
 
 use std::time::Duration;

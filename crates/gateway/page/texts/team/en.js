@@ -81,6 +81,7 @@ export default {
     byOperator: 'The operator of the servers appointed this administrator, whom you cannot dismiss.',
     dismissFirst: 'To delete an administrator’s account or set a new password, dismiss them first.',
     reset: 'Link to set a new password',
+    review: 'Review recent access',
     endSessions: 'End all sessions',
     resetFactor: 'Reset the second factor',
     readmit: 'Reactivate',

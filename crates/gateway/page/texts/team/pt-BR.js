@@ -97,6 +97,7 @@ export default {
     byOperator: 'O operador nomeou essa pessoa. Você não pode tirá-la da administração.',
     dismissFirst: 'Para apagar a conta dessa pessoa ou redefinir a senha dela, tire-a antes da administração.',
     reset: 'Link para uma senha nova',
+    review: 'Revisar acessos recentes',
     endSessions: 'Encerrar todas as sessões',
     resetFactor: 'Redefinir a verificação em duas etapas',
     readmit: 'Reativar',

@@ -1,0 +1,134 @@
+/** The screen that lists what the thief of an account may have set up. */
+import { button, h, redraw } from '../dom.js';
+import { isolate } from '../logic/names.js';
+import { confirm, openDialog } from '../parts/dialog.js';
+import { t } from '../settings.js';
+import { explain } from './complaint.js';
+import { momentText, warning } from './page.js';
+
+/** @typedef {import('../logic/client.js').Client} Client */
+/**
+ * @typedef {object} Item
+ * @property {string} kind @property {string} timestamp @property {boolean} suspended @property {boolean} replaced
+ * @property {string} [user] @property {string} [by] @property {string} [channel] @property {string} [email]
+ * @property {number} [id] @property {string} [action]
+ */
+/** Opens what administrators can do with an account. @typedef {(client: Client, user: string) => HTMLDialogElement} Manage */
+
+const texts = t.recovery;
+const PAGE_ITEMS = 200;
+
+class AccessReview {
+  element = h('div', { class: 'access-review' });
+  /** How many items the reader has asked to see. */
+  #wanted = PAGE_ITEMS;
+  #client;
+  #person;
+  #manage;
+
+  /** @param {Client} client @param {string} person @param {Manage | undefined} manage */
+  constructor(client, person, manage) {
+    this.#client = client;
+    this.#person = person;
+    this.#manage = manage;
+  }
+
+  /** @returns {Promise<void>} */
+  async fetch() {
+    /** @type {Item[]} */
+    const items = [];
+    let page;
+    do {
+      this.#client.requireConnection();
+      page = await this.#client.connection.ask('review', { person: this.#person, offset: items.length, limit: PAGE_ITEMS });
+      items.push(...page.items);
+    } while (items.length < Math.min(page.total, this.#wanted));
+    this.#draw(items, page);
+  }
+
+  /** @param {Item[]} items @param {{total: number, hidden: number}} counts */
+  #draw(items, { total, hidden }) {
+    const suspended = items.filter((item) => item.suspended);
+    const addresses = suspended.filter(({ kind }) => kind === 'address');
+    const showMore = () => {
+      this.#wanted += PAGE_ITEMS;
+      this.#client.attempt(this.fetch());
+    };
+    const all = texts.reinstateAll(addresses.length);
+    redraw(this.element,
+      h('p', null, total + hidden ? texts.hint : texts.nothing),
+      this.#drawGroup(texts.suspended, this.#manage ? texts.suspendedHint : texts.ownHint, suspended),
+      this.#manage && addresses.length > 1 && button(all, () => this.#reinstate(`${all}?`, addresses), '', { name: 'reinstate-all' }),
+      this.#drawGroup(texts.working, texts.workingHint, items.filter((item) => !item.suspended)),
+      items.length < total && button(texts.more, showMore, '', { name: 'more' }),
+      hidden > 0 && warning(texts.hidden(hidden)));
+  }
+
+  /** @param {string} title @param {string} hint @param {Item[]} items @returns {HTMLElement | false} */
+  #drawGroup(title, hint, items) {
+    return items.length > 0 && h('section', null, h('h3', null, title), h('p', { class: 'hint' }, hint),
+      h('ul', { class: 'row-list ruled' }, items.map((item) => this.#drawItem(item))));
+  }
+
+  /** @param {Item} item @returns {HTMLElement} */
+  #drawItem(item) {
+    const { people } = this.#client;
+    const { kind, user, by, email, action, replaced, timestamp } = item;
+    const name = user ? people.inFull(user) : '';
+    const channel = item.channel ? `#${isolate(item.channel)}` : '';
+    // A newer servidor may know more kinds.
+    const title = texts.kinds[kind]?.(name, channel) ?? [t.audit.actions[action ?? '']?.[0] ?? kind, name, channel].filter(Boolean).join(' · ');
+    const facts = [momentText(timestamp), by && texts.by(people.inFull(by)), replaced && texts.replaced];
+    return h('li', { 'data-kind': kind },
+      h('div', { class: 'list-row particulars' },
+        h('p', null, h('strong', null, title)),
+        email && h('p', null, h('bdi', null, email)),
+        h('p', { class: 'hint' }, facts.filter(Boolean).join(' · '))),
+      this.#drawAction(item, title));
+  }
+
+  /** @param {Item} item @param {string} title @returns {HTMLElement | undefined} */
+  #drawAction(item, title) {
+    const { kind, user, channel, id, suspended } = item;
+    const manage = this.#manage;
+    /** @param {'revoke' | 'remove' | 'reinstate' | 'manage'} name @param {() => unknown} press */
+    const offer = (name, press) => button(texts[name], press, '', { name, 'aria-label': `${texts[name]}: ${title}` });
+    /** @param {'revoke' | 'remove'} name @param {string} service @param {object} keys */
+    const offerToEnd = (name, service, keys) => offer(name, () => this.#send({ title, action: texts[name] }, service, [keys]));
+    if (kind === 'hook') return offerToEnd('revoke', 'revoke_token', { id });
+    if (kind === 'link') return offerToEnd('revoke', 'revoke_invitation', { id });
+    if (kind === 'member') return offerToEnd('remove', 'remove', { channel, user });
+    if (!manage || !user) return undefined;
+    if (suspended) return offer('reinstate', () => this.#reinstate(title, [item]));
+    return offer('manage', () => manage(this.#client, user).addEventListener('close', () => this.#client.attempt(this.fetch())));
+  }
+
+  /** @param {string} title @param {Item[]} items @returns {Promise<void>} */
+  #reinstate(title, items) {
+    const requests = items.map(({ user, kind }) => ({ user, login: kind === 'login' }));
+    return this.#send({ title, text: texts.reinstateText, action: texts.reinstate, isSafe: true }, 'reinstate', requests);
+  }
+
+  /** @param {Parameters<typeof confirm>[0]} question @param {string} service @param {object[]} requests @returns {Promise<void>} */
+  async #send(question, service, requests) {
+    if (!(await confirm(question))) return;
+    const client = this.#client;
+    const explained = explain(service === 'reinstate' ? { denied: t.logins.onlyOperator } : {});
+    const sendAll = async () => {
+      client.requireConnection();
+      for (const keys of requests) await client.connection.ask(service, keys).catch(explained);
+    };
+    client.attempt(sendAll().finally(() => this.fetch()));
+  }
+}
+
+/**
+ * Opens the review of an account, and resolves when it is closed.
+ * @param {Client} client @param {string} person @param {Manage} [manage] given for administrators @returns {Promise<void>}
+ */
+export async function openAccessReview(client, person, manage) {
+  const review = new AccessReview(client, person, manage);
+  await review.fetch();
+  const dialog = openDialog({ title: texts.title(client.people.inFull(person)) }, review.element);
+  await new Promise((resolve) => dialog.addEventListener('close', resolve));
+}

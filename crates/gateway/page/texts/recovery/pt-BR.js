@@ -1,0 +1,40 @@
+/** @typedef {(name: string) => string} Named */
+
+export default {
+  suspends: 'Os e-mails e os logins que ela definiu nos últimos 30 dias são suspensos, também os de outras pessoas. Você os revisa em seguida.',
+  /** @type {Named} */
+  title: (name) => `Acessos dados por ${name}`,
+  hint: 'Isto foi feito com esta conta nos últimos 30 dias, ou por meio dela. Se outra pessoa a usou, confira cada item.',
+  nothing: 'Esta conta não deu nenhum acesso nesse período.',
+  suspended: 'Suspensos',
+  suspendedHint: 'Estes e-mails não recebem nada, e estes logins são recusados. Restabeleça só os que a pessoa reconhece.',
+  ownHint: 'Se são seus, confirme o e-mail ou conecte o login de novo nas configurações, ou peça a quem administra o chat.',
+  working: 'Não suspensos',
+  workingHint: 'Isto continua valendo até que alguém o encerre.',
+  /** @type {Record<string, (user: string, channel: string) => string>} */
+  kinds: {
+    address: (user) => `E-mail de ${user}`,
+    login: (user) => `Login único de ${user}`,
+    password: (user) => `Senha nova de ${user}`,
+    second_factor: (user) => `Mudança na verificação em duas etapas de ${user}`,
+    account: (user) => `Conta de ${user}`,
+    role: (user) => `${user} administra o chat`,
+    bot: (user) => `Bot ${user}`,
+    hook: (user, channel) => `Webhook ${user} em ${channel}`,
+    member: (user, channel) => `${user} em ${channel}`,
+    link: () => 'Link de convite que esta conta pôde copiar',
+  },
+  replaced: 'já substituído',
+  /** @type {Named} */
+  by: (name) => `por ${name}`,
+  /** @type {(n: number) => string} */
+  hidden: (n) => `${n === 1 ? 'Mais 1 item é' : `Mais ${n} itens são`} de canais privados que você não vê. O operador vê tudo com “papo review”.`,
+  more: 'Mostrar mais',
+  manage: 'Gerenciar',
+  revoke: 'Revogar',
+  remove: 'Remover',
+  reinstate: 'Restabelecer',
+  /** @type {(n: number) => string} */
+  reinstateAll: (n) => `Restabelecer estes ${n} e-mails`,
+  reinstateText: 'Quem controla um e-mail ou um login pode entrar na conta, e ler as mensagens privadas dela.',
+};

@@ -1,0 +1,120 @@
+//! `papo review`: shows what the thief of an account may have set up, and reinstates what was the owner's.
+
+use std::ffi::OsString;
+use std::io::stdout;
+use std::process::ExitCode;
+
+use papo_core::chat::operation::Reinstate;
+use papo_core::chat::query::{Limit, PAGE_ITEMS, QueryReply, ReviewAccount, ReviewItem};
+use papo_service::{Boot, Failure, Settings, columns, print_line};
+use serde_json::json;
+
+use crate::operator::{Operator, Servidores, about_account, checked, unexpected};
+
+/// List the access that an account has given in the last 30 days
+///
+/// Go through it with the owner after `papo logout NAME`, which suspends the addresses and logins in it. Everything else keeps working
+/// until you end it: a hook with `papo revoke ID`, and an account or a bot with `papo deactivate` or `papo logout`.
+#[derive(clap::Parser)]
+#[command(name = "papo review", version)]
+pub(crate) struct Review {
+    /// The name of the account, as `papo people` shows it
+    name: String,
+    #[command(subcommand)]
+    action: Option<Action>,
+    /// Print JSON instead of a table
+    #[arg(long)]
+    json: bool,
+    #[command(flatten)]
+    servidores: Servidores,
+}
+
+#[derive(clap::Subcommand)]
+enum Action {
+    /// Let a suspended address or login work again, because no thief has set it
+    Reinstate {
+        /// What is suspended
+        #[arg(value_parser = ["address", "login"])]
+        kind: String,
+        /// Whose it is, or `*` for all of this kind in the list
+        account: String,
+    },
+}
+
+impl Settings for Review {}
+
+pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
+    papo_service::run_tool_from(arguments, |boot: Boot<Review>| -> Result<(), Failure> {
+        let Review { name, action, json, servidores } = boot.settings;
+        let mut operator = Operator::new(&boot.context, servidores)?;
+        operator.require("review")?;
+        let items = read(&mut operator, &name)?;
+        match action {
+            Some(Action::Reinstate { kind, account }) => reinstate(&mut operator, &items, &kind, &account)?,
+            None if json => print_line(stdout(), format!("{:#}", json!({"items": items}))),
+            None => print_line(stdout(), table(&items).trim_end()),
+        }
+        Ok(())
+    })
+}
+
+/// Returns all pages of the account's review.
+pub(crate) fn read(operator: &mut Operator, name: &str) -> Result<Vec<ReviewItem>, Failure> {
+    let mut query = ReviewAccount::default();
+    query.person = Some(name.into());
+    query.limit = Limit::new(PAGE_ITEMS);
+    let mut items = Vec::new();
+    loop {
+        let reply =
+            operator.read(query.clone())?.map_err(|refusal| Failure::failed(about_account(name, refusal)))?;
+        let QueryReply::ReviewAccount(page) = reply else { return Err(unexpected()) };
+        items.extend(page.items);
+        if items.len() >= page.total {
+            return Ok(items);
+        }
+        query.offset = items.len();
+    }
+}
+
+fn reinstate(
+    operator: &mut Operator,
+    items: &[ReviewItem],
+    kind: &str,
+    account: &str,
+) -> Result<(), Failure> {
+    let suspended = items.iter().filter(|item| item.suspended && item.kind == kind);
+    let mut users: Vec<_> = suspended.filter_map(|item| item.user.as_deref()).collect();
+    users.retain(|user| account == "*" || user.to_lowercase() == account.to_lowercase());
+    if users.is_empty() {
+        return Err(Failure::failed(format!("this review has no suspended {kind} of {account}")));
+    }
+    for user in users {
+        let operation = checked(Reinstate::new(user.into(), kind == "login"))?;
+        operator.write(operation, |refusal| Some(about_account(user, refusal)))?;
+        print_line(stdout(), format_args!("The {kind} of {user} works again."));
+    }
+    Ok(())
+}
+
+pub(crate) fn table(items: &[ReviewItem]) -> String {
+    let cell = |text: Option<String>| text.unwrap_or_else(|| "-".to_owned());
+    let row = |item: &ReviewItem| {
+        let state = match (item.suspended, item.replaced) {
+            (true, _) => "suspended",
+            (false, true) => "replaced",
+            (false, false) => "-",
+        };
+        [
+            item.timestamp.clone(),
+            item.action.as_ref().unwrap_or(&item.kind).clone(),
+            state.to_owned(),
+            cell(item.id.map(|id| id.to_string())),
+            cell(item.user.clone()),
+            cell(item.channel.clone()),
+            cell(item.by.clone()),
+            cell(item.email.clone()),
+        ]
+    };
+    let head = ["TIME", "KIND", "STATE", "ID", "ACCOUNT", "CHANNEL", "BY", "ADDRESS"].map(str::to_owned);
+    columns([head].into_iter().chain(items.iter().map(row)))
+}
