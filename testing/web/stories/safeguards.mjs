@@ -10,15 +10,40 @@ for (const [n, options] of SCREENS.entries()) {
   const t = LANGUAGES[locale];
   const texts = t.logins;
 
-  test(`a lost laptop is logged out, its owner is told, and a link for a new password is revoked: ${locale}`, async (context) => {
+  test(`a lost laptop is logged out and reviewed, its owner is told, and a link for a new password is revoked: ${locale}`, async (context) => {
     const [boss, user] = [`Plantão${n}`, `Viajante${n}`];
     const [admin, page] = [await arriveAsAdmin(context, boss, options), await arrive(context, user, options)];
+    const [colleague, channel] = [`Colega${n}`, `rota ${n}`];
+    await request(admin, [{ service: 'role', user, admin: true }]);
+    await request(page, [
+      { service: 'provision', name: colleague },
+      { service: 'email', user: colleague, email: `quem.achou.o.computador.no.trem.${n}@example.net` },
+      { service: 'channel', channel },
+      { service: 'hook', channel, name: `espião${n}` },
+    ], 1);
+    await request(admin, [{ service: 'role', user, admin: false }]);
     await go(admin, '#/administracao/pessoas');
     await manage(admin, user, 'endSessions');
     await inspect(admin, `end-sessions-${locale}`);
-    await conclude(admin);
+    await admin.click('dialog:last-of-type .danger');
+    const reinstate = `.access-review li:has-text("${colleague}") [name=reinstate]`;
+    await admin.waitForSelector(reinstate);
+    await inspect(admin, `access-review-${locale}`);
+    await admin.click(reinstate);
+    await admin.click('dialog:last-of-type .primary');
+    await gone(admin, reinstate);
+    await admin.keyboard.press('Escape');
+    await gone(admin, 'dialog');
+
     await logIn(page, user);
-    await page.click(`papo-account-notices:has-text("${texts.notices.kinds.sessions_ended(boss)}") button`);
+    await page.waitForSelector(`papo-account-notices:has-text("${texts.notices.kinds.sessions_ended(boss)}")`);
+    await inspect(page, `recovery-notice-${locale}`);
+    await page.click('papo-account-notices [name=review]');
+    await page.click('[data-kind=hook] [name=revoke]');
+    await page.click('dialog:last-of-type .danger');
+    await gone(page, '[data-kind=hook]');
+    await page.keyboard.press('Escape');
+    await page.click(`papo-account-notices button:text-is("${texts.notices.dismiss}")`);
     await page.waitForSelector('papo-account-notices', { state: 'hidden' });
 
     await manage(admin, user, 'reset');

@@ -69,3 +69,25 @@ fn sessions_tokens_pages_streams_and_pushes_end_and_no_backup_brings_them_back()
     assert_eq!([&bia, &new_token, &ana].map(|bearer| status(&chat, bearer)), [401, 401, 200]);
     assert_eq!(chat.notices(&gateway.session("bia")), [json!({"kind": "sessions_ended"})]);
 }
+
+#[test]
+fn an_operator_reviews_and_reinstates_and_a_backup_keeps_both() {
+    let chat = Chat::start();
+    let ana = chat.administrator("ana");
+    for user in ["bia", "caio"] {
+        chat.gateway.session(user);
+        chat.call(&ana, "email", &json!({"user": user, "email": format!("{user}@example.net")}));
+    }
+    chat.call(&ana, "bot", &json!({"name": "spy"}));
+    chat.operate("logout ana");
+    chat.assert_prints("review ana reinstate address Caio", "The address of caio works again.");
+    chat.assert_fails("review ana reinstate login bia", "no suspended login of bia");
+    chat.assert_fails("review nobody", "there is no account nobody");
+    for chat in [&chat.restored(), &chat] {
+        for row in ["address suspended - bia - - bia@example.net", "address - - caio", "bot - - spy"] {
+            chat.assert_prints("review ana", row);
+        }
+        chat.operate("review ana reinstate address *");
+        assert!(chat.list("review ana", "items").iter().all(|item| item["suspended"] == false));
+    }
+}
