@@ -71,10 +71,13 @@ fn end_sessions(operator: &mut Operator, name: &str) -> Result<(), Failure> {
         );
         return Ok(());
     }
-    let items = review::read(operator, name)?;
-    if !items.is_empty() {
-        let advice = "Ask them which of these they recognise. `papo review --help` says what to do.";
-        print_line(stderr(), format_args!("\n{}\n\n{advice}", review::table(&items).trim_end()));
+    let page = review::read_page(operator, name, 0)?;
+    if page.total > 0 {
+        print_line(stderr(), format_args!("\n{}\n", review::table(&page.items).trim_end()));
+        if page.items.len() < page.total {
+            print_line(stderr(), format_args!("`papo review NAME` lists all {} items.", page.total));
+        }
+        print_line(stderr(), "Ask them which of these they recognise. `papo review --help` says what to do.");
     }
     Ok(())
 }

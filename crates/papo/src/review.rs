@@ -5,7 +5,7 @@ use std::io::stdout;
 use std::process::ExitCode;
 
 use papo_core::chat::operation::Reinstate;
-use papo_core::chat::query::{Limit, PAGE_ITEMS, QueryReply, ReviewAccount, ReviewItem};
+use papo_core::chat::query::{Limit, PAGE_ITEMS, QueryReply, ReviewAccount, ReviewItem, ReviewPage};
 use papo_service::{Boot, Failure, Settings, columns, print_line};
 use serde_json::json;
 
@@ -48,7 +48,7 @@ pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
         let Review { name, action, json, servidores } = boot.settings;
         let mut operator = Operator::new(&boot.context, servidores)?;
         operator.require("review")?;
-        let items = read(&mut operator, &name)?;
+        let items = read_all(&mut operator, &name)?;
         match action {
             Some(Action::Reinstate { kind, account }) => reinstate(&mut operator, &items, &kind, &account)?,
             None if json => print_line(stdout(), format!("{:#}", json!({"items": items}))),
@@ -58,21 +58,24 @@ pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
     })
 }
 
-/// Returns all pages of the account's review.
-pub(crate) fn read(operator: &mut Operator, name: &str) -> Result<Vec<ReviewItem>, Failure> {
+pub(crate) fn read_page(operator: &mut Operator, name: &str, offset: usize) -> Result<ReviewPage, Failure> {
     let mut query = ReviewAccount::default();
     query.person = Some(name.into());
+    query.offset = offset;
     query.limit = Limit::new(PAGE_ITEMS);
+    let reply = operator.read(query)?.map_err(|refusal| Failure::failed(about_account(name, refusal)))?;
+    let QueryReply::ReviewAccount(page) = reply else { return Err(unexpected()) };
+    Ok(*page)
+}
+
+fn read_all(operator: &mut Operator, name: &str) -> Result<Vec<ReviewItem>, Failure> {
     let mut items = Vec::new();
     loop {
-        let reply =
-            operator.read(query.clone())?.map_err(|refusal| Failure::failed(about_account(name, refusal)))?;
-        let QueryReply::ReviewAccount(page) = reply else { return Err(unexpected()) };
+        let page = read_page(operator, name, items.len())?;
         items.extend(page.items);
         if items.len() >= page.total {
             return Ok(items);
         }
-        query.offset = items.len();
     }
 }
 

@@ -195,7 +195,7 @@ impl ChatState {
                 if is_deleted || !context.is_authenticated && self.needs_proof(operation, context.author) {
                     return Err(Refusal::NotAuthenticated);
                 }
-                if self.is_overtaken_by_recovery(entry, context) {
+                if !context.is_imported && self.is_overtaken_by_recovery(entry, operation) {
                     return Err(Refusal::NotAuthenticated);
                 }
                 if context.is_imported && self.is_handle(context.author) {

@@ -39,8 +39,11 @@ impl ChatState {
         if !self.mails.is_on || context.is_imported || self.is_removed(user) {
             return;
         }
+        // An address that has an alert waiting also learns that it is replaced.
+        let is_last = changes.contains(&AccountChange::Address)
+            && self.alerts_of(user).any(|(_, other)| *other == address);
         let waiting = &mut self.mails.recipient(user).alerts;
-        if waiting.len() >= MAX_WAITING {
+        if waiting.len() >= MAX_WAITING && !is_last {
             return;
         }
         waiting.insert(context.index, changes);

@@ -219,7 +219,7 @@ impl ChatState {
     }
 
     /// The mails so far may have gone to a stranger, or to nobody.
-    pub(super) fn note_new_address(&mut self, user: Index, index: Index) {
+    fn note_new_address(&mut self, user: Index, index: Index) {
         self.note_return(user, index);
         if self.mails.people.get_mut(&user).and_then(|it| it.invited_at.take()).is_some() {
             self.discard_letters(|recipient, _| recipient == user);

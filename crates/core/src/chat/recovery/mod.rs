@@ -46,6 +46,8 @@ pub(super) struct Recovery {
     /// The identity that is suspended for each account.
     suspended_logins: BTreeMap<Index, String>,
     recovered_at: BTreeMap<Index, WallTime>,
+    /// When a recovery last ended the sessions of each account, which may be another than the recovered one.
+    logged_out_at: BTreeMap<Index, WallTime>,
 }
 
 /// The key has the account that an opening concerns, or 0. Repeating an opening only renews it, so that takes no further room.
@@ -74,6 +76,18 @@ enum Opening {
         action: u8,
         channel: Index,
     },
+}
+
+impl Opening {
+    /// Whether the author of an opening may be behind what its account has done since.
+    const fn gives_control(&self) -> bool {
+        match self {
+            Self::Address | Self::Login { .. } | Self::Password | Self::Account | Self::Role | Self::Bot => {
+                true
+            }
+            Self::SecondFactor | Self::Hook { .. } | Self::Member { .. } | Self::Setting { .. } => false,
+        }
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -110,19 +124,18 @@ impl ChatState {
 
     /// Whether the entry was proven by a credential that a recovery has ended while it was on its way to the log. Otherwise a thief who
     /// asks for tokens in a loop would keep the last one. An entry names no session, but until the next login the account has none.
-    pub(super) fn is_overtaken_by_recovery(&self, entry: &Entry, context: ApplyContext) -> bool {
-        let user = context.author;
-        let Some(recovered_at) = self.recovery.recovered_at.get(&user) else { return false };
-        let is_request = !context.is_imported
-            && matches!(entry.request_id, Some(RequestId::Client(_) | RequestId::Broker { .. }));
-        // The present password proves this one without a session.
-        let needs_session = !matches!(entry.payload.operation(), Some(Operation::SetPassword(_)));
-        is_request
-            && entry.is_authenticated
-            && needs_session
-            && self.erasing_time() < recovered_at.plus(LONGEST_WAY)
-            && !self.has_devices(user)
-            && !self.tokens().any(|token| token.user() == user)
+    pub(super) fn is_overtaken_by_recovery(&self, entry: &Entry, operation: &Operation) -> bool {
+        let user = entry.author.id(entry.index);
+        let Some(logged_out_at) = self.recovery.logged_out_at.get(&user) else { return false };
+        let is_request = matches!(entry.request_id, Some(RequestId::Client(_) | RequestId::Broker { .. }));
+        if !is_request || !entry.is_authenticated || logged_out_at.plus(LONGEST_WAY) <= self.erasing_time() {
+            return false;
+        }
+        // The present password proves a new one without a session.
+        let may_be_proven = matches!(operation, Operation::SetPassword(_))
+            || self.has_devices(user)
+            || operation.policy().for_tokens && self.tokens().any(|token| token.user() == user);
+        !may_be_proven
     }
 
     fn forget_user_in_recovery(&mut self, user: Index) {
@@ -130,6 +143,7 @@ impl ChatState {
         recovery.connected_at.remove(&user);
         recovery.suspended_logins.remove(&user);
         recovery.recovered_at.remove(&user);
+        recovery.logged_out_at.remove(&user);
     }
 
     pub(super) fn end_in_recovery(&mut self, ending: Ending) {

@@ -16,17 +16,35 @@ impl ChatState {
         let now = self.wall_time_of(context).min(self.erasing_time());
         // A recovery from a backup knows nothing of what this chat has done since.
         let end = if context.is_restored { context.time } else { WallTime::NEVER };
-        let period = period_before(now)..=end;
-        self.recovery.recovered_at.insert(account, now);
+        let recovered_at = self.recovery.recovered_at.entry(account).or_insert(now);
+        *recovered_at = now.max(*recovered_at);
+        self.recovery.logged_out_at.insert(account, now);
+        self.suspend_within(context, account, &(period_before(now)..=end));
+    }
+
+    /// Call it for a restored opening. The author's recovery could not suspend it, if the chat has had that first.
+    pub(super) fn catch_up_with_recovery(&mut self, context: ApplyContext, author: Index) {
+        if let Some(&recovered_at) = self.recovery.recovered_at.get(&author)
+            && (period_before(recovered_at)..recovered_at).contains(&context.time)
+        {
+            self.suspend_within(context, author, &(context.time..=context.time));
+        }
+    }
+
+    fn suspend_within(&mut self, context: ApplyContext, account: Index, period: &RangeInclusive<WallTime>) {
         // Each account that the thief may have used, with the entry after which that was possible.
         let mut entered = vec![(account, 0)];
         while let Some((author, after)) = entered.pop() {
             self.withdraw_admissions(author);
-            for (user, opening, stamp) in self.take_suspects(author, after, &period) {
-                if let Opening::Login { identity } = opening {
+            for (user, opening, stamp) in self.take_suspects(author, after, period) {
+                if self.user_names().is_deleted(user) {
+                    // Nobody can recover that account by itself any more.
+                    entered.push((user, stamp.first));
+                } else if let Opening::Login { identity } = opening {
                     self.suspend_login(context, user, identity);
                     if user != author {
                         self.end_sessions_of(user, context.index);
+                        self.recovery.logged_out_at.insert(user, self.erasing_time());
                         self.revoke_tokens_after(user, stamp.first);
                         entered.push((user, stamp.first));
                     }
@@ -37,22 +55,24 @@ impl ChatState {
         }
     }
 
-    /// Returns the author's addresses and logins that no recovery has handled, and marks them.
+    /// Returns the author's addresses, logins and deleted accomplices that no recovery has handled, and marks them.
     fn take_suspects(
         &mut self,
         author: Index,
         after: Index,
         period: &RangeInclusive<WallTime>,
     ) -> Vec<(Index, Opening, Stamp)> {
+        let Some(mut openings) = self.recovery.openings.remove(&author) else { return Vec::new() };
         let mut suspects = Vec::new();
-        for ((user, opening), stamp) in self.recovery.openings.get_mut(&author).into_iter().flatten() {
-            let is_recent = stamp.last > after && period.contains(&stamp.time);
-            if is_recent && !stamp.is_handled && matches!(opening, Opening::Address | Opening::Login { .. }) {
+        for ((user, opening), stamp) in &mut openings {
+            let is_suspect = matches!(opening, Opening::Address | Opening::Login { .. })
+                || opening.gives_control() && self.user_names().is_deleted(*user);
+            if is_suspect && !stamp.is_handled && stamp.last > after && period.contains(&stamp.time) {
                 stamp.is_handled = true;
                 suspects.push((*user, opening.clone(), *stamp));
             }
         }
-        suspects.retain(|(user, ..)| !self.user_names().is_deleted(*user));
+        self.recovery.openings.insert(author, openings);
         suspects
     }
 
@@ -65,7 +85,7 @@ impl ChatState {
         self.end_stop_links(user, context.index);
         if self.is_present_address(user, stamp) {
             self.set_address_suspended(user, true);
-            self.note_new_address(user, context.index);
+            self.end_mailed_invitations_for(user);
             self.tell_owner(context, user, NoticeKind::AddressSuspended);
         }
     }
@@ -79,7 +99,7 @@ impl ChatState {
     }
 
     /// An admission that nobody has used is an invitation, and ends like one.
-    fn withdraw_admissions(&mut self, author: Index) {
+    pub(super) fn withdraw_admissions(&mut self, author: Index) {
         let unused: Vec<_> = self.recovery.admissions.extract_if(.., |_, by| *by == author).collect();
         for (identity, _) in unused {
             self.withdraw_admission(&identity);

@@ -6,7 +6,7 @@ use super::{Opening, insert, period_before};
 use crate::chat::accounts::roles::OPERATOR;
 use crate::chat::consequences::Act;
 use crate::chat::erasable_text::ErasableText;
-use crate::chat::operation::ApplyContext;
+use crate::chat::operation::{ApplyContext, SetEmail};
 use crate::chat::{AccountChange, ChatState, Operation};
 use crate::log::Index;
 
@@ -88,9 +88,14 @@ impl ChatState {
                 self.recovery.suspended_logins.remove(&user);
             }
             self.note_opening(context, author, user, opening);
+            if context.is_restored {
+                self.catch_up_with_recovery(context, author);
+            }
         }
         if self.accounts.is_admin(user) {
             self.recovery.appointed.insert(user);
+        } else if self.cluster_version() >= 5 {
+            self.withdraw_admissions(user);
         }
         self.note_entrance(operation, context, &before);
         let is_told = before.is_in_use && after.is_in_use && !before.is_address_suspended;
@@ -123,7 +128,9 @@ impl ChatState {
     ) -> Option<Opening> {
         match change {
             AccountChange::Address => {
-                let is_chosen = after.address.is_some() && !self.is_vouched_for(operation, context);
+                let is_erased = matches!(operation, Operation::SetEmail(SetEmail { email: None, .. }));
+                let is_chosen =
+                    after.address.is_some() && !is_erased && !self.is_vouched_for(operation, context);
                 is_chosen.then_some(Opening::Address)
             }
             AccountChange::Password => after.password.map(|_| Opening::Password),

@@ -5,7 +5,7 @@ use std::time::Duration;
 use papo_core::chat::operation::{EndSessions, Login, NoteDevices, SsoClaims};
 use papo_core::chat::query::ForgotPassword;
 use papo_core::chat::{Invitation, Operation, PasswordHash, Refusal, RestoreStep};
-use papo_core::clock::Lamport;
+use papo_core::clock::{Lamport, WallTime};
 use papo_core::log::{Payload, RequestId};
 use papo_fuzz::samples::name;
 
@@ -66,6 +66,17 @@ fn let_in(chat: &mut MemoryChat, issuer: &str, user: &str) {
     let code = chat.state.sign_invitation_by(chat.user(issuer), &invitation).unwrap();
     let grant = chat.state.invitation_grant(&code, &name(user), chat.time);
     chat.write(user, false, Login { hash: Some(PasswordHash::new("$argon2id$")), grant }.into()).unwrap();
+}
+
+fn restore(chat: &mut MemoryChat, author: &str, time: WallTime, operation: Operation) {
+    let step = RestoreStep::Record {
+        operation,
+        time,
+        clock: Lamport::new(1),
+        is_authenticated: true,
+        is_tracked: false,
+    };
+    chat.append(Some(&name(author)), false, None, Payload::Restore(step)).unwrap();
 }
 
 #[test]
@@ -160,15 +171,17 @@ fn the_review_follows_deleted_accounts_and_shows_nobody_a_foreign_private_channe
     chat.must("straw", "forget", json!({}));
     chat.must("ana", "hook", json!({"channel": "geral", "name": "news"}));
     chat.must("ana", "invite", json!({"channel": "cofre", "user": "mole"}));
+    chat.must("mole", "password", json!({"hash": "$argon2id$"}));
     chat.must("eva", "invitation_link", json!({}));
     let_in(&mut chat, "eva", "nina");
 
     recover(&mut chat, "ana");
-    let public = ["account mole", "bot spy", "hook news", "link -", "password dora", "role caio"];
+    let public =
+        ["account mole", "bot spy", "hook news", "link -", "password dora", "password mole", "role caio"];
     assert_eq!(review(&mut chat, "eva", "ana"), public);
     assert!(review(&mut chat, "ana", "ana").contains(&"member mole".to_owned()));
     let last = chat.ask("eva", "review", json!({"person": "ana", "offset": 5})).unwrap();
-    assert_eq!(json!([last["total"], last["hidden"], list(&last["items"]).len()]), json!([6, 1, 1]));
+    assert_eq!(json!([last["total"], last["hidden"], list(&last["items"]).len()]), json!([7, 1, 2]));
     for person in ["ana", "nobody"] {
         assert_eq!(chat.ask("bia", "review", json!({"person": person})), Err(Refusal::Denied));
     }
@@ -185,14 +198,8 @@ fn a_recovery_of_the_release_before_suspends_nothing_but_a_later_one_covers_its_
     let_in(&mut chat, "ana", "mole");
     recover(&mut chat, "ana");
     chat.append(None, false, None, Payload::RaiseClusterVersion(5)).unwrap();
-    let restored = RestoreStep::Record {
-        operation: EndSessions::new(name("ana").into()).into(),
-        time: chat.time,
-        clock: Lamport::new(1),
-        is_authenticated: false,
-        is_tracked: false,
-    };
-    chat.append(None, false, None, Payload::Restore(restored)).unwrap();
+    let now = chat.time;
+    restore(&mut chat, "eva", now, EndSessions::new(name("ana").into()).into());
     assert!(can_reset(&chat, "ana"));
     recover(&mut chat, "ana");
     assert_eq!(review(&mut chat, "eva", "ana"), ["!address ana", "account mole"]);
@@ -212,4 +219,33 @@ fn a_request_that_a_recovery_has_overtaken_is_refused() {
     let login = NoteDevices::new(vec![session], papo_core::chat::DeviceLabel::default());
     chat.append(None, false, None, Operation::from(login).into()).unwrap();
     assert!(ask_for_token(&mut chat, "new").is_ok());
+}
+
+#[test]
+fn an_import_does_not_bring_back_what_a_recovery_would_have_suspended() {
+    let mut chat = company(5);
+    let stolen = chat.time;
+    chat.time = stolen.plus(DAY);
+    recover(&mut chat, "bia");
+    restore(&mut chat, "bia", stolen, operation("confirm_email", json!({"email": "thief@example.net"})));
+    assert_eq!(review(&mut chat, "eva", "bia"), ["!address bia"]);
+}
+
+#[test]
+fn the_logins_that_a_deleted_accomplice_has_let_in_end_too() {
+    let mut chat = company(5);
+    chat.must("eva", "email", json!({"user": "bia", "email": "bia@example.org"}));
+    let_in(&mut chat, "ana", "straw");
+    chat.must("ana", "role", json!({"user": "straw", "admin": true}));
+    for service in ["connect_login", "dismiss_login"] {
+        refuse_login(&mut chat, service, "bia");
+        chat.must("straw", service, json!({"identity": service, "user": "bia", "admit": true}));
+    }
+    let refused = |chat: &MemoryChat| {
+        ["connect_login", "dismiss_login"].map(|login| is_refused(chat, login, "bia@example.org"))
+    };
+    assert_eq!(refused(&chat), [false, false]);
+    chat.must("straw", "forget", json!({}));
+    recover(&mut chat, "ana");
+    assert_eq!(refused(&chat), [true, true]);
 }

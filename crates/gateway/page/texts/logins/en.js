@@ -111,7 +111,7 @@ export default {
       address_changed: (by) => `${by} changed your e-mail address.`,
       sessions_ended: (by) => `${by} ended all your sessions and tokens.`,
       second_factor_reset: (by) => `${by} turned off your second factor. You can set it up again in the settings.`,
-      address_suspended: () => 'Your e-mail address was suspended, because a stranger may have set it. Check it in the settings.',
+      address_suspended: () => 'Your e-mail address was suspended, because a stranger may have set it. Confirm it in the settings, or ask an administrator.',
       login_suspended: () => 'Your single sign-on was suspended, because a stranger may have connected it. You can connect it again in the settings.',
       admin_left: (_, user) => `${user} is no longer an administrator.`,
     },

@@ -133,7 +133,7 @@ export default {
       address_changed: (by) => `${by} mudou o seu e-mail.`,
       sessions_ended: (by) => `${by} encerrou todas as suas sessões e os seus tokens.`,
       second_factor_reset: (by) => `${by} desativou a sua verificação em duas etapas. Você pode configurá-la de novo.`,
-      address_suspended: () => 'O seu e-mail foi suspenso, porque outra pessoa pode tê-lo definido. Confira-o nas configurações.',
+      address_suspended: () => 'O seu e-mail foi suspenso, porque outra pessoa pode tê-lo definido. Confirme-o nas configurações, ou fale com quem administra o chat.',
       login_suspended: () => 'O seu login único foi suspenso, porque outra pessoa pode tê-lo conectado. Você pode conectá-lo de novo nas configurações.',
       admin_left: (_, user) => `${user} não administra mais o chat.`,
     },

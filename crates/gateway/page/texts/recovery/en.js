@@ -6,7 +6,7 @@ export default {
   nothing: 'This account has given no access in that time.',
   suspended: 'Suspended',
   suspendedHint: 'These addresses get no mail, and these logins are refused. Reinstate only those that their owners recognise.',
-  ownHint: 'If they are yours, confirm the address or connect the login again in the settings, or ask an administrator.',
+  ownHint: 'If they are right, ask an administrator to reinstate them. An address that you chose yourself can also be confirmed in the settings.',
   working: 'Not suspended',
   workingHint: 'These keep working until somebody ends them.',
   kinds: {

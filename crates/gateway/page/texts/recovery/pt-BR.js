@@ -8,7 +8,7 @@ export default {
   nothing: 'Esta conta não deu nenhum acesso nesse período.',
   suspended: 'Suspensos',
   suspendedHint: 'Estes e-mails não recebem nada, e estes logins são recusados. Restabeleça só os que a pessoa reconhece.',
-  ownHint: 'Se são seus, confirme o e-mail ou conecte o login de novo nas configurações, ou peça a quem administra o chat.',
+  ownHint: 'Se estão certos, peça a quem administra o chat que os restabeleça. Um e-mail que você escolheu também pode ser confirmado nas configurações.',
   working: 'Não suspensos',
   workingHint: 'Isto continua valendo até que alguém o encerre.',
   /** @type {Record<string, (user: string, channel: string) => string>} */

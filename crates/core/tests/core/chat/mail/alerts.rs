@@ -45,7 +45,9 @@ fn each_change_is_audited_and_told_to_the_earlier_address() {
 fn an_alert_outlasts_an_outage_further_changes_and_a_recovery() {
     let mut office = office();
     office.answer = Err(MailFailure::Server("down".into()));
-    office.chat.must("bia", "password", json!({"hash": "$argon2id$new"}));
+    for _ in 0..20 {
+        office.chat.must("bia", "password", json!({"hash": "$argon2id$new"}));
+    }
     for number in 0..20 {
         office.chat.must("bia", "confirm_email", json!({"email": format!("{number}@example.net")}));
     }

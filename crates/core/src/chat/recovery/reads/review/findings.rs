@@ -50,16 +50,15 @@ pub(super) fn find(asker: &Asker<'_>, account: Index, since: WallTime) -> Vec<Fi
     let knows_links = is_for_admin && chat.recovery.appointed.contains(&account);
     let mut trail = follow(chat, account, since, knows_links);
     trail.retain(|(.., by), _| is_for_admin || *by == account);
+    // An account is listed once, however many have had a hand in it.
     let mut newcomers = BTreeSet::new();
     trail.retain(|&(user, opening, _), stamp| {
         *opening != Opening::Account || user != account && stamp.time >= since && newcomers.insert(user)
     });
     let mut found = Vec::new();
     for ((user, opening, by), stamp) in trail {
-        // The item of a new account stands for its password and its address too.
-        let is_covered = user == by && newcomers.contains(&user) && *opening != Opening::Account;
         let is_own_role = user == account && *opening == Opening::Role;
-        let is_listed = stamp.time >= since && !is_covered && !is_own_role;
+        let is_listed = stamp.time >= since && !is_own_role;
         found.extend(
             weigh(chat, user, opening, by, stamp).filter(|finding| is_listed || finding.is_suspended),
         );
@@ -93,28 +92,13 @@ fn follow(chat: &ChatState, account: Index, since: WallTime, knows_links: bool) 
             // A suspension does not end by itself, however old its opening is.
             if stamp.last > after && (stamp.time >= since || stamp.is_handled) {
                 trail.insert((*user, opening, author), *stamp);
-                if stamp.time >= since && gives_control(opening) {
+                if (stamp.time >= since || chat.user_names().is_deleted(*user)) && opening.gives_control() {
                     entered.push((*user, stamp.first));
                 }
             }
         }
     }
     trail
-}
-
-/// Whether the author of an opening may be behind what its account has done since.
-const fn gives_control(opening: &Opening) -> bool {
-    match opening {
-        Opening::Address
-        | Opening::Login { .. }
-        | Opening::Password
-        | Opening::Account
-        | Opening::Role
-        | Opening::Bot => true,
-        Opening::SecondFactor | Opening::Hook { .. } | Opening::Member { .. } | Opening::Setting { .. } => {
-            false
-        }
-    }
 }
 
 /// Returns `None` for an opening that was undone.
