@@ -42,7 +42,7 @@ impl Replica {
     pub fn due_time(&self, now: Now) -> DueTime {
         let (clock, timestamp) = self.clock_at(now);
         // A log without readings refuses what is due only by the wall clock.
-        let has_readings = self.chat().cluster_version() >= ClockReading::SINCE_VERSION;
+        let has_readings = self.chat().logs_clock();
         let latest = if has_readings { WallTime::NEVER } else { timestamp };
         clock.due_time(timestamp, self.confirmed_time(now).min(latest))
     }
@@ -113,7 +113,7 @@ impl Replica {
         let is_idle_for = |span| chat.wall_time().plus(span) <= wall && !self.has_unapplied();
         let soon = wall.plus(DUE_SOON);
         let has_work_soon = || chat.due_messages(soon).is_some() || chat.due_reminders(soon).next().is_some();
-        chat.cluster_version() >= ClockReading::SINCE_VERSION
+        chat.logs_clock()
             && is_idle_for(SHORT_INTERVAL)
             && (is_idle_for(IDLE_INTERVAL) || chat.logged_clock().is_doubted(timestamp) || has_work_soon())
     }

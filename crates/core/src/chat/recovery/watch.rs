@@ -53,7 +53,7 @@ impl ChatState {
     fn ways_in(&self, user: Index) -> WaysIn {
         WaysIn {
             user,
-            is_in_use: self.user_names().is_listed(user) && !self.is_claimable(user),
+            is_in_use: self.user_names().is_listed(user) && self.is_person(user) && !self.is_claimable(user),
             address: self.stored_address(user).cloned(),
             is_address_suspended: self.has_suspended_address(user),
             password: self.accounts.password(user).map(|password| password.set),

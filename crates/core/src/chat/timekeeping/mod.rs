@@ -82,7 +82,7 @@ impl ChatState {
         span.map_or(time, |(_, start)| time.min(*start))
     }
 
-    pub(super) fn logs_clock(&self) -> bool {
+    pub(crate) fn logs_clock(&self) -> bool {
         self.cluster_version() >= ClockReading::SINCE_VERSION
     }
 

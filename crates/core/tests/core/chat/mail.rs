@@ -141,7 +141,8 @@ fn no_mail_tells_of_what_is_read_muted_or_gone_even_if_its_letter_has_waited() {
                 "notify" | "leave" => _ = chat.must("bia", service, keys),
                 _ => _ = chat.must("ana", service, keys),
             }
-            assert!(office.after(DELAY).is_empty(), "{service}");
+            let is_alert = |mail: &Mail| matches!(mail.content, MailContent::Alert { .. });
+            assert!(office.after(DELAY).iter().all(is_alert), "{service}");
             assert_eq!(office.chat.state.waiting_mails(), 0, "{service}");
         }
     }

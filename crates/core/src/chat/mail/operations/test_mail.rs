@@ -41,7 +41,8 @@ impl OperationHandler for TestMail {
     }
 
     fn check_texts(&self, chat: &ChatState, author: Index) -> Result<(), Refusal> {
-        let lacks_address = self.email.is_none() && chat.email(author).is_none();
+        let lacks_address =
+            self.email.is_none() && (chat.email(author).is_none() || chat.has_suspended_address(author));
         if lacks_address && chat.administers(author) { Err(Refusal::NoAddress) } else { Ok(()) }
     }
 
