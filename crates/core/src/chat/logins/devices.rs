@@ -15,7 +15,7 @@ use crate::log::Index;
 
 /// The cluster version from which on devices are listed.
 pub(in crate::chat) const DEVICES_VERSION: u32 = 5;
-/// A row outlasts its session by this, so that only one renewal a day waits for the log.
+/// A row outlasts its session by this, so that a renewal waits for the log only after a day without use.
 const RENEWAL_MARGIN: Duration = Duration::from_hours(24);
 
 /// Sessions may have been given out of which the log knows nothing.
@@ -68,10 +68,8 @@ impl ChatState {
         devices.expire(erasing_time);
         let until = if SessionKind::of(session.id) == SessionKind::SignOn {
             session.until
-        } else if devices.by_session.contains_key(&session.id) {
-            session.until.plus(RENEWAL_MARGIN)
         } else {
-            // Somebody else may hold a later renewal of a session that had no row.
+            // A session in use may be renewed, or subscribe to pushes, for a whole lifetime from now.
             session.until.max(now.plus(SESSION_LIFETIME)).plus(RENEWAL_MARGIN)
         };
         devices.note(session.id, Device { label, first_seen: now, last_used: now, until });

@@ -114,6 +114,17 @@ fn a_device_in_use_is_logged_once_an_hour_and_stays_listed_under_its_first_label
 }
 
 #[test]
+fn a_device_is_listed_as_long_as_it_gets_pushes() {
+    let mut chat = team();
+    let session = log_in(&mut chat, 1, PHONE);
+    chat.time = chat.time.plus(9 * DAY);
+    use_session(&mut chat, &session);
+    subscribe(&mut chat, "bia", 1, "bolso");
+    chat.time = chat.time.plus(29 * DAY);
+    assert_eq!(listed(&mut chat, "program"), ["safari"]);
+}
+
+#[test]
 fn a_flood_of_logins_ends_no_session_and_hides_none() {
     let mut chat = team();
     let own = log_in(&mut chat, 0, PHONE);

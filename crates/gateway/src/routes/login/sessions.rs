@@ -169,10 +169,17 @@ async fn check_password(
 ) -> Result<(), Refused> {
     let password = Some(password.clone());
     let ask = Ask::Login { user: user.to_owned(), saved: None, password, invitation: None, register: false };
-    match settle(&mut web.people.join(false), RequestId::random(), ask, extras).await {
+    let mut person = web.people.join(false);
+    match settle(&mut person, RequestId::random(), ask, extras).await {
+        Ok(_) => {
+            // If the change fails, this session would be listed as a device that nobody has.
+            let logout = settle(&mut person, RequestId::random(), Logout::default().into(), extras);
+            drop(timeout(GLANCE, logout).await);
+            Ok(())
+        }
         Err(Refused(why)) if why.reason != Refusal::CodeRequired.into() => Err(Refused(why)),
         // Only a right password is asked for a code.
-        _ => Ok(()),
+        Err(_) => Ok(()),
     }
 }
 
