@@ -40,6 +40,13 @@ impl Received {
             return Ok(Step::Order);
         }
         let author = self.authenticated_user;
+        if let Operation::DeleteAccount(DeleteAccount { user }) = operation
+            && let Some((by, user)) = author.zip(self.whose(chat, user.as_ref()))
+            && let Some(revocation) = chat.invitation_to_revoke(by, user)
+        {
+            // People who delete their own account may have no right to revoke.
+            return Ok(Prelude::step(chat, author.filter(|_| by != user), revocation.into(), None));
+        }
         let twin = |user| chat.twin_to_deactivate(author, id_of(chat, user)?).map(Operation::from);
         let first = match operation {
             Operation::Deactivate(Deactivate { user }) => twin(user),

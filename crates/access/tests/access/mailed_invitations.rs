@@ -215,6 +215,9 @@ fn somebody_who_has_got_an_account_since_their_mail_gets_no_second_one() {
         ask(leaver, "ana", "mail_invitation", json!({ "email": EVA })),
         Err(Refusal::AccountDeactivated.into())
     );
+    ask(leaver, "ana", "forget", json!({"user": "eva"})).unwrap();
+    assert_eq!(accept(leaver, "evita", &code), ENDED);
+    assert!(!stores_address(leaver));
 
     chat.must("ana", "guest", json!({"user": "eva"}));
     ask(chat, "eva", "forget", json!({})).unwrap();
@@ -249,9 +252,11 @@ fn the_invited_address_logs_in_and_reaches_backups() {
     let resume = json!({"user": EVA, "session": session(chat, "eva")});
     assert_eq!(send(chat, CLIENT, "login", resume).unwrap()["user"], "eva");
 
-    chat.must("ana", "email", json!({"email": "unconfirmed@example.org"}));
+    chat.must("bia", "email", json!({"email": "suspended@example.org"}));
+    assert_eq!(log_in(chat, "suspended@example.org", PASSWORD).unwrap(), "bia");
+    chat.must("ana", "end_sessions", json!({"user": "bia"}));
     for (user, password) in
-        [(EVA, "errada"), ("nobody@example.org", PASSWORD), ("unconfirmed@example.org", PASSWORD)]
+        [(EVA, "errada"), ("nobody@example.org", PASSWORD), ("suspended@example.org", PASSWORD)]
     {
         assert_eq!(log_in(chat, user, password), Err(Reason::WrongPassword), "{user}");
     }
@@ -286,6 +291,8 @@ fn all_invitations_of_an_issuer_end_for_good_and_later_ones_work() {
                 accept(&mut chat.clone(), user, code).expect(user);
             }
             chat.must("ana", service, json!({"user": "bia", "admin": false}));
+            // Just after a recovery, the log refuses sessions that no real login has made.
+            chat.time = chat.time.plus(Duration::from_hours(1));
             chat.invite("bia", true);
             let later = all_kinds(chat);
             for (user, code) in &earlier {

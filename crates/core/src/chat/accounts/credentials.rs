@@ -390,14 +390,14 @@ impl ChatState {
             && self.accounts.get(user).is_some_and(|account| account.has_lost_password)
     }
 
-    /// The account that somebody means who logs in with this address. A later holder of the address does not displace an earlier one.
+    /// The account that somebody means who logs in with this address. Of several, it is the first that has had it confirmed.
     pub fn account_with_login_address(&self, address: &str) -> Option<Name> {
         let may_log_in =
-            |user: &Index| self.accounts.password(*user).is_some() && !self.has_unconfirmed_address(*user);
+            |user: &Index| self.accounts.password(*user).is_some() && !self.has_suspended_address(*user);
         let user = self
             .accounts_with_address(address)
             .filter(may_log_in)
-            .min_by_key(|user| self.email_set_at(*user))?;
+            .min_by_key(|user| (self.has_unconfirmed_address(*user), self.email_set_at(*user)))?;
         Some(self.account_name(user))
     }
 

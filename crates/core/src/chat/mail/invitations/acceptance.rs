@@ -6,6 +6,7 @@ use super::MailedInvitation;
 use crate::chat::accounts::identify::{Claims, Doubt, Identification};
 use crate::chat::accounts::roles::OPERATOR;
 use crate::chat::mail::LetterId;
+use crate::chat::operation::RevokeInvitation;
 use crate::chat::{ChatState, Invitation, InvitationGrant, Refusal};
 use crate::clock::WallTime;
 use crate::log::{Index, Name, Text};
@@ -16,7 +17,9 @@ const ROLE: &str = "mail";
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Acceptance {
     user: Index,
-    /// The entry that holds the invited address, for as long as the account has that.
+    /// The entry of the mail that they have used.
+    used: Index,
+    /// For that mail: the entry that holds the invited address, for as long as the account has that.
     address: Index,
 }
 
@@ -160,7 +163,10 @@ impl ChatState {
         let all: Vec<_> =
             self.mails.invitations.of_invitee(mail.invitee).map(|(id, mail)| (id, mail.link)).collect();
         for (id, link) in all {
-            self.mails.invitations.accepted.insert(id.entry, Acceptance { user, address: entry });
+            self.mails
+                .invitations
+                .accepted
+                .insert(id.entry, Acceptance { user, used: entry, address: entry });
             // A guest can still add the channels of another link.
             if !self.is_guest(user) || link.is_none() || link == mail.link {
                 self.end_mailed_invitation(id);
@@ -175,8 +181,20 @@ impl ChatState {
 
     /// Notes that the entry `to` now holds the address of the invitation `from`.
     pub(in crate::chat::mail) fn move_invited_address(&mut self, from: Index, to: Index) {
-        let all = self.mails.invitations.accepted.values_mut();
-        all.filter(|acceptance| acceptance.address == from).for_each(|acceptance| acceptance.address = to);
+        self.mails.invitations.accepted.entry(from).and_modify(|acceptance| acceptance.address = to);
+    }
+
+    /// What must precede the deletion of somebody who was mailed, but came in another way. Nothing would recognise them afterwards.
+    pub fn invitation_to_revoke(&self, author: Index, user: Index) -> Option<RevokeInvitation> {
+        if !self.tracks_invitations() || author != user && !self.may_give_away(author, user) {
+            return None;
+        }
+        let mut mails = self.mails.invitations.by_letter.iter();
+        let (id, _) = mails.find(|(id, mail)| match self.addressee(id.entry, mail) {
+            Identification::Proven(account) | Identification::Doubtful(account, _) => account == user,
+            Identification::Known(_) | Identification::Stranger => false,
+        })?;
+        Some(RevokeInvitation { id: id.entry })
     }
 
     pub(in crate::chat::mail) fn forget_accepted_mails(&mut self, user: Index) {
@@ -192,7 +210,8 @@ impl ChatState {
         let all = self.tracks_invitations().then_some(&self.mails.invitations)?;
         if let Some(mail) = all.get(LetterId::of_newcomer(event)) {
             Some(&mail.address.as_ref()?.text)
-        } else if let Some(&Acceptance { user, address }) = all.accepted.get(&event) {
+        } else if let Some(&Acceptance { user, used, .. }) = all.accepted.get(&event) {
+            let address = all.accepted.get(&used)?.address;
             self.email(user).filter(|_| self.email_set_at(user) == Some(address))
         } else {
             self.email(user).filter(|_| all.of_invitee(user).any(|(_, mail)| mail.note == Some(event)))
