@@ -15,12 +15,13 @@ for (const [n, options] of SCREENS.entries()) {
     const [admin, page] = [await arriveAsAdmin(context, boss, options), await arrive(context, user, options)];
     const [colleague, channel] = [`Colega${n}`, `rota ${n}`];
     await request(admin, [{ service: 'role', user, admin: true }]);
-    await request(page, [
+    const misdeeds = [
       { service: 'provision', name: colleague },
       { service: 'email', user: colleague, email: `quem.achou.o.computador.no.trem.${n}@example.net` },
       { service: 'channel', channel },
       { service: 'hook', channel, name: `espião${n}` },
-    ], 1);
+    ];
+    for (const misdeed of misdeeds) await request(page, [misdeed]);
     await request(admin, [{ service: 'role', user, admin: false }]);
     await go(admin, '#/administracao/pessoas');
     await manage(admin, user, 'endSessions');
