@@ -80,6 +80,9 @@ impl ChatState {
 fn opening_of_later(action: LaterAction, act: Act) -> Option<Opening> {
     match action {
         LaterAction::MakePublic
+        // Deactivating a thief's account would also deactivate its twin.
+        | LaterAction::ConfirmTwin
+        | LaterAction::KeepAccount
         | LaterAction::RelaxPasswords
         | LaterAction::PasswordsOn
         | LaterAction::PasswordsOff
@@ -87,9 +90,7 @@ fn opening_of_later(action: LaterAction, act: Act) -> Option<Opening> {
         LaterAction::ReinstateAddress => Some(Opening::Address),
         LaterAction::ConnectLogin
         | LaterAction::AdmitLogin
-        | LaterAction::ConfirmTwin
         | LaterAction::DenyTwin
-        | LaterAction::KeepAccount
         | LaterAction::EndUserSessions
         | LaterAction::DropPassword
         | LaterAction::GuardPasswords

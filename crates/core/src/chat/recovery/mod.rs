@@ -71,7 +71,7 @@ enum Opening {
     Member {
         channel: Index,
     },
-    /// An act of the audit trail, by its code, that changes the rules of a channel or of the chat.
+    /// An act of the audit trail, by its code, that changes the rules of the chat, a channel or an account.
     Setting {
         action: u8,
         channel: Index,

@@ -32,7 +32,7 @@ export default {
   own: {
     add: 'Add an address',
     change: 'Change the address',
-    unconfirmed: 'Confirm this address, so that it can reset your password.',
+    unconfirmed: 'If this address is yours, confirm it, so that it can reset your password. Otherwise replace it.',
     eraseText: 'You then get no mails, not even for a forgotten password.',
     requestText: 'A link goes to this address, to confirm that it is yours. It can then be used to reset your password.',
     requested: 'Check your mail',

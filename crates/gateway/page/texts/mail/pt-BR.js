@@ -32,7 +32,7 @@ export default {
   own: {
     add: 'Informar um endereço',
     change: 'Alterar o endereço',
-    unconfirmed: 'Confirme este endereço, para que ele sirva para redefinir sua senha.',
+    unconfirmed: 'Se este endereço é seu, confirme-o, para que ele sirva para redefinir sua senha. Se não é, troque-o.',
     eraseText: 'Você deixa de receber e-mails, mesmo se esquecer a senha.',
     requestText: 'Um link vai para este endereço, para confirmar que é seu. Depois ele serve para redefinir sua senha.',
     requested: 'Veja seu e-mail',
