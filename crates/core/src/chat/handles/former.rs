@@ -9,10 +9,13 @@ use crate::chat::operation::Mentions;
 use crate::log::{Index, Name};
 
 impl ChatState {
-    /// The ids of the former handles among the mentions of an entry.
+    /// The ids of the former handles among the mentions of an entry. That of a deleted channel calls nobody, and no backup has it.
     pub(in crate::chat) fn former_handles_in(&self, mentions: &Mentions) -> Vec<Index> {
         let ids = mentions.0.iter().map(|name| name.id(0));
-        ids.filter(|id| self.handles.former.contains_key(id)).collect()
+        ids.filter(|id| {
+            self.channel_of_former_handle(*id).is_some_and(|channel| !self.is_deleted_channel(channel))
+        })
+        .collect()
     }
 
     /// The words by which a text has called those handles: the ones after an `@` that no other mention explains.
