@@ -64,9 +64,11 @@ impl Coverage {
 
     /// The services and credentials that have not succeeded yet.
     pub(crate) fn missing(&self) -> Vec<&'static str> {
-        let is_reached =
-            |subject: &str| self.0.get(subject).is_some_and(|results| results.contains_key("ok"));
-        SERVICES.keys().copied().chain(CREDENTIALS).filter(|subject| !is_reached(subject)).collect()
+        SERVICES.keys().copied().chain(CREDENTIALS).filter(|subject| !self.has_reached(subject)).collect()
+    }
+
+    pub(crate) fn has_reached(&self, subject: &str) -> bool {
+        self.0.get(subject).is_some_and(|results| results.contains_key("ok"))
     }
 }
 

@@ -10,6 +10,7 @@ use serde_json::{Value, json};
 use crate::pool::{POOL, Rule, SERVICES};
 use crate::script::Request;
 use crate::servidor::Via;
+use crate::theft::{ACCOMPLICE, OWNER};
 
 /// A value, with the number of the request in which or in whose reply it was seen.
 type Seen = (usize, Value);
@@ -28,6 +29,7 @@ pub(crate) struct Drawer {
     successes: HashMap<String, usize>,
     /// The earlier request from which the present one prefers to take its values and its sender.
     related: Option<usize>,
+    is_thief: bool,
 }
 
 impl Drawer {
@@ -40,7 +42,21 @@ impl Drawer {
             credentials: Vec::new(),
             successes: HashMap::new(),
             related: None,
+            is_thief: false,
         }
+    }
+
+    /// Draws for somebody without an operator's key, who has seen these names under these keys.
+    pub(crate) fn for_thief(seed: u64, known: &[(&str, &[&str])]) -> Self {
+        let mut drawer = Self { is_thief: true, ..Self::new(seed) };
+        for (key, names) in known {
+            drawer.seen.entry(key.to_string()).or_default().extend(names.iter().map(|name| (0, json!(name))));
+        }
+        drawer
+    }
+
+    pub(crate) fn has_credentials(&self) -> bool {
+        !self.credentials.is_empty()
     }
 
     pub(crate) fn chance(&mut self, percent: u8) -> bool {
@@ -64,7 +80,8 @@ impl Drawer {
     pub(crate) fn request(&mut self, service: &str, related: Option<usize>) -> Request {
         self.related = related;
         let mut data = self.keys(service);
-        let via = self.sender(service, &mut data);
+        let via =
+            if self.is_thief { self.thief(service, &mut data) } else { self.sender(service, &mut data) };
         let number = self.requests.len();
         let has_record = matches!(service, "import" | "restore");
         if has_record {
@@ -206,6 +223,36 @@ impl Drawer {
             }
             return via;
         }
+        data["session"] = self.credential(service);
+        if self.chance(3) {
+            self.name_author(service, data);
+        }
+        *self.pick(&[Via::Client, Via::Client, Via::Gateway, Via::Gateway, Via::OpenChat, Via::Key])
+    }
+
+    /// The same for a thief, who comes through a gateway.
+    fn thief(&mut self, service: &str, data: &mut Value) -> Via {
+        let is_sign_on = service.starts_with("sso_");
+        if is_sign_on {
+            // The provider gives the thief no role.
+            data["admin"] = Value::Null;
+        }
+        if service == "forget" {
+            // Without the stolen account there is nothing to recover. Without their own, the provider would give the thief a new one.
+            let others: Vec<_> =
+                POOL.names.iter().filter(|name| *name != OWNER && *name != ACCOMPLICE).collect();
+            data["user"] = json!(self.pick(&others));
+        }
+        if self.has_credentials() && self.chance(if service == "login" { 10 } else { 95 }) {
+            data["session"] = self.credential(service);
+        }
+        if is_sign_on && (service != "sso_login" || data.get("session").is_none()) {
+            data["user"] = ACCOMPLICE.into();
+        }
+        Via::Gateway
+    }
+
+    fn credential(&mut self, service: &str) -> Value {
         let related = self.related.filter(|_| self.chance(50));
         let last_success = self.successes.get(service).copied().filter(|_| self.chance(25));
         let related = related.or(last_success).and_then(|related| {
@@ -213,11 +260,7 @@ impl Drawer {
             given.map(|(_, credential)| credential).or(self.requests[related].data.get("session"))
         });
         let any = &self.credentials[self.random.usize(..self.credentials.len())].1;
-        data["session"] = related.unwrap_or(any).clone();
-        if self.chance(3) {
-            self.name_author(service, data);
-        }
-        *self.pick(&[Via::Client, Via::Client, Via::Gateway, Via::Gateway, Via::OpenChat, Via::Key])
+        related.unwrap_or(any).clone()
     }
 
     fn name_author(&mut self, service: &str, data: &mut Value) {

@@ -9,6 +9,7 @@ mod run;
 mod script;
 mod servidor;
 mod shrink;
+mod theft;
 
 use std::time::{Duration, Instant, SystemTime};
 
@@ -63,7 +64,7 @@ fn drawn_requests_are_answered_and_a_backup_restores_the_same_answers() {
     }
     coverage.print();
     if let Some(mut failed) = first_failure {
-        failed.shrink(Duration::from_secs(variable("PAPO_SHRINK_SECONDS").unwrap_or(60)));
+        failed.shrink();
         panic!("repeat one of {failed_seeds:?} with PAPO_SEED. The first fault: {}", failed.report());
     }
     let missing = coverage.missing();

@@ -18,11 +18,20 @@ pub(crate) static SERVICES: LazyLock<BTreeMap<&str, Vec<Key>>> =
 #[derive(Deserialize)]
 pub(crate) struct Pool {
     pub(crate) common: Vec<String>,
+    pub(crate) tempting: Vec<String>,
     pub(crate) sequels: BTreeMap<String, Vec<String>>,
     pub(crate) names: Vec<String>,
     pub(crate) odd_names: Vec<String>,
 
     rules: Vec<Rule>,
+}
+
+impl Pool {
+    /// The fixed texts of the rule for that key.
+    pub(crate) fn values_of(&self, key: &str) -> impl Iterator<Item = &str> {
+        let rule = self.rules.iter().find(|rule| rule.keys.iter().any(|listed| listed == key));
+        rule.expect("the key has a rule").values.iter().filter_map(Value::as_str)
+    }
 }
 
 #[derive(Clone, Default, Deserialize)]

@@ -4,7 +4,7 @@ use papo_wire::Service;
 
 use crate::draw::Drawer;
 use crate::pool::{POOL, SERVICES};
-use crate::script::{Player, Step};
+use crate::script::{Player, Request, Step};
 
 /// How many services a run draws before its backup.
 const ROUNDS: usize = 130;
@@ -45,9 +45,9 @@ pub(crate) fn run_for(service: &str, seed: u64, player: &mut Player) {
     }
 }
 
-struct Run<'a> {
-    drawer: Drawer,
-    player: &'a mut Player,
+pub(crate) struct Run<'a> {
+    pub(crate) drawer: Drawer,
+    pub(crate) player: &'a mut Player,
 }
 
 impl<'a> Run<'a> {
@@ -65,7 +65,7 @@ impl<'a> Run<'a> {
         run
     }
 
-    fn round(&mut self, services: &[&str]) {
+    pub(crate) fn round(&mut self, services: &[&str]) {
         if self.drawer.chance(6) {
             let seconds = self.drawer.pick(&[5, 40, 40, 400, 400, 4000, 100_000, 300_000]);
             self.player.play(&Step::Wait(*seconds));
@@ -102,10 +102,14 @@ impl<'a> Run<'a> {
             let rival = self.drawer.requests[self.drawer.random.usize(..=number)].service.clone();
             requests.push(self.drawer.request(&rival, related));
         }
-        self.player.play(&Step::Send(requests.clone()));
-        for request in &requests {
+        self.play(&requests);
+        self.player.replies[&number].get("error").is_none().then_some(number)
+    }
+
+    pub(crate) fn play(&mut self, requests: &[Request]) {
+        self.player.play(&Step::Send(requests.to_vec()));
+        for request in requests {
             self.drawer.learn(request, &self.player.replies[&request.number]);
         }
-        self.player.replies[&number].get("error").is_none().then_some(number)
     }
 }

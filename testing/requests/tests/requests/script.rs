@@ -8,6 +8,7 @@ use std::time::Duration;
 use papo_core::chat::operation::SingleSignOn;
 use papo_core::chat::{Mail, MailContent};
 use papo_fuzz::samples::TIME;
+use papo_wire::request::Registration;
 use papo_wire::timestamp;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -15,6 +16,7 @@ use serde_json::{Value, json};
 use crate::backup;
 use crate::fault::fail;
 use crate::servidor::{Servidor, Via};
+use crate::theft::{Setting, Team, TeamStep};
 
 /// The most entries for one request, with the upkeep that it starts.
 const MOST_ENTRIES: u64 = 16;
@@ -35,6 +37,10 @@ pub(crate) struct Request {
 pub(crate) enum Step {
     /// Founds the chat, with this setting of who may register.
     Start(String),
+    /// Founds the chat of a team, in which all requests of the script are a thief's.
+    StartTeam(Setting),
+    /// That team acts.
+    Team(TeamStep),
     /// These requests arrive together.
     Send(Vec<Request>),
     /// So many seconds pass.
@@ -46,6 +52,7 @@ pub(crate) enum Step {
 #[derive(Default)]
 pub(crate) struct Player {
     servidor: Option<Servidor>,
+    team: Option<Team>,
     pub(crate) steps: Vec<Step>,
     /// By the number of the request. A reply also lists the mails and signals that have followed it.
     pub(crate) replies: BTreeMap<usize, Value>,
@@ -58,10 +65,24 @@ impl Player {
             Step::Start(registration) => {
                 self.servidor = Some(Servidor::start(1, registration.parse().expect("a setting"), TIME));
             }
+            Step::StartTeam(setting) => {
+                let servidor =
+                    Servidor::start_at_version(setting.cluster_version, 1, Registration::Invite, TIME);
+                self.team = Some(Team::found(self.servidor.insert(servidor), *setting));
+            }
+            Step::Team(step) => {
+                let (team, servidor) =
+                    self.team.as_mut().zip(self.servidor.as_mut()).expect("the first step starts a team");
+                team.play(servidor, *step);
+            }
             Step::Send(requests) => self.send(requests),
             Step::Wait(seconds) => self.servidor().wait(Duration::from_secs(*seconds)),
             Step::Backup => backup::check(self.servidor()),
         }
+    }
+
+    pub(crate) fn is_recovered(&self) -> bool {
+        self.team.as_ref().is_some_and(|team| team.is_recovered)
     }
 
     fn servidor(&mut self) -> &mut Servidor {
@@ -73,11 +94,14 @@ impl Player {
         let mut tickets = Vec::new();
         for Request { number, service, via, data } in requests {
             if let Some(data) = self.resolve(data) {
-                tickets.push((*number, self.servidor().send_json(*via, service, data)));
+                tickets.push((*number, service, self.servidor().send_json(*via, service, data)));
             }
         }
-        for (number, ticket) in &tickets {
-            let reply = self.servidor().receive_json(*ticket);
+        for (number, service, ticket) in &tickets {
+            let mut reply = self.servidor().receive_json(*ticket);
+            if let Some(team) = &self.team {
+                reply = team.check_reply(service, reply);
+            }
             self.replies.insert(*number, reply);
         }
         let servidor = self.servidor();
@@ -86,9 +110,11 @@ impl Player {
             fail("a request writes too many entries", entries);
         }
         servidor.wait(BETWEEN_REQUESTS);
-        let mut news: Vec<Value> = servidor.mails.drain(..).map(codes_in).collect();
-        news.extend(servidor.requests.take_signals().iter().map(|(_, signal)| json!(signal)));
-        if let Some(reply) = tickets.last().and_then(|(number, _)| self.replies.get_mut(number)) {
+        let mut mails = std::mem::take(&mut servidor.mails);
+        mails.retain(|mail| self.team.as_ref().is_none_or(|team| team.check_mail(mail)));
+        let mut news: Vec<Value> = mails.into_iter().map(codes_in).collect();
+        news.extend(self.servidor().requests.take_signals().iter().map(|(_, signal)| json!(signal)));
+        if let Some(reply) = tickets.last().and_then(|(number, ..)| self.replies.get_mut(number)) {
             reply["news"] = news.into();
         }
     }
@@ -131,6 +157,6 @@ fn codes_in(mail: Mail) -> Value {
         MailContent::Reset { code } => json!({"addressee": mail.user, "invitation": code}),
         MailContent::Confirmation { code } => json!({"confirmation": code}),
         MailContent::Unread { stop, .. } => json!({"stop": stop}),
-        MailContent::Test => Value::Null,
+        MailContent::Alert { .. } | MailContent::Test => Value::Null,
     }
 }

@@ -6,9 +6,9 @@ use std::time::Duration;
 
 use fastrand::Rng;
 use papo_core::chat::query::QueryReply;
-use papo_core::chat::{ChatState, Mail, Refusal};
+use papo_core::chat::{CLUSTER_VERSION, ChatState, Mail, Operation, Refusal};
 use papo_core::clock::{Instant, Now, WallTime};
-use papo_core::log::{DiskWrite, Index, Salt, Vote};
+use papo_core::log::{DiskWrite, Index, Salt, Text, Vote};
 use papo_core::replica::{HardState, Input, Output, Recovery, Replica, Settings, WriteId};
 use papo_core::voters::DiskId;
 use papo_servidor::metrics::Metrics;
@@ -55,6 +55,8 @@ pub(crate) struct Servidor {
     pub(crate) mails: Vec<Mail>,
     /// The microsecond and the clock at which each entry was first written. A restore keeps those, and changes indices.
     pub(crate) stamps: BTreeMap<Index, (u64, u64)>,
+    /// The texts of the messages and edits that were logged.
+    pub(crate) texts: Vec<Text>,
     replica: Replica,
     now: Now,
     last_ticket: u64,
@@ -68,6 +70,15 @@ pub(crate) struct Servidor {
 impl Servidor {
     /// Founds a chat, which serves at `time`.
     pub(crate) fn start(seed: u64, registration: Registration, time: WallTime) -> Self {
+        Self::start_at_version(CLUSTER_VERSION, seed, registration, time)
+    }
+
+    pub(crate) fn start_at_version(
+        version: u32,
+        seed: u64,
+        registration: Registration,
+        time: WallTime,
+    ) -> Self {
         // In memory, a sync takes no time.
         let folder = tempfile::tempdir_in("/dev/shm").or_else(|_| tempfile::tempdir()).expect("a folder");
         let (events, store_events) = channel();
@@ -96,7 +107,8 @@ impl Servidor {
             requests,
             mails: Vec::new(),
             stamps: BTreeMap::new(),
-            replica: Recovery::new(settings, hard_state).finish(now),
+            texts: Vec::new(),
+            replica: Recovery::new(settings, hard_state).supporting_at_most(version).finish(now),
             now,
             last_ticket: 0,
             replies: BTreeMap::new(),
@@ -219,6 +231,7 @@ impl Servidor {
             for entry in entries {
                 let (time, clock) = entry.first_written();
                 self.stamps.insert(entry.index, (time.as_micros(), clock.get()));
+                self.texts.extend(entry.payload.operation().and_then(Operation::written_text).cloned());
             }
         }
         self.store.writer.submit(id, write);

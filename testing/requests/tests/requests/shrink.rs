@@ -6,6 +6,7 @@ use serde_json::json;
 
 use crate::fault::{Fault, fault_of};
 use crate::script::{Player, Step};
+use crate::variable;
 
 pub(crate) struct Failed {
     player: Player,
@@ -17,7 +18,8 @@ impl Failed {
         Self { player, fault }
     }
 
-    pub(crate) fn shrink(&mut self, patience: Duration) {
+    pub(crate) fn shrink(&mut self) {
+        let patience = Duration::from_secs(variable("PAPO_SHRINK_SECONDS").unwrap_or(60));
         let deadline = Instant::now() + patience;
         self.drop_refused();
         let mut size = self.player.steps.len();
