@@ -124,7 +124,7 @@ impl Received {
     }
 
     /// If the author's name is the address of an account, returns the step that checks that account's password. The right one makes
-    /// the account the author. A wrong one is answered as if nobody had the address.
+    /// the account the author. A wrong one must not register the address as a name, which everybody could read.
     fn try_as_address(&mut self, chat: &ChatState, at: &Moment) -> Result<Option<Step>, Reason> {
         let typed = self.author();
         let Some(tried) = self.password.clone().filter(|_| self.invitation.is_none()) else {
@@ -138,8 +138,7 @@ impl Received {
             None if chat.password(&typed).is_some_and(|own| at.found(own) != Some(None)) => {}
             None => return Ok(Some(Step::Check { password: password.clone(), tried: vec![tried] })),
             Some(Some(_)) => self.author = Some(owner),
-            Some(None) if self.known_password(chat).is_some() => return Err(Reason::WrongPassword),
-            Some(None) => {}
+            Some(None) => return Err(Reason::WrongPassword),
         }
         Ok(None)
     }

@@ -13,7 +13,7 @@ use papo_fuzz::samples::{TIME, name};
 use papo_wire::reply::Reason;
 use serde_json::{Value, json};
 
-use crate::servidor::{CLIENT, OPERATOR, PASSWORD, ask, send, session};
+use crate::servidor::{CLIENT, OPEN, OPERATOR, PASSWORD, ask, send, session};
 
 const EVA: &str = "eva@example.org";
 const ENDED: Result<Value, Reason> = Err(Reason::Refused(Refusal::InvitationUsed));
@@ -260,6 +260,8 @@ fn the_invited_address_logs_in_and_reaches_backups() {
     {
         assert_eq!(log_in(chat, user, password), Err(Reason::WrongPassword), "{user}");
     }
+    let mistyped = json!({"user": EVA, "password": "uma outra frase"});
+    assert_eq!(send(chat, OPEN, "login", mistyped), Err(Reason::WrongPassword));
     chat.invite(EVA, false);
     assert_eq!(log_in(chat, EVA, PASSWORD).unwrap(), EVA);
     assert_eq!(log_in(chat, EVA, "errada"), Err(Reason::WrongPassword));
