@@ -148,6 +148,7 @@ fn invitations_wait_for_the_right_password_and_let_people_in() {
     chat.call(&nova, "request_email", &json!({"email": "casa@example.org", "password": PASSWORD}));
     chat.call(&nova, "confirm_email", &json!({"invitation": scene.mail_to("casa").code("#email=")}));
     assert_eq!(chat.call(&nova, "own_mail", &json!({}))["email"], "casa@example.org");
+    assert!(scene.mail_to("nova").text.contains(" foi trocado ou removido"));
 
     let mut workspace = Workspace::of(&["bia", "caio", "dora", "edu"]);
     workspace.person("dora")["deleted"] = true.into();
@@ -176,6 +177,7 @@ mod second_factor {
         let Scene { chat, server, .. } = &scene;
         let [bia, _] = ["bia", "caio"].map(|user| scene.person(user));
         let factor = crate::second_factor::enable(&chat.gateway, &bia);
+        assert!(scene.mail_to("bia").text.contains("The second factor was turned on"));
         chat.operate("deactivate caio");
         let keys = keys::read(&chat.cluster.reach().keys.with_file_name(keys::GATEWAYS)).expect("keys");
         let context = ZmqContext::with_keys(keys).expect("libzmq has CURVE");
@@ -198,6 +200,7 @@ mod second_factor {
         };
         assert_eq!(reset("uma senha nova", None).refusal(), (401, "code_required"));
         reset("uma senha nova", Some(&factor.recovery[0])).ok();
+        assert!(scene.mail_to("bia").text.contains("The password was changed"));
         assert_ne!(reset("mais outra senha", Some(&factor.recovery[1])).status, 200);
         assert_eq!(chat.log_in("bia", "code", &factor.recovery[2]).status, 401);
         assert_eq!(chat.gateway.call(&bia, "own_mail", &json!({})).status, 401);

@@ -130,6 +130,7 @@ fn no_mail_tells_of_what_is_read_muted_or_gone_even_if_its_letter_has_waited() {
             if has_waited {
                 office.answer = Err(MailFailure::Server("down".into()));
                 assert!(!office.after(DELAY).is_empty());
+                office.answer = Ok(());
             }
             let keys =
                 json!({"channel": "geral", "upto": target, "target": target, "level": "none", "user": "bia"});
