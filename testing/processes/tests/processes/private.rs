@@ -157,7 +157,7 @@ fn a_strict_chat_requires_passwords_and_invitations() {
     let mut unnamed = login("ana", &papo(&["invite"]));
     unnamed["password"] = json!("outro bom segredo");
     unnamed["session"] = json!(session);
-    assert_eq!(refusal(&mut ana, "login", unnamed), "invitation_used");
+    assert_eq!(refusal(&mut ana, "login", unnamed), "user_exists");
 
     // Without a session, nobody can read, write or invite. An administrator can invite.
     for (service, data) in [
