@@ -348,7 +348,7 @@ fn merge(Side { chat, texts, .. }: &mut Side, backup: &Source, random: &mut fast
     chat.answers_left = random.usize(..150);
     let _ = import(chat, backup);
     chat.answers_left = usize::MAX;
-    import(chat, backup).expect("it is imported");
+    import(chat, backup).unwrap_or_else(|error| panic!("{error}, after {:?}", chat.tables.log.last()));
     assert_eq!(&erased & &stored_texts(chat), BTreeSet::new(), "erased texts have returned");
     let facts = Facts::of(chat);
     let last = chat.state.last_applied();

@@ -116,8 +116,10 @@ impl OperationHandler for Login {
         chat.note_password(context.author);
         if let Some(grant) = self.grant.filter(|_| !context.is_restored) {
             // Before cluster version 5 a grant has no origin, and the id of a mailed one is its entry.
-            let mail = grant.origin.and_then(|origin| origin.mail).unwrap_or(grant.id);
-            chat.accept_mail(mail, context.author, !chat.has_had_email(context.author));
+            let mail = grant.origin.and_then(|origin| origin.mail).or((!replaces).then_some(grant.id));
+            if let Some(mail) = mail {
+                chat.accept_mail(mail, context.author, !chat.has_had_email(context.author));
+            }
             chat.end_mailed_invitations_for(context.author);
         }
         if was_removed {
