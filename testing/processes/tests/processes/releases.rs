@@ -209,7 +209,7 @@ impl OldChat {
     #[track_caller]
     pub(crate) fn assert_answers(&mut self, reads: impl IntoIterator<Item = RecordedRead>) {
         let mut found = Vec::new();
-        for RecordedRead { user, service, data, answer } in reads {
+        for RecordedRead { user, service, data, mut answer } in reads {
             let mut today = match service.as_str() {
                 "search" => self.search(&user, data.clone()),
                 _ => self.ask(&user, &service, &data).data,
@@ -219,6 +219,9 @@ impl OldChat {
                 && let Some(Value::Array(rights)) = today.pointer_mut("/may/here")
             {
                 rights.retain(|right| right != "handle");
+            }
+            if self.release.0 == "f5c4fc9" && service == "audit_trail" {
+                allow_corrected_handles(&mut answer, &mut today);
             }
             found.extend(differences(&format!("{user} asks for {service} {data}: "), &answer, Some(&today)));
         }
@@ -260,6 +263,17 @@ impl OldChat {
         let shown = terminal.see("enquanto tito estava fora") + &terminal.see("de ana para tito");
         assert!(!shown.contains("do terminal"), "it shows again what it had shown: {shown}");
     }
+}
+
+/// The audit trail of 0.4.0 showed a former handle as a deleted account, and hid who had set that of a private channel.
+fn allow_corrected_handles(recorded: &mut Value, today: &mut Value) {
+    for event in recorded["events"].as_array_mut().expect("a list") {
+        if event["action"] == "set_handle" && event["user_number"].is_number() {
+            event.as_object_mut().expect("a map").retain(|key, _| key != "user" && key != "user_number");
+        }
+    }
+    let events = today["events"].as_array_mut().expect("a list");
+    events.retain(|event| event["action"] != "set_handle" || event["channels"] != json!([]));
 }
 
 /// Checks a chat that has the log of its release. From 6275897 on, each release has the people and files that this needs.
