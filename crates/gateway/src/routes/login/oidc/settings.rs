@@ -84,7 +84,9 @@ impl OidcSettings {
     pub(super) fn secret(&self) -> Result<Option<Secret>, String> {
         let Some(path) = &self.secret_file else { return Ok(secret_of_environment().map(Secret::from)) };
         let complaint = |cause: String| format!("oidc-client-secret-file: {}: {cause}", path.display());
-        match std::fs::read_to_string(path).map_err(|error| complaint(error.to_string()))?.trim() {
+        let text = std::fs::read_to_string(path).map_err(|error| complaint(error.to_string()))?;
+        // Some editors begin a file with a byte order mark.
+        match text.trim_start_matches('\u{feff}').trim() {
             "" => Err(complaint("the file is empty".to_owned())),
             secret => Ok(Some(Secret::from(secret.to_owned()))),
         }
