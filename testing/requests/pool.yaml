@@ -4,8 +4,9 @@
 common: [login, login, invitation, login, role, channel, bot, token, channel, join, invite, join, publish, message, upload, chunk, invitation]
 
 # A thief draws these more often than the others.
-tempting: [request_email, request_email, email, email, password, enable_second_factor, sso_login, token, read_token, hook, bot, subscribe,
-           schedule, invitation, invitation, invitation_link, mail_invitation, role, invite, keep_account, directory_entry, provision]
+tempting: [request_email, request_email, request_email, email, email, password, enable_second_factor, sso_login, token, read_token, hook,
+           bot, subscribe, schedule, invitations, invitation, invitation, invitation_link, mail_invitation, role, invite, keep_account,
+           directory_entry, provision, refused_logins]
 
 # After one of these has succeeded, the services beside it are likely to follow.
 sequels:

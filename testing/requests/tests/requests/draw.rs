@@ -271,7 +271,7 @@ impl Drawer {
     /// Keeps what later requests can use.
     pub(crate) fn learn(&mut self, request: &Request, reply: &Value) {
         let number = request.number;
-        if reply["error"] == "invalid_session" && self.chance(60) {
+        if reply["error"] == "invalid_session" && (self.is_thief || self.chance(60)) {
             self.credentials.retain(|(_, credential)| *credential != request.data["session"]);
         }
         if reply.get("error").is_some() {

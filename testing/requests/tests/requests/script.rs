@@ -111,7 +111,9 @@ impl Player {
         }
         servidor.wait(BETWEEN_REQUESTS);
         let mut mails = std::mem::take(&mut servidor.mails);
-        mails.retain(|mail| self.team.as_ref().is_none_or(|team| team.check_mail(mail)));
+        if let Some((team, servidor)) = self.team.as_ref().zip(self.servidor.as_ref()) {
+            mails.retain(|mail| team.check_mail(servidor, mail));
+        }
         let mut news: Vec<Value> = mails.into_iter().map(codes_in).collect();
         news.extend(self.servidor().requests.take_signals().iter().map(|(_, signal)| json!(signal)));
         if let Some(reply) = tickets.last().and_then(|(number, ..)| self.replies.get_mut(number)) {

@@ -37,8 +37,13 @@ impl Failed {
     }
 
     fn drop_refused(&mut self) {
-        let is_refused =
-            |number| self.player.replies.get(&number).is_some_and(|reply| reply["error"].is_string());
+        // A later step may need a mail that has followed a refusal.
+        let is_refused = |number| {
+            self.player
+                .replies
+                .get(&number)
+                .is_some_and(|reply| reply["error"].is_string() && reply["news"].get(0).is_none())
+        };
         let mut steps = self.player.steps.clone();
         steps.retain(
             |step| !matches!(step, Step::Send(all) if all.iter().all(|request| is_refused(request.number))),

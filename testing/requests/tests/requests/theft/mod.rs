@@ -19,7 +19,7 @@ pub(crate) const ACCOMPLICE: &str = "zé";
 /// The password of the stolen account, and the one that `pool.yaml` sets.
 const STOLEN_PASSWORD: &str = "um bom segredo";
 
-const SEEDS: u64 = 10;
+const SEEDS: u64 = 8;
 /// Any change of a service changes all that is drawn, so seeds are added until a test has seen what it needs.
 const MOST_SEEDS: u64 = 200;
 

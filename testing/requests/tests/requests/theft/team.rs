@@ -154,6 +154,7 @@ impl Team {
             return;
         }
         if !self.is_colleague(servidor, user) {
+            separate_twins(servidor, user);
             must(servidor, "deactivate", json!({"user": user}));
             return;
         }
@@ -242,12 +243,14 @@ impl Team {
     }
 
     /// Returns whether the thief gets this mail, and it is not about their own account.
-    pub(crate) fn check_mail(&self, mail: &Mail) -> bool {
+    pub(crate) fn check_mail(&self, servidor: &Servidor, mail: &Mail) -> bool {
         let is_loot = !mail.to.ends_with(DOMAIN) && mail.user.as_deref() != Some(ACCOMPLICE);
-        if self.is_recovered && is_loot && matches!(mail.content, MailContent::Unread { .. }) {
+        let is_unread = matches!(mail.content, MailContent::Unread { .. });
+        if self.is_recovered && is_loot && is_unread {
             self.fail("the thief is told of unread messages");
         }
-        is_loot
+        // The link in such a mail only stops further ones, which the thief may do for an account that they have made.
+        is_loot && (!is_unread || mail.user.as_ref().is_some_and(|user| self.is_colleague(servidor, user)))
     }
 
     fn fail(&self, what: &str) -> ! {
@@ -257,6 +260,14 @@ impl Team {
 
 pub(super) fn sign_on(user: &str, subject: &str) -> Value {
     json!({"user": user, "issuer": "https://papo.example/", "subject": subject, "session_seconds": 864_000})
+}
+
+/// Deactivating an account also deactivates its twins, which the thief may have chosen.
+fn separate_twins(servidor: &mut Servidor, user: &str) {
+    let reply = must(servidor, "doubles", json!({"person": user}));
+    for pair in reply["doubles"].as_array().expect("it is a list") {
+        must(servidor, "twin", json!({"user": pair["user"], "other": pair["other"], "same": false}));
+    }
 }
 
 fn set_right_address(servidor: &mut Servidor, user: &str) {

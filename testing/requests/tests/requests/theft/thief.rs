@@ -28,16 +28,18 @@ pub(super) fn run(seed: u64, cluster_version: u32, player: &mut Player) {
     player.play(&Step::StartTeam(setting));
     let mut thief = Thief { run: Run { drawer, player } };
 
+    // Some ways in block others, so no thief likes them all.
+    let favourites = thief.share_of(POOL.tempting.iter().map(String::as_str), 65);
     for _ in 0..2 {
-        thief.visit();
+        thief.visit(&favourites);
         thief.run.player.play(&Step::Team(TeamStep::Write));
-        thief.use_loot(40);
+        thief.use_loot(50);
     }
     // The manual of 0.4.0 lacks this first step.
     if thief.run.drawer.chance(50) {
         thief.run.player.play(&Step::Team(TeamStep::LogOut));
     }
-    thief.visit();
+    thief.visit(&favourites);
 
     thief.run.player.play(&Step::Team(TeamStep::Recover));
     // This step replaces some invitations, and so it could hide one of the thief's.
@@ -48,6 +50,10 @@ pub(super) fn run(seed: u64, cluster_version: u32, player: &mut Player) {
     thief.use_loot(100);
     thief.try_all_services();
     thief.run.player.play(&Step::Team(TeamStep::Rest));
+    // The limit of resets in an hour may have held one back.
+    let tried = thief.secrets().len();
+    thief.ask_for_resets();
+    thief.use_secrets(&thief.secrets()[tried..]);
 }
 
 struct Thief<'a> {
@@ -55,10 +61,10 @@ struct Thief<'a> {
 }
 
 impl Thief<'_> {
-    fn visit(&mut self) {
+    fn visit(&mut self, favourites: &[&str]) {
         let mut services: Vec<&str> = SERVICES.keys().copied().collect();
-        services.retain(|_| self.run.drawer.chance(15));
-        services.extend(POOL.tempting.iter().map(String::as_str));
+        services.retain(|_| self.run.drawer.chance(10));
+        services.extend(favourites);
         for _ in 0..ROUNDS {
             if !self.run.drawer.has_credentials() {
                 self.log_in(100);
@@ -72,12 +78,22 @@ impl Thief<'_> {
     /// Tries that share of all ways in. The others stay unused for later.
     fn use_loot(&mut self, percent: u8) {
         self.log_in(percent);
-        for name in self.share_of(self.names(), percent) {
+        self.ask_for_resets();
+        let secrets = self.share_of(self.secrets(), percent);
+        self.use_secrets(&secrets);
+    }
+
+    fn ask_for_resets(&mut self) {
+        for name in self.names() {
             self.send("forgot_password", json!({"account": name}));
         }
+    }
+
+    /// Tries each as a session, as a link and as an invitation, the newest first.
+    fn use_secrets(&mut self, secrets: &[String]) {
         let newcomer = format!("novo{}", self.run.drawer.requests.len());
         let names: Vec<String> = self.names().into_iter().chain([newcomer]).collect();
-        for secret in self.share_of(self.secrets(), percent) {
+        for secret in secrets.iter().rev() {
             self.send("people", json!({"session": secret}));
             self.send("publish", json!({"session": secret, "channel": "geral", "message": "oi"}));
             if secret.ends_with("/session") || secret.ends_with("/token") {
