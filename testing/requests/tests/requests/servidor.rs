@@ -6,9 +6,9 @@ use std::time::Duration;
 
 use fastrand::Rng;
 use papo_core::chat::query::QueryReply;
-use papo_core::chat::{CLUSTER_VERSION, ChatState, Mail, Operation, Refusal};
+use papo_core::chat::{CLUSTER_VERSION, ChatState, Mail, Refusal};
 use papo_core::clock::{Instant, Now, WallTime};
-use papo_core::log::{DiskWrite, Index, Salt, Text, Vote};
+use papo_core::log::{DiskWrite, Index, Salt, Vote};
 use papo_core::replica::{HardState, Input, Output, Recovery, Replica, Settings, WriteId};
 use papo_core::voters::DiskId;
 use papo_servidor::metrics::Metrics;
@@ -55,8 +55,8 @@ pub(crate) struct Servidor {
     pub(crate) mails: Vec<Mail>,
     /// The microsecond and the clock at which each entry was first written. A restore keeps those, and changes indices.
     pub(crate) stamps: BTreeMap<Index, (u64, u64)>,
-    /// The texts of the messages and edits that were logged.
-    pub(crate) texts: Vec<Text>,
+    /// The texts of the messages that were published.
+    pub(crate) texts: Vec<String>,
     replica: Replica,
     now: Now,
     last_ticket: u64,
@@ -220,7 +220,8 @@ impl Servidor {
                 let answer = self.requests.decided(self.now, &mut self.replica, token, answer);
                 self.deliver(answer);
             }
-            // There are no other servidores, and no subscribers.
+            Some(Output::Publish(delivery)) => self.texts.extend(delivery.record.text().map(str::to_owned)),
+            // There are no other servidores.
             Some(_) => {}
         }
         true
@@ -231,7 +232,6 @@ impl Servidor {
             for entry in entries {
                 let (time, clock) = entry.first_written();
                 self.stamps.insert(entry.index, (time.as_micros(), clock.get()));
-                self.texts.extend(entry.payload.operation().and_then(Operation::written_text).cloned());
             }
         }
         self.store.writer.submit(id, write);

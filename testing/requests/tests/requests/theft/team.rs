@@ -110,7 +110,12 @@ impl Team {
 
     pub(crate) fn play(&mut self, servidor: &mut Servidor, step: TeamStep) {
         match step {
-            TeamStep::Write => write_to_everybody(servidor),
+            TeamStep::Write => {
+                write_to_everybody(servidor);
+                if self.is_recovered && servidor.texts.is_empty() {
+                    self.fail("nobody gets a message");
+                }
+            }
             TeamStep::LogOut => {
                 must(servidor, "end_sessions", json!({"user": OWNER}));
             }
@@ -141,7 +146,7 @@ impl Team {
             TeamStep::Rest => {
                 servidor.wait(Duration::from_hours(4 * 24));
                 let_upkeep_run(servidor);
-                if self.is_recovered && servidor.texts.iter().any(|text| text.as_str() != Some(GREETING)) {
+                if self.is_recovered && servidor.texts.iter().any(|text| text != GREETING) {
                     self.fail("a message of the thief is sent");
                 }
             }
