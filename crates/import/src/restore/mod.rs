@@ -17,6 +17,7 @@ mod verdict;
 
 use std::collections::BTreeMap;
 
+use papo_core::chat::consequences::Matter;
 use papo_core::chat::operation::{Ban, CreateBot, DeleteAccount, Field, Leave, Login, Unschedule};
 use papo_core::chat::{InvitationGrant, Operation, Refusal, Reservation};
 use papo_core::log::{Index, Name, NameKind, NameRef};
@@ -399,7 +400,10 @@ impl<'a> Restore<'a> {
         let is_lifted = matches!(old.operation, Operation::Ban(Ban { channel: None, .. }))
             && parties[&named[0]].expelled_at != Some(index)
             && !provenance.as_ref().is_some_and(|provenance| provenance.binding);
-        if verdict.is_some_and(|verdict| verdict.is_left_out) {
+        // What this chat did in a channel that comes back may concern somebody whom the backup has deleted.
+        let lacks_member = meaning.decision(Matter::Membership).is_some()
+            && named.iter().any(|id| parties[id].is_gone_at(index));
+        if lacks_member || verdict.is_some_and(|verdict| verdict.is_left_out) {
             return Err(Omission::Overruled);
         }
         if let Some(why) = self.survey.why_void(&meaning).or(is_lifted.then_some(Omission::Replaced)) {

@@ -183,3 +183,17 @@ fn a_newer_backup_brings_the_messages_of_an_account_that_is_deleted_here() {
     assert_eq!(shown(&mut chat, "bia", "geral").1[0][1], "(conta apagada)");
     assert_eq!(chat.state.users().collect::<Vec<_>>(), ["ana", "bia", "dora"]);
 }
+
+#[test]
+fn a_channel_returns_although_the_backup_has_deleted_somebody_whom_its_later_records_name() {
+    for service in ["transfer", "invite", "remove"] {
+        let (mut original, mut chat) = (team(), MemoryChat::new());
+        import(&mut chat, &stream(exported(&mut original))).expect("it is restored");
+        chat.must("bia", service, json!({"channel": "cofre", "user": "caio"}));
+        delete(&mut chat, if service == "transfer" { "caio" } else { "bia" }, "cofre");
+        original.time = chat.time.plus(std::time::Duration::from_secs(60));
+        original.must("ana", "forget", json!({"user": "caio"}));
+        import(&mut chat, &stream(exported(&mut original))).expect(service);
+        assert_eq!(shown(&mut chat, "bia", "cofre").0, ["bia"], "{service}");
+    }
+}
