@@ -32,15 +32,22 @@ const PATIENCE: Duration = Duration::from_secs(120);
 #[test]
 fn all_promises_hold_under_random_faults() {
     let seeds = seeds(FIXED);
-    let findings = holds(0..seeds);
-    if seeds >= FIXED {
-        let missing: Vec<&str> = findings
-            .coverage
+    let mut coverage = holds(0..seeds).coverage;
+    if seeds < FIXED {
+        return;
+    }
+    // Any new operation changes all that is drawn, so further seeds make up for unlucky ones.
+    for first in (seeds..).step_by(20) {
+        let missing: Vec<&str> = coverage
             .missing()
             .filter(|happening| !RARE.contains(happening))
             .map(|happening| happening.text())
             .collect();
-        assert!(missing.is_empty(), "what never happened was not tested: {missing:?}");
+        if missing.is_empty() {
+            return;
+        }
+        assert!(first < 3 * seeds, "what never happened was not tested: {missing:?}");
+        coverage.merge(&holds(first..first + 20).coverage);
     }
 }
 
