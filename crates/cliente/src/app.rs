@@ -169,7 +169,7 @@ fn read_password(path: &Path) -> Result<Secret, Failure> {
     let text = fs::read_to_string(path).map_err(|error| {
         Failure::failed(format!("cannot read the password from {}: {error}", path.display()))
     })?;
-    let line = text.lines().next().unwrap_or_default();
+    let line = text.trim_start_matches('\u{feff}').lines().next().unwrap_or_default();
     if line.is_empty() {
         return Err(Failure::failed(format!("no password in {}: the first line is empty", path.display())));
     }
