@@ -14,7 +14,7 @@ use crate::log::{ErasableData, Name, NameRef};
 
 /// Registers the author's name at the first login.
 ///
-/// A later login with a session or the password writes nothing, and gets the same reply. A login with an
+/// A later login with a session or the password only notes its device, and gets the same reply. A login with an
 /// invitation for the name replaces its password.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct Login {
