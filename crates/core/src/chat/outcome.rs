@@ -280,7 +280,7 @@ refusals! {
     BotLoop = 80, "bot_loop", "Este bot já respondeu a outros bots 30 vezes em um minuto, ou 300 em uma hora. Talvez estejam respondendo um ao outro.",
         "This bot has answered other bots 30 times in a minute, or 300 times in an hour. They may be answering each other.";
     /// An account or another channel has that name.
-    HandleTaken = 81, "handle_taken", "Este nome já chama uma pessoa, um bot ou outro canal.",
+    HandleTaken = 81, "handle_taken", "Uma conta ou outro canal já usa este nome.",
         "This name already calls a person, a bot or another channel.";
     /// The chat has as many handles as allowed.
     TooManyHandles = 82, "too_many_handles", "Já há 1000 canais com um nome para menções. Remova algum antes.",
