@@ -49,10 +49,10 @@ fn without_old_keys(file: &str, bytes: Vec<u8>) -> Vec<u8> {
         match value {
             rmpv::Value::Map(pairs) => {
                 pairs.retain(|(key, _)| !matches!(key.as_str(), Some("kind" | "wanted" | "rules" | "seats")));
-                // A notice and a problem have a `kind` of their own.
+                // A notice, a problem and the item of a review have a `kind` of their own.
                 pairs
                     .iter_mut()
-                    .filter(|(key, _)| !matches!(key.as_str(), Some("notices" | "needs_operator")))
+                    .filter(|(key, _)| !matches!(key.as_str(), Some("notices" | "needs_operator" | "items")))
                     .for_each(|(_, value)| remove(value));
             }
             rmpv::Value::Array(items) => items.iter_mut().for_each(remove),
