@@ -51,7 +51,7 @@ values = ["{file}"]
 """
 CHECKS = "not_a_server_error,status_code_conformance,content_type_conformance,response_headers_conformance,response_schema_conformance,unsupported_method"
 # These would end the session or delete the channel of the other requests, so they come last.
-DESTRUCTIVE = "/api/v1/(logout|password|forget|archive|delete_channel|leave|rename)$"
+DESTRUCTIVE = "/api/v1/(logout|end_device|password|forget|archive|delete_channel|leave|rename)$"
 
 
 @functools.cache

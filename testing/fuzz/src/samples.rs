@@ -681,6 +681,11 @@ pub fn write_requests(version: u32) -> Vec<WriteRequest> {
     }
     if version >= 5 {
         all.extend(with_extras(version));
+        // Only a newcomer has no address yet.
+        for service in ["login", "invited_email"] {
+            let operation = operation(service, "Geral", "nina", "segredo");
+            all.push((Some(name("nina")), RequestId::Client(format!("{service}-5")), operation.into()));
+        }
         // The sample's message has lost a preview, and takes another only after an edit.
         for (author, service) in [("bia", "free_handle"), ("dora", "edit"), ("dora", "add_preview")] {
             let mut operation = operation(service, "Geral", "dora", "depois");

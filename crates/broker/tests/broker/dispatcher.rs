@@ -82,6 +82,7 @@ fn queries_about_markers_presence_and_files_go_to_the_coordinator() {
             "bot_socket",
             "bot_status",
             "mail_status",
+            "devices",
             "file",
             "storage",
             "cluster",

@@ -26,28 +26,24 @@ const RARE: &[Happening] = &[
     Happening::ProxyCut,
 ];
 
+/// Events that need busier people than most plans have. The tests below require them.
+const AMONG_BUSY_PEOPLE: &[Happening] = &[Happening::Purged, Happening::ShownLate];
+
 /// How long a failing seed is reduced before the test fails.
 const PATIENCE: Duration = Duration::from_secs(120);
 
 #[test]
 fn all_promises_hold_under_random_faults() {
     let seeds = seeds(FIXED);
-    let mut coverage = holds(0..seeds).coverage;
-    if seeds < FIXED {
-        return;
-    }
-    // Any new operation changes all that is drawn, so further seeds make up for unlucky ones.
-    for first in (seeds..).step_by(20) {
-        let missing: Vec<&str> = coverage
+    let findings = holds(0..seeds);
+    if seeds >= FIXED {
+        let missing: Vec<&str> = findings
+            .coverage
             .missing()
-            .filter(|happening| !RARE.contains(happening))
+            .filter(|happening| !RARE.contains(happening) && !AMONG_BUSY_PEOPLE.contains(happening))
             .map(|happening| happening.text())
             .collect();
-        if missing.is_empty() {
-            return;
-        }
-        assert!(first < 3 * seeds, "what never happened was not tested: {missing:?}");
-        coverage.merge(&holds(first..first + 20).coverage);
+        assert!(missing.is_empty(), "what never happened was not tested: {missing:?}");
     }
 }
 
@@ -62,6 +58,7 @@ fn all_promises_hold_among_busy_people() {
         Happening::CallMarked,
         Happening::MarkedUnread,
         Happening::Reminded,
+        Happening::ShownLate,
     ];
     holds_among_busy_people(false, &wanted);
 }

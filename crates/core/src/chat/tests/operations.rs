@@ -44,6 +44,9 @@ fn samples() -> impl Iterator<Item = Operation> {
         if wire_name.contains("mail") {
             fields["language"] = json!("en");
         }
+        if *wire_name == "end_device" {
+            fields["id"] = json!("older");
+        }
         if *wire_name == "working_hours" {
             fields["days"] = json!([1]);
         }

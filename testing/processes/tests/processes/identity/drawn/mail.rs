@@ -21,7 +21,7 @@ impl Story {
         let asked = call("request_email", json!({"email": address, "password": PASSWORD}));
         self.note(who, &format!("asks for {address}: {}", asked.status));
         if asked.status == 200 {
-            let confirmed = call("confirm_email", json!({"invitation": self.mail.receive().code("#email=")}));
+            let confirmed = call("confirm_email", json!({"invitation": self.next_code("#email=")}));
             if confirmed.status == 200 {
                 self.observe(who, &[&address]);
             } else {
@@ -80,6 +80,16 @@ impl Story {
         assert!(
             as_gateway(&self.company.cluster).settle("forgot_password", &json!({"account": account})).is_ok()
         );
-        (last_sent() != before).then(|| self.mail.receive().code("#convite=").to_owned())
+        (last_sent() != before).then(|| self.next_code("#convite="))
+    }
+
+    /// The code in the next mail that is no alert about a changed account.
+    fn next_code(&self, marker: &str) -> String {
+        loop {
+            let mail = self.mail.receive();
+            if !mail.text.contains("somebody else may have your account") {
+                return mail.code(marker).to_owned();
+            }
+        }
     }
 }
