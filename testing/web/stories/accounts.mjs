@@ -108,7 +108,7 @@ test('the audit trail of a channel is read page by page', LONG, async (context) 
 test('a chat without the services for guests and leaving offers none of them, and still removes and readmits', LONG, async (context) => {
   const [admin, page] = [await arriveAsAdmin(context, 'Veterana'), await arrive(context, 'Veterano')];
   const missing = ['guest', 'deactivate', 'reactivate', 'departure', 'delete_messages', 'email', 'audit', 'audit_trail', 'notices', 'refused_logins',
-    'doubles', 'end_sessions', 'named_invitations'];
+    'doubles', 'end_sessions', 'review', 'named_invitations'];
   const asked = [];
   await admin.routeWebSocket('**/chat', (socket) => {
     const gateway = socket.connectToServer();

@@ -43,11 +43,11 @@ class AccessReview {
       page = await this.#client.connection.ask('review', { person: this.#person, offset: items.length, limit: PAGE_ITEMS });
       items.push(...page.items);
     } while (items.length < Math.min(page.total, this.#wanted));
-    this.#draw(items, page);
+    this.#draw(items, page.total, page.hidden);
   }
 
-  /** @param {Item[]} items @param {{total: number, hidden: number}} counts */
-  #draw(items, { total, hidden }) {
+  /** @param {Item[]} items @param {number} total @param {number} hidden */
+  #draw(items, total, hidden) {
     const suspended = items.filter((item) => item.suspended);
     const addresses = suspended.filter(({ kind }) => kind === 'address');
     const showMore = () => {
