@@ -139,8 +139,8 @@ pub(super) const COMMANDS: &[Command] = &[
         ),
         fields: &[(
             Both(
-                "Não há volta. Para apagar a sua conta, digite o seu nome",
-                "This cannot be undone. To delete your account, type your name",
+                "Não há volta. As suas mensagens ficam, a menos que um administrador as apague antes. Para apagar a sua conta, digite o seu nome",
+                "This cannot be undone. Your messages stay, unless an administrator deletes them first. To delete your account, type your name",
             ),
             Takes::User,
         )],

@@ -13,7 +13,8 @@ use crate::log::{ErasableData, Index, NameKind, NameRef};
 /// Deletes an account: the author's own, that of their bot, or another user's if the author is an administrator.
 ///
 /// The name is erased, and free again. A later user of the name gets a new id and inherits nothing. Messages
-/// stay, under [a placeholder](crate::log::Name::DELETED_USER). The last administrator must appoint another one first.
+/// stay, under [a placeholder](crate::log::Name::DELETED_USER), unless `delete_messages` was sent before. The last
+/// administrator must appoint another one first.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct DeleteAccount {
     /// The user whose account is deleted; the author if absent.

@@ -10,7 +10,7 @@ use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
 
 /// Deletes all messages that somebody has written so far, in every conversation. They go one by one, after the reply. The author is an
-/// administrator or an operator.
+/// administrator or an operator. Send it before `forget`, because a deleted account cannot be named.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct DeleteMessages {
     /// Their author, who is no administrator.
