@@ -12,6 +12,27 @@ for (const [n, options] of SCREENS.entries()) {
   const { locale } = options;
   const t = LANGUAGES[locale];
 
+  test(`an account's messages are deleted with it only if the administrator asks for that: ${locale}`, async (context) => {
+    const [kept, erased, channel] = [`Lembrada${n}`, `Esquecida${n}`, `despedidas ${n}`];
+    const admin = await arriveAsAdmin(context, `Escrivã${n}`, options);
+    const leavers = [await arrive(context, kept), await arrive(context, erased)];
+    await meet(channel, admin, ...leavers);
+    await request(leavers[0], [{ service: 'publish', channel, message: 'Isto fica' }]);
+    await request(leavers[1], Array.from({ length: 40 }, () => ({ service: 'publish', channel, message: 'Isto some' })));
+
+    await go(admin, '#/administracao/pessoas');
+    await manage(admin, kept, 'delete');
+    await conclude(admin);
+    await manage(admin, erased, 'delete');
+    await admin.check('[name=with-messages]');
+    await inspect(admin, `delete-account-${locale}`);
+    await conclude(admin);
+    await gone(admin, `[data-user="${erased}"]`);
+    await go(admin, `#/c/${encodeURIComponent(channel)}`);
+    await admin.waitForSelector(message('Isto fica'));
+    await gone(admin, message('Isto some'));
+  });
+
   test(`an administrator sees what a spammer leaves, removes them and their messages, and finds that in the audit trail: ${locale}`, async (context) => {
     const [boss, user, channel] = [`Fiscal${n}`, `Mascate${n}`, `ofertas ${n}`];
     const [admin, spammer] = [await arriveAsAdmin(context, boss, options), await arrive(context, user)];

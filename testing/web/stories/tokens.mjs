@@ -79,7 +79,8 @@ test('an administrator makes tokens and a bot, whose commands work until they ar
   await go(page, '#/tokens');
   await page.tap('[data-bot=vigia] button');
   await page.tap('dialog [name=delete]');
-  await agree(page);
+  await page.check('[name=with-messages]');
+  await page.tap('dialog.small .danger');
   await gone(page, '[data-bot=vigia]');
   await refused(second.command, '401');
   assert.equal(await run(own.command), '200');

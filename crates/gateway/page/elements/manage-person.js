@@ -7,6 +7,7 @@ import { row } from '../parts/row.js';
 import { askSession } from '../session.js';
 import { t } from '../settings.js';
 import { openAccessReview } from './access-review.js';
+import { deleteAccount } from './account-deletion.js';
 import { withCode } from './code.js';
 import { explain } from './complaint.js';
 import { twinWarnings } from './doubles.js';
@@ -191,12 +192,6 @@ function deleteMessages(client, user) {
   const [name, texts] = [client.people.inFull(user), t.accounts.deleteMessages];
   const question = { title: texts.title(name), text: texts.text, action: t.team.manage.deleteMessages };
   return askAndSend(client, question, 'delete_messages', { user }, texts.done(name));
-}
-
-/** @type {Action} */
-function deleteAccount(client, user) {
-  const [name, texts] = [client.people.inFull(user), t.team.manage];
-  return askAndSend(client, { title: texts.deleteTitle(name), text: texts.deleteText, action: texts.delete }, 'forget', { user }, texts.deleted(name));
 }
 
 /** An invitation for an account's name sets a new password, and ends a removal. @param {'reset' | 'readmit' | 'claim'} purpose @returns {Action} */

@@ -1,9 +1,10 @@
 /** The one screen that sets a bot up, and manages it afterwards. */
 import { button, h, icon } from '../../dom.js';
 import { personIn } from '../../logic/names.js';
-import { confirm, openDialog } from '../../parts/dialog.js';
+import { openDialog } from '../../parts/dialog.js';
 import { field, form, section } from '../../parts/forms.js';
 import { t } from '../../settings.js';
+import { deleteAccount } from '../account-deletion.js';
 import { complaint, explain } from '../complaint.js';
 import { drawSecretWarning, SecretsView } from '../secrets.js';
 import { BotChannels } from './channels.js';
@@ -30,11 +31,7 @@ class BotTokens extends SecretsView {
 
   /** @returns {Promise<void>} */
   async #delete() {
-    const { people } = this.client;
-    if (!(await confirm({ title: texts.deleteTitle(people.inFull(this.bot)), text: texts.deleteText, action: texts.delete }))) return;
-    await this.change('forget', { user: this.bot });
-    people.refresh();
-    this.deleted();
+    if (await deleteAccount(this.client, this.bot, texts)) this.deleted();
   }
 }
 

@@ -100,7 +100,7 @@ export default {
     deleteMessages: 'Delete all messages',
     delete: 'Delete the account',
     deleteTitle: (name) => `Delete the account of ${name}?`,
-    deleteText: 'The name is erased, and anybody can take it. The messages stay, without a name. This cannot be undone.',
+    deleteText: 'The name is erased, and anybody can take it. Messages that are not deleted first stay, without a name. This cannot be undone.',
     deleted: (name) => `The account of ${name} was deleted.`,
   },
 

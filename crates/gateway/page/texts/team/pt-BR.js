@@ -118,7 +118,7 @@ export default {
     delete: 'Apagar a conta',
     /** @type {Named} */
     deleteTitle: (name) => `Apagar a conta de ${name}?`,
-    deleteText: 'O nome é apagado, e qualquer pessoa poderá usá-lo. As mensagens continuam, sem nome. Não dá para voltar atrás.',
+    deleteText: 'O nome é apagado, e qualquer pessoa poderá usá-lo. As mensagens que não forem apagadas antes continuam, sem nome. Não dá para voltar atrás.',
     /** @type {Named} */
     deleted: (name) => `A conta de ${name} foi apagada.`,
   },

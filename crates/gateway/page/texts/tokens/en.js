@@ -39,7 +39,7 @@ export default {
     firstToken: 'first token',
     delete: 'Delete the bot',
     deleteTitle: (name) => `Delete the bot ${name}?`,
-    deleteText: 'Its tokens stop working, and its name becomes free. The messages stay, without a name. This cannot be undone.',
+    deleteText: 'Its tokens stop working, and its name becomes free. Messages that are not deleted first stay, without a name. This cannot be undone.',
   },
 
   hook: {

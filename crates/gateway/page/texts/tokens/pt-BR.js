@@ -38,7 +38,7 @@ export default {
     firstToken: 'primeiro token',
     delete: 'Apagar o bot',
     deleteTitle: (/** @type {string} */ name) => `Apagar o bot ${name}?`,
-    deleteText: 'Os tokens dele param de funcionar, e o nome fica livre. As mensagens ficam, sem nome. Não dá para desfazer.',
+    deleteText: 'Os tokens dele param de funcionar, e o nome fica livre. As mensagens que não forem apagadas antes ficam, sem nome. Não dá para desfazer.',
   },
 
   hook: {
