@@ -205,7 +205,7 @@ step('Activity and a search lead to a message', async () => {
   await bia.waitForSelector('papo-activity article:has-text("você vem hoje?")');
   await audit(bia, 'activity');
   await bia.keyboard.press('Control+g');
-  await focused(bia, 'papo-search input');
+  await focused(bia, 'papo-search [name=query]');
   await bia.keyboard.type('vindas');
   await bia.keyboard.press('Enter');
   await bia.click('.hits li:has-text("Boas-vindas!") a');

@@ -67,7 +67,7 @@ async function illustrateGuide(page) {
 
   await page.mouse.move(0, 0);
   await page.keyboard.press('Control+g');
-  await page.fill('papo-search input', 'volcano');
+  await page.fill('papo-search [name=query]', 'volcano');
   await page.keyboard.press('Enter');
   await page.waitForSelector('papo-search mark');
   await save(page, 'search');

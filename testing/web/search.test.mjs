@@ -131,3 +131,98 @@ test('a search that failed can be repeated, and its words are neither stored nor
   session.client.end();
   assert.deepEqual([search.query, search.hits], ['', []]);
 });
+
+test('a check keeps the order of the chat, leaves out later messages, and does not interpret where the search goes on', async () => {
+  const session = await searching();
+  const { search } = session.client;
+  const imported = Array.from({ length: 19 }, (_, n) => 60 + n);
+  await session.answer('search', page([5, ...imported], { more: true, next: 9000 }));
+  search.check();
+  assert.equal((await session.answer('search', page([101, 5], { index: 101, more: true, next: 1 }))).before, undefined);
+  assert.equal((await session.answer('search', page([...imported, 90], { index: 101 }))).before, 1);
+  assert.deepEqual(shown(session), [5, ...imported]);
+  // The last hit no longer matches.
+  search.check();
+  await session.answer('search', page([5, ...imported.slice(0, -1), 90, 3], { index: 101, more: true, next: 7 }));
+  search.loadMore();
+  assert.deepEqual([shown(session).slice(-3), session.open('search')[0].before], [[77, 90, 3], 7]);
+});
+
+async function searchingWithRanks() {
+  const session = await searching();
+  session.client.features.assume({ version: 5, services: ['ranked_search'] });
+  return session;
+}
+
+const near = ({ client }) => client.search.hits.filter(({ isNear }) => isNear).map(({ index }) => index);
+
+test('near hits come after the last exact one, and no message comes twice', async () => {
+  const session = await searchingWithRanks();
+  const exact = Array.from({ length: 60 }, (_, n) => 90 - n);
+  for (const from of [0, 20, 40]) {
+    assert.deepEqual(session.open('ranked_search'), []);
+    session.client.search.loadMore();
+    await session.answer('search', page(exact.slice(from, from + 20), { more: from < 40, next: from }));
+  }
+  await session.answer('ranked_search', page([90, 7, 31, 95], { near: [7, 31, 95], cut_short: true }));
+  assert.deepEqual([shown(session), near(session), session.client.search.isCutShort], [[...exact, 7, 95], [7, 95], true]);
+});
+
+test('near hits follow deletions and edits, and may change places with exact ones', async () => {
+  const session = await searchingWithRanks();
+  await session.answer('search', page([40]));
+  session.gateway.tell(happened(101, 'delete', { target: 10, removed: [10] }));
+  await session.answer('ranked_search', page([40, 10, 20, 30], { near: [10, 20, 30] }));
+  session.gateway.tell(edited(102, 30, 'bolo exato'));
+  assert.deepEqual(near(session), [20, 30]);
+  await session.answer('search', page([30], { index: 102 }));
+  assert.deepEqual(shown(session), [30, 20]);
+  await session.answer('ranked_search', page([30, 40], { index: 102, near: [40] }));
+  assert.deepEqual([shown(session), near(session)], [[30, 40], [40]]);
+});
+
+test('exact hits stay if the ranking fails, and only the ranking is repeated', async () => {
+  const session = await searchingWithRanks();
+  const { search } = session.client;
+  await session.answer('search', page([40]));
+  await session.answer('ranked_search', { event: 'answer', outcome: 'failed', reason: 'unavailable' });
+  assert.deepEqual([shown(session), search.failure.reason], [[40], 'unavailable']);
+  search.loadMore();
+  await session.wait(0);
+  await session.answer('ranked_search', page([40, 50], { near: [50] }));
+  assert.deepEqual([shown(session), search.failure, session.open('search')], [[40, 50], undefined, []]);
+});
+
+test('quick searches by relevance ask for one ranking at a time, and skip the outdated ones', async () => {
+  const session = await searchingWithRanks();
+  const { search } = session.client;
+  search.sortBy('relevance');
+  for (const query of ['bolo d', 'bolo de', 'bolo de milho']) {
+    await session.wait(0);
+    search.start(query);
+  }
+  assert.equal(session.open('ranked_search').length, 1);
+  await session.answer('ranked_search', page([99]));
+  assert.equal((await session.answer('ranked_search', page([10, 30, 20], { near: [10] }))).query, 'bolo de milho');
+  assert.deepEqual([shown(session), near(session), session.open('ranked_search')], [[10, 30, 20], [], []]);
+});
+
+test('until an upgrade is finished, a search by relevance goes by date', async () => {
+  const session = await Session.open();
+  const { search } = session.client;
+  search.sortBy('relevance');
+  search.start('bolo');
+  await session.answer('search', page([10]));
+  assert.deepEqual([shown(session), search.isByRelevance, session.open('ranked_search')], [[10], false, []]);
+});
+
+test('an excerpt outlasts a reaction, but not its file', async () => {
+  const session = await searching();
+  const message = hit(20, { files: [{ id: 'f', name: 'receita.txt' }] });
+  const excerpts = [{ file: 'f', text: 'um bolo' }];
+  await session.answer('search', page([], { messages: [{ ...message, excerpts }] }));
+  session.gateway.tell(happened(101, 'react', { target: 20, changed: [message] }));
+  assert.deepEqual(session.client.search.hits[0].excerpts, excerpts);
+  session.gateway.tell(happened(102, 'detach', { target: 20, changed: [{ ...message, files: [] }] }));
+  assert.deepEqual(session.client.search.hits[0].excerpts, []);
+});

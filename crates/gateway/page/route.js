@@ -8,7 +8,8 @@ export const THREADS = '#/respostas';
 export const ACTIVITY = '#/novidades';
 export const UNREADS = '#/nao-lidas';
 export const SAVED = '#/salvas';
-export const SEARCH = '#/busca';
+const SEARCH = '#/busca';
+const SEARCH_BY_RELEVANCE = '#/busca/relevancia';
 export const CHANNELS = '#/canais';
 export const PEOPLE = '#/pessoas';
 export const INVITATIONS = '#/convites';
@@ -19,8 +20,17 @@ export const ADMIN = '#/administracao';
 /** Each step of the setup has an address, so a reload continues it. */
 export const SETUP = '#/comecar';
 
+/** @param {import('./logic/search.js').Order} order @returns {string} */
+export const addressOfSearch = (order) => (order === 'relevance' ? SEARCH_BY_RELEVANCE : SEARCH);
+
+/** The order of the search in the address. @returns {import('./logic/search.js').Order} */
+export const orderOfAddress = () => (location.hash === SEARCH_BY_RELEVANCE ? 'relevance' : 'date');
+
+/** @param {string} hash @returns {boolean} */
+export const isSearch = (hash) => hash === SEARCH || hash === SEARCH_BY_RELEVANCE;
+
 /** Whether a phone's bottom bar leads to this address. @param {string} hash @returns {boolean} */
-export const isTab = (hash) => hash.length < 3 || [PRIVATE, ACTIVITY, SEARCH].includes(hash);
+export const isTab = (hash) => hash.length < 3 || [PRIVATE, ACTIVITY].includes(hash) || isSearch(hash);
 
 /** The list of messages in the address, if any. A conversation that is open beside it follows in the address. @param {string} [hash] */
 export const listOfAddress = (hash = location.hash) => [ACTIVITY, UNREADS, THREADS, SAVED].find((list) => `${hash}/`.startsWith(`${list}/`));

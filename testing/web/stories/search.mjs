@@ -3,9 +3,9 @@ import { test } from 'node:test';
 import { pick } from '../attaching.mjs';
 import { inspect } from '../inspect.mjs';
 import { eventually, go, LANGUAGES, logIn, PHONE, request, say } from '../people.mjs';
-import { act, arrive, logOut, MAIN, meet, message, PANEL, reply } from '../stage.mjs';
+import { act, arrive, informed, logOut, MAIN, meet, message, PANEL, reply } from '../stage.mjs';
 
-const FIELD = 'papo-search input';
+const FIELD = 'papo-search [name=query]';
 const hit = (text) => `.hits a:has-text("${text}")`;
 
 /** Waits until the page shows exactly these texts of something. @param {object} page @param {string} selector @param {string[]} expected */
@@ -138,6 +138,49 @@ test('search on a phone: /buscar, file names, and what it says when it finds not
   await page.waitForSelector('.outcome:has-text("2020")');
   await page.tap('papo-bottom-bar [href="#/"]');
   await page.waitForSelector('papo-chat.at-list');
+});
+
+test('near hits follow the exact ones, text files are quoted, and the order by relevance lasts', async (context) => {
+  const t = LANGUAGES.en;
+  const page = await arrive(context, 'Ximena', { locale: 'en' });
+  const channel = 'airfield';
+  await meet(channel, page);
+  await request(page, ['The zeppelin hangar is open', 'A zeppelin has landed'].map((text) => ({ service: 'publish', channel, message: text })));
+  await pick(page, { 'minutes.txt': Buffer.from('Paint the <b>gondola</b> on Monday') });
+  await page.waitForSelector('papo-composer :text("minutes")');
+  await say(page, 'From the meeting');
+  await page.waitForSelector(`${message('From the meeting')} a.file`);
+
+  await say(page, '/search gondola');
+  await page.waitForSelector(`${hit('minutes.txt')} .in-file:has-text("<b>gondola</b>") mark:text-is("gondola")`);
+  await search(page, 'zepelin');
+  await shows(page, '.outcome', [t.search.foundOnlyNear(2)]);
+  await shows(page, '.near mark', ['zeppelin', 'zeppelin']);
+  await search(page, 'zeppelin hangar');
+  await shows(page, '.outcome', [t.search.found(1, false) + t.search.andNear(1)]);
+  for (const key of ['ArrowDown', 'ArrowDown']) await page.keyboard.press(key);
+  await page.waitForSelector(`.near ${hit('landed')}:focus`);
+  await inspect(page, 'search-near-en-wide');
+
+  const isRanked = async () => {
+    await shows(page, '.outcome', [t.search.foundRanked(2)]);
+    await shows(page, '.hits .words', ['The zeppelin hangar is open', 'A zeppelin has landed']);
+    assert.ok(await page.isChecked('[value=relevance]'));
+    assert.equal(new URL(page.url()).hash, '#/busca/relevancia');
+  };
+  await page.press('[name=order]:checked', 'ArrowRight');
+  await isRanked();
+  await page.waitForSelector('[value=relevance]:focus');
+  await page.click(hit('landed'));
+  await page.waitForSelector('.found');
+  await page.goBack();
+  await isRanked();
+  await page.reload();
+  await informed(page);
+  await search(page, 'zeppelin hangar');
+  await isRanked();
+  await page.keyboard.press('Escape');
+  await page.waitForSelector(`h1[title=${channel}]`);
 });
 
 test('closing a search returns to the thread, the pins or the list, with their places and drafts', async (context) => {

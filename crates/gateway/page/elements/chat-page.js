@@ -2,7 +2,7 @@ import { h } from '../dom.js';
 import { labelOf } from '../logic/store.js';
 import { forgetHistory, go, goBack, narrowScreen, redirect, router } from '../navigation.js';
 import { showCount, watchNotifications } from '../notifications.js';
-import { ACTIVITY, ADMIN, AUDIT, CHANNELS, HOME, INVITATIONS, isTab, linkOfAddress, listOfAddress, PEOPLE, placeOfAddress, PRIVATE, routeTo, SAVED, SEARCH, THREADS, TOKENS, UNREADS } from '../route.js';
+import { ACTIVITY, addressOfSearch, ADMIN, AUDIT, CHANNELS, HOME, INVITATIONS, isSearch, isTab, linkOfAddress, listOfAddress, orderOfAddress, PEOPLE, placeOfAddress, PRIVATE, routeTo, SAVED, THREADS, TOKENS, UNREADS } from '../route.js';
 import { t } from '../settings.js';
 import { shareTimeZone } from '../time-zone.js';
 import { watchClock } from '../time.js';
@@ -55,7 +55,7 @@ export class ChatPage extends View {
   /** What the shown page depends on. */
   #basis = '';
   /** The address of what is shown. */
-  #hash = SEARCH;
+  #hash = addressOfSearch('date');
   /** @type {SearchOrigin | undefined} */
   #origin;
   /** The message that a link has led to, until its conversation is shown. @type {{address: string, index: number} | undefined} */
@@ -88,7 +88,7 @@ export class ChatPage extends View {
       client.changed();
     };
     addEventListener('hashchange', () => {
-      const leavesSearch = this.#hash === SEARCH && router.isRevisit && this.#origin?.hash === (location.hash || HOME);
+      const leavesSearch = isSearch(this.#hash) && router.isRevisit && this.#origin?.hash === (location.hash || HOME);
       if (leavesSearch) this.#origin?.restore(() => this.#navigate());
       else this.#navigate();
     }, { signal });
@@ -202,13 +202,18 @@ export class ChatPage extends View {
     const found = this.#found?.address === location.hash ? this.#found.index : undefined;
     this.#found = undefined;
     const { search, store } = client;
-    const beginsSearch = location.hash === SEARCH && this.#hash !== SEARCH && !search.opened;
+    const beginsSearch = isSearch(location.hash) && !isSearch(this.#hash) && !search.opened;
     if (beginsSearch && this.content) this.#origin = new SearchOrigin(this.#hash, this.content, client);
     this.#hash = location.hash || '#/';
     client.show(id, panel, found, router.isRevisit);
-    if (search.opened && location.hash !== SEARCH && store.get(search.opened.id).id !== store.shown) search.opened = undefined;
+    if (search.opened && !isSearch(location.hash) && store.get(search.opened.id).id !== store.shown) search.opened = undefined;
     if (id) client.drawer.set('last', routeTo(id));
     const view = this.content?.firstElementChild;
+    if (isSearch(location.hash)) {
+      search.sortBy(orderOfAddress());
+      // Another order keeps the focus, and what the field holds.
+      if (view instanceof SearchPage) return this.#setFrame(true);
+    }
     const list = listOfAddress();
     // A list keeps its rows and its place while conversations open beside it.
     if (list && this.content?.querySelector(`[data-address="${list}"]`)) {
@@ -233,7 +238,7 @@ export class ChatPage extends View {
   /** Tells a phone whether to show the list of conversations, and the bar at the bottom. @param {boolean} hasView */
   #setFrame(hasView) {
     // A search that began in a conversation needs its back arrow, since no tab leads there.
-    const leadsBack = location.hash === SEARCH && !isTab(router.previous ?? HOME);
+    const leadsBack = isSearch(location.hash) && !isTab(router.previous ?? HOME);
     this.classList.toggle('at-list', !hasView);
     this.classList.toggle('at-tab', !hasView || location.hash === UNREADS || (isTab(location.hash) && !leadsBack));
   }
@@ -254,6 +259,7 @@ export class ChatPage extends View {
     if (store.shown && !list) return Object.assign(new ConversationView(), { client, conversation: store.get(store.shown) });
     const administration = client.admin && adminPage(client, this.registration);
     if (administration) return administration;
+    if (isSearch(location.hash)) return Object.assign(new SearchPage(), { client, leave: () => this.#leaveSearch() });
     switch (list ?? location.hash) {
       case ACTIVITY:
         return client.features.hasActivity ? new ActivityPage(client) : undefined;
@@ -265,8 +271,6 @@ export class ChatPage extends View {
         return new ThreadsPage(client);
       case SAVED:
         return client.features.hasActivity ? savedPage(client) : undefined;
-      case SEARCH:
-        return Object.assign(new SearchPage(), { client, leave: () => this.#leaveSearch() });
       case CHANNELS:
         return client.guest ? undefined : channelsPage(client);
       case PEOPLE:

@@ -60,7 +60,7 @@ export class FileList extends View {
     this.className = 'sections';
     this.replaceChildren(this.#list, this.#end);
     this.client.addEventListener('heard', this.#hear);
-    this.#search = new Search(this.client);
+    this.#search = new Search(this.client, { isExact: true });
     this.#search.watch(true);
     this.#search.start(`${filterFor(this.#conversation)} has:file`);
   }

@@ -5,7 +5,7 @@ import { isRoom, isWithDeleted, titleOf } from '../logic/store.js';
 import { fold } from '../logic/text.js';
 import { go, goTo } from '../navigation.js';
 import { form } from '../parts/forms.js';
-import { SEARCH } from '../route.js';
+import { addressOfSearch } from '../route.js';
 import { t } from '../settings.js';
 import { openCreation } from './create-channel.js';
 import { pick } from './picker.js';
@@ -100,7 +100,7 @@ export function openSwitcher(client) {
 /** @param {Client} client @param {string} query */
 function searchFor(client, query) {
   if (query) client.search.start(query);
-  goTo(SEARCH);
+  goTo(addressOfSearch(client.search.order));
 }
 
 /** @param {Client} client @param {string} title @param {(user: string) => void} choose */

@@ -3,7 +3,7 @@ import { h, icon } from '../dom.js';
 import { summarize } from '../logic/sections.js';
 import { isListed, isRoom } from '../logic/store.js';
 import { badge, row } from '../parts/row.js';
-import { ACTIVITY, isTab, listOfAddress, PRIVATE, SAVED, SEARCH, THREADS, UNREADS } from '../route.js';
+import { ACTIVITY, addressOfSearch, isTab, listOfAddress, PRIVATE, SAVED, THREADS, UNREADS } from '../route.js';
 import { t } from '../settings.js';
 import { scheduledRow } from './scheduled/list.js';
 import { View } from './view.js';
@@ -62,7 +62,7 @@ export class BottomBar extends View {
       { href: '#/', title: t.frame.home, symbol: 'home', count: 0 },
       places.private,
       this.client.features.hasActivity && places.activity,
-      { href: SEARCH, title: t.search.submit, symbol: 'search', count: 0 },
+      { href: addressOfSearch(this.client.search.order), title: t.search.submit, symbol: 'search', count: 0 },
     ];
     const shown = isTab(location.hash) && location.hash.length > 2 ? location.hash : '#/';
     const links = tabs.map((tab) => tab && h('a', { href: tab.href, 'aria-current': shown === tab.href ? 'page' : null },

@@ -40,5 +40,5 @@ function pickDate(title, choose) {
 }
 
 /** What can be typed. @returns {HTMLElement} */
-export const filterHelp = () => h('section', { class: 'syntax' }, h('h2', null, t.search.help), h('p', { class: 'hint' }, t.search.helpText),
+export const filterHelp = (/** @type {HTMLElement} */ summary) => h('section', { class: 'syntax' }, h('h2', null, t.search.help), summary,
   h('dl', { class: 'keys' }, t.search.examples.map(([example, what]) => h('div', null, h('dt', null, h('code', null, example)), h('dd', null, what)))));

@@ -17,7 +17,7 @@ const moment = timeFormat({ dateStyle: 'medium', timeStyle: 'short' });
 
 /** All that a hit shows, as plain data. @param {import('../logic/client.js').Client} client @param {import('../logic/search.js').Hit} hit */
 export function rowOf(client, hit) {
-  const { index, id, link = '', title, from, bot, timestamp, text, tree, files = [], highlights, reply_to } = hit;
+  const { index, id, link = '', title, from, bot, timestamp, text, tree, files = [], highlights, excerpts = [], reply_to } = hit;
   const { people, store } = client;
   const conversation = store.get(id);
   // The page follows the names of only the user's own channels.
@@ -27,7 +27,8 @@ export function rowOf(client, hit) {
   const picture = people.hasAccount(hit) ? people.pictureOf(from) : undefined;
   return {
     index, id, link, place, kind, author: people.author(hit), picture, bot, timestamp, isReply: !!reply_to, text: text ?? '', tree, highlights,
-    files: files.map(({ name }) => name), guest: people.isByGuest(hit), clock: clockVersion(), saved: savedStateOf(client, index),
+    files: files.map(({ id, name }) => ({ name, excerpt: excerpts.find(({ file }) => file === id)?.text })),
+    guest: people.isByGuest(hit), clock: clockVersion(), saved: savedStateOf(client, index),
     waiting: waitingTextsOf(client, hit),
   };
 }
@@ -42,6 +43,12 @@ function partsOf({ text, tree, highlights }) {
 /** @param {Part[]} parts */
 const drawParts = (parts) => parts.map(({ text, isMatch }) => (isMatch ? h('mark', null, text) : text));
 
+/** @param {{name: string, excerpt?: string}} file @param {string[]} highlights @returns {(HTMLElement | false)[]} */
+const drawFile = ({ name, excerpt }, highlights) => [
+  h('p', { class: 'attached' }, icon('clip'), h('span', { dir: 'auto' }, drawParts(splitAtMatches(name, highlights)))),
+  !!excerpt && h('blockquote', { class: 'in-file', dir: 'auto' }, drawParts(splitAtMatches(excerpt, highlights))),
+];
+
 /** @param {Row} row @param {() => void} onclick @returns {HTMLElement} */
 export function drawHit(row, onclick) {
   const { index, link, place, kind, author, picture, bot, timestamp, isReply, text, files, highlights } = row;
@@ -54,6 +61,6 @@ export function drawHit(row, onclick) {
         h('time', { dateTime: timestamp }, moment.format(new Date(timestamp)))),
       drawSavedMark(row.saved),
       text && h('p', { class: 'words', dir: 'auto' }, drawParts(partsOf(row))),
-      files.map((name) => h('p', { class: 'attached' }, icon('clip'), h('span', { dir: 'auto' }, drawParts(splitAtMatches(name, highlights))))),
+      files.flatMap((file) => drawFile(file, highlights)),
       row.waiting.map(drawWaitingText))));
 }

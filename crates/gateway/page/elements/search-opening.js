@@ -1,7 +1,7 @@
 /** The ways to the search. */
 import { isWithDeleted } from '../logic/store.js';
 import { goTo } from '../navigation.js';
-import { SEARCH } from '../route.js';
+import { addressOfSearch } from '../route.js';
 import { filterFor } from './search-filters.js';
 
 /** @typedef {import('../logic/client.js').Client} Client */
@@ -15,7 +15,7 @@ export function openSearch(client, query) {
   client.search.opened = undefined;
   const page = /** @type {import('./search-page.js').SearchPage | null} */ (document.querySelector('papo-search'));
   if (page) page.selectField();
-  else goTo(SEARCH);
+  else goTo(addressOfSearch(client.search.order));
 }
 
 /** Goes to the search, where the user adds words to the filter for a conversation. @param {Client} client @param {import('../logic/store.js').Conversation} conversation */
@@ -23,5 +23,5 @@ export function searchIn(client, conversation) {
   client.search.forget();
   // A deleted account has no name to filter by.
   begun.set(client, isWithDeleted(conversation) ? '' : `${filterFor(conversation)} `);
-  goTo(SEARCH);
+  goTo(addressOfSearch(client.search.order));
 }

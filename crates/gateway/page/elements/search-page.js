@@ -1,8 +1,9 @@
 import { button, h, icon, iconButton, isTouch, reconcile } from '../dom.js';
 import { isolate } from '../logic/names.js';
-import { router } from '../navigation.js';
+import { redirect, router } from '../navigation.js';
 import { awaitHold } from '../parts/hold.js';
-import { SEARCH } from '../route.js';
+import { segments } from '../parts/inputs.js';
+import { addressOfSearch } from '../route.js';
 import { t } from '../settings.js';
 import { backButton, emptyState, isEqual, setText } from './page.js';
 import { openSwitcher } from './pickers.js';
@@ -26,10 +27,16 @@ export class SearchPage extends View {
   });
   #status = h('p', { class: 'outcome', role: 'status' });
   #retry = button(t.retry, () => this.client.search.loadMore(), '', { name: 'retry' });
-  #indexing = h('p', { class: 'warning', role: 'status' });
-  #list = h('ul', { class: 'hits', 'aria-label': t.search.results, onpointerdown: (/** @type {PointerEvent} */ event) => this.#touch(event) });
+  #caveats = h('p', { class: 'warning', role: 'status' });
+  #order = segments({ name: 'order', label: t.search.order, options: Object.entries(t.search.orders), chosen: 'date', hidesLabel: true },
+    (order) => redirect(addressOfSearch(/** @type {import('../logic/search.js').Order} */ (order))));
+  #list = h('ul', { class: 'hits', 'aria-label': t.search.results });
+  #nearList = h('ul', { class: 'hits', 'aria-label': t.search.near });
+  #near = h('section', { class: 'near' }, h('h2', null, t.search.near), h('p', { class: 'hint' }, t.search.nearHint), this.#nearList);
+  #results = h('div', { onpointerdown: (/** @type {PointerEvent} */ event) => this.#touch(event) }, this.#list, this.#near);
   #more = button('', () => this.#showMore(), '', { name: 'more' });
-  #help = filterHelp();
+  #helpText = h('p', { class: 'hint' });
+  #help = filterHelp(this.#helpText);
   #blank = emptyState('search', t.frame.searchTitle, t.frame.searchText, button(t.frame.jump, () => openSwitcher(this.client)));
   #helpButton = iconButton('help', t.search.help, () => this.#toggleHelp(), { name: 'help' });
   /** Whether the user has opened or closed the help since the last search. @type {boolean | undefined} */
@@ -52,7 +59,8 @@ export class SearchPage extends View {
         iconButton('close', t.search.close, () => this.leave(), { class: 'icon-button close' })),
       h('div', { class: 'page' },
         h('div', { class: 'filters' }, filterButtons(client, (filter) => this.#filter(filter)), this.#helpButton),
-        h('div', { class: 'outcomes' }, this.#status, this.#retry), this.#indexing, this.#help, this.#blank, this.#list, h('div', { class: 'more' }, this.#more)));
+        h('div', { class: 'outcomes' }, this.#status, this.#retry, this.#order),
+        this.#caveats, this.#help, this.#blank, this.#results, h('div', { class: 'more' }, this.#more)));
     const { signal } = this.#listening;
     const watch = () => search.watch(document.visibilityState === 'visible');
     document.addEventListener('visibilitychange', watch, { signal });
@@ -64,7 +72,7 @@ export class SearchPage extends View {
     super.connectedCallback();
     const { client } = this;
     const { search } = client;
-    const [filter, opened] = [begun.get(client), search.opened && this.#list.querySelector(`[data-index="${search.opened.index}"]`)];
+    const [filter, opened] = [begun.get(client), search.opened && this.#results.querySelector(`[data-index="${search.opened.index}"]`)];
     begun.delete(client);
     if (filter) this.#input.value = filter;
     if (opened instanceof HTMLElement) {
@@ -90,46 +98,67 @@ export class SearchPage extends View {
 
   update() {
     const { client } = this;
-    const { query, hits, isLoading, hasMore, failure, indexing } = client.search;
+    const { query, hits, isLoading, hasMore, failure, indexing, canRank, order, isCutShort, isByRelevance } = client.search;
     // The switcher can start a search while this page is open.
     if (query !== this.#query && query !== this.#input.value.trim()) this.#input.value = query;
     this.#query = query;
     setText(this.#status, this.#outcome());
     this.#status.classList.toggle('error', !!failure);
     this.#retry.hidden = !failure;
-    setText(this.#indexing, indexing === undefined ? '' : t.search.indexing(indexing));
+    this.#order.hidden = !canRank || !query;
+    for (const radio of this.#order.querySelectorAll('input')) radio.checked = radio.value === order;
+    const caveats = [indexing !== undefined && t.search.indexing(indexing), isCutShort && (isByRelevance ? t.search.cutShort : t.search.nearCutShort)];
+    setText(this.#caveats, caveats.filter(Boolean).join(' '));
+    setText(this.#helpText, canRank ? `${t.search.helpText} ${t.search.rankingHelp}` : t.search.helpText);
     this.#help.hidden = !(this.#wantsHelp ?? (!!query && !hits.length && !isLoading && !failure && !hasMore));
     this.#blank.hidden = !!query || !this.#help.hidden;
     this.#helpButton.ariaExpanded = String(!this.#help.hidden);
-    this.#list.hidden = !hits.length;
-    this.#list.ariaBusy = String(isLoading);
-    reconcile(this.#list, hits.map((hit) => rowOf(client, hit)), {
-      key: ({ index }) => String(index),
-      isSame: isEqual,
-      create: (row) => drawHit(row, () => (client.search.opened = { id: row.id, index: row.index })),
-    });
+    this.#results.ariaBusy = String(isLoading);
+    this.#drawHits(this.#list, hits.filter(({ isNear }) => !isNear));
+    this.#drawHits(this.#nearList, hits.filter(({ isNear }) => isNear));
+    this.#near.hidden = this.#nearList.hidden;
     this.#more.hidden = !hasMore;
     setText(this.#more, isLoading ? t.search.searching : hits.length ? t.search.more : t.search.older);
   }
 
+  /** @param {HTMLElement} list @param {import('../logic/search.js').Hit[]} hits */
+  #drawHits(list, hits) {
+    const { client } = this;
+    list.hidden = !hits.length;
+    reconcile(list, hits.map((hit) => rowOf(client, hit)), {
+      key: ({ index }) => String(index),
+      isSame: isEqual,
+      create: (row) => drawHit(row, () => (client.search.opened = { id: row.id, index: row.index })),
+    });
+  }
+
+  /** @returns {string} */
+  #count() {
+    const { hits, hasMore, isByRelevance, isFull } = this.client.search;
+    if (isByRelevance) return (isFull ? t.search.foundBest : t.search.foundRanked)(hits.length);
+    const near = hits.filter(({ isNear }) => isNear).length;
+    if (near === hits.length) return t.search.foundOnlyNear(near);
+    return t.search.found(hits.length - near, hasMore) + (near ? t.search.andNear(near) : '');
+  }
+
   /** @returns {string} */
   #outcome() {
-    const { search: { query, hits, isLoading, hasMore, failure, unknown, badDates, unsupported, indexing }, connection } = this.client;
+    const { search: { query, hits, isLoading, hasMore, failure, unknown, badDates, unsupported, indexing, isCutShort }, connection } = this.client;
     if (!query) return '';
-    if (failure) return `${t.search.failed} ${t.errorText(failure)}`;
+    if (failure) return `${hits.length && !hasMore ? t.search.nearFailed : t.search.failed} ${t.errorText(failure)}`;
     if (isLoading && connection.state !== 'online') return t.search.offline;
-    if (hits.length) return t.search.found(hits.length, hasMore);
+    if (hits.length) return this.#count();
     if (isLoading) return t.search.searching;
     if (unsupported.length) return t.search.unsupported(unsupported.map(isolate));
     if (badDates.length) return t.search.badDates(badDates.map(isolate));
     if (unknown.length) return t.search.unknown(unknown.map(isolate));
-    return (hasMore || indexing !== undefined ? t.search.nothingYet : t.search.nothing)(isolate(query));
+    return (hasMore || isCutShort || indexing !== undefined ? t.search.nothingYet : t.search.nothing)(isolate(query));
   }
 
   #submit() {
     this.#wantsHelp = undefined;
     this.client.search.start(this.#input.value);
-    this.#list.parentElement?.scrollTo(0, 0);
+    this.#results.parentElement?.scrollTo(0, 0);
     if (isTouch() && this.client.search.query) this.#input.blur();
     this.update();
   }
@@ -149,11 +178,14 @@ export class SearchPage extends View {
   /** The button moves out of sight or disappears, so the focus goes to the first new hit. */
   async #showMore() {
     const { search } = this.client;
-    const oldest = search.hits.at(-1)?.index ?? Infinity;
+    const known = new Set(search.hits.map(({ index }) => index));
+    const hadFocus = document.activeElement === this.#more;
     await search.loadMore();
-    const hasFocus = document.activeElement === this.#more;
+    // The button is already gone while the near hits are awaited.
+    const hasFocus = hadFocus && [this.#more, document.body].some((element) => element === document.activeElement);
     this.update();
-    if (hasFocus) this.#links()[search.hits.findIndex(({ index }) => index < oldest)]?.focus({ preventScroll: true });
+    const firstNew = search.hits.findIndex(({ index }) => !known.has(index));
+    if (hasFocus && (firstNew >= 0 || !search.hasMore)) this.#links().at(firstNew)?.focus({ preventScroll: true });
     if (search.failure) this.#retry.focus();
   }
 
@@ -164,7 +196,7 @@ export class SearchPage extends View {
   }
 
   #links() {
-    return [...this.#list.querySelectorAll('a')];
+    return [...this.#results.querySelectorAll('a')];
   }
 
   /** @param {KeyboardEvent} event */
@@ -186,22 +218,23 @@ customElements.define('papo-search', SearchPage);
 /** A bar that leads from a hit's conversation back to the results. */
 export class ResultsBar extends View {
   #text = h('span', { class: 'name' });
+  #link = h('a', null, icon('back'), this.#text);
 
   build() {
     const dismiss = () => {
       this.client.search.opened = undefined;
       this.update();
     };
-    const onclick = (/** @type {MouseEvent} */ event) => {
+    this.#link.onclick = (event) => {
       event.preventDefault();
-      router.returnTo(SEARCH);
+      router.returnTo(this.#link.hash);
     };
-    this.replaceChildren(h('nav', { 'aria-label': t.search.results },
-      h('a', { href: SEARCH, onclick }, icon('back'), this.#text), iconButton('close', t.close, dismiss)));
+    this.replaceChildren(h('nav', { 'aria-label': t.search.results }, this.#link, iconButton('close', t.close, dismiss)));
   }
 
   update() {
-    const { store, search: { opened, query } } = this.client;
+    const { store, search: { opened, query, order } } = this.client;
+    this.#link.href = addressOfSearch(order);
     this.hidden = !opened || store.get(opened.id).id !== store.shown;
     setText(this.#text, this.hidden ? '' : t.search.back(isolate(query)));
   }

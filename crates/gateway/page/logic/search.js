@@ -3,9 +3,11 @@ import { withoutControls } from './outgoing.js';
 
 /** @typedef {import('./connection.js').ChatEvent} ChatEvent */
 /**
- * A message that was found. `highlights` are the pieces of its text and of its files' names that matched.
- * @typedef {import('./entry.js').Entry & {highlights: string[]}} Hit
+ * A message that was found. `highlights` are the pieces of its text, of its files' names and of their `excerpts` that matched. A near hit
+ * is one that only a ranking finds, in a list by date.
+ * @typedef {import('./entry.js').Entry & {highlights: string[], excerpts?: {file: string, text: string}[], isNear?: boolean}} Hit
  */
+/** @typedef {'date' | 'relevance'} Order */
 
 /** The number of hits that are added at a time, and the most that one answer can have. */
 const PAGE = 20;
@@ -16,11 +18,21 @@ const MOST_ROUNDS = 10;
 const WHILE_INDEXING = 3000;
 const WHILE_UNFOLLOWED = 10_000;
 
-/** The user's search and its results. It is never stored or put into the address, so a logout leaves nothing of it. */
+/**
+ * The user's search and its results. Its words are never stored or put into the address, so a logout leaves nothing of them.
+ *
+ * By date, it pages through the exact hits, and then takes the near ones from a ranking. By relevance, it shows only that ranking.
+ */
 export class Search {
   query = '';
-  /** Newest first. @type {Hit[]} */
+  /** The user's choice. @type {Order} */
+  order = 'date';
+  /** Whether the hits are sorted by relevance, which they cannot be until an upgrade is finished. */
+  isByRelevance = false;
+  /** In the chat's order, which is not that of their indexes. Near hits come last. @type {Hit[]} */
   hits = [];
+  /** Whether the ranking ran out of time, and has left out older messages. */
+  isCutShort = false;
   /** Whether the user waits for hits. */
   isLoading = false;
   /** @type {import('./outbox.js').Failure | undefined} */
@@ -36,10 +48,12 @@ export class Search {
   /** The hit that the user has gone to, until they go elsewhere. @type {{id: string, index: number} | undefined} */
   opened;
 
-  /** The search has covered the indexes from `#next` up to below `#top`. `#next` is undefined if nothing older is left. @type {number | undefined} */
+  /** Where the exact hits go on, if any are left. Only the chat interprets this value. @type {number | undefined} */
   #next;
-  /** @type {number | undefined} */
+  /** Messages from this index on came after the search, and are left out. Undefined until the first answer. @type {number | undefined} */
   #top;
+  /** Settles when the last request for a ranking has its answer. @type {Promise<unknown> | undefined} */
+  #ranking;
   /** The request whose answers are awaited. Answers to others are outdated. @type {object | undefined} */
   #request;
   #isWatched = false;
@@ -47,10 +61,22 @@ export class Search {
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #timer;
   #client;
+  #isExact;
 
-  /** @param {import('./client.js').Client} client */
-  constructor(client) {
+  /** @param {import('./client.js').Client} client @param {{isExact?: boolean}} [options] an exact search asks for no ranking */
+  constructor(client, { isExact = false } = {}) {
     this.#client = client;
+    this.#isExact = isExact;
+  }
+
+  /** @returns {boolean} */
+  get canRank() {
+    return !this.#isExact && this.#client.features.offers('ranked_search');
+  }
+
+  /** Whether the list by relevance is as long as it can be, so that worse hits may be missing. @returns {boolean} */
+  get isFull() {
+    return this.isByRelevance && this.hits.length >= LARGEST_PAGE;
   }
 
   /** Whether older messages may match too. @returns {boolean} */
@@ -65,6 +91,13 @@ export class Search {
     else this.#client.changed();
   }
 
+  /** Repeats the search if the order is a new one. @param {Order} order */
+  sortBy(order) {
+    if (order === this.order) return;
+    this.order = order;
+    this.start(this.query);
+  }
+
   /** Forgets the words and the hits. */
   forget() {
     this.#reset('');
@@ -75,33 +108,61 @@ export class Search {
     clearTimeout(this.#timer);
     Object.assign(this, { query, hits: [], isLoading: false, failure: undefined, unknown: [], badDates: [], unsupported: [], indexing: undefined, opened: undefined });
     this.#next = this.#top = this.#request = undefined;
-    this.#isStale = false;
+    this.#isStale = this.isCutShort = false;
+    this.isByRelevance = this.order === 'relevance' && this.canRank;
   }
 
   /** Fetches the next hits. @returns {Promise<void>} */
   async loadMore() {
-    if (this.isLoading || (this.#top !== undefined && !this.hasMore)) return;
+    const isExhausted = this.#top !== undefined && !this.hasMore;
+    if (this.isLoading || (isExhausted && !this.failure)) return;
     // This replaces a check that is under way.
     this.#isStale ||= !!this.#request;
     const request = this.#request = {};
     Object.assign(this, { isLoading: true, failure: undefined });
-    const wanted = this.hits.length + PAGE;
     try {
-      for (let round = 0; round < MOST_ROUNDS && this.hits.length < wanted; round++) {
-        this.#client.changed();
-        const page = await this.#ask(this.#next, Math.min(PAGE, wanted - this.hits.length));
-        if (this.#request !== request) return;
-        this.#top ??= page.index + 1;
-        this.#next = page.more ? page.next : undefined;
-        this.#adopt(page, [...this.hits, ...this.#hitsOf(page)]);
-        if (!page.more) break;
-      }
+      if (!this.isByRelevance && !isExhausted) await this.#addExact(request);
+      this.#client.changed();
+      await this.#rank(request);
     } catch (/** @type {any} */ failure) {
-      if (this.#request !== request) return;
-      this.failure = failure;
+      if (this.#request === request) this.failure = failure;
     }
+    if (this.#request !== request) return;
     this.isLoading = false;
     this.#finish();
+  }
+
+  /** @param {object} request @returns {Promise<void>} */
+  async #addExact(request) {
+    const wanted = this.hits.length + PAGE;
+    for (let round = 0; round < MOST_ROUNDS && this.hits.length < wanted; round++) {
+      this.#client.changed();
+      const page = await this.#ask('search', Math.min(PAGE, wanted - this.hits.length), this.#next);
+      if (this.#request !== request) return;
+      this.#top ??= page.index + 1;
+      this.#next = page.more ? page.next : undefined;
+      this.#adopt(page, [...this.hits, ...this.#hitsOf(page)]);
+      if (!page.more) break;
+    }
+  }
+
+  /** Fetches or replaces the hits that come from a ranking, if it is their turn. @param {object} request @returns {Promise<void>} */
+  async #rank(request) {
+    const wantsNear = this.canRank && !this.hasMore && !this.unknown.length;
+    if (!this.isByRelevance && !wantsNear) return;
+    // A ranking is expensive, so only the last of several quick searches asks for the next one.
+    await this.#ranking;
+    if (this.#request !== request) return;
+    const answer = this.#ask('ranked_search', LARGEST_PAGE);
+    this.#ranking = answer.then(() => {}, () => {});
+    const page = await answer;
+    if (this.#request !== request) return;
+    this.#top ??= page.index + 1;
+    this.isCutShort = !!page.cut_short;
+    this.failure = undefined;
+    const ranked = this.#hitsOf(page);
+    const near = ranked.filter(({ index }) => page.near?.includes(index)).map((hit) => ({ ...hit, isNear: true }));
+    this.#adopt(page, this.isByRelevance ? ranked : [...this.hits.filter(({ isNear }) => !isNear), ...near]);
   }
 
   /** Extends the search to a new message, and keeps the hits meanwhile. @param {number} index @returns {Promise<void>} */
@@ -124,25 +185,38 @@ export class Search {
     if (!this.#isStale || !this.#isWatched || this.#request) return;
     this.#isStale = false;
     const request = this.#request = {};
-    const oldest = this.#next ?? this.hits.at(-1)?.index ?? Infinity;
+    let pause;
     try {
-      const pages = [];
-      for (let before = this.#top; before !== undefined;) {
-        const page = await this.#ask(before, LARGEST_PAGE);
-        if (this.#request !== request) return;
-        pages.push(page);
-        before = page.more && page.next > oldest ? page.next : undefined;
-      }
-      const last = pages[pages.length - 1];
-      // A finished search goes on if the index has grown meanwhile.
-      if (!last.more && last.messages.every((/** @type {{index: number}} */ { index }) => index >= (this.#next ?? 0))) this.#next = undefined;
-      else this.#next ??= last.next;
-      this.#adopt(last, pages.flatMap((page) => this.#hitsOf(page)).filter(({ index }) => index >= (this.#next ?? 0)));
+      if (!this.isByRelevance) await this.#checkExact(request);
+      this.#client.changed();
+      await this.#rank(request);
     } catch {
-      if (this.#request !== request) return;
-      return this.#finish(WHILE_INDEXING);
+      pause = WHILE_INDEXING;
     }
-    this.#finish();
+    if (this.#request === request) this.#finish(pause);
+  }
+
+  /** Fetches the exact hits again, as far as the last one that is shown. @param {object} request @returns {Promise<void>} */
+  async #checkExact(request) {
+    const shown = this.hits.filter(({ isNear }) => !isNear);
+    const isLast = (/** @type {Hit} */ { index }) => index === shown.at(-1)?.index;
+    /** @type {ChatEvent[]} */
+    const pages = [];
+    let found;
+    do {
+      pages.push(await this.#ask('search', LARGEST_PAGE, pages.at(-1)?.next));
+      if (this.#request !== request) return;
+      found = pages.flatMap((page) => this.#hitsOf(page));
+    } while (pages.at(-1)?.more && shown.length && found.length <= shown.length && !found.some(isLast));
+    const page = pages[pages.length - 1];
+    const covered = found.findIndex(isLast) + 1;
+    const goesFurther = covered < found.length;
+    // The list grows only if its last hit is gone, or if a finished search finds more because the index has grown.
+    if (goesFurther && covered && this.hasMore) found = found.slice(0, covered);
+    else if (!page.more) this.#next = undefined;
+    else if (goesFurther) this.#next = page.next;
+    const near = this.hasMore ? [] : this.hits.filter(({ isNear }) => isNear);
+    this.#adopt(page, [...found, ...near]);
   }
 
   /** @param {ChatEvent} event any event of the connection */
@@ -176,18 +250,20 @@ export class Search {
     }
     if (!changed || changed.deleted) return undefined;
     this.#isStale ||= changed.text !== hit.text || (changed.files?.length ?? 0) < (hit.files?.length ?? 0);
-    return { ...changed, title: hit.title, highlights: hit.highlights };
+    const excerpts = hit.excerpts?.filter(({ file }) => changed.files?.some(({ id }) => id === file));
+    return { ...changed, title: hit.title, highlights: hit.highlights, excerpts, isNear: hit.isNear };
   }
 
-  /** @param {number | undefined} before @param {number} limit @returns {Promise<ChatEvent>} */
-  #ask(before, limit) {
-    return this.#client.connection.ask('search', { query: this.query, before, limit, utc_offset: -new Date().getTimezoneOffset() || 0 });
+  /** @param {'search' | 'ranked_search'} service @param {number} limit @param {number} [before] @returns {Promise<ChatEvent>} */
+  #ask(service, limit, before) {
+    return this.#client.connection.ask(service, { query: this.query, before, limit, utc_offset: -new Date().getTimezoneOffset() || 0 });
   }
 
   /** The hits of an answer, after the events that have overtaken it. @param {ChatEvent} page @returns {Hit[]} */
   #hitsOf({ messages, index }) {
     const { store, user } = this.#client;
     return messages.flatMap((/** @type {Record<string, any>} */ message) => {
+      if (message.index >= (this.#top ?? Infinity)) return [];
       const id = store.idOf(message) ?? '';
       const { journal } = store.get(id);
       /** @type {Hit | undefined} */
@@ -198,8 +274,9 @@ export class Search {
     });
   }
 
-  /** @param {ChatEvent} page @param {Hit[]} hits */
-  #adopt({ unknown = [], unsupported = [], bad_dates: badDates = [], indexing }, hits) {
+  /** A message that was edited between two answers may be in both, and keeps its first place. @param {ChatEvent} page @param {Hit[]} found */
+  #adopt({ unknown = [], unsupported = [], bad_dates: badDates = [], indexing }, found) {
+    const hits = found.filter((hit, position) => found.findIndex(({ index }) => index === hit.index) === position);
     Object.assign(this, { hits, unknown, badDates, unsupported, indexing: indexing ?? undefined });
   }
 

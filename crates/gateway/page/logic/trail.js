@@ -1,5 +1,5 @@
 /** Which screens the back key passes. A trail lists their addresses, and ends with the one that is shown. */
-import { ADMIN, HOME, isTab, linkOfAddress, listOfAddress, placeOfAddress, routeTo, SEARCH, SETUP } from '../route.js';
+import { ADMIN, HOME, isSearch, isTab, linkOfAddress, listOfAddress, placeOfAddress, routeTo, SETUP } from '../route.js';
 
 /** @typedef {string[]} Trail */
 
@@ -25,7 +25,7 @@ function openOnPhone(trail, address) {
   if (address === HOME) return [HOME];
   // An invitation has no slash. The page is loaded again for it.
   if (linkOfAddress(address) || !address.startsWith(HOME)) return [...kept, address];
-  if (address === SEARCH) return [...beneathSearch(kept), address];
+  if (isSearch(address)) return [...beneathSearch(kept), address];
   if (placeOfAddress(address)) return [...beneathConversation(kept, address), address];
   const parent = [ADMIN, SETUP].find((one) => address.startsWith(`${one}/`));
   return parent ? [HOME, parent, address] : [HOME, address];
@@ -34,7 +34,7 @@ function openOnPhone(trail, address) {
 /** The search is a tab, unless it begins on another screen. It takes the place of an earlier search. @param {Trail} trail @returns {Trail} */
 function beneathSearch(trail) {
   if (isTab(trail.at(-1) ?? HOME)) return [HOME];
-  const earlier = trail.indexOf(SEARCH);
+  const earlier = trail.findIndex(isSearch);
   return earlier < 0 ? trail : [...beforeConversation(trail.slice(0, earlier)), ...trail.slice(earlier + 1)];
 }
 

@@ -13,7 +13,7 @@ export default {
   browse: 'Browse channels',
   begin: 'Start a conversation',
   searchTitle: 'Find anything that was said',
-  searchText: 'Type some words, or narrow the search by person, place or date.',
+  searchText: 'Type the words that you remember, or narrow the search by person, place or date.',
   jump: 'Go to a channel or person',
   you: 'You',
   link: { title: 'Message', waits: 'This message is not on this device. It opens when the connection is back.' },

@@ -12,7 +12,7 @@ export default {
   browse: 'Ver os canais',
   begin: 'Começar uma conversa',
   searchTitle: 'Encontre tudo o que foi dito',
-  searchText: 'Digite algumas palavras, ou filtre por pessoa, lugar ou data.',
+  searchText: 'Digite as palavras de que você se lembra, ou filtre por pessoa, lugar ou data.',
   jump: 'Ir para um canal ou uma pessoa',
   you: 'Você',
   link: { title: 'Mensagem', waits: 'Esta mensagem não está neste aparelho. Ela abre quando a conexão voltar.' },

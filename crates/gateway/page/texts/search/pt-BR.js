@@ -12,9 +12,20 @@ export default {
   searching: 'Buscando…',
   found: (/** @type {number} */ n, /** @type {boolean} */ hasMore) =>
     `${n === 1 ? '1 resultado' : `${n.toLocaleString('pt-BR')} resultados`}${hasMore ? ' até aqui' : ''}${n > 1 ? ', do mais novo ao mais antigo' : ''}`,
+  andNear: (/** @type {number} */ n) => `, e ${n === 1 ? '1 parecido' : `${n} parecidos`}`,
+  foundOnlyNear: (/** @type {number} */ n) => `Nenhum resultado exato, mas ${n === 1 ? '1 parecido' : `${n} parecidos`}`,
+  foundRanked: (/** @type {number} */ n) => (n === 1 ? '1 resultado' : `${n} resultados, os melhores primeiro`),
+  foundBest: (/** @type {number} */ n) => `Os ${n} melhores resultados`,
+  near: 'Resultados parecidos',
+  nearHint: 'Com parte das suas palavras, ou com outras formas ou grafias delas. Os melhores vêm primeiro.',
+  order: 'Ordenar os resultados',
+  orders: { date: 'Recentes', relevance: 'Relevantes' },
+  cutShort: 'O tempo acabou, e as mensagens mais antigas ficaram de fora. Use um filtro, ou ordene pelos recentes.',
+  nearCutShort: 'O tempo acabou, e os resultados parecidos não incluem as mensagens mais antigas. Use um filtro para chegar a elas.',
+  nearFailed: 'A busca por resultados parecidos falhou.',
   more: 'Mostrar mais',
   older: 'Buscar nas mensagens mais antigas',
-  nothing: (/** @type {string} */ query) => `Nada encontrado para “${query}”. Confira como se escreve, ou use menos palavras.`,
+  nothing: (/** @type {string} */ query) => `Nada encontrado para “${query}”. Tente outras palavras, ou menos filtros.`,
   nothingYet: (/** @type {string} */ query) => `Nada encontrado para “${query}” até aqui.`,
   unknown: (/** @type {string[]} */ filters) =>
     `Não há pessoa nem conversa sua para ${list.format(filters.map((filter) => `“${filter}”`))}. Confira o nome, ou escolha-o nos botões acima.`,
@@ -40,6 +51,7 @@ export default {
 
   help: 'Como buscar',
   helpText: 'A busca acha mensagens e nomes de arquivos com todas as palavras, também como começo ou em outras formas. Maiúsculas e acentos não importam.',
+  rankingHelp: 'Ela também lê arquivos de texto, mas não os de PDF ou do Office. Os resultados parecidos toleram um erro de digitação ou uma palavra ausente, mas aspas e filtros sempre valem.',
   examples: [
     ['"bom dia"', 'Exatamente estas palavras, nesta ordem'],
     ['bug OU erro -teste', 'Uma das palavras, mas não a que tem o sinal de menos'],
