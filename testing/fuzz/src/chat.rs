@@ -3,7 +3,9 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use papo_core::chat::operation::{ConversationRef, Field, Login, Requester, StartUpload, UploadChunk};
+use papo_core::chat::operation::{
+    ConversationRef, Field, Login, NoteFileText, Requester, StartUpload, UploadChunk,
+};
 use papo_core::chat::query::{Asker, FilePart, Plan, Query, QueryReply};
 use papo_core::chat::search::NoIndex;
 use papo_core::chat::views::{List, Rows, Tables, was_accepted};
@@ -26,7 +28,8 @@ pub const CHANNELS: [&str; 4] = ["geral", "cofre", "obras", "sala"];
 /// The names that [`MemoryChat::act`] gives to bots, hooks and tokens.
 const BOTS: [&str; 2] = ["robo", "alertas"];
 /// These are not drawn, because no user can write them.
-const WITHOUT_AUTHOR: [&str; 4] = ["accept_clock", "make_public", "record_archive", "retire_archive"];
+const WITHOUT_AUTHOR: [&str; 6] =
+    ["accept_clock", "export_note", "file_text", "make_public", "record_archive", "retire_archive"];
 
 /// A founded chat that applies each write at once. Its methods panic if they are given keys that no client could send.
 #[derive(Clone, Debug)]
@@ -461,6 +464,23 @@ impl MemoryChat {
             )?;
         }
         Ok(file)
+    }
+
+    /// Uploads a text file of one chunk.
+    pub fn upload_text(&mut self, author: &str, name: &str, text: &str) -> FileId {
+        let start = self.must(author, "upload", json!({"name": name, "size": text.len()}));
+        let file = self.state.file_started_at(start);
+        self.write(author, true, UploadChunk::new(file, 0, text.as_bytes(), true).into()).expect("it fits");
+        file
+    }
+
+    /// Logs the texts of the files that were sent, as a coordinator does.
+    pub fn note_file_texts(&mut self) {
+        for chunk in self.state.files_awaiting_text().collect::<Vec<_>>() {
+            let bytes = self.tables.log[chunk.entry as usize - 1].bytes().unwrap_or_default();
+            let note = Operation::from(NoteFileText::new(chunk.file, &String::from_utf8_lossy(bytes)));
+            self.append(None, false, None, note.into()).expect("the file has waited for it");
+        }
     }
 
     /// The id of an invitation link, a token or a subscription, whichever the service needs.

@@ -21,6 +21,8 @@ pub const TIME: WallTime = WallTime::from_nanos(1_762_204_447_123_456_789);
 
 /// The file of all samples.
 const FILE: FileId = FileId(0xf11e);
+/// The one file that is no picture.
+const TEXT_FILE: FileId = FileId(0x7e87);
 
 /// The lasting id of all samples.
 const ID: &str = "7A1B2C3D4E5";
@@ -59,7 +61,11 @@ fn own_keys(service: &str, bot: &str, text: &str) -> Value {
         }),
         "acknowledge" => json!({"interaction": 2}),
         "expire_interactions" | "heard" => json!({"upto": 2}),
+        "file_text" => json!({"file": TEXT_FILE, "text": text}),
         "keywords" => json!({"keywords": ["orçamento", "C++"]}),
+        "export_note" => {
+            json!({"format": "html", "person": bot, "since": "2025-11-03T12:00:00.000000Z", "private": true})
+        }
         "end_device" => json!({"id": "older"}),
         "device_note" => json!({
             "sessions": [{"user": 7, "valid_from": 7, "until": TIME, "id": 9}], "device": {"program": "firefox", "system": "linux"},
@@ -145,8 +151,9 @@ pub fn query(service: &str, channel: Option<&str>, user: &str, index: Index) -> 
     let channel = channel.or_else(|| (service == "about").then_some(user));
     let keys = json!({
         "channel": channel, "with": channel.is_none().then_some(user), "users": [user], "person": user,
-        "since": if service.starts_with("audit") { json!("2025-11-03T21:14:07.123456Z") } else { json!(index) },
-        "after": index, "before": index, "around": index, "thread": index, "upto": index, "pinned": true,
+        "since": if service.starts_with("audit") || service == "takeout" { json!("2025-11-03T21:14:07.123456Z") } else { json!(index) },
+        "before": (service != "ranked_search").then_some(index),
+        "after": index, "around": index, "thread": index, "upto": index, "pinned": true,
         "link": "29-642b73c0a8a00", "limit": index % 200 + 1, "endpoint": "https://push.example/1",
         "file": FILE, "offset": index, "query": "orçamento from:bia", "utc_offset": -180, "targets": [index],
         "at": (service == "message_at").then_some("2025-11-03T21:14:07.123456Z"), "of": "pedido-1",
@@ -225,11 +232,14 @@ pub fn query_reply(service: &str, channel: &str, user: &str, text: &str, index: 
         "retention_policy" => json!({
             "days": 365, "may_set": true, "channels": [{"channel": channel, "title": "Sala", "days": 30}],
         }),
-        "search" | "full_search" => {
+        "search" | "full_search" | "ranked_search" => {
             let mut hit = message;
             (hit["channel"], hit["title"], hit["highlights"]) =
                 (json!(channel), json!("Sala"), json!([text]));
-            json!({"messages": [hit], "more": true, "next": index, "indexing": 42, "unknown": ["from:zed"]})
+            json!({
+                "messages": [hit], "more": true, "next": index, "indexing": 42, "unknown": ["from:zed"],
+                "near": [index], "cut_short": true,
+            })
         }
         "lookup" | "full_lookup" => {
             let mut found = message;
@@ -293,6 +303,12 @@ pub fn query_reply(service: &str, channel: &str, user: &str, text: &str, index: 
         "mail_status" => json!({
             "enabled": true, "waiting": 2, "problem": text, "last_sent": time, "uninvited": 3, "without_address": 1,
             "attempts": [{"index": index, "timestamp": time, "email": "ana@example.org", "test": true, "error": text}],
+        }),
+        "takeout" => json!({
+            "team": ID, "team_name": text, "next": index, "emoji": [["festa", file]],
+            "people": [{"index": 2, "id": ID, "listed": true, "person": {"user": user}, "picture": file}],
+            "channels": [{"index": 3, "id": ID, "name": channel, "subject": text, "created": time, "owner": 2, "members": [2]}],
+            "messages": [{"present": message, "conversation": [3, 0], "author": 2, "reactions": [["👍", [2]]], "root_timestamp": time}],
         }),
         "setup_link" => json!({"invitation": "convite.7.c2Fs", "page_url": "https://papo.example"}),
         "refused_logins" => json!({"logins": [{
@@ -573,6 +589,24 @@ fn with_expectation() -> (Option<Name>, RequestId, Payload) {
     (Some(name("dora")), RequestId::Client("conferida".to_owned()), payload)
 }
 
+/// Returns a restored message with a text file, and the note of that text.
+fn with_text_file() -> impl Iterator<Item = (Option<Name>, RequestId, Payload)> {
+    let extensions = Extensions { files: vec![TEXT_FILE.into()], ..Extensions::default() };
+    let operations: [Operation; 3] = [
+        StartUpload { id: Some(TEXT_FILE), ..StartUpload::new("ata.txt", Some(3)) }.into(),
+        UploadChunk::new(TEXT_FILE, 0, *b"ata", false).into(),
+        SendToChannel { extensions, ..SendToChannel::new(name("Geral").into(), "".into()) }.into(),
+    ];
+    let restored = operations.into_iter().map(|operation| {
+        let (id, clock) = (RequestId::Client(format!("ata-{}", operation.wire_name())), Lamport::new(5));
+        let step =
+            RestoreStep::Record { operation, time: TIME, clock, is_authenticated: true, is_tracked: true };
+        (Some(name("dora")), id, Payload::Restore(step))
+    });
+    let note = operation("file_text", "", "", "ata");
+    restored.chain([(None, RequestId::Operator("ata".to_owned()), note.into())])
+}
+
 /// Returns every possible request: from operators, from users, and for users imported from another system.
 pub fn write_requests(version: u32) -> Vec<WriteRequest> {
     let operator = |payload| (None, RequestId::Operator("pedido-1".to_owned()), payload);
@@ -700,6 +734,7 @@ pub fn write_requests(version: u32) -> Vec<WriteRequest> {
     if version >= 5 {
         all.extend(with_extras(version));
         all.push(with_expectation());
+        all.extend(with_text_file());
         // Only a newcomer has no address yet.
         for service in ["login", "invited_email"] {
             let operation = operation(service, "Geral", "nina", "segredo");

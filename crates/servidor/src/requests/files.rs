@@ -4,6 +4,7 @@ mod downloads;
 mod gate;
 mod mending;
 mod settings;
+mod texts;
 mod upkeep;
 mod uploads;
 mod waits;
@@ -41,6 +42,7 @@ pub(super) struct Files {
     gets: Waits,
     upkeep: upkeep::FileDuties,
     mending: mending::Mending,
+    texts: texts::FileTexts,
 }
 
 /// What the bucket is to do in a folder.
@@ -70,6 +72,7 @@ pub(crate) enum Purpose {
     Upload(RequestToken),
     Download { token: RequestToken, at: ChunkAddress },
     Sweep(FileId, Index),
+    Text(RequestToken),
 }
 
 impl<B> ClientRequests<B> {
@@ -102,6 +105,13 @@ impl<B> ClientRequests<B> {
                     requests.chunk_is_got(now, replica, token, at, result)
                 })
             }
+            Purpose::Text(token) => {
+                match result {
+                    Ok(bytes) => self.log_file_text(now, replica, token, &bytes),
+                    Err(_) => self.files.texts.end_step(now.instant, token, false),
+                }
+                None
+            }
             Purpose::Sweep(file, entry) => {
                 self.swept(now, replica, (file, entry), result.is_ok());
                 None
@@ -116,9 +126,9 @@ impl<B> ClientRequests<B> {
         overdue.into_iter().filter_map(|token| self.fail_for_bucket(now, replica, token)).collect()
     }
 
-    /// When the next chunk may be ordered, if it only waits for that time.
+    /// When the next chunk may be ordered or read for its text, if it only waits for that time.
     pub(crate) fn next_chunk_at(&self) -> Option<Instant> {
-        self.files.gate.deadline()
+        self.files.gate.deadline().into_iter().chain(self.files.texts.next_step).min()
     }
 
     /// Makes the links of a record's files absolute.
@@ -161,6 +171,9 @@ impl<B> ClientRequests<B> {
             }
             Answer::Read(QueryReply::FullSearch(page)) => {
                 page.messages.iter_mut().for_each(|hit| self.complete_files(&mut hit.message));
+            }
+            Answer::Read(QueryReply::RankedSearch(ranked)) => {
+                ranked.page.messages.iter_mut().for_each(|hit| self.complete_files(&mut hit.message));
             }
             Answer::Read(QueryReply::DescribeFile(state)) => self.link_file(&mut state.info),
             Answer::Read(QueryReply::Storage(storage)) => {

@@ -96,6 +96,8 @@ pub(super) enum Read {
     Tables(Service, TableRead),
     Search(Service, SearchRead),
     Chunk(ChunkAddress),
+    /// The first chunk of a file whose text is to be logged.
+    FileText(Index),
     Import(EarlierImport),
     /// The entry that a write refers to.
     Target {
@@ -134,6 +136,7 @@ pub(super) enum Found {
     Due(Vec<DueMessage>),
     Mail(MailReadDone),
     Chunk(ChunkAddress, Chunk),
+    FileText(Chunk),
     /// The index at which the message was imported before.
     Import(Option<Index>),
 }
@@ -189,6 +192,9 @@ impl Lookup {
             ),
             Read::Chunk(at) => {
                 views.tables(move |tables| Found::Chunk(at, read_chunk(tables, at.entry)), reply);
+            }
+            Read::FileText(entry) => {
+                views.tables(move |tables| Found::FileText(read_chunk(tables, entry)), reply);
             }
             Read::Import(earlier) => views.tables(move |tables| Found::Import(earlier.find(tables)), reply),
             Read::Target { index, operation, author } => views.tables(

@@ -410,6 +410,10 @@ impl<B> ClientRequests<B> {
                 self.expire(now, replica, done.token, found);
                 return None;
             }
+            Ok(Found::FileText(chunk)) => {
+                self.first_chunk_is_read(now, replica, done.token, chunk);
+                return None;
+            }
             Ok(Found::Chunk(at, chunk)) => return self.chunk_is_read(now, replica, done.token, (at, chunk)),
             Ok(Found::Import(None)) => return self.order(now, replica, done.token),
             Ok(Found::Import(Some(index))) => {

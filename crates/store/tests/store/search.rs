@@ -8,12 +8,12 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
-use papo_core::chat::query::{Asker, Plan, QueryHandler, QueryReply, Search};
+use papo_core::chat::query::{Asker, Plan, QueryHandler, QueryReply, RankedSearch, Search};
 use papo_core::chat::views::{List, Order, Row, Rows, Tables};
-use papo_core::log::{DiskWrite, Entry, Index};
+use papo_core::log::{DiskWrite, Entry, Index, Payload};
 use papo_fuzz::MemoryChat;
 use papo_fuzz::chat::USERS;
-use papo_fuzz::samples::TIME;
+use papo_fuzz::samples::{TIME, name, operation_at};
 use serde_json::json;
 use tempfile::TempDir;
 
@@ -86,28 +86,41 @@ impl Mirror {
         });
     }
 
-    /// Up to 50 hits, and how many entries were read for them.
+    /// The reply, and how many entries were read for it.
+    fn answer(&mut self, user: &str, query: &dyn QueryHandler) -> (QueryReply, usize) {
+        let (user, chat) = (self.chat.user(user), &mut self.chat);
+        let asker = Asker { chat: &chat.state, live: &mut chat.live, now: chat.now, time: chat.time, user };
+        let read = match query.plan(asker) {
+            Ok(Plan::Search(read)) => read,
+            Ok(Plan::Reply(reply)) => return (reply, 0),
+            _ => panic!("it is a search"),
+        };
+        let (finish, reads) = ask(|reply| {
+            self.store.running.views.search(
+                |tables, index| {
+                    let counted = Counted(tables, Cell::new(0));
+                    (read.run(&counted, index), counted.1.get())
+                },
+                reply,
+            );
+        })
+        .unwrap();
+        (finish.run(&self.chat.state, &|_| {}).expect("it is answered"), reads)
+    }
+
+    /// Deleted messages count until their segment is replaced, and a busy machine cuts a ranking short.
+    fn wait_for_the_ranking_without_index(&mut self, user: &str, query: &str) {
+        let expected = self.chat.ask(user, "ranked_search", json!({"query": query})).unwrap();
+        let read = RankedSearch::from(Search { query: query.to_owned(), ..Search::default() });
+        wait_until(&format!("{user} gets the same for {query}"), || json!(self.answer(user, &read).0) == expected);
+    }
+
+    /// Up to 50 hits, in two pages or more, and how many entries were read for them.
     fn search(&mut self, user: &str, query: &str) -> (Vec<Index>, usize) {
-        let mut query = Search { query: query.to_owned(), limit: Some(50), ..Search::default() };
+        let mut query = Search { query: query.to_owned(), limit: Some(25), ..Search::default() };
         let (mut hits, mut reads) = (Vec::new(), 0);
         while hits.len() < 50 {
-            let (user, chat) = (self.chat.user(user), &mut self.chat);
-            let asker =
-                Asker { chat: &chat.state, live: &mut chat.live, now: chat.now, time: chat.time, user };
-            let Ok(Plan::Search(read)) = query.plan(asker) else { break };
-            let (finish, read) = ask(|reply| {
-                self.store.running.views.search(
-                    |tables, index| {
-                        let counted = Counted(tables, Cell::new(0));
-                        (read.run(&counted, index), counted.1.get())
-                    },
-                    reply,
-                );
-            })
-            .unwrap();
-            let Ok(QueryReply::Search(page)) = finish.run(&self.chat.state, &|_| {}) else {
-                panic!("it is answered")
-            };
+            let (QueryReply::Search(page), read) = self.answer(user, &query) else { panic!("it is a page") };
             hits.extend(page.messages.iter().map(|hit| hit.message.index));
             (query.before, reads) = (page.next, reads + read);
             if !page.more {
@@ -224,6 +237,7 @@ fn an_outdated_segment_changes_no_result_and_is_replaced_after_a_restart() {
     mirror.chat.must("ana", "edit", json!({"target": first + 1, "message": "novo"}));
     mirror.follow(true);
     mirror.wait_until_it_finds("novo", &[first + 1]);
+    mirror.wait_for_the_ranking_without_index("bia", &format!("nvoo {} {} {}", word(0), word(1), word(2)));
     mirror.wait_until_it_finds(&word(0), &[]);
     mirror.wait_until_it_finds(&word(1), &[]);
 
@@ -234,6 +248,23 @@ fn an_outdated_segment_changes_no_result_and_is_replaced_after_a_restart() {
     mirror.chat.must("ana", "edit", json!({"target": first + 1, "message": "outro"}));
     mirror.follow(true);
     mirror.wait_until_it_finds("outro", &[first + 1]);
+}
+
+#[test]
+fn a_file_is_found_by_a_text_that_is_newer_than_its_segment_until_it_is_removed() {
+    let mut mirror = Mirror::new(NEVER);
+    let file = mirror.chat.upload_text("ana", "ata", &word(7777));
+    let target = mirror.chat.must("ana", "publish", json!({"channel": "geral", "files": [file]}));
+    let (mut mirror, _) = filled(mirror, "oi");
+    mirror.chat.note_file_texts();
+    mirror.follow(true);
+    mirror.wait_until_it_finds(&word(7777), &[target]);
+
+    let mut mirror = mirror.restart(SOON, |folder| assert!(!numbers_in(folder).contains(&7777)));
+    wait_until("the index has it", || numbers_in(&mirror.dir.path().join("search")).contains(&7777));
+    mirror.chat.must("ana", "detach", json!({"target": target, "file": file}));
+    mirror.follow(true);
+    wait_until("no file has it", || !numbers_in(mirror.dir.path()).contains(&7777));
 }
 
 #[test]
@@ -289,6 +320,7 @@ fn a_lost_damaged_or_foreign_index_changes_no_result_and_is_built_again() {
     let query = format!("nosso {}", word(0));
     for fault in faults {
         mirror = mirror.restart(SOON, fault);
+        mirror.wait_for_the_ranking_without_index("bia", &query);
         mirror.wait_until_it_finds(&query, &[first]);
         assert_eq!(numbers_in(&mirror.dir.path().join("search")), (0..1500).collect());
     }
@@ -340,6 +372,12 @@ fn the_index_changes_no_result_and_spares_reading_what_does_not_match() {
                 "target": random.u64(..=chat.state.last_applied()), "emoji": random.choice(["👍", "👍🏽", "🎉"]),
             });
             let author = random.choice(USERS).unwrap();
+            if round > 0 && number % 9 == 0 {
+                let operation = operation_at(1, "publish", "geral", "", &text(&mut random, 3));
+                let time = TIME.plus(Duration::from_mins(random.u64(..7 * 520 * round)));
+                let imported = Payload::Imported { operation, time, clock: Default::default() };
+                chat.append(Some(&name("ana")), false, None, imported).unwrap();
+            }
             if number % 50 == 1 {
                 keys["files"] = json!([chat.upload(author, &text(&mut random, 2), b"GIF", true).unwrap()]);
             }
@@ -395,6 +433,7 @@ fn the_index_changes_no_result_and_spares_reading_what_does_not_match() {
             .collect();
         assert_eq!(mirror.search(user, &query).0, expected, "{user}: {query}");
         found += usize::from(!expected.is_empty());
+        mirror.wait_for_the_ranking_without_index(user, &format!("acsao {query}"));
     }
     assert!(found > 20, "only {found} queries found anything");
     for query in [

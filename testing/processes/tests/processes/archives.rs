@@ -213,7 +213,7 @@ fn files_of_a_bucket_come_back_from_the_archive_alone_and_a_copy_leaves_the_orig
     archive.burn_and_restore(&mut cluster, &[]);
     server.stop();
     ana.assert_gets(&file);
-    assert!(!telling(&cluster.data("servidor-2"), &["no balde"]).is_empty());
+    assert!(!telling(&cluster.data("servidor-2").join("files"), &["no balde"]).is_empty());
     ana.call("delete", &json!({"target": file.message}));
     wait_until_erased(&cluster, &["no balde"]);
 }

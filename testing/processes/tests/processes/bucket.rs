@@ -96,7 +96,7 @@ fn files_in_a_bucket_are_encrypted_and_live_beside_those_on_the_disks_until_they
         assert_eq!(memchr::memmem::find(bytes, b"in the bucket"), None, "{name} is not encrypted");
     }
     for name in cluster.servidores() {
-        assert_eq!(telling(&cluster.data(&name), &["in the bucket in the bucket"]), [""; 0]);
+        assert_eq!(telling(&cluster.data(&name).join("files"), &["in the bucket in the bucket"]), [""; 0]);
     }
 
     // The keys must reach a servidor that was not there when they were made.
@@ -110,7 +110,17 @@ fn files_in_a_bucket_are_encrypted_and_live_beside_those_on_the_disks_until_they
         [&old, &new, &later].into_iter().for_each(|sent| ana.assert_gets(sent));
     }
 
+    until("their texts are searched", PATIENCE, || {
+        let found = ana.call("search", &json!({ "query": "disks OR bucket OR failover" }));
+        (found["messages"].as_array()?.len() == 3).then_some(())
+    });
+
     ana.call("detach", &json!({ "target": new.message, "file": new.file }));
+    for name in cluster.servidores() {
+        until("its text is gone", PATIENCE, || {
+            telling(&cluster.data(&name), &["in the bucket in the bucket"]).is_empty().then_some(())
+        });
+    }
     until("its objects are gone", PATIENCE, || {
         server.objects().keys().all(|name| name.contains(&later.file)).then_some(())
     });

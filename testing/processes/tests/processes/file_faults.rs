@@ -244,7 +244,8 @@ fn an_emptied_servidor_gets_a_file_that_is_damaged_at_the_coordinator() {
     cluster.wipe_data(&emptied);
     cluster.process(&emptied).start();
     until("it has opened its disk", PATIENCE, || cluster.status(&emptied));
-    until("it has the file", PATIENCE, || telling(&cluster.data(&emptied), &[WORD]).pop());
+    let files = cluster.data(&emptied).join("files");
+    until("it has the file", PATIENCE, || files.exists().then(|| telling(&files, &[WORD]))?.pop());
     wait_until_repaired(&chunk, &bytes);
     cluster.wait_until_whole();
 }

@@ -36,13 +36,14 @@ fn words_that_were_deleted_just_before_a_crash_leave_the_index_after_it() {
     let say = |text: &str, files: Value| {
         gateway.call(&ana, "publish", &json!({"channel": "cofre", "message": text, "files": files})).ok()["index"].take()
     };
-    let file = gateway.upload(&ana, "Planilha.ods", b"123").ok()["file"].take();
+    let file = gateway.upload(&ana, "Planilha.csv", b"pre\xe7o;Queijoraro").ok()["file"].take();
     let (deleted, edited) = (say("Zebrafalsa", json!([file])), say("Gatovelho", json!([])));
     assert_eq!(search(&ana, "planilha zebra*"), std::slice::from_ref(&deleted));
+    until("the text of the file is found", PATIENCE, || search(&ana, "preço").pop());
     assert_eq!(search(&bia, "planilha"), [Value::Null; 0]);
     assert_eq!(gateway.call("", "search", &json!({"query": "planilha"})).status, 401);
     (0..512).for_each(|_| _ = say("mais", json!([])));
-    let (data, words) = (cluster.data("servidor-1"), ["zebrafalsa", "gatovelho", "planilha"]);
+    let (data, words) = (cluster.data("servidor-1"), ["zebrafalsa", "gatovelho", "planilha", "queijoraro"]);
     until("the index has the words", PATIENCE, || {
         let folder = data.join("search");
         (folder.is_dir() && words.iter().all(|word| !telling(&folder, &[word]).is_empty())).then_some(())
@@ -50,14 +51,14 @@ fn words_that_were_deleted_just_before_a_crash_leave_the_index_after_it() {
 
     gateway.call(&ana, "delete", &json!({"target": deleted})).ok();
     gateway.call(&ana, "edit", &json!({"target": edited, "message": "novo"})).ok();
-    assert_eq!(words.map(|word| search(&ana, word).len()), [0; 3]);
+    assert_eq!(words.map(|word| search(&ana, word).len()), [0; 4]);
     assert_eq!(search(&ana, "novo"), std::slice::from_ref(&edited));
     cluster.process("servidor-1").kill9();
     assert!(!telling(&data.join("search"), &words).is_empty());
 
     restart(&mut cluster);
     until("no file has them", PATIENCE, || {
-        telling(&data, &[&words[..], &["Zebrafalsa", "Gatovelho", "Planilha"]].concat())
+        telling(&data, &[&words[..], &["Zebrafalsa", "Gatovelho", "Planilha", "Queijoraro"]].concat())
             .is_empty()
             .then_some(())
     });

@@ -107,13 +107,10 @@ impl ChatState {
     pub(super) fn delete_lost_file(&mut self, id: FileId) {
         let Some(file) = self.files.by_id.get(&id) else { return };
         match file.place {
-            Place::Message(message, _) => {
-                self.note(Change::Detached { message, upload: Some(file.name.set) });
-            }
             Place::Avatar => self.note(Change::Person { user: file.owner }),
             Place::Emoji(_) => self.note(Change::Emoji { removed: Some(id) }),
             Place::TeamPicture => self.note(Change::Team),
-            Place::Unsent | Place::ThumbnailOf(_) => {}
+            Place::Message(..) | Place::Unsent | Place::ThumbnailOf(_) => {}
         }
         self.drop_file(id);
     }

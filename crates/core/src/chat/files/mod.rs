@@ -14,6 +14,7 @@ mod losses;
 mod moving;
 pub(super) mod operations;
 pub(super) mod reads;
+mod texts;
 mod upload;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -66,6 +67,8 @@ pub(super) struct Files {
     by_id: BTreeMap<FileId, File>,
     unsent: BTreeMap<FileId, Unsent>,
     by_message: BTreeSet<(Index, FileId)>,
+    /// Those of `by_message` that may be [texts], and have not been read.
+    awaiting_text: BTreeSet<(Index, FileId)>,
     avatars: BTreeMap<Index, FileId>,
     team_picture: Option<FileId>,
     emoji: emoji::EmojiSet,
@@ -88,6 +91,8 @@ struct File {
     size: u64,
     /// The entries that hold its bytes.
     chunks: Vec<Index>,
+    /// The entry that holds the text by which it is searched.
+    text: Option<Index>,
     media: Option<Media>,
     thumbnail: Option<FileId>,
     in_bucket: bool,
@@ -255,9 +260,7 @@ impl ChatState {
         }
         for Attachment { id, .. } in files {
             if self.require_ready(context.author, *id).is_ok() {
-                self.put(*id, Place::Message(context.index, conversation));
-                self.files.by_message.insert((context.index, *id));
-                self.note(Change::Attached { message: context.index, upload: self.files.by_id[id].name.set });
+                self.put_in_message(*id, context.index, conversation);
             }
         }
         Ok(())
@@ -275,10 +278,18 @@ impl ChatState {
         if self.files_of(message).len() >= MAX_FILES {
             return Err(Refusal::Denied);
         }
-        self.put(file, Place::Message(message, conversation));
-        self.files.by_message.insert((message, file));
-        self.note(Change::Attached { message, upload: self.files.by_id[&file].name.set });
+        self.put_in_message(file, message, conversation);
         Ok(())
+    }
+
+    fn put_in_message(&mut self, id: FileId, message: Index, conversation: ConversationId) {
+        self.put(id, Place::Message(message, conversation));
+        self.files.by_message.insert((message, id));
+        let file = &self.files.by_id[&id];
+        if file.media.is_none() && file.size > 0 {
+            self.files.awaiting_text.insert((message, id));
+        }
+        self.note(Change::Attached { message, upload: file.name.set });
     }
 
     /// Ends one file of a message. Returns the entry of its upload, or `None` if the message lacks it.
@@ -391,16 +402,20 @@ impl ChatState {
         file.chunks.shrink_to_fit();
     }
 
-    /// Erases a file's name, bytes and thumbnail, and frees its share of the quotas.
+    /// Erases a file's name, bytes, text and thumbnail, and frees its share of the quotas.
     fn end_file(&mut self, id: FileId) {
         let Some((received, _)) = self.file_progress(id) else { return };
         let file = self.files.by_id.remove(&id).expect("it has a progress");
         self.files.unsent.remove(&id);
+        if let Place::Message(message, _) = file.place {
+            self.files.awaiting_text.remove(&(message, id));
+        }
         self.files.release(&file, received);
         if file.in_bucket {
             self.files.unswept.insert((id, file.name.set));
         }
         self.erasures.extend([file.name.set].into_iter().chain(file.chunks).map(ErasableData::Text));
+        self.erasures.extend(file.text.map(ErasableData::Text));
         file.thumbnail.into_iter().for_each(|thumbnail| self.end_file(thumbnail));
     }
 

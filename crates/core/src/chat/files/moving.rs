@@ -2,6 +2,7 @@
 
 use super::{CHUNK_BYTES, FileId, Files, Place};
 use crate::chat::operation::UploadChunk;
+use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
 use crate::log::{ErasableData, Index};
 
@@ -22,9 +23,12 @@ impl ChatState {
 
     /// Ends a file, and leaves the message, the person or the picture that has it.
     pub(in crate::chat) fn drop_file(&mut self, id: FileId) {
-        let Files { by_id, by_message, avatars, .. } = &mut self.files;
+        let Files { by_id, avatars, .. } = &mut self.files;
         match by_id.get(&id).map(|file| (file.place, file.owner)) {
-            Some((Place::Message(message, _), _)) => _ = by_message.remove(&(message, id)),
+            Some((Place::Message(message, _), _)) => {
+                let upload = self.detach(message, id);
+                self.note(Change::Detached { message, upload });
+            }
             Some((Place::Avatar, owner)) => {
                 avatars.remove(&owner);
                 self.note_changed_person(owner);

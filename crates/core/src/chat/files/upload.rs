@@ -62,6 +62,7 @@ impl ChatState {
             owner,
             size,
             chunks: Vec::new(),
+            text: None,
             media: None,
             thumbnail,
             in_bucket,

@@ -157,6 +157,8 @@ operations! {
     "reinstate" recovery::reinstate::Reinstate,
     "keywords" attention::keywords::SetKeywords,
     "notify_default" attention::notify_default::SetDefaultLevel,
+    "export_note" administration::export_note::NoteExport,
+    "file_text" files::file_text::NoteFileText,
 }
 pub use self::invalid::InvalidKey;
 pub use self::reply::{OperationReply, Uncalled};

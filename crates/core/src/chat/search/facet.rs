@@ -24,8 +24,8 @@ impl Document {
     /// All its facets.
     pub fn facets(&self) -> Vec<Facet> {
         let mut facets = Vec::new();
-        facets.extend(self.texts().next().is_some_and(has_link).then_some(Facet::Link));
-        for name in self.texts().skip(1) {
+        facets.extend(self.own_texts().next().is_some_and(has_link).then_some(Facet::Link));
+        for name in self.own_texts().skip(1) {
             facets.push(Facet::File);
             facets.extend(name.rsplit_once('.').map(|(_, end)| Facet::Extension(end.to_lowercase())));
         }

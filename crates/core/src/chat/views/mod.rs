@@ -65,8 +65,10 @@ pub enum List {
     Arrivals(Index),
     /// Numbered blocks of the log, each with the last entry that erased or replaced a text in it.
     Rewrites,
-    /// The entries that hold the names of a message's files.
+    /// The entries that hold the names of a message's files, each with the entry that holds the file's text, or 0.
     Uploads(Index),
+    /// The messages whose files, or the texts of those, have changed after they were sent, each with the last entry that did so.
+    FileChanges,
     /// The records that retention has taken out of a timeline, each with the [`RowKind`] that it had. So pages need not
     /// skip them, and `history` still has them.
     Expired(Timeline),
@@ -105,6 +107,12 @@ pub enum List {
     Rewinds(Timeline),
     /// For each kind of detail of a message, such as its preview, the entry that last set it. Removing a detail erases that entry's texts.
     Details(Index),
+    /// Small numbered blocks of the log. The value has a bit for each entry that is an imported message.
+    ImportedInBlock,
+    /// The same blocks, each with the microsecond in which the oldest of those messages was written.
+    OldestInBlock,
+    /// The same for the newest.
+    NewestInBlock,
 }
 
 impl List {
@@ -137,6 +145,7 @@ impl List {
             Self::Rewrites => (21, 0, 0),
             Self::Uploads(message) => (22, message, 0),
             Self::Details(message) => (23, message, 0),
+            Self::FileChanges => (24, 0, 0),
             Self::Expired(timeline) => of_timeline(30, timeline),
             Self::Backfills(timeline) => of_timeline(33, timeline),
             Self::Anchors(timeline) => of_timeline(36, timeline),
@@ -155,6 +164,9 @@ impl List {
             Self::Reacted(emoji) => (60, emoji, 0),
             Self::Colors => (61, 0, 0),
             Self::Rewinds(timeline) => of_timeline(62, timeline),
+            Self::ImportedInBlock => (65, 0, 0),
+            Self::OldestInBlock => (66, 0, 0),
+            Self::NewestInBlock => (67, 0, 0),
         }
     }
 }

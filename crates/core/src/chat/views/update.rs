@@ -7,7 +7,7 @@ use super::reading::{self, Mark};
 use super::{ALL, List, Order, Row, RowKind, RowsMut, TAKEN_BACK};
 use crate::chat::consequences::Act;
 use crate::chat::operation::Color;
-use crate::chat::search::{note_reactions, note_rewrites};
+use crate::chat::search::{note_imports, note_reactions, note_rewrites};
 use crate::chat::{ConversationId, ExpiredEntry, FileId, HandleCall, KeywordMatches, Timeline, ViewUpdate};
 use crate::log::Index;
 
@@ -38,6 +38,8 @@ pub enum Change {
     Rewound,
     /// The message has the file whose upload this entry started.
     Attached { message: Index, upload: Index },
+    /// The entry holds the text of such a file.
+    FileText { message: Index, upload: Index },
     /// A file was removed from a message. A restored message may never have had its upload.
     Detached { message: Index, upload: Option<Index> },
     /// The entry holds the new text of a message. The mentions that it adds count as made by the entry `called_at`.
@@ -134,6 +136,7 @@ pub fn index(rows: &mut dyn RowsMut, update: &ViewUpdate) {
     let at = update.index;
     note_rewrites(rows, update);
     note_reactions(rows, update);
+    note_imports(rows, update);
     let kind = update.changes.iter().find_map(Change::row_kind).unwrap_or(RowKind::Event);
     for timeline in &update.timelines {
         let kind = if matches!(timeline, Timeline::Inbox(_)) { RowKind::Hidden } else { kind };
@@ -144,6 +147,9 @@ pub fn index(rows: &mut dyn RowsMut, update: &ViewUpdate) {
             (&Change::Imported { micros, clock }, _) => rows.put(List::Imported(micros), Row::new(at, clock)),
             (&Change::Attached { message, upload }, _) => {
                 rows.put(List::Uploads(message), Row::new(upload, 0));
+            }
+            (&Change::FileText { message, upload }, _) => {
+                rows.put(List::Uploads(message), Row::new(upload, at));
             }
             (&Change::Detached { message, upload: Some(upload) }, _) => {
                 rows.delete(List::Uploads(message), upload);

@@ -176,7 +176,7 @@ proptest! {
 #[test]
 fn the_property_covers_every_operation() {
     let mut missing = Operation::WIRE_NAMES.to_vec();
-    // Chance does not reach these, so `people`, `operator` and the tests with processes have them. No backup has the last five.
+    // Chance does not reach these, so `people`, `operator` and the tests with processes have them. No backup has `audit_note` or those after it.
     missing.retain(|service| {
         ![
             "guest_ended",
@@ -192,6 +192,8 @@ fn the_property_covers_every_operation() {
             "record_archive",
             "retire_archive",
             "accept_clock",
+            "export_note",
+            "file_text",
         ]
         .contains(service)
     });

@@ -49,6 +49,7 @@ impl<B> ClientRequests<B> {
 
     pub(in crate::requests) fn keep_up_files(&mut self, now: Now, replica: &mut Replica) {
         self.tell_room(now, replica);
+        self.keep_up_file_texts(now, replica);
         if replica.coordinates() {
             self.expire_uploads(now, replica);
             self.sweep(now, replica.chat());
@@ -119,6 +120,7 @@ impl<B> ClientRequests<B> {
 
     /// Notes that the core has answered a write, which may be one of these. What has failed is found again.
     pub(in crate::requests) fn file_write_decided(&mut self, now: Now, token: RequestToken, is_done: bool) {
+        self.files.texts.end_step(now.instant, token, is_done);
         let duties = &mut self.files.upkeep;
         duties.expiring.take_if(|expiring| *expiring == token);
         if duties.telling_room.take_if(|telling| *telling == token).is_some() {

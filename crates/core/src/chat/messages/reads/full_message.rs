@@ -7,6 +7,7 @@ use super::messages::find::Stored;
 use super::messages::show;
 use crate::chat::operation::SetControls;
 use crate::chat::query::{LinkPreview, PresentMessage};
+use crate::chat::search::Excerpt;
 use crate::chat::{ChatState, Control, FileId, Operation, Record};
 use crate::log::{Index, Text};
 
@@ -45,6 +46,9 @@ pub struct MessageDetails {
     /// The ids of the handles that it has called, and that were renamed or removed since.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub former_handles: Vec<Index>,
+    /// In the reply to a search, the pieces of its text files that match.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub excerpts: Vec<Excerpt>,
 }
 
 impl FullMessage {
@@ -76,6 +80,11 @@ pub(in crate::chat) trait MessageForm:
     AsRef<PresentMessage> + Default + Send + 'static
 {
     fn show(chat: &ChatState, stored: &Stored, find_mentions: &dyn Fn(&mut Record)) -> Option<Self>;
+
+    /// Adds what a search has found in its files, if this form can show that.
+    fn with_excerpts(self, _excerpts: Vec<Excerpt>) -> Self {
+        self
+    }
 
     /// An upper bound for its bytes in a reply.
     fn size(&self) -> usize;
@@ -117,8 +126,14 @@ impl MessageForm for FullMessage {
                 .mentions()
                 .map(|logged| chat.former_handles_in(logged))
                 .unwrap_or_default(),
+            excerpts: Vec::new(),
         };
         Some(Self { present, details })
+    }
+
+    fn with_excerpts(mut self, excerpts: Vec<Excerpt>) -> Self {
+        self.details.excerpts = excerpts;
+        self
     }
 
     fn size(&self) -> usize {

@@ -1,0 +1,67 @@
+//! Shows why a text file was found.
+
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::{Document, highlighted_spans};
+use crate::chat::FileId;
+
+/// The most bytes that an excerpt has before its first match, and from there on.
+const BYTES_BEFORE: usize = 60;
+const BYTES_AFTER: usize = 180;
+
+/// The piece of a text file in which a search has found its words.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct Excerpt {
+    /// One of the message's files.
+    pub file: FileId,
+    /// One line of plain text. It has `…` at each end at which the file goes on.
+    pub text: String,
+}
+
+impl Document {
+    /// An excerpt of each text file that has any of the highlights.
+    pub fn excerpts(&self, highlights: &[String]) -> Vec<Excerpt> {
+        let excerpt = |(file, text)| {
+            let found = best_match(text, highlights)?;
+            Some(Excerpt { file, text: surroundings(text, found) })
+        };
+        self.texts_by_file().filter_map(excerpt).collect()
+    }
+}
+
+/// The match from which an excerpt shows the most different highlights. Long ones count more, because they tend to be rare.
+fn best_match(text: &str, highlights: &[String]) -> Option<Range<usize>> {
+    // Looking for a highlight's bytes is much faster than comparing its words.
+    let present: Vec<_> = highlights.iter().filter(|highlight| text.contains(*highlight)).cloned().collect();
+    let spans = highlighted_spans(text, &present);
+    let shown_bytes = |first: usize| {
+        let shown = spans[first..].iter().take_while(|span| span.end <= spans[first].start + BYTES_AFTER);
+        let different: BTreeSet<_> = shown.map(|span| &text[span.clone()]).collect();
+        different.into_iter().map(str::len).sum::<usize>()
+    };
+    let best = (0..spans.len()).min_by_key(|first| Reverse(shown_bytes(*first)))?;
+    Some(spans[best].clone())
+}
+
+/// The text around a match. It is cut at spaces, if there are any.
+fn surroundings(text: &str, found: Range<usize>) -> String {
+    let mut start = text.ceil_char_boundary(found.start.saturating_sub(BYTES_BEFORE));
+    let mut end = text.floor_char_boundary(found.start + BYTES_AFTER);
+    let (mut opening, mut closing) = ("", "");
+    if start > 0 {
+        start += text[start..found.start].find(char::is_whitespace).unwrap_or(0);
+        opening = "…";
+    }
+    if end < text.len() {
+        end = text[..end].rfind(char::is_whitespace).filter(|space| *space >= found.end).unwrap_or(end);
+        closing = "…";
+    }
+    let words: Vec<_> = text[start..end].split_whitespace().collect();
+    format!("{opening}{}{closing}", words.join(" "))
+}
