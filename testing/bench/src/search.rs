@@ -19,6 +19,8 @@ use crate::words::{character, word};
 const PAGE: usize = 20;
 /// The queries of each kind. They differ where they can, so that none profits from the one before.
 const QUERIES: usize = 9;
+/// The kind with which rankings are compared.
+const PHRASE: &str = "a phrase of four common words";
 
 /// The results for one kind of query.
 #[derive(Clone, Debug, Serialize)]
@@ -29,10 +31,14 @@ pub(crate) struct Search {
     pub(crate) slowest_ms: f64,
     /// The median relative to that of the same queries with each word in quotes, if they have such words.
     pub(crate) to_quoted: Option<f64>,
+    /// The median of a ranking relative to that of [`PHRASE`].
+    pub(crate) to_phrase: Option<f64>,
     /// The hits of a query, on average.
     pub(crate) hits: f64,
     /// The most requests for one page. There is more than one if the servidor's deadline cut an answer short.
     pub(crate) requests: u32,
+    /// How many of the rankings left messages out.
+    pub(crate) cut_short: usize,
 }
 
 pub(crate) fn measure(chat: &OldChat, bench: &Bench) -> Result<Vec<Search>, Failure> {
@@ -45,9 +51,7 @@ pub(crate) fn measure(chat: &OldChat, bench: &Bench) -> Result<Vec<Search>, Fail
         ("a common and a rare word", &|n| format!("{} {}", word(n), word(50_000 + n))),
         ("two words that seldom meet", &|n| format!("{} {}", word(1_000 + n), word(2_000 + n))),
         ("a phrase of two common words", &|n| format!("\"{} {}\"", word(n), word(n + 1))),
-        ("a phrase of four common words", &|n| {
-            format!("\"{}\"", [n, n + 1, n + 2, n + 3].map(word).join(" "))
-        }),
+        (PHRASE, &|n| format!("\"{}\"", [n, n + 1, n + 2, n + 3].map(word).join(" "))),
         ("a prefix of many words", &|n| format!("{}*", word(n))),
         ("a Chinese word", &|n| [n, n + 1].map(character).into_iter().collect()),
         ("a word in: a quiet channel", &|n| format!("{} in:{}", word(n), channel(quiet[n]))),
@@ -72,36 +76,53 @@ pub(crate) fn measure(chat: &OldChat, bench: &Bench) -> Result<Vec<Search>, Fail
         ("only mentions:me", &|_| "mentions:me".to_owned()),
         ("only to: a quiet person", &|n| format!("to:{}", person(quiet[n]))),
     ];
+    // Like a real question, it has five of the most common words and three that mean something.
+    let question =
+        |n: usize| [n, n + 1, n + 9, n + 30, n + 70, n + 400, n + 2_000, n + 9_000].map(word).join(" ");
+    let rankings: [(&str, &dyn Fn(usize) -> String); 4] = [
+        ("ranked: a question of eight words", &question),
+        ("ranked: the same and a word with a slip", &|n| {
+            format!("{} {}", question(n), with_slip(&word(20_000 + n)))
+        }),
+        ("ranked: three keywords", &|n| [n + 300, n + 3_000, n + 30_000].map(word).join(" ")),
+        ("ranked: a common word", &word),
+    ];
     let mut client = PlainClient::new(chat.system.port("broker-1"));
-    let mut page = |query: &str| first_page(&mut client, bench, &chat.team.session, query);
+    let mut page = |service, query: &str| first_page(&mut client, bench, &chat.team.session, service, query);
     // This also connects, which is no part of a search.
-    if page(&word(QUERIES))?.hits == 0 {
+    if page("search", &word(QUERIES))?.hits == 0 {
         return Err(Failure::failed("a search finds none of the messages with a common word"));
     }
-    let mut searches = Vec::new();
-    for (kind, query) in kinds {
+    let mut searches = Vec::<Search>::new();
+    let kinds =
+        kinds.map(|kind| ("search", kind)).into_iter().chain(rankings.map(|kind| ("ranked_search", kind)));
+    for (service, (kind, query)) in kinds {
+        let is_ranked = service != "search";
         let (mut pages, mut exact) = (Vec::new(), Vec::new());
         for n in 0..QUERIES {
             let (typed, quoted) = (query(n), quoted(&query(n)));
             let mut turns = vec![(&mut pages, &typed)];
-            if quoted != typed {
+            if quoted != typed && !is_ranked {
                 // The second of the two finds warm caches, so they take turns.
                 turns.insert(1 - n % 2, (&mut exact, &quoted));
             }
             for (pages, query) in turns {
-                pages.push(page(query)?);
+                pages.push(page(service, query)?);
             }
         }
         for pages in [&mut pages, &mut exact] {
             pages.sort_by(|one, other| one.ms.total_cmp(&other.ms));
         }
+        let phrase = searches.iter().find(|search| is_ranked && search.kind == PHRASE);
         searches.push(Search {
             kind,
             p50_ms: pages[QUERIES / 2].ms,
             to_quoted: exact.get(QUERIES / 2).map(|exact| pages[QUERIES / 2].ms / exact.ms),
+            to_phrase: phrase.map(|phrase| pages[QUERIES / 2].ms / phrase.p50_ms),
             slowest_ms: pages[QUERIES - 1].ms,
             hits: pages.iter().map(|page| page.hits).sum::<usize>() as f64 / QUERIES as f64,
             requests: pages.iter().map(|page| page.requests).max().unwrap_or(0),
+            cut_short: pages.iter().filter(|page| page.is_cut_short).count(),
         });
     }
     Ok(searches)
@@ -114,27 +135,45 @@ fn quoted(query: &str) -> String {
     terms.collect::<Vec<_>>().join(" ")
 }
 
+/// Adds a letter that no word has.
+fn with_slip(word: &str) -> String {
+    let (first, rest) = word.split_at(1);
+    format!("{first}k{rest}")
+}
+
 struct Page {
     ms: f64,
     hits: usize,
+    is_cut_short: bool,
     requests: u32,
 }
 
 /// Asks on until the page is full. Otherwise a servidor that gives up at its deadline would look fast.
-fn first_page(client: &mut PlainClient, bench: &Bench, session: &str, query: &str) -> Result<Page, Failure> {
+fn first_page(
+    client: &mut PlainClient,
+    bench: &Bench,
+    session: &str,
+    service: &str,
+    query: &str,
+) -> Result<Page, Failure> {
     let (began, mut hits, mut requests) = (Instant::now(), 0, 0);
     let mut request = json!({"session": session, "query": query});
     loop {
         bench.go_on()?;
         request["limit"] = (PAGE - hits).into();
-        let answer = match client.settle("search", &request) {
+        let answer = match client.settle(service, &request) {
             answer if answer.is_ok() && answer.data["unknown"][0].is_null() => answer.data,
             answer => return Err(Failure::failed(format!("the search for `{query}` failed: {answer:?}"))),
         };
         hits += answer["messages"].as_array().map_or(0, Vec::len);
         requests += 1;
         if hits >= PAGE || answer["more"] != true {
-            return Ok(Page { ms: began.elapsed().as_secs_f64() * 1e3, hits, requests });
+            return Ok(Page {
+                ms: began.elapsed().as_secs_f64() * 1e3,
+                hits,
+                is_cut_short: answer["cut_short"] == true,
+                requests,
+            });
         }
         if began.elapsed() >= PATIENCE {
             return Err(Failure::failed(format!("the search for `{query}` takes more than {PATIENCE:?}")));

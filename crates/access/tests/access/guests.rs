@@ -45,7 +45,8 @@ impl Worlds {
         let (user, channel) = (self.pick(&["zeca", "olga"]), self.pick(&["praca", "cofre"]));
         let [file, picture] =
             [user, "zeca"].map(|user| json!(self.busy.upload(user, "oi.gif", b"GIF", true).ok()));
-        let message = json!({"channel": channel, "dst": "mara", "message": "oi @gil @all", "files": [file]});
+        let text = format!("oi @gil @all {}", self.pick(&["apples aples", "pears paers", "plums"]));
+        let message = json!({"channel": channel, "dst": "mara", "message": text, "files": [file]});
         if ["publish", "message"]
             .iter()
             .any(|service| ask(&mut self.busy, user, service, message.clone()).is_ok())
@@ -107,6 +108,16 @@ fn nothing_that_a_guest_receives_depends_on_what_they_may_not_see() {
                 }
                 ask(chat, "eva", "publish", json!({"channel": "geral", "message": "oi @gil"})).unwrap();
                 ask(chat, "mara", "message", json!({"dst": "gil", "message": "oi"})).unwrap();
+                for text in ["pears", "apples"] {
+                    ask(chat, "eva", "publish", json!({"channel": "geral", "message": text})).unwrap();
+                }
+            }
+            // The visible words are equally rare, so one hidden use would change their order, or prevent a correction.
+            for query in ["apples pears", "aples paers", "oi plmus"] {
+                let [busy, quiet] = [&mut worlds.busy, &mut worlds.quiet]
+                    .map(|chat| ask(chat, "gil", "ranked_search", json!({"query": query})).unwrap());
+                assert!(quiet["messages"][1].is_object(), "{query}");
+                assert_eq!(busy, quiet, "seed {seed}: {query}");
             }
             assert_eq!(events(&mut worlds.busy, since), events(&mut worlds.quiet, since), "seed {seed}");
             for [_, service, template] in rows() {

@@ -8,11 +8,11 @@ use std::path::{Path, PathBuf};
 use std::sync::atomic::AtomicU64;
 use std::sync::{Mutex, MutexGuard, Once, PoisonError};
 
+use papo_core::chat::search::terms::Posting;
 use papo_core::log::Index;
 use rustix::io::Errno;
 
 use super::segment::{self, Header};
-use super::terms::Posting;
 use crate::directory::create_subfolder;
 use crate::disk_error::DiskError;
 use crate::views::ViewsReader;

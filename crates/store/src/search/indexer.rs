@@ -10,13 +10,13 @@ use std::sync::atomic::Ordering;
 use std::sync::mpsc::{Receiver, RecvTimeoutError};
 use std::time::{Duration, Instant};
 
+use papo_core::chat::search::terms::{self, Posting};
 use papo_core::chat::search::{Document, last_rewrite};
 use papo_core::log::Index;
 use papo_service::Activity;
 
 use super::catalog::Catalog;
 use super::segment::Header;
-use super::terms::{self, Posting};
 use crate::directory::LOG_RESERVE;
 use crate::views::{SavedViews, ViewsReader, ViewsSource};
 

@@ -10,24 +10,24 @@
 //!
 //! One thread builds segments ([`indexer`]), and one answers searches, so that neither holds up other reads.
 
-mod candidates;
 mod catalog;
 mod indexer;
 mod segment;
-mod terms;
 
 use std::io;
+use std::ops::RangeInclusive;
 use std::sync::Arc;
 use std::sync::mpsc::{Receiver, Sender, channel};
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
-use papo_core::chat::search::{Candidates, Criteria, SearchIndex};
-use papo_core::chat::views::Rows;
+use papo_core::chat::search::terms::{Place, Term};
+use papo_core::chat::search::{Coverage, Damaged, SearchIndex, Segment};
 use papo_core::log::Index;
 
 pub(crate) use self::catalog::Catalog;
 use self::indexer::Indexer;
+use self::segment::Header;
 use crate::error::ReadError;
 use crate::views::{ViewsReader, ViewsSource};
 
@@ -104,26 +104,51 @@ pub(crate) struct OneSearch<'a> {
 }
 
 impl SearchIndex for OneSearch<'_> {
-    fn candidates(&self, rows: &dyn Rows, last: Index, criteria: &Criteria) -> Option<Candidates> {
-        let (header, file) = self.catalog.open(last)?;
-        match candidates::find(&header, file, rows, criteria) {
-            Ok(mut messages) => {
-                messages.retain(|message| *message <= last);
-                Some(Candidates { first: header.first, as_of: header.as_of, messages })
-            }
-            Err(error) => {
-                self.catalog.discard_damaged(&header, &error);
-                None
-            }
-        }
+    fn coverage(&self) -> Vec<Coverage> {
+        self.catalog.segments().iter().map(Header::coverage).collect()
     }
 
-    fn is_late(&self) -> bool {
-        self.asked_at.elapsed() >= PATIENCE
+    fn open(&self, entries: &RangeInclusive<Index>) -> Option<Box<dyn Segment + '_>> {
+        let catalog = self.catalog;
+        let (header, file) =
+            catalog.open(*entries.end()).filter(|(header, _)| header.first <= *entries.start())?;
+        let file = segment::Segment::open(&header, file)
+            .map_err(|error| catalog.discard_damaged(&header, &error))
+            .ok()?;
+        Some(Box::new(OpenSegment { catalog, header, file }))
+    }
+
+    fn time_used(&self) -> f32 {
+        self.asked_at.elapsed().div_duration_f32(PATIENCE)
     }
 
     fn progress(&self) -> Option<u8> {
         let missing = self.catalog.missing(self.applied);
         (missing > NOTICEABLE).then(|| ((self.applied - missing) * 100 / self.applied) as u8)
+    }
+}
+
+/// A segment that leaves the catalog when it turns out to be damaged.
+struct OpenSegment<'a> {
+    catalog: &'a Catalog,
+    header: Header,
+    file: segment::Segment,
+}
+
+impl Segment for OpenSegment<'_> {
+    fn coverage(&self) -> Coverage {
+        self.header.coverage()
+    }
+
+    fn scan(
+        &self,
+        ranges: &[RangeInclusive<Term>],
+        wanted: &dyn Fn(Term) -> bool,
+        each: &mut dyn FnMut(Term, &[Place]),
+    ) -> Result<(), Damaged> {
+        self.file.scan(ranges, wanted, each).map_err(|error| {
+            self.catalog.discard_damaged(&self.header, &error);
+            Damaged
+        })
     }
 }

@@ -11,12 +11,12 @@ use std::io::{BufWriter, Write};
 use std::ops::RangeInclusive;
 use std::os::unix::fs::FileExt;
 
-use papo_core::chat::search::WORDS_VERSION;
+use papo_core::chat::search::terms::{self, PLACE_MASK, Place, Posting, TERM_BYTES, Term};
+use papo_core::chat::search::{Coverage, WORDS_VERSION};
 use papo_core::clock::WallTime;
 use papo_core::log::Index;
 use serde::{Deserialize, Serialize};
 
-use super::terms::{self, PLACE_MASK, Place, Posting, TERM_BYTES, Term};
 use crate::disk_error::DiskError;
 
 /// The version of this format and of the [`terms`]. There are no migrations: segments of another version are deleted.
@@ -93,6 +93,10 @@ impl Header {
         self.first..=self.last
     }
 
+    pub(super) const fn coverage(&self) -> Coverage {
+        Coverage { first: self.first, last: self.last, as_of: self.as_of, times: self.times }
+    }
+
     pub(super) const fn length(&self) -> Index {
         self.last + 1 - self.first
     }
@@ -160,7 +164,7 @@ impl Segment {
         &self,
         ranges: &[RangeInclusive<Term>],
         wanted: impl Fn(Term) -> bool,
-        mut each: impl FnMut(Place),
+        mut each: impl FnMut(Term, &[Place]),
     ) -> Result<(), DiskError> {
         let (rows, _) = self.directory.as_chunks::<DIRECTORY_ROW>();
         let until =
@@ -188,8 +192,9 @@ fn scan_block(
     mut block: &[u8],
     mut ranges: &[RangeInclusive<Term>],
     wanted: &impl Fn(Term) -> bool,
-    each: &mut impl FnMut(Place),
+    each: &mut impl FnMut(Term, &[Place]),
 ) -> Option<()> {
+    let mut decoded = Vec::new();
     while let Some(length) = block.split_off_first() {
         let term = terms::from_bytes(block.split_off(..usize::from(*length))?)?;
         ranges = &ranges[ranges.iter().take_while(|range| *range.end() < term).count()..];
@@ -197,10 +202,13 @@ fn scan_block(
         let length = take_number(&mut block)? as usize;
         let (mut places, mut place) = (block.split_off(..length)?, 0_u32);
         if term >= *range.start() && wanted(term) {
+            decoded.clear();
+            decoded.reserve(places.len());
             while !places.is_empty() {
                 place = place.wrapping_add(take_number(&mut places)?) & PLACE_MASK as Place;
-                each(place);
+                decoded.push(place);
             }
+            each(term, &decoded);
         }
     }
     Some(())
@@ -269,7 +277,7 @@ mod tests {
         Segment::open(&Header::read(&file)?, file)?.scan(
             std::slice::from_ref(range),
             |_| true,
-            |place| places.push(place),
+            |_, read| places.extend(read),
         )?;
         Ok(places)
     }
@@ -297,7 +305,7 @@ mod tests {
         #[test]
         fn no_block_makes_the_decoder_panic(blocks: Vec<Vec<u8>>) {
             for block in blocks {
-                scan_block(&block, &[0..=Term::MAX], &|_| true, &mut |place| assert!(place < 1 << 24));
+                scan_block(&block, &[0..=Term::MAX], &|_| true, &mut |_, places| assert!(places.iter().all(|place| *place < 1 << 24)));
             }
         }
     }

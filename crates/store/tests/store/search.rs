@@ -112,7 +112,9 @@ impl Mirror {
     fn wait_for_the_ranking_without_index(&mut self, user: &str, query: &str) {
         let expected = self.chat.ask(user, "ranked_search", json!({"query": query})).unwrap();
         let read = RankedSearch::from(Search { query: query.to_owned(), ..Search::default() });
-        wait_until(&format!("{user} gets the same for {query}"), || json!(self.answer(user, &read).0) == expected);
+        wait_until(&format!("{user} gets the same for {query}"), || {
+            json!(self.answer(user, &read).0) == expected
+        });
     }
 
     /// Up to 50 hits, in two pages or more, and how many entries were read for them.

@@ -209,6 +209,7 @@ fn every_operation_of_the_openapi_document_succeeds() {
         ("time_zone", json!({ "time_zone": "UTC" })),
         ("local_time", json!({ "person": "ana" })),
         ("search", json!({ "query": "olá" })),
+        ("ranked_search", json!({ "query": "olá" })),
         ("sync", json!({ "since": 0 })),
         ("delete", json!({ "target": target })),
         ("subject", json!({ "channel": "geral", "subject": "tudo" })),

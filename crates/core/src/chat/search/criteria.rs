@@ -1,5 +1,6 @@
 //! What a message must have to be found.
 
+use std::cell::OnceCell;
 use std::ops::{Not, Range};
 
 use super::reactions::has_reaction;
@@ -123,7 +124,7 @@ impl Criteria {
         if !self.scope.includes(message.timeline) {
             return None;
         }
-        let texts = message.texts().map(|text| (text, Words::of(text))).collect();
+        let texts = OnceCell::new();
         let (candidate, mut highlights) = (Candidate { rows, pins: &self.pins, message, texts }, Vec::new());
         self.conditions.iter().all(|it| candidate.meets(it, &mut highlights)).then_some(highlights)
     }
@@ -133,7 +134,8 @@ struct Candidate<'a> {
     rows: &'a dyn Rows,
     pins: &'a [Index],
     message: &'a Document,
-    texts: Vec<(&'a str, Words)>,
+    /// Splitting a file's text takes long, and filters do without it.
+    texts: OnceCell<Vec<(&'a str, Words)>>,
 }
 
 impl Candidate<'_> {
@@ -160,15 +162,20 @@ impl Candidate<'_> {
     }
 
     fn has_phrase(&self, phrase: &Phrase, highlights: &mut Vec<String>) -> bool {
+        let texts =
+            self.texts.get_or_init(|| self.message.texts().map(|text| (text, Words::of(text))).collect());
         let mut is_found = false;
-        for piece in
-            self.texts.iter().flat_map(|(text, words)| phrase.spans(text, words).map(|span| &text[span]))
+        for piece in texts.iter().flat_map(|(text, words)| phrase.spans(text, words).map(|span| &text[span]))
         {
             is_found = true;
-            if highlights.len() < MAX_HIGHLIGHTS && !highlights.iter().any(|known| known == piece) {
-                highlights.push(piece.to_owned());
-            }
+            add_highlight(highlights, piece);
         }
         is_found
+    }
+}
+
+pub(super) fn add_highlight(highlights: &mut Vec<String>, piece: &str) {
+    if highlights.len() < MAX_HIGHLIGHTS && !highlights.iter().any(|known| known == piece) {
+        highlights.push(piece.to_owned());
     }
 }

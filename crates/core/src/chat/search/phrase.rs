@@ -87,13 +87,16 @@ impl Phrase {
         text: &'a str,
         words: &'a Words,
     ) -> impl Iterator<Item = Range<usize>> + 'a {
-        words.iter().enumerate().filter_map(move |(start, first)| {
-            let mut end = first.span.end;
-            for (at, wanted) in self.words.iter().enumerate() {
-                end = words.get(start + at).filter(|word| wanted.matches(word, text))?.span.end;
-            }
-            Some(first.span.start..end)
-        })
+        words.iter().enumerate().filter_map(move |(start, _)| self.span_at(text, words, start))
+    }
+
+    /// Its span, if it begins with the word at this position.
+    pub(super) fn span_at(&self, text: &str, words: &Words, start: usize) -> Option<Range<usize>> {
+        let mut end = 0;
+        for (at, wanted) in self.words.iter().enumerate() {
+            end = words.get(start + at).filter(|word| wanted.matches(word, text))?.span.end;
+        }
+        Some(words.get(start)?.span.start..end)
     }
 }
 

@@ -18,7 +18,11 @@ pub(in crate::chat) fn note_reactions(rows: &mut dyn RowsMut, update: &ViewUpdat
 }
 
 /// The messages among these entries that ever had this reaction, or any.
-pub fn ever_reacted(rows: &dyn Rows, emoji: Option<&str>, entries: RangeInclusive<Index>) -> Vec<Index> {
+pub(super) fn ever_reacted(
+    rows: &dyn Rows,
+    emoji: Option<&str>,
+    entries: RangeInclusive<Index>,
+) -> Vec<Index> {
     let mut messages = Vec::new();
     rows.scan(list(emoji), entries, Order::Ascending, &mut |row| {
         messages.push(row.index);

@@ -1,10 +1,11 @@
 //! Splits what a person typed into words and filters. Every text is a query.
 
 pub(super) use super::dates::Calendar;
+use super::ranking::TypedWords;
 use super::{Condition, Phrase, Words};
 
 /// Further words and filters are ignored, which bounds the work of one search.
-const MAX_WORDS: usize = 64;
+pub(super) const MAX_WORDS: usize = 64;
 const MAX_FILTERS: usize = 40;
 
 pub(super) const QUOTES: [char; 9] = ['"', '“', '”', '„', '«', '»', '＂', '「', '」'];
@@ -150,6 +151,14 @@ impl<'a> Term<'a> {
         }
         // `rm -rf` must find that command.
         Condition::All(vec![words, !Condition::Verbatim(self.typed.to_lowercase())])
+    }
+
+    /// What it adds to a ranking.
+    pub(super) fn ranked(&self) -> Option<TypedWords> {
+        let Self { typed, filter: None, is_excluded: false, is_quoted, ref phrase, .. } = *self else {
+            return None;
+        };
+        Some(TypedWords { typed: typed.to_owned(), phrase: phrase.clone(), is_quoted })
     }
 
     /// Finds a filter that was not understood in the messages that have it as text, with its colon.

@@ -1,11 +1,13 @@
 //! What searches find, and for whom.
 
 use std::cell::Cell;
+use std::ops::RangeInclusive;
 use std::time::Duration;
 
-use papo_core::chat::query::{Asker, BadKey, Plan, QueryHandler, QueryReply, Search};
-use papo_core::chat::search::{Candidates, Criteria, SearchIndex, highlighted_spans};
-use papo_core::chat::views::Rows;
+use papo_core::chat::query::{Asker, BadKey, Plan, QueryHandler, Search};
+use papo_core::chat::search::{Coverage, SearchIndex, Segment, highlighted_spans};
+use papo_core::log::Payload;
+use papo_fuzz::samples::{name, operation_at};
 use proptest::prelude::*;
 
 use super::*;
@@ -295,15 +297,25 @@ fn a_message_is_found_as_it_is_now_with_the_names_of_its_files() {
 }
 
 /// Is late at every so many looks.
-struct Impatient(Cell<u32>, u32);
+pub(super) struct Impatient(Cell<u32>, u32);
+
+impl Impatient {
+    pub(super) fn every(looks: u32) -> Self {
+        Self(Cell::new(1), looks)
+    }
+}
 
 impl SearchIndex for Impatient {
-    fn candidates(&self, _: &dyn Rows, _: Index, _: &Criteria) -> Option<Candidates> {
+    fn coverage(&self) -> Vec<Coverage> {
+        Vec::new()
+    }
+
+    fn open(&self, _: &RangeInclusive<Index>) -> Option<Box<dyn Segment + '_>> {
         None
     }
 
-    fn is_late(&self) -> bool {
-        self.0.replace(self.0.get() + 1).is_multiple_of(self.1)
+    fn time_used(&self) -> f32 {
+        self.0.replace(self.0.get() + 1).is_multiple_of(self.1).into()
     }
 
     fn progress(&self) -> Option<u8> {
@@ -311,31 +323,47 @@ impl SearchIndex for Impatient {
     }
 }
 
+pub(super) fn answer(chat: &mut MemoryChat, query: &dyn QueryHandler, index: &dyn SearchIndex) -> Value {
+    let user = chat.user("bia");
+    let asker = Asker { chat: &chat.state, live: &mut chat.live, now: chat.now, time: chat.time, user };
+    let Ok(Plan::Search(read)) = query.plan(asker) else { panic!("it reads") };
+    json!(read.run(&chat.tables, index).run(&chat.state, &|_| {}).expect("it is answered"))
+}
+
+pub(super) fn import(chat: &mut MemoryChat, text: &str, seconds_ago: i64) -> Index {
+    let operation = operation_at(1, "publish", "geral", "", text);
+    let time = chat.time.shifted(-seconds_ago * 1_000_000_000);
+    let payload = Payload::Imported { operation, time, clock: Default::default() };
+    chat.append(Some(&name("caio")), false, None, payload).expect("it is imported")
+}
+
 #[test]
-fn pages_hold_every_hit_once_wherever_a_limit_or_a_deadline_cuts_them() {
+fn pages_hold_every_hit_once_by_its_time_of_writing_wherever_a_limit_or_a_deadline_cuts_them() {
     let mut chat = team();
-    let said = (0..150).map(|number| say(&mut chat, "ana", "geral", ["oi", "oi", "tchau"][number % 3]));
-    let mut all: Vec<_> =
-        said.enumerate().filter(|(number, _)| number % 3 < 2).map(|(_, index)| index).collect();
-    all.reverse();
+    let mut random = fastrand::Rng::with_seed(1);
+    let mut written = Vec::new();
+    for second in 0..240 {
+        chat.time = chat.time.plus(Duration::from_secs(1));
+        let text = ["oi", "oi", "tchau"][second as usize % 3];
+        let age = if second > 80 && random.bool() { random.i64(-20..300) } else { 0 };
+        let index =
+            if age == 0 { say(&mut chat, "ana", "geral", text) } else { import(&mut chat, text, age) };
+        written.extend((text == "oi").then_some((second - age, index)));
+    }
+    written.sort_unstable();
+    let all: Vec<_> = written.into_iter().rev().map(|(_, index)| index).collect();
     for (limit, looks) in
         [(Some(0), 1000), (None, 1000), (Some(1000), 1000), (Some(7), 1), (Some(7), 11), (None, 65)]
     {
         let mut query = Search { query: "oi".to_owned(), limit, ..Search::default() };
-        let (mut found, index) = (Vec::new(), Impatient(Cell::new(1), looks));
+        let (mut found, index) = (Vec::new(), Impatient::every(looks));
         loop {
-            let user = chat.user("bia");
-            let asker =
-                Asker { chat: &chat.state, live: &mut chat.live, now: chat.now, time: chat.time, user };
-            let Ok(Plan::Search(read)) = query.plan(asker) else { panic!("it reads") };
-            let Ok(QueryReply::Search(page)) = read.run(&chat.tables, &index).run(&chat.state, &|_| {})
-            else {
-                panic!("it is answered")
-            };
-            assert!(page.messages.len() as u64 <= limit.map_or(20, |limit| limit.clamp(1, 50)));
-            found.extend(page.messages.iter().map(|hit| hit.message.index));
-            query.before = page.next;
-            if !page.more {
+            let page = answer(&mut chat, &query, &index);
+            let hits = indices(&page["messages"]);
+            assert!(hits.len() as u64 <= limit.map_or(20, |limit| limit.clamp(1, 50)));
+            found.extend(hits);
+            query.before = page["next"].as_u64();
+            if page["more"] == false {
                 break;
             }
         }
@@ -373,8 +401,11 @@ proptest! {
         let quoted = format!("\"{}", text.replace(['"', '“', '”', '„', '«', '»', '＂', '「', '」'], " "));
         prop_assert_eq!(hits(&mut chat, "bia", &quoted), [said]);
         for query in [query, text.clone(), quoted] {
-            let page = chat.ask("bia", "search", json!({"query": query, "utc_offset": utc_offset})).unwrap();
-            for hit in list(&page["messages"]) {
+            let keys = json!({"query": query, "utc_offset": utc_offset});
+            let [page, ranked] = ["search", "ranked_search"].map(|read| chat.ask("bia", read, keys.clone()).unwrap());
+            let exact = list(&ranked["messages"]).len() - list(&ranked["near"]).len();
+            prop_assert_eq!(exact, list(&page["messages"]).len(), "{}", query);
+            for hit in list(&page["messages"]).iter().chain(list(&ranked["messages"])) {
                 let pieces: Vec<String> = serde_json::from_value(hit["highlights"].clone()).unwrap();
                 prop_assert!(pieces.iter().all(|piece| !piece.is_empty() && text.contains(piece)));
                 let spans = highlighted_spans(&text, &pieces);
@@ -392,5 +423,7 @@ fn a_query_as_long_as_a_request_is_searched_by_its_beginning() {
     let said = say(&mut chat, "ana", "geral", &words[..100].join(" "));
     for query in [words.join(" "), words.join("-"), "from:ana ".repeat(7000)] {
         assert_eq!(hits(&mut chat, "bia", &query), [said]);
+        let ranked = chat.ask("bia", "ranked_search", json!({"query": query})).unwrap();
+        assert_eq!(indices(&ranked["messages"]), [said]);
     }
 }

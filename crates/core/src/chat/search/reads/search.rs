@@ -1,5 +1,5 @@
 mod filters;
-mod find;
+pub(super) mod find;
 mod names;
 
 use schemars::JsonSchema;
@@ -10,6 +10,7 @@ use crate::chat::messages::reads::full_message::{FullMessage, MessageForm, full_
 use crate::chat::query::{
     Asker, Audience, BadKey, PAGE_BYTES, Plan, PresentMessage, QueryHandler, QueryReply,
 };
+use crate::chat::search::ranking::Question;
 use crate::chat::search::syntax::{Calendar, parse};
 use crate::chat::{ChatState, Record, Refusal};
 use crate::log::Index;
@@ -23,7 +24,7 @@ const DAY_MINUTES: i32 = 24 * 60;
 pub struct Search {
     /// Words in any form, "exact phrases", `-word`, `OR`, and filters such as `from:`, `in:`, `on:` and `has:`. Every text is valid.
     pub query: String,
-    /// Only messages before this index: the `next` of the page before.
+    /// Only messages that were written before the entry with this index: the `next` of the page before.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub before: Option<Index>,
     /// The most messages to return: 20 by default, at most 50.
@@ -37,7 +38,7 @@ pub struct Search {
 /// A page of what a search has found.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct SearchPageOf<M> {
-    /// Newest first.
+    /// Newest first, or best first in a ranking.
     pub messages: Vec<SearchHitOf<M>>,
     /// Whether there may be older ones. A search that takes long is answered with a short or empty page, and can go on.
     pub more: bool,
@@ -78,7 +79,7 @@ pub struct SearchHitOf<M> {
     /// The other person of its private conversation.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub with: Option<String>,
-    /// The distinct pieces of its text and of its files' names that matched, as they are written there.
+    /// The distinct pieces of its text and of its files that matched, as they are written there.
     #[serde(default)]
     pub highlights: Vec<String>,
 }
@@ -113,14 +114,11 @@ impl Search {
         into_reply: fn(Box<SearchPageOf<M>>) -> QueryReply,
     ) -> Result<Plan, Refusal> {
         let user = asker.user()?;
-        let calendar = Calendar { now: asker.time, utc_offset: self.utc_offset.unwrap_or(0) };
-        let (criteria, nothing) = filters::resolve(asker.chat, user, calendar, &parse(&self.query));
-        let SearchPage { unknown, bad_dates, unsupported, .. } = nothing;
-        let nothing = SearchPageOf { unknown, bad_dates, unsupported, ..SearchPageOf::default() };
-        let Some(mut criteria) = criteria else {
+        let (question, nothing) = self.resolve(asker, user);
+        let Some(Question { mut criteria, .. }) = question else {
             return Ok(Plan::Reply(into_reply(Box::new(nothing))));
         };
-        let limit = self.limit.map_or(DEFAULT_HITS, |limit| limit.clamp(1, MAX_HITS as u64) as usize);
+        let limit = self.page_size();
         let before = self.before;
         Ok(Plan::search(
             move |tables, index| {
@@ -128,22 +126,33 @@ impl Search {
                 find::page(tables, index, &criteria, before, limit)
             },
             move |found, chat, find_mentions| {
-                let page = page(chat, user, found, find_mentions);
-                let is_empty = page.messages.is_empty() && !page.more;
-                Ok(into_reply(Box::new(if is_empty {
-                    SearchPageOf { indexing: page.indexing, ..nothing }
-                } else {
-                    page
-                })))
+                Ok(into_reply(Box::new(page(chat, user, found, nothing, find_mentions))))
             },
         ))
     }
+
+    /// Returns the question, unless nothing can meet it, and the reply for the case that nothing is found.
+    pub(super) fn resolve<M: Default>(
+        &self,
+        asker: &Asker<'_>,
+        user: Index,
+    ) -> (Option<Question>, SearchPageOf<M>) {
+        let calendar = Calendar { now: asker.time, utc_offset: self.utc_offset.unwrap_or(0) };
+        let (question, nothing) = filters::resolve(asker.chat, user, calendar, &parse(&self.query));
+        let SearchPage { unknown, bad_dates, unsupported, .. } = nothing;
+        (question, SearchPageOf { unknown, bad_dates, unsupported, ..SearchPageOf::default() })
+    }
+
+    pub(super) fn page_size(&self) -> usize {
+        self.limit.map_or(DEFAULT_HITS, |limit| limit.clamp(1, MAX_HITS as u64) as usize)
+    }
 }
 
-fn page<M: MessageForm>(
+pub(super) fn page<M: MessageForm>(
     chat: &ChatState,
     user: Index,
     found: Found,
+    nothing: SearchPageOf<M>,
     find_mentions: &dyn Fn(&mut Record),
 ) -> SearchPageOf<M> {
     let Found { hits, mut next, indexing } = found;
@@ -154,6 +163,7 @@ fn page<M: MessageForm>(
         let is_shown = chat.may_open(user, conversation) && !chat.is_deleted_message(hit.stored.entry.index);
         let message = is_shown.then(|| M::show(chat, &hit.stored, find_mentions)).flatten();
         let Some(message) = message.filter(|message| message.as_ref().message.is_some()) else { continue };
+        let message = message.with_excerpts(hit.excerpts);
         let ((channel, with), title) =
             (chat.conversation_keys(conversation), chat.conversation_title(conversation));
         let texts = hit.highlights.iter().chain(&channel).chain(&title).chain(&with);
@@ -163,6 +173,9 @@ fn page<M: MessageForm>(
             break;
         }
         messages.push(SearchHitOf { message, channel, title, with, highlights: hit.highlights });
+    }
+    if messages.is_empty() && next.is_none() {
+        return SearchPageOf { indexing, ..nothing };
     }
     SearchPageOf { messages, more: next.is_some(), next, indexing, ..SearchPageOf::default() }
 }

@@ -3,6 +3,7 @@
 use super::SearchPage;
 use super::names::{Directory, Named};
 use crate::chat::ChatState;
+use crate::chat::search::ranking::{Question, TypedWords};
 use crate::chat::search::syntax::{Calendar, Filter, Key, Term, folded};
 use crate::chat::search::{Condition, Criteria, Facet, Scope};
 use crate::chat::views::EVERYBODY;
@@ -20,17 +21,25 @@ enum Fault {
     Unsupported,
 }
 
-/// Returns the criteria, unless nothing can meet them, and the reply for the case that nothing is found.
+/// Terms of which a message must meet one.
+struct Clause {
+    /// The key that all of them share.
+    key: Option<Key>,
+    alternatives: Vec<Condition>,
+    /// For each alternative.
+    words: Vec<Option<TypedWords>>,
+}
+
+/// Returns the question, unless nothing can meet it, and the reply for the case that nothing is found.
 pub(super) fn resolve(
     chat: &ChatState,
     reader: Index,
     calendar: Calendar,
     terms: &[Term<'_>],
-) -> (Option<Criteria>, SearchPage) {
+) -> (Option<Question>, SearchPage) {
     let (directory, resolver) = (Directory { chat, reader }, Resolver { chat, reader, calendar });
     let (names, mut nothing) = (directory.look_up(terms), SearchPage::default());
-    // Each has alternatives, and the key that all of them share.
-    let mut clauses = Vec::<(Option<Key>, Vec<Condition>)>::new();
+    let mut clauses = Vec::<Clause>::new();
     let (mut texts, mut at) = (Vec::new(), 0);
     while let Some(term) = terms.get(at) {
         let meaning = match term.filter {
@@ -60,26 +69,46 @@ pub(super) fn resolve(
             None => condition,
         };
         match clauses.last_mut().filter(|_| term.is_alternative) {
-            Some((shared, alternatives)) => {
-                shared.take_if(|shared| Some(*shared) != key);
-                alternatives.push(condition);
+            Some(clause) => {
+                clause.key.take_if(|shared| Some(*shared) != key);
+                clause.alternatives.push(condition);
+                clause.words.push(term.ranked());
             }
-            None => clauses.push((key, vec![condition])),
+            None => clauses.push(Clause { key, alternatives: vec![condition], words: vec![term.ranked()] }),
         }
     }
     // No message has two authors, so repeating such a key means any of its values.
     for key in [Key::From, Key::In, Key::On, Key::Extension] {
-        let any: Vec<_> = clauses.extract_if(.., |it| it.0 == Some(key)).flat_map(|it| it.1).collect();
-        clauses.extend((!any.is_empty()).then_some((None, any)));
-    }
-    let conditions = clauses.into_iter().map(|(_, any)| Some(Condition::any(any, |it| it))).chain(texts);
-    let criteria =
-        conditions.collect::<Option<Vec<_>>>().filter(|all| !all.is_empty()).map(|conditions| Criteria {
-            conditions,
-            scope: Scope::new(reader, directory.readable().collect(), None),
-            pins: Vec::new(),
+        let repeated = clauses.extract_if(.., |clause| clause.key == Some(key));
+        let merged = repeated.reduce(|mut merged, clause| {
+            merged.alternatives.extend(clause.alternatives);
+            merged.words.extend(clause.words);
+            merged
         });
-    (criteria, nothing)
+        clauses.extend(merged);
+    }
+    for text in texts {
+        let Some(text) = text else { return (None, nothing) };
+        clauses.push(Clause { key: None, alternatives: vec![text], words: vec![None] });
+    }
+    let scope = || Scope::new(reader, directory.readable().collect(), None);
+    ((!clauses.is_empty()).then(|| question(clauses, scope())), nothing)
+}
+
+fn question(clauses: Vec<Clause>, scope: Scope) -> Question {
+    let criteria = Criteria { conditions: Vec::new(), scope, pins: Vec::new() };
+    let mut question = Question { criteria, strict: Vec::new(), words: Vec::new() };
+    for Clause { alternatives, words, .. } in clauses {
+        let condition = Condition::any(alternatives, std::convert::identity);
+        // A message can meet `bug OR has:link` without any word, so such a clause only filters.
+        let words: Vec<_> = words.into_iter().collect::<Option<_>>().unwrap_or_default();
+        if words.is_empty() || words.iter().any(|words| words.is_quoted) {
+            question.strict.push(condition.clone());
+        }
+        question.criteria.conditions.push(condition);
+        question.words.extend(words);
+    }
+    question
 }
 
 impl SearchPage {

@@ -1,85 +1,102 @@
-//! Goes through the log from its end, and checks what the index proposes.
+//! Checks what the index proposes, newest first.
+
+use std::ops::RangeInclusive;
 
 use crate::chat::Timeline;
 use crate::chat::messages::reads::messages::find::Stored;
-use crate::chat::search::{Candidates, Criteria, Document, SearchIndex, edited_since};
+use crate::chat::search::index::candidates::Finder;
+use crate::chat::search::newest_first::{Moment, NewestFirst};
+use crate::chat::search::stretch::Stretch;
+use crate::chat::search::{Criteria, Document, Excerpt, SearchIndex, edited_since};
 use crate::chat::views::{Tables, was_accepted};
-use crate::log::Index;
+use crate::log::{Entry, Index};
 
-/// How many entries that are not indexed are read before the index is asked again.
-const UNINDEXED: Index = 64;
-
-pub(super) struct Found {
-    /// Newest first.
-    pub(super) hits: Vec<Hit>,
-    /// Messages before this index are left for the next page.
-    pub(super) next: Option<Index>,
-    pub(super) indexing: Option<u8>,
+pub(in crate::chat::search) struct Found {
+    pub(in crate::chat::search) hits: Vec<Hit>,
+    /// Messages that were written before this entry are left for the next page.
+    pub(in crate::chat::search) next: Option<Index>,
+    pub(in crate::chat::search) indexing: Option<u8>,
 }
 
-pub(super) struct Hit {
+pub(in crate::chat::search) struct Hit {
     pub(super) stored: Stored,
     pub(super) timeline: Timeline,
     pub(super) highlights: Vec<String>,
+    pub(super) excerpts: Vec<Excerpt>,
 }
 
-pub(super) fn page(
+impl Hit {
+    pub(in crate::chat::search) fn load(
+        tables: &dyn Tables,
+        message: &Document,
+        highlights: Vec<String>,
+    ) -> Option<Self> {
+        let stored = Stored::load(tables, message.timeline, message.entry.index)?;
+        // The texts differ if the message was edited between the two reads.
+        let is_same = stored.entry.payload.operation()?.text() == message.entry.payload.operation()?.text();
+        is_same.then(|| Self {
+            stored,
+            timeline: message.timeline,
+            excerpts: message.excerpts(&highlights),
+            highlights,
+        })
+    }
+}
+
+pub(in crate::chat::search) fn page(
     tables: &dyn Tables,
     index: &dyn SearchIndex,
     criteria: &Criteria,
     before: Option<Index>,
     limit: usize,
 ) -> Found {
-    let mut hits = Vec::new();
-    let mut last = before.map_or(Index::MAX, |before| before.saturating_sub(1)).min(tables.applied());
-    let next = 'pages: loop {
-        if last == 0 {
-            break None;
-        }
-        let (first, candidates) = candidates(tables, index, criteria, last);
-        for candidate in candidates.into_iter().rev() {
-            if let Some(hit) = check(tables, criteria, candidate) {
-                if hits.len() == limit {
-                    break 'pages hits.last().map(|hit: &Hit| hit.stored.entry.index);
-                }
-                hits.push(hit);
-            }
-            // The deadline is checked after some progress, so that following `next` always ends.
-            if index.is_late() {
-                break 'pages Some(candidate);
-            }
-        }
-        if first > 1 && index.is_late() {
-            break Some(first);
-        }
-        last = first - 1;
+    let mut found = Found { hits: Vec::new(), next: None, indexing: index.progress() };
+    let stretches = Stretch::all(tables, index);
+    let candidates = |number: usize| {
+        let entries = &stretches[number].entries;
+        proposed(tables, index, criteria, entries).unwrap_or_else(|| entries.clone().collect())
     };
-    Found { hits, next, indexing: index.progress() }
+    // An entry that is no message may come later than its moment, because a segment knows only the times of messages.
+    let mut reached = Moment::END;
+    for (moment, entry) in NewestFirst::new(tables, &stretches, before, candidates) {
+        if let Some(hit) = check(tables, criteria, entry) {
+            if found.hits.len() == limit {
+                found.next = found.hits.last().map(|hit| hit.stored.entry.index);
+                break;
+            }
+            found.hits.push(hit);
+        }
+        reached = reached.min(moment);
+        // The deadline is checked after some progress, so that following `next` always ends.
+        if index.time_used() >= 1.0 {
+            found.next = Some(reached.index);
+            break;
+        }
+    }
+    found
 }
 
-/// The first entry of a stretch that ends at `last`, and its candidates, ascending.
-fn candidates(
+/// The candidates among these entries, ascending. `None` if they are not indexed.
+fn proposed(
     tables: &dyn Tables,
     index: &dyn SearchIndex,
     criteria: &Criteria,
-    last: Index,
-) -> (Index, Vec<Index>) {
-    let Some(Candidates { first, as_of, mut messages }) = index.candidates(tables, last, criteria) else {
-        let first = last.saturating_sub(UNINDEXED) + 1;
-        return (first, (first..=last).collect());
-    };
-    messages.extend(edited_since(tables, &(first..=last), as_of));
+    entries: &RangeInclusive<Index>,
+) -> Option<Vec<Index>> {
+    let segment = index.open(entries)?;
+    let mut messages = Finder::new(&*segment, tables, criteria).candidates().ok()?;
+    messages.retain(|message| entries.contains(message));
+    messages.extend(edited_since(tables, entries, segment.coverage().as_of));
+    // A search can pause only at an entry that it has read, so every stretch offers one.
+    messages.push(*entries.start());
     messages.sort_unstable();
     messages.dedup();
-    (first, messages)
+    Some(messages)
 }
 
-fn check(tables: &dyn Tables, criteria: &Criteria, candidate: Index) -> Option<Hit> {
-    let message = Document::load(tables, candidate)?;
+fn check(tables: &dyn Tables, criteria: &Criteria, entry: Entry) -> Option<Hit> {
+    let message = Document::of(tables, entry)?;
     let highlights =
         criteria.highlights(tables, &message).filter(|_| was_accepted(tables, &message.entry))?;
-    let stored = Stored::load(tables, message.timeline, candidate)?;
-    // The texts differ if the message was edited between the two reads.
-    let is_same = stored.entry.payload.operation()?.text() == message.entry.payload.operation()?.text();
-    is_same.then_some(Hit { stored, timeline: message.timeline, highlights })
+    Hit::load(tables, &message, highlights)
 }

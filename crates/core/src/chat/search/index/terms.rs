@@ -3,22 +3,25 @@
 //! A term has 13 bytes, and is the upper part of a number. The lower three bytes are a [`Place`]. So sorting such *postings*
 //! is all that it takes to invert a stretch of the log, and a prefix is a range of terms.
 
+use std::cmp::Reverse;
 use std::ops::{Range, RangeInclusive};
 
-use papo_core::chat::Timeline;
-use papo_core::chat::search::{Document, Facet, PhraseWord, Words};
-use papo_core::clock::WallTime;
-use papo_core::log::Index;
+use crate::chat::Timeline;
+use crate::chat::search::{Document, Facet, PhraseWord, Words};
+use crate::clock::WallTime;
+use crate::log::Index;
 
 /// Its lower three bytes are zero.
-pub(super) type Term = u128;
+pub type Term = u128;
 /// Two bytes for the entry within its segment, and one for the position of a word, which wraps around.
-pub(super) type Place = u32;
+pub type Place = u32;
 /// A term with a place.
-pub(super) type Posting = u128;
+pub type Posting = u128;
 
-pub(super) const TERM_BYTES: usize = 13;
-pub(super) const PLACE_MASK: Posting = (1 << 24) - 1;
+/// The length of a term.
+pub const TERM_BYTES: usize = 13;
+/// The bits of a posting that hold its place.
+pub const PLACE_MASK: Posting = (1 << 24) - 1;
 
 // The first bytes of terms that are not words. UTF-8 has none of them.
 const FACET: u8 = 0xfa;
@@ -38,11 +41,14 @@ const MAX_CONTINUATIONS: usize = 3;
 /// Terms hold two numbers of 48 bits.
 pub(super) const MAX_NUMBER: u64 = (1 << 48) - 1;
 
+/// The texts of a message's files are long if they have more bytes together.
+const LONG_FILES_BYTES: usize = 2048;
+
 /// Every time zone begins its days on a quarter of an hour.
 const QUARTER_NANOS: i64 = 15 * 60 * 1_000_000_000;
 
 /// Adds the postings of a message, which is the entry `offset` of its segment.
-pub(super) fn add(postings: &mut Vec<Posting>, offset: u16, message: &Document) {
+pub fn add(postings: &mut Vec<Posting>, offset: u16, message: &Document) {
     let place = |position: u8| Posting::from(offset) << 8 | Posting::from(position);
     let mut position = 0_u8;
     for text in message.texts() {
@@ -56,6 +62,9 @@ pub(super) fn add(postings: &mut Vec<Posting>, offset: u16, message: &Document) 
     }
     postings.extend([author(message.author), time(message.time)].map(|term| term | place(0)));
     postings.extend(message.facets().iter().map(|it| facet(it) | place(0)));
+    if message.file_texts().map(str::len).sum::<usize>() > LONG_FILES_BYTES {
+        postings.push(long_files() | place(0));
+    }
     match message.timeline {
         Timeline::Channel(id) => postings.push(channel(id) | place(0)),
         Timeline::Pair(one, other) => {
@@ -66,7 +75,7 @@ pub(super) fn add(postings: &mut Vec<Posting>, offset: u16, message: &Document) 
 }
 
 /// The terms of which a message with this word, or with a word that begins so, has one.
-pub(super) fn word(folded: &str, is_prefix: bool) -> RangeInclusive<Term> {
+pub fn word(folded: &str, is_prefix: bool) -> RangeInclusive<Term> {
     let (term, length) = pieces(folded).last().expect("every word has a first piece");
     term..=if is_prefix { term | Term::MAX >> (8 * length) } else { term }
 }
@@ -78,8 +87,12 @@ pub(super) fn matching(wanted: &PhraseWord) -> Vec<RangeInclusive<Term>> {
         ranges.push(word(form, false));
         ranges.extend(wanted.may_be_part.then(|| word(&[form, PART].concat(), false)));
     }
-    // The sort is stable, so the prefix stays before the terms that it contains.
-    ranges.sort_by_key(|range| *range.start());
+    disjoint(ranges)
+}
+
+/// Sorts the ranges of words, and drops those that a prefix contains.
+pub(in crate::chat::search) fn disjoint(mut ranges: Vec<RangeInclusive<Term>>) -> Vec<RangeInclusive<Term>> {
+    ranges.sort_by_key(|range| (*range.start(), Reverse(*range.end())));
     ranges.dedup_by(|later, earlier| later.end() <= earlier.end());
     ranges
 }
@@ -92,6 +105,10 @@ pub(super) fn facet(facet: &Facet) -> Term {
         Facet::Reply => numbered(FACET, 3, 0),
         Facet::Mention(user) => numbered(FACET, 4, *user),
     }
+}
+
+pub(super) fn long_files() -> Term {
+    numbered(FACET, 5, 0)
 }
 
 pub(super) fn author(user: Index) -> Term {
@@ -127,7 +144,7 @@ pub(super) fn timeline(term: Term) -> Timeline {
 }
 
 /// The term that begins with these bytes; `None` if they are too many.
-pub(super) fn from_bytes(bytes: &[u8]) -> Option<Term> {
+pub fn from_bytes(bytes: &[u8]) -> Option<Term> {
     let mut all = [0; 16];
     all[..TERM_BYTES].get_mut(..bytes.len())?.copy_from_slice(bytes);
     Some(Term::from_be_bytes(all))
