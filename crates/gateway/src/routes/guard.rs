@@ -147,6 +147,7 @@ fn no_memory(program: Option<Program>) -> Response {
 fn program_refusal(web: &Web, request: &Request, visit: &Visit<'_>) -> Option<Refused> {
     let is_login_of_page =
         api::LOGINS.contains(&request.uri().path()) && request.headers().contains_key(header::ORIGIN);
+    let is_other_site = || visit.is_foreign() || visit.may_be_rebound(&web.allowed_names);
     if visit.https_address().is_some() {
         // A client that follows redirects would go on sending its token unencrypted, and nobody would notice.
         Some(Refused::new(
@@ -154,11 +155,17 @@ fn program_refusal(web: &Web, request: &Request, visit: &Visit<'_>) -> Option<Re
             "This chat is served only over HTTPS.",
             "Este chat só atende por HTTPS.",
         ))
-    } else if is_login_of_page && (visit.is_foreign() || visit.may_be_rebound(&web.allowed_names)) {
+    } else if is_login_of_page && is_other_site() {
         Some(Refused::new(
             Refusal::Denied.into(),
             "Pages of other sites may not log in here. Send no Origin header.",
             "Páginas de outros sites não podem entrar aqui. Não envie o cabeçalho Origin.",
+        ))
+    } else if mcp::is_from_page(request) && is_other_site() {
+        Some(Refused::new(
+            Refusal::Denied.into(),
+            "Pages of other sites may not use MCP here. Send no Origin header.",
+            "Páginas de outros sites não podem usar o MCP aqui. Não envie o cabeçalho Origin.",
         ))
     } else if web.limits.is_full() {
         web.memory.count_refusal();

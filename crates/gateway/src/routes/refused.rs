@@ -12,6 +12,7 @@ use papo_wire::json;
 use papo_wire::limits::REQUEST_BYTES;
 use papo_wire::reply::Reply;
 use papo_wire::request::BadRequest;
+use serde_json::Value;
 
 use super::language::Language;
 use super::status;
@@ -76,14 +77,14 @@ impl Refused {
     }
 
     /// Answers with further keys.
-    pub(super) fn respond_with(self, language: Language, keys: &[(&str, u64)]) -> Response {
+    pub(super) fn respond_with(self, language: Language, keys: &[(&str, Value)]) -> Response {
         let (status, header) = (self.status, self.header());
         let failure =
             Failure { description: language.explain(&self.failure).to_owned().into(), ..self.failure };
         let reply = Reply { time: wall_time(), clock: Lamport::default(), index: 0, answer: Err(failure) };
         let mut body = json::reply(&reply);
         for (key, value) in keys {
-            body[key] = (*value).into();
+            body[key] = value.clone();
         }
         (status, header, Json(body)).into_response()
     }

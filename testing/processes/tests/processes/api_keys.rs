@@ -121,6 +121,11 @@ fn values_without_effect_are_warned_of() {
     }
     ana.call("messages", &json!({ "channel": "geral", "limit": 1000, "with": "bia" }), &["limit", "with"]);
     ana.call("messages", &json!({ "channel": "geral", "around": 5, "before": 3 }), &["before"]);
+    ana.call("search", &json!({ "query": "oi", "order": "newest" }), &[]);
+    ana.call("full_search", &json!({ "query": "oi", "order": "relevance" }), &[]);
+    ana.call("search", &json!({ "query": "oi", "order": "relevance", "before": 3 }), &["order"]);
+    let refused = ana.gateway.call(&ana.bearer, "delete_messages", &json!({ "user": "ninguém" }));
+    assert!(refused.body["warnings"].to_string().contains("before `forget`"), "{refused:?}");
     ana.call("users?limit=1", &json!({ "password": "x" }), &["password", "limit"]);
     let login = json!({ "user": "eva", "password": "um bom segredo", "register": true, "admin": true });
     let answer = ana.gateway.call_with("none", "login", &["accept-language: pt"], &login).ok();
@@ -166,4 +171,5 @@ fn an_unfinished_upgrade_refuses_no_key_that_the_release_ignored() {
     eva.call("edit", &json!({ "target": reply["index"], "message": "novo", "color": "" }), &["color"]);
     let page = eva.call("messages", &json!({ "channel": "geral", "thread": root }), &[]);
     assert_eq!(["message", "color"].map(|key| &page["messages"][0][key]), ["novo", "#2eb886"]);
+    eva.call("search", &json!({ "query": "oi", "order": "relevance" }), &["order"]);
 }

@@ -71,7 +71,15 @@ fn an_assistant_reads_what_its_account_may_and_leaves_no_trace() {
 
     let reads = [
         ("search", json!({"query": "planos"}), "/messages/0/url", &*url),
+        (
+            "search",
+            json!({"query": "qual plnao", "order": "relevance", "before": 0}),
+            "/messages/0/url",
+            &url,
+        ),
         ("messages", json!({"channel": "geral"}), "/messages/0/url", &url),
+        ("messages", json!({"channel": "#geral", "link": "", "limit": "5"}), "/messages/0/url", &url),
+        ("messages", json!({"channel": "@bia"}), "/with", "bia"),
         ("messages", json!({"channel": "geral", "thread": sent["index"]}), "/root/url", &url),
         (
             "lookup",
@@ -122,6 +130,33 @@ fn an_assistant_reads_what_its_account_may_and_leaves_no_trace() {
 }
 
 #[test]
+fn an_assistant_that_turns_short_pages_gets_every_long_message() {
+    let chat = Chat::start();
+    let (ana, bia) = (chat.gateway.session("ana"), chat.gateway.session("bia"));
+    let long = json!({"dst": "ana", "message": format!("rastro {}", "会議".repeat(1300))});
+    let sent: Vec<_> = (0..5).map(|_| chat.call(&bia, "message", &long)["index"].as_u64()).collect();
+    for (name, mut arguments, cursor, key) in [
+        ("search", json!({"query": "rastro"}), "/next", "before"),
+        ("activity", json!({}), "/next", "before"),
+        ("messages", json!({"with": "bia"}), "/messages/0/index", "before"),
+        ("lookup", json!({"targets": sent}), "/rest", "targets"),
+    ] {
+        let mut read = Vec::new();
+        loop {
+            let page = tool(&chat, &ana, name, &arguments).expect(name);
+            read.extend(
+                page["messages"].as_array().expect("a list").iter().map(|message| message["index"].as_u64()),
+            );
+            assert!(page.to_string().len() <= 23_000 && read.len() <= sent.len(), "{name}: {read:?}");
+            let Some(next) = page.pointer(cursor) else { break };
+            arguments[key] = next.clone();
+        }
+        read.sort_unstable();
+        assert_eq!(read, sent, "{name}");
+    }
+}
+
+#[test]
 fn bad_requests_get_their_cause_and_stay_out_of_the_log() {
     let cluster = small_cluster();
     let chat = Chat { gateway: Gateway::start(&cluster, "gateway", &["--log-level=trace"]), cluster };
@@ -141,7 +176,22 @@ fn bad_requests_get_their_cause_and_stay_out_of_the_log() {
             answer.status == status && text(&answer.body["error"]["message"]).contains(words),
             "{answer:?}"
         );
+        assert_eq!(answer.body.get("id"), None);
     }
+    for (origin, status) in [
+        ("https://other.example", 403),
+        ("null", 403),
+        ("http://localhost", 200),
+        ("vscode-file://vscode-app", 200),
+    ] {
+        let headers =
+            [&format!("authorization: Bearer {token}"), &format!("origin: {origin}"), "host: localhost"];
+        assert_eq!(chat.gateway.send("POST /mcp", &headers, search.as_bytes()).status, status, "{origin}");
+    }
+    tool(&chat, &token, "people", &Value::Null).expect("it needs no arguments");
+    let wrong =
+        tool(&chat, &token, "search", &json!({"query": "a", "order": "best"})).expect_err("it is no order");
+    assert!(wrong.contains("`order` must be"), "{wrong}");
     assert_eq!(chat.gateway.send("GET /mcp/", &[&format!("authorization: Bearer {token}")], b"").status, 405);
     let missing = tool(&chat, &token, "about", &json!({})).expect_err("it names no channel");
     assert!(missing.contains("`channel` is missing"), "{missing}");
@@ -240,6 +290,8 @@ fn assert_other_routes_refuse(gateway: &Gateway, token: &str, begun: &str) {
     let renewed = send("GET /session", &as_cookie, &json!({}));
     assert!(renewed.header("set-cookie").is_some_and(|it| it.contains(token)), "{renewed:?}");
     let mut page = gateway.open(&cookie, &Value::Null);
+    page.say(&json!({"service": "ranked_search", "query": "plano"}));
+    assert!(page.event("ranked_search")["messages"].is_array());
     page.say(&json!({"service": "publish", "channel": "geral", "message": "oi"}));
     assert_eq!(page.event("answer")["reason"], READ_ONLY.1);
 }

@@ -18,11 +18,12 @@ use serde_json::{Map, Value};
 
 pub(in crate::routes) use super::sending::add_url;
 use super::sending::{self, Attempt};
-use super::{files, warnings};
+use super::{files, search_order, warnings};
 use crate::admission::body::decoding;
 use crate::admission::visit::{Visit, Visitor};
 use crate::feed::people::People;
 use crate::routes::credentials::{bearer, owner, prove, succeeded};
+use crate::routes::language::Language;
 use crate::routes::login::second_factor;
 use crate::routes::posting::Additions;
 use crate::routes::refused::Refused;
@@ -49,6 +50,15 @@ pub(super) fn successor(service: Service) -> Option<Service> {
         "audit" => offered("audit_trail"),
         _ => full_reads::successor(service),
     }
+}
+
+/// The same for one request, whose keys may lead to another read.
+fn successor_for(service: Service, keys: &Map<String, Value>) -> Result<Option<Service>, Refused> {
+    Ok(if search_order::is_ranked(service, keys)? {
+        offered(search_order::RANKED)
+    } else {
+        successor(service)
+    })
 }
 
 async fn chat_offers(people: &People, service: &str, bearer: &str) -> Result<bool, Refused> {
@@ -81,11 +91,12 @@ pub(super) async fn answer(
             _ => refused,
         })?;
         web.limits.admit_call(visitor.home, bearer)?;
-        let mut attempt = match successor(service) {
-            None => Attempt::new(service, data?, bearer)?,
+        let data = data?;
+        let mut attempt = match successor_for(service, &data)? {
+            None => Attempt::new(service, data, bearer)?,
             Some(successor) => {
                 // Parsed again, because the keys may be far larger than the body, and the question can wait for seconds.
-                drop(data?);
+                drop(data);
                 let is_offered =
                     Box::pin(web.people.has_version(successor.since_version(), Some(bearer))).await?;
                 Attempt::new(
@@ -130,22 +141,37 @@ pub(super) async fn answer(
                 "Não se sabe se o pedido teve efeito. Repita-o com a mesma Idempotency-Key.",
             ))
         }
+        Err(refused)
+            if service.as_str() == "delete_messages"
+                && refused.failure.reason == Refusal::NoSuchUser.into() =>
+        {
+            let language = Language::of(headers);
+            let warning = language.pick(
+                "The messages of a deleted account cannot be deleted together. Send `delete_messages` before `forget`.",
+                "As mensagens de uma conta apagada não podem ser apagadas de uma vez. Envie `delete_messages` antes de `forget`.",
+            );
+            Ok(refused.respond_with(language, &[("warnings", [warning].into())]))
+        }
         Err(refused) => Err(refused),
     }
 }
 
-/// Returns the API's answer to a read, for a route that has admitted the request itself.
+/// Returns the service that has answered a read, and the API's answer, for a route that has admitted the request itself.
 pub(in crate::routes) async fn read(
     people: &People,
     service: Service,
     head: &Parts,
     keys: &Map<String, Value>,
-) -> Result<Value, Refused> {
+) -> Result<(Service, Value), Refused> {
     let bearer = bearer(&head.headers)?;
+    let service = match successor_for(service, keys)? {
+        Some(successor) if people.has_version(successor.since_version(), Some(bearer)).await? => successor,
+        _ => service,
+    };
     let request = request(service, keys.clone(), bearer)?;
     let mut answer = json::reply(&call(people, request.clone(), RequestExtras::default(), bearer).await?);
     warnings::add(&mut answer, head, keys, Some(&request));
-    Ok(answer)
+    Ok((service, answer))
 }
 
 /// Returns the keys of a request, with its id, and without any session.
@@ -391,7 +417,8 @@ mod tests {
                 "sso_email",
                 "sso_login",
                 "status",
-                "stop_mail"
+                "stop_mail",
+                "takeout"
             ]
         );
     }

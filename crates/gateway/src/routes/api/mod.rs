@@ -11,6 +11,7 @@ mod link_preview;
 mod mail;
 pub(super) mod manifest;
 mod openapi;
+pub(super) mod search_order;
 mod sending;
 mod warnings;
 

@@ -12,7 +12,7 @@ use serde_json::{Map, Value, json};
 
 use super::calls::{LOGIN, OFFERED, successor, takes_present_password};
 use super::files::{self, PART_BYTES};
-use super::{PREFIX, call_room, event_schemas, link_preview, mail, manifest};
+use super::{PREFIX, call_room, event_schemas, link_preview, mail, manifest, search_order};
 use crate::routes::posting;
 
 /// The statuses of failures, each with the name and the description of its response.
@@ -98,7 +98,7 @@ fn document() -> Value {
         .collect();
     let mut done = with_warnings(schema::operation_reply());
     done["properties"]["url"] = json!({ "type": "string", "description": "The address of a new message." });
-    let mut failure = schema::failure();
+    let mut failure = with_warnings(schema::failure());
     failure["properties"]["received"] =
         json!({ "type": "integer", "description": "Where the next part of the file must begin." });
     let mut schemas = event_schemas::all();
@@ -149,6 +149,11 @@ fn call(service: Service) -> Value {
     }
     let description = request["description"].as_str().unwrap_or_default();
     let mut reply = schema::read_reply(newest).map_or_else(|| reference("schemas", "Done"), with_warnings);
+    if search_order::SERVICES.contains(&service.as_str()) {
+        // A ranking has further keys, which are optional here.
+        let ranking = Service::parse(search_order::RANKED).and_then(schema::read_reply).unwrap_or_default();
+        reply["properties"] = with_warnings(ranking)["properties"].take();
+    }
     // The gateway adds the address to every answer that names a message by its link.
     if reply.pointer("/properties/link").is_some() {
         reply["properties"]["url"] =
@@ -218,6 +223,7 @@ pub(super) fn request(service: Service) -> Value {
             secret("The end of the link that `papo setup` prints, after `#convite=`.");
         request["required"] = json!(["invitation"]);
     }
+    search_order::describe(service, &mut request);
     if posting::SERVICES.contains(&service.as_str()) {
         let description = "With `false`, the text's first link is not fetched, and gets no preview.";
         request["properties"][posting::PREVIEW_KEY] =

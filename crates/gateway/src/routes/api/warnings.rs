@@ -12,6 +12,7 @@ use papo_wire::{json, schema};
 use serde_json::{Map, Value};
 
 use super::calls::{LOGIN, OFFERED};
+use super::search_order;
 use crate::routes::language::Language;
 use crate::routes::posting;
 
@@ -41,6 +42,7 @@ enum Cause {
     Replaced(f64),
     NoThread,
     NoColor,
+    NoRanking,
 }
 
 /// Adds `warnings` to an answer, if there are any. `taken` is the request that the chat got, if the service has one.
@@ -93,6 +95,11 @@ fn cause(key: &str, given: &Map<String, Value>, request: &Request, sent: &Value)
         (posting::PREVIEW_KEY, _) if posting::SERVICES.contains(&service) => {
             (!value.is_boolean()).then_some(Cause::Unusable)
         }
+        (search_order::KEY, _) if service == search_order::RANKED && value == search_order::RELEVANCE => None,
+        (search_order::KEY, _) if search_order::SERVICES.contains(&service) => {
+            let cause = if is_given("before") { Cause::Overridden("before") } else { Cause::NoRanking };
+            (value == search_order::RELEVANCE).then_some(cause)
+        }
         ("admin", _) if service == "invitation" => None,
         ("code" | "password" | "invitation", _) if !kept.is_null() => None,
         ("session", _) => (value != kept).then_some(Cause::Overridden("Authorization")),
@@ -138,6 +145,10 @@ fn sentence(key: &str, cause: &Cause, language: Language) -> String {
         Cause::NoThread => language.pick(
             "it is not the index of a message that can be answered in this conversation",
             "não é o índice de uma mensagem que possa ser respondida nesta conversa",
+        ),
+        Cause::NoRanking => language.pick(
+            "until the chat's upgrade is finished, a search needs every word and gives the newest first",
+            "até ser concluída a atualização do chat, a busca exige todas as palavras e começa pelas mensagens mais novas",
         ),
         Cause::NoColor => language.pick(
             "a colour is #rrggbb or a name such as good, and an edit changes it only once the chat's upgrade is finished",

@@ -3,6 +3,9 @@
 //! This file admits a request as the API does, `rmcp` speaks the protocol, and [`server`] answers for the [`tools`].
 //! There are no sessions, so any gateway can answer any request.
 
+mod arguments;
+mod budget;
+mod paging;
 mod server;
 mod tools;
 
@@ -10,7 +13,7 @@ use std::sync::Arc;
 
 use axum::body::Body;
 use axum::extract::{Request, State};
-use axum::http::header::{ACCEPT, CONTENT_TYPE};
+use axum::http::header::{ACCEPT, CONTENT_TYPE, ORIGIN};
 use axum::http::{HeaderValue, Method};
 use axum::response::{IntoResponse, Response};
 use axum::routing::any;
@@ -21,7 +24,7 @@ use papo_wire::limits::REQUEST_BYTES;
 use rmcp::model::ErrorCode;
 use rmcp::transport::streamable_http_server::session::never::NeverSessionManager;
 use rmcp::transport::{StreamableHttpServerConfig, StreamableHttpService};
-use serde_json::json;
+use serde_json::{Value, json};
 
 use self::server::Server;
 use super::api::calls;
@@ -46,6 +49,16 @@ pub(super) fn routes() -> Router<Web> {
     PATHS.into_iter().fold(Router::new(), |router, path| router.route(path, any(serve)))
 }
 
+/// Whether a web page may have sent this request to `/mcp`. The protocol demands that its origin is then checked. Desktop apps and
+/// browser extensions have schemes of their own, such as `vscode-file`, which no page can send.
+pub(super) fn is_from_page(request: &Request) -> bool {
+    let is_of_page = |origin: &HeaderValue| {
+        let parts = origin.to_str().unwrap_or_default().split_once("://");
+        parts.is_none_or(|(scheme, _)| ["http", "https"].contains(&&*scheme.to_ascii_lowercase()))
+    };
+    PATHS.contains(&request.uri().path()) && request.headers().get(ORIGIN).is_some_and(is_of_page)
+}
+
 /// Answers with an error of JSON-RPC, whose sentence clients show.
 pub(super) fn refuse(refused: Refused, language: Language) -> Response {
     let header = refused.header();
@@ -53,7 +66,7 @@ pub(super) fn refuse(refused: Refused, language: Language) -> Response {
     let code = if status.is_server_error() { ErrorCode::INTERNAL_ERROR } else { ErrorCode::INVALID_REQUEST };
     let data = json!({ "reason": failure.reason.as_str() });
     let error = json!({ "code": code, "message": language.explain(&failure), "data": data });
-    (status, header, Json(json!({ "jsonrpc": "2.0", "id": null, "error": error }))).into_response()
+    (status, header, Json(json!({ "jsonrpc": "2.0", "error": error }))).into_response()
 }
 
 async fn serve(State(web): State<Web>, Extension(visitor): Extension<Visitor>, request: Request) -> Response {
@@ -72,7 +85,9 @@ async fn answer(web: Web, visitor: Visitor, request: Request) -> Result<Response
     }
     // A client learns of a wrong token when it connects, and strangers never reach `rmcp`.
     credentials::prove(&web.people, bearer, None).await?;
-    lease.add(SERVICE_BYTES + parsed_bytes(&body)?);
+    let body = message(&body)?.to_string();
+    // The costliest value, an object, needs five bytes of the body. A handler also has two copies of the values.
+    lease.add(SERVICE_BYTES + 3 * (body.len() + VALUE_BYTES * BOUNDS.values.min(body.len() / 5)));
     // `rmcp` demands these headers, but every body and every answer here is JSON.
     head.headers.insert(ACCEPT, HeaderValue::from_static("application/json, text/event-stream"));
     head.headers.insert(CONTENT_TYPE, HeaderValue::from_static("application/json"));
@@ -87,12 +102,18 @@ async fn answer(web: Web, visitor: Visitor, request: Request) -> Result<Response
     Ok(Box::pin(service.handle(Request::from_parts(head, Body::from(body)))).await.into_response())
 }
 
-/// Checks that a body is a JSON object within [`BOUNDS`], and returns the memory that `rmcp` needs for it.
-fn parsed_bytes(body: &[u8]) -> Result<usize, Refused> {
+/// Checks that a body is a JSON object within [`BOUNDS`], and returns it as `rmcp` takes it.
+fn message(body: &[u8]) -> Result<Value, Refused> {
     let most = BOUNDS.values;
     match BOUNDS.parse(body) {
-        // The costliest value, an object, needs five bytes of the body. A handler also has a copy of the values.
-        Ok(value) if value.is_object() => Ok(2 * (body.len() + VALUE_BYTES * most.min(body.len() / 5))),
+        Ok(mut message) if message.is_object() => {
+            if let Some(empty) =
+                message.pointer_mut("/params/arguments").filter(|given| arguments::is_empty(given))
+            {
+                *empty = json!({});
+            }
+            Ok(message)
+        }
         Err(error) if error.is_data() => Err(Refused::new(
             Reason::BadRequest,
             format!("The body has too many values: the limit is {most}."),

@@ -1,7 +1,7 @@
 //! Answers an assistant's calls with the reads of the API.
 
 use axum::http::request::Parts;
-use papo_client::Service;
+use papo_client::{Reason, Refusal};
 use rmcp::model::{
     CallToolRequestParams, CallToolResponse, CallToolResult, ContentBlock, Implementation, JsonObject,
     ListToolsResult, PaginatedRequestParams, ServerCapabilities, ServerConfig,
@@ -10,10 +10,12 @@ use rmcp::service::RequestContext;
 use rmcp::{ErrorData, RoleServer, ServerHandler};
 use serde_json::Value;
 
-use super::tools;
+use super::arguments;
+use super::paging::Paging;
+use super::tools::{self, Read};
 use crate::admission::visit::Visit;
 use crate::routes::Web;
-use crate::routes::api::calls;
+use crate::routes::api::{calls, search_order};
 use crate::routes::language::Language;
 use crate::routes::refused::Refused;
 
@@ -31,7 +33,7 @@ impl ServerHandler for Server {
         _page: Option<PaginatedRequestParams>,
         _context: RequestContext<RoleServer>,
     ) -> Result<ListToolsResult, ErrorData> {
-        Ok(ListToolsResult::with_all_items(tools::ALL.clone()))
+        Ok(ListToolsResult::with_all_items(tools::ALL.iter().map(|read| read.tool.clone()).collect()))
     }
 
     async fn call_tool(
@@ -42,11 +44,11 @@ impl ServerHandler for Server {
         let gone = || ErrorData::internal_error("The HTTP request has ended.", None);
         let head = context.extensions.get::<Parts>().ok_or_else(gone)?;
         let language = Language::of(&head.headers);
-        let service = tools::service(&call.name).ok_or_else(|| unknown_tool(language))?;
+        let read = tools::find(&call.name).ok_or_else(|| unknown_tool(language))?;
         // This is a task of its own, which would otherwise outlive a request that was cut off.
-        let read =
-            context.ct.run_until_cancelled(self.read(service, head, call.arguments.unwrap_or_default()));
-        let result = match read.await.ok_or_else(gone)? {
+        let answer =
+            context.ct.run_until_cancelled(self.answer(read, head, call.arguments.unwrap_or_default()));
+        let result = match answer.await.ok_or_else(gone)? {
             Ok(answer) => CallToolResult::structured(answer),
             Err(Refused { failure, .. }) => {
                 let cause = format!("{}: {}", failure.reason.as_str(), language.explain(&failure));
@@ -58,10 +60,24 @@ impl ServerHandler for Server {
 }
 
 impl Server {
-    async fn read(&self, service: Service, head: &Parts, mut keys: JsonObject) -> Result<Value, Refused> {
-        keys.get_mut("link").into_iter().for_each(shorten_to_link);
-        keys.get_mut("links").and_then(Value::as_array_mut).into_iter().flatten().for_each(shorten_to_link);
-        let mut answer = calls::read(&self.0.people, service, head, &keys).await?;
+    async fn answer(&self, read: &Read, head: &Parts, arguments: JsonObject) -> Result<Value, Refused> {
+        const NO_SUCH_NAME: [Reason; 2] =
+            [Reason::Refused(Refusal::NoSuchChannel), Reason::Refused(Refusal::NoSuchUser)];
+        let schema = &read.tool.input_schema;
+        let keys = arguments::keys(schema, arguments);
+        // A name may itself begin with # or @, so it is first tried as it is.
+        match self.read(read, head, &keys).await {
+            Err(refused) if NO_SUCH_NAME.contains(&refused.failure.reason) => {
+                let keys = arguments::without_sign(schema, keys).ok_or(refused)?;
+                self.read(read, head, &keys).await
+            }
+            answer => answer,
+        }
+    }
+
+    async fn read(&self, read: &Read, head: &Parts, keys: &JsonObject) -> Result<Value, Refused> {
+        let (service, mut answer) =
+            calls::read(&self.0.people, read.service, head, &read.paging.of_read(keys)).await?;
         let root = Visit::new(self.0.exposure, &head.headers, &head.uri).root();
         for message in items(&mut answer, "messages") {
             add_addresses(message, &root);
@@ -69,14 +85,9 @@ impl Server {
         if let Some(message) = answer.get_mut("root") {
             add_addresses(message, &root);
         }
+        let paging = if service.as_str() == search_order::RANKED { Paging::Rest } else { read.paging };
+        paging.fit(&mut answer, keys);
         Ok(answer)
-    }
-}
-
-/// People give their assistants a message's whole address, but the chat takes only its end.
-fn shorten_to_link(address: &mut Value) {
-    if let Some((_, link)) = address.as_str().and_then(|address| address.split_once("#/m/")) {
-        *address = link.into();
     }
 }
 
@@ -95,7 +106,7 @@ fn items<'a>(object: &'a mut Value, key: &str) -> &'a mut [Value] {
 }
 
 fn unknown_tool(language: Language) -> ErrorData {
-    let names = tools::ALL.iter().map(|tool| &*tool.name).collect::<Vec<_>>().join(", ");
+    let names = tools::ALL.iter().map(|read| &*read.tool.name).collect::<Vec<_>>().join(", ");
     let sentence = language.pick(
         format!("There is no such tool. Papo's tools only read: {names}."),
         format!("Ferramenta não existe. As ferramentas do Papo só leem: {names}."),

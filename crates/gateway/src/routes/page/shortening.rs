@@ -61,6 +61,12 @@ fn shorten_reply(reply: &mut QueryReply, start: Start) {
         QueryReply::FullMessages(page) => shorten_messages(page, start),
         QueryReply::Search(page) => shorten_search(page),
         QueryReply::FullSearch(page) => shorten_search(page),
+        // A ranking has no next page, so it loses its worst hits.
+        QueryReply::RankedSearch(ranking) => {
+            let hits = &mut ranking.page.messages;
+            truncate(hits, |hit| hit.message.texts());
+            ranking.near.retain(|index| hits.iter().any(|hit| hit.message.index() == *index));
+        }
         QueryReply::Activity(page) | QueryReply::Threads(page) | QueryReply::SavedMessages(page) => {
             shorten_list(page);
         }

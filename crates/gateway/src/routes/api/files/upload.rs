@@ -90,7 +90,9 @@ pub(super) async fn part(
     let FileState { info, received, complete } = transfer.caller.state(file).await?;
     if offset > received {
         let language = Language::of(&transfer.head.headers);
-        return Ok(refusals::refused(Refusal::WrongOffset).respond_with(language, &[("received", received)]));
+        return Ok(
+            refusals::refused(Refusal::WrongOffset).respond_with(language, &[("received", received.into())])
+        );
     }
     // An unknown size is given as what is stored so far.
     let size = (complete || info.size > received).then_some(info.size);
