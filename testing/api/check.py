@@ -181,6 +181,8 @@ def check_conversations(session, other):
         call("full_messages", session, **where, thread=root)
         call("full_lookup", session, targets=[root])
         call("full_search", session, query="oi from:bia")
+        call("ranked_search", session, query="oi from:bia")
+        call("search", session, query="oi pessoal from:bia", order="relevance")
         for read in "full_activity", "full_threads", "full_saved":
             call(read, session)
         call("repliers", session, targets=[root])

@@ -30,7 +30,7 @@ async def call(bearer: str, service: str, **keys: str) -> dict[str, Any]:
 
 async def check(client: Client, sent: dict[str, Any]) -> None:
     finders = {
-        "search": {"query": "budgets from:me in:#plans -draft"},
+        "search": {"query": "which bugdet from:me in:#plans -draft", "order": "relevance"},
         "messages": {"link": sent["url"]},
         "lookup": {"links": [sent["url"]]},
     }
