@@ -44,5 +44,6 @@
 - save_markers
 - show_ephemeral
 - setup_link
+- takeout
 - second_factor.secret
 - second_factor.uri

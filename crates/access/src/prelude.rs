@@ -1,11 +1,12 @@
 //! Writes that a servidor makes for a request, before it goes on with that.
 
 use papo_core::chat::operation::AuditNote;
-use papo_core::chat::query::Query;
+use papo_core::chat::query::{Query, Takeout};
 use papo_core::chat::{AuditAction, ChatState, Operation, Refusal};
 use papo_core::log::{Index, RequestId, Salt};
 use papo_core::replica::WriteRequest;
 use papo_wire::Secret;
+use papo_wire::reply::Reason;
 use papo_wire::request::Body;
 
 use crate::{Received, Step};
@@ -55,6 +56,15 @@ impl Received {
             lamport: self.clock,
             salt,
         }
+    }
+
+    /// Returns the note that must be logged before an export in another format begins. Unlike a backup, that can wait.
+    pub(crate) fn before_takeout(&self, chat: &ChatState, takeout: &Takeout) -> Result<Option<Step>, Reason> {
+        self.require_version(chat)?;
+        let Some(note) = takeout.note(chat).filter(|_| !self.has_had_prelude) else { return Ok(None) };
+        let prelude =
+            Prelude { author: None, operation: note.into(), subject: String::new().into(), refusal: None };
+        Ok(Some(Step::Prelude(Box::new(prelude))))
     }
 
     /// Returns the note, if the request is an act that writes nothing else. Imports and checks read the log as an export does,

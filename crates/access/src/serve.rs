@@ -275,6 +275,11 @@ impl Received {
                 {
                     return Ok(note);
                 }
+                if let Query::Takeout(takeout) = &query
+                    && let Some(note) = self.before_takeout(chat, takeout)?
+                {
+                    return Ok(note);
+                }
                 self.mail_prelude(chat, at, &query).unwrap_or(Step::Query(query))
             }
             Body::Invitation { user, is_admin } => self.invite(chat, at, user.as_ref(), *is_admin)?,

@@ -286,6 +286,7 @@ mod tests {
                 "setup_link",
                 "forgot_password",
                 "stop_mail",
+                "takeout",
             ];
             assert_eq!(asked, (!refused.contains(service)).then_some(*service));
         }

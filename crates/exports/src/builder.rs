@@ -68,6 +68,7 @@ impl<'a> Builder<'a> {
                 conversations,
                 teams: Vec::new(),
                 emoji,
+                lists_emoji: format == Format::Mattermost,
                 messages: 0,
                 newest: None,
             },
@@ -211,7 +212,7 @@ impl<'a> Builder<'a> {
         mut draft: Draft,
         place: &str,
     ) -> Result<Root, Error> {
-        if secrets::remove(&mut draft.text) {
+        if draft.typed.is_none() && secrets::remove(&mut draft.text) {
             self.notes.changed.add("messages from which a token or the secret of a link was removed", place);
         }
         if draft.text.trim().is_empty() {

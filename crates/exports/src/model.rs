@@ -36,6 +36,8 @@ pub struct Contents {
     pub teams: Vec<Team>,
     /// Custom emoji.
     pub emoji: Vec<CustomEmoji>,
+    /// Whether the export lists those. Slack's own does not.
+    pub lists_emoji: bool,
     /// The number of messages, with replies.
     pub messages: u64,
     /// The time of the newest one.
@@ -209,6 +211,8 @@ pub struct Message {
     pub also_to_channel: bool,
     /// Whether it was pinned.
     pub is_pinned: bool,
+    /// Whether it only stands in for a deleted message that has replies.
+    pub is_deleted: bool,
     /// Each once: an emoji, or `:name:` for a custom one.
     pub reactions: Vec<(PersonId, String)>,
     /// Also those whose bytes are lost.

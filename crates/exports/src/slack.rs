@@ -6,6 +6,7 @@ mod conversations;
 mod files;
 mod folders;
 mod messages;
+pub(crate) mod papo;
 mod people;
 
 use std::collections::{BTreeMap, HashMap, HashSet};
@@ -112,6 +113,7 @@ pub(crate) fn read(to: &mut Builder<'_>, root: &str) -> Result<(), Error> {
         {
             Ok(())
         }
+        Some(papo::EMOJI_LIST) => reader.emoji(&entry),
         Some(path) if path.to_ascii_lowercase().ends_with(".json") => reader.records(path, &entry),
         below_root => {
             match below_root.map(|path| reader.folders.owner(split(path).0)) {

@@ -13,10 +13,12 @@ use serde::Serialize;
 /// The memory for one run, and later for the buffers of all.
 const RUN_BYTES: usize = 4 << 20;
 
-pub(crate) type Key = [u64; 4];
+/// Records with equal keys come in any order.
+pub type Key = [u64; 4];
 
+/// Takes the records.
 #[derive(Default)]
-pub(crate) struct Sorter {
+pub struct Sorter {
     folders: Vec<PathBuf>,
     /// `None` as long as one run holds everything.
     file: Option<File>,
@@ -25,18 +27,21 @@ pub(crate) struct Sorter {
     bytes: Vec<u8>,
 }
 
-pub(crate) struct Sorted {
+/// Gives them back.
+pub struct Sorted {
     file: Option<FileReader>,
     runs: Vec<Range<u64>>,
     last_run: Vec<u8>,
 }
 
 impl Sorter {
-    pub(crate) fn new(folders: Vec<PathBuf>) -> Self {
+    /// Its file goes into the first of these folders that is writable.
+    pub fn new(folders: Vec<PathBuf>) -> Self {
         Self { folders, ..Self::default() }
     }
 
-    pub(crate) fn push(&mut self, key: Key, record: &impl Serialize) -> io::Result<()> {
+    /// Adds a record.
+    pub fn push(&mut self, key: Key, record: &impl Serialize) -> io::Result<()> {
         let start = self.bytes.len();
         rmp_serde::encode::write(&mut self.bytes, record).map_err(io::Error::other)?;
         self.keys.push((key, start..self.bytes.len()));
@@ -61,7 +66,8 @@ impl Sorter {
         to.flush()
     }
 
-    pub(crate) fn finish(mut self) -> io::Result<Sorted> {
+    /// Ends the adding.
+    pub fn finish(mut self) -> io::Result<Sorted> {
         let mut last_run = Vec::new();
         self.write_run(&mut last_run)?;
         Ok(Sorted { file: self.file.map(FileReader::from), runs: self.runs, last_run })
@@ -70,10 +76,7 @@ impl Sorter {
 
 impl Sorted {
     /// Visits the records, which are in MessagePack, in the order of their keys.
-    pub(crate) fn each(
-        &self,
-        mut visit: impl FnMut(Key, &[u8]) -> io::Result<ControlFlow<()>>,
-    ) -> io::Result<()> {
+    pub fn each(&self, mut visit: impl FnMut(Key, &[u8]) -> io::Result<ControlFlow<()>>) -> io::Result<()> {
         let mut runs: Vec<Box<dyn BufRead>> = vec![Box::new(&self.last_run[..])];
         let capacity = (RUN_BYTES / (self.runs.len() + 1)).clamp(1 << 10, 64 << 10);
         for (file, range) in self.file.iter().cycle().zip(&self.runs) {
@@ -96,7 +99,7 @@ impl Sorted {
 }
 
 /// A file without a name, in the first of these folders that is writable.
-pub(crate) fn temporary_file(folders: &[PathBuf]) -> io::Result<File> {
+pub fn temporary_file(folders: &[PathBuf]) -> io::Result<File> {
     let file = folders.iter().find_map(|it| tempfile::tempfile_in(it).ok());
     file.ok_or_else(|| io::Error::other("no folder for it is writable"))
 }

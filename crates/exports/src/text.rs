@@ -3,7 +3,7 @@
 use papo_slack::history::printable;
 use serde_json::Value;
 
-use crate::{Naming, secrets};
+use crate::{Contents, Naming, secrets};
 
 /// Stands on both sides of a slot. Unicode reserves it for use inside programs, and [`clean`] takes it out of texts.
 const SLOT: char = '\u{fdd0}';
@@ -32,6 +32,17 @@ pub(crate) fn fill(text: String, naming: &Naming) -> String {
         filled.extend(parts.peek().filter(|it| it.starts_with(char::is_alphanumeric)).map(|_| ' '));
     }
     filled
+}
+
+/// Whether all whom a text mentions have the same names here as in the export.
+pub(crate) fn keeps_names(text: &str, contents: &Contents, naming: &Naming) -> bool {
+    let slots = text.split(SLOT).skip(1).step_by(2).filter_map(|slot| slot.split_at_checked(1));
+    slots.filter_map(|(kind, position)| Some((kind, position.parse::<usize>().ok()?))).all(|(kind, at)| {
+        match kind {
+            "p" => naming.people.get(at) == contents.people.get(at).map(|person| &person.name),
+            _ => naming.conversations.get(at) == contents.conversations.get(at).map(|channel| &channel.name),
+        }
+    })
 }
 
 /// Takes the control characters out of all texts in a value. Returns whether there were any.

@@ -25,6 +25,9 @@ pub(crate) struct Draft {
     /// The name under which a program has posted it.
     pub(crate) alias: Option<String>,
     pub(crate) text: String,
+    /// The text as it was typed, if the export is from Papo.
+    pub(crate) typed: Option<String>,
+    pub(crate) is_deleted: bool,
     pub(crate) color: Option<String>,
     pub(crate) root: Option<Root>,
     pub(crate) has_replies: bool,
@@ -174,13 +177,17 @@ pub(crate) fn each(
             let text = std::mem::replace(&mut draft.text, write::emphasis("**", &write::plain(&alias)));
             append(&mut draft.text, &text);
         }
+        let typed = draft
+            .typed
+            .filter(|typed| !typed.trim().is_empty() && text::keeps_names(&draft.text, contents, naming));
         let root =
             |it: Root| id(it.micros, it.author, "post", later_roots.get(&it.number).copied().unwrap_or(0));
         Ok(visit(Message {
             id: id(micros, draft.author, if draft.root.is_some() { "reply" } else { "post" }, occurrence),
             conversation: conversation as usize,
             author: draft.author,
-            text: text::fill(draft.text, naming),
+            text: typed.unwrap_or_else(|| text::fill(draft.text, naming)),
+            is_deleted: draft.is_deleted,
             color: draft.color,
             root: draft.root.map(root),
             also_to_channel: draft.also_to_channel,

@@ -34,6 +34,7 @@ pub use chat::{Chat, cluster_version};
 pub use input::source::{Source, Stored};
 pub use moving::{Job, MovingSettings, Opened, open};
 pub use run::{check, import};
+pub use scratch::folders as scratch_folders;
 
 // How much of a backup is restored.
 #[derive(clap::Args, Clone, Default)]

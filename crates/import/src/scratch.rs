@@ -21,7 +21,7 @@ const SCHEMA: &str = "
     CREATE TABLE numbers (key BLOB PRIMARY KEY, value NOT NULL) WITHOUT ROWID;";
 
 /// The folders for temporary files, the best first. `/tmp` is not one, because a pod that fills it is evicted.
-pub(crate) fn folders() -> impl Iterator<Item = OsString> {
+pub fn folders() -> impl Iterator<Item = OsString> {
     ["TMPDIR", "PAPO_DATA"].into_iter().filter_map(std::env::var_os).chain(["/var/tmp".into()])
 }
 

@@ -12,15 +12,26 @@ pub const EMOJI_NAME_BYTES: usize = 100;
 const TONES: [(&str, &str); 5] = [("2", "🏻"), ("3", "🏼"), ("4", "🏽"), ("5", "🏾"), ("6", "🏿")];
 
 /// Only flags follow a rule. One over Unicode's names would also take names that Slack's teams use for custom emoji.
-static SLACK_NAMES: LazyLock<BTreeMap<String, &str>> = LazyLock::new(|| {
+fn slack_names() -> impl Iterator<Item = (String, &'static str)> {
     let lines = include_str!("slack_names.txt").lines().filter(|line| !line.starts_with('#'));
     let listed = lines.flat_map(str::split_whitespace).filter_map(|pair| pair.split_once('='));
     let letter = |c| ('🇦'..='🇿').zip('a'..='z').find(|(sign, _)| *sign == c).map(|(_, letter)| letter);
-    let flags = Group::Flags.emojis().map(emojis::Emoji::as_str).filter_map(|flag| {
+    let flags = Group::Flags.emojis().map(emojis::Emoji::as_str).filter_map(move |flag| {
         let country = flag.chars().map(letter).collect::<Option<String>>()?;
         Some((format!("flag-{country}"), flag))
     });
-    listed.map(|(name, emoji)| (name.to_owned(), emoji)).chain(flags).collect()
+    listed.map(|(name, emoji)| (name.to_owned(), emoji)).chain(flags)
+}
+
+static SLACK_NAMES: LazyLock<BTreeMap<String, &str>> = LazyLock::new(|| slack_names().collect());
+
+/// The first of those names for each emoji.
+static SLACK_NAME_OF: LazyLock<BTreeMap<&str, String>> = LazyLock::new(|| {
+    let mut names = BTreeMap::new();
+    for (name, emoji) in slack_names() {
+        names.entry(emoji).or_insert(name);
+    }
+    names
 });
 
 /// An emoji, as a picker lists it.
@@ -50,6 +61,20 @@ pub fn emoji(text: &str) -> Option<&'static str> {
 }
 
 impl Emoji {
+    /// Returns a shortcode with its skin tones, such as `+1::skin-tone-2`. A name that only Slack has is preferred.
+    pub fn slack_name(text: &str) -> Option<String> {
+        let toneless = find(Self::toneless(text))?;
+        let name =
+            SLACK_NAME_OF.get(toneless.as_str()).map(String::as_str).or_else(|| toneless.shortcode())?;
+        let tones = text.chars().filter_map(|c| TONES.into_iter().find(|(_, tone)| tone.starts_with(c)));
+        let numbers: Vec<_> = tones.map(|(number, _)| number).collect();
+        Some(if numbers.is_empty() {
+            name.to_owned()
+        } else {
+            format!("{name}::skin-tone-{}", numbers.join("-"))
+        })
+    }
+
     /// Returns the fully qualified emoji without its skin tones. Any other text stays as it is.
     pub fn toneless(text: &str) -> &str {
         find(text).map_or(text, |found| found.with_skin_tone(SkinTone::Default).unwrap_or(found).as_str())

@@ -6,14 +6,16 @@ use std::num::NonZeroUsize;
 use std::process::ExitCode;
 
 use clap::builder::PossibleValuesParser;
-use papo_core::chat::query::{self, AuditEvent, AuditSource, AuditTrail, Limit, QueryReply, TrailEvent};
+use papo_core::chat::query::{
+    self, AuditEvent, AuditSource, AuditTrail, ExportDetails, Limit, QueryReply, TrailEvent,
+};
 use papo_core::chat::{AuditAction, LaterAction, Refusal};
 use papo_core::log::{Index, NameRef};
 use papo_service::{Boot, Failure, Settings, columns, print_line};
 use papo_wire::timestamp;
 use serde_json::json;
 
-use crate::operator::{Operator, Servidores, about_account, unexpected};
+use crate::operator::{Operator, Servidores, about_account, unexpected, word};
 
 /// Comes before the number of a deleted account or channel. No name has a colon.
 const DELETED: &str = "deleted:";
@@ -145,10 +147,20 @@ fn newest(
     Ok(events)
 }
 
+fn export_details(export: &ExportDetails) -> String {
+    let reach = if export.private { "with private conversations" } else { "public only" };
+    let mut details = vec![format!("format {}", word(export.format)), reach.to_owned()];
+    details.extend(export.since.iter().map(|since| format!("since {since}")));
+    details.extend(export.until.iter().map(|until| format!("until {until}")));
+    details.join(", ")
+}
+
 fn table(events: &[TrailEvent]) -> String {
     let deleted = |number: Option<Index>| number.map(|number| format!("{DELETED}{number}"));
     let row =
-        |TrailEvent { event, by_number, user_number, channel_number, other, place, email, .. }: &TrailEvent| {
+        |TrailEvent {
+             event, by_number, user_number, channel_number, other, place, email, export, ..
+         }: &TrailEvent| {
             let actor = deleted(*by_number).or_else(|| event.by.clone());
             let user = deleted(*user_number).or_else(|| event.user.clone());
             // The number is that of the first deleted channel.
@@ -167,6 +179,7 @@ fn table(events: &[TrailEvent]) -> String {
             let details = [
                 other.as_ref().map(|other| format!("and {other}")),
                 email.clone(),
+                export.as_ref().map(export_details),
                 place.as_deref().map(crate::status::place_name),
                 event.days.map(|days| if days == 0 { "off".to_owned() } else { format!("{days} day(s)") }),
                 event.until.as_ref().map(|until| format!("until {until}")),

@@ -1,5 +1,7 @@
 //! `papo export`: writes the chat's records to files or to one stream. The result is the same from every servidor.
 
+mod readable;
+
 use std::ffi::OsString;
 use std::io::{self, BufWriter, IsTerminal};
 use std::path::{Path, PathBuf};
@@ -11,8 +13,10 @@ use papo_import::Chat;
 use papo_import::backup::{STREAM, directory, stream};
 use papo_rescue::RescuedChat;
 use papo_service::{Boot, Failure, Settings};
+use papo_takeout::{Format, Limits, Target};
 use papo_transport::{HostPort, ZmqContext};
 
+use self::readable::Readable;
 use crate::ask::{Brokers, Client, Clients};
 
 /// How many chunks of a file are fetched at a time.
@@ -21,10 +25,14 @@ const CONNECTIONS: usize = 4;
 const INCOMPLETE: u8 = 65;
 const FROM_DISK: &str = "If the chat does not start";
 
-/// Writes users.json, channels.json, messages.jsonl, others.jsonl, rest.jsonl and files.jsonl, or everything to standard output
+/// Writes a backup, or with --format the history for another chat or for people to read
 ///
+/// A backup is users.json, channels.json, messages.jsonl, others.jsonl, rest.jsonl and files.jsonl, or one stream.
 /// The files contain everything up to one index of the log, in its order. Exports from different servidores are
 /// identical once all have applied the same entries. Deleted texts and files are left out. `papo import` reads the files.
+///
+/// `papo export --format slack FILE.zip` and `papo export --format html FILE.zip` hold no credentials, and can be limited
+/// to a person, a channel and a period.
 ///
 /// Progress is shown on standard error.
 ///
@@ -35,7 +43,8 @@ const FROM_DISK: &str = "If the chat does not start";
 #[derive(clap::Parser)]
 #[command(name = "papo export", version)]
 pub(crate) struct Export {
-    /// Directory for the files; created if missing. Existing files of the same names are replaced. `-` is standard output
+    /// Directory for the files; created if missing. Existing files of the same names are replaced. `-` is standard output.
+    /// With --format, it may be FILE.zip
     #[arg(value_name = "DIR|-", required_unless_present = "from_disk")]
     dir: Option<PathBuf>,
     /// Leave out the files that people have sent, and profile pictures
@@ -61,6 +70,8 @@ pub(crate) struct Export {
     files_bucket: Option<Address>,
     #[command(flatten, next_help_heading = FROM_DISK)]
     server: S3Settings,
+    #[command(flatten, next_help_heading = "For another chat, or for people to read")]
+    readable: Readable,
 }
 
 impl Settings for Export {}
@@ -76,30 +87,43 @@ pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
 
 /// Returns whether the backup has all that its source had.
 fn export(boot: Boot<Export>) -> Result<bool, Failure> {
-    let Export { dir, no_files, brokers, from, timeout, from_disk, stop_before, files_bucket, server } =
-        boot.settings;
-    if dir.is_none() && io::stdout().is_terminal() {
+    let readable = boot.settings.readable.clone().settle(boot.settings.no_files)?;
+    if readable.is_some() {
+        boot.stop_on_signals()?;
+    }
+    let Export {
+        dir, no_files, brokers, from, timeout, from_disk, stop_before, files_bucket, server, ..
+    } = boot.settings;
+    if dir.is_none() && readable.is_none() && io::stdout().is_terminal() {
         return Err(Failure::usage("the backup would go to the terminal: add `> backup.jsonl`"));
     }
     let dir = dir.unwrap_or_else(|| STREAM.into());
     if dir.to_str().is_some_and(|dir| dir.starts_with("s3://")) {
         return Err(Failure::usage("`papo backup` writes to a bucket; `papo export` does not"));
     }
-    let Some(folder) = from_disk else {
-        let source = from.map_or_else(|| brokers.addresses(), |servidor| vec![servidor]);
-        write(&mut connect(&boot.context, &source, timeout)?, &dir, no_files)?;
-        return Ok(true);
-    };
-    if dir.as_os_str() != STREAM && is_within(&dir, &folder) {
+    if dir.as_os_str() != STREAM && from_disk.as_ref().is_some_and(|folder| is_within(&dir, folder)) {
         return Err(Failure::usage(format!(
             "{} is in the servidor's folder: write the backup elsewhere",
             dir.display()
         )));
     }
+    let target = readable.is_some().then(|| Target::open(&dir, &boot.shutdown)).transpose()?;
+    if target.is_some() && from_disk.is_some() {
+        eprintln!("The disk is not changed, so the audit trail will not show this export.");
+    }
+    let write = |chat: &mut dyn Chat| match readable.zip(target) {
+        Some(((format, limits), target)) => write_readable(chat, &format, limits, target, &dir),
+        None => write_backup(chat, &dir, no_files),
+    };
+    let Some(folder) = from_disk else {
+        let source = from.map_or_else(|| brokers.addresses(), |servidor| vec![servidor]);
+        write(&mut connect(&boot.context, &source, timeout)?)?;
+        return Ok(true);
+    };
     let files_bucket = files_bucket.filter(|_| !no_files);
     let bucket = Bucket::start(&BucketSettings { files_bucket, server }).map_err(Failure::config)?;
     let mut chat = RescuedChat::open(&folder, stop_before, timeout, bucket)?;
-    write(&mut chat, &dir, no_files)?;
+    write(&mut chat)?;
     let report = chat.into_report();
     eprintln!("{report}");
     Ok(report.is_complete())
@@ -111,7 +135,27 @@ fn is_within(path: &Path, folder: &Path) -> bool {
     existing.zip(folder.canonicalize().ok()).is_some_and(|(path, folder)| path.starts_with(folder))
 }
 
-fn write(chat: &mut dyn Chat, dir: &Path, no_files: bool) -> Result<(), Failure> {
+fn write_readable(
+    chat: &mut dyn Chat,
+    format: &Format,
+    limits: Limits,
+    target: Target,
+    path: &Path,
+) -> Result<(), Failure> {
+    let lacks_private = !limits.private && limits.channel.is_none();
+    let summary = papo_takeout::write(chat, format, limits, target)?;
+    if path.as_os_str() == STREAM {
+        eprintln!("{summary}");
+    } else {
+        println!("{summary}, in {}", path.display());
+    }
+    if lacks_private {
+        eprintln!("It has only public channels. --private adds the other conversations.");
+    }
+    Ok(())
+}
+
+fn write_backup(chat: &mut dyn Chat, dir: &Path, no_files: bool) -> Result<(), Failure> {
     if dir.as_os_str() == STREAM {
         let failed = |error| Failure::failed(format!("standard output: {error}"));
         let (end, files) = stream(chat, BufWriter::new(io::stdout().lock()), !no_files, failed)?;

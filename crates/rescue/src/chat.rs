@@ -1,4 +1,4 @@
-//! Answers the requests with which a backup is written.
+//! Answers the requests with which a backup or another export is written.
 
 use std::panic::AssertUnwindSafe;
 use std::path::Path;
@@ -61,6 +61,7 @@ impl RescuedChat {
             Body::Read(query @ (Query::DescribeFile(_) | Query::Download(_))) => {
                 self.read_file(query)?.map(Answer::from)
             }
+            Body::Read(query @ Query::Takeout(_)) => self.read(query)?.map(Answer::from),
             _ => Err(Refusal::Denied),
         };
         let answer = answer.map_err(|refusal| Refused::new(request.service(), refusal.into()));
@@ -86,12 +87,32 @@ impl RescuedChat {
         })
     }
 
+    fn plan(&self, query: &Query) -> Result<query::Plan, Refusal> {
+        let chat = &self.state;
+        query.handler().plan(Asker {
+            chat,
+            live: &mut Live::default(),
+            now: Instant::ZERO,
+            time: chat.time(),
+            user: None,
+        })
+    }
+
+    fn read(&self, query: &Query) -> Result<Result<QueryReply, Refusal>, Failure> {
+        match self.plan(query) {
+            Ok(query::Plan::Reply(reply)) => Ok(Ok(reply)),
+            Ok(query::Plan::Read(read)) => {
+                let finish = self.copy.tables(|tables| read.run(tables)).map_err(Failure::disk)?;
+                Ok(finish.run(&self.state, &|_| {}))
+            }
+            Ok(_) => Err(Failure::broken_invariant("an export needs more than the views")),
+            Err(refusal) => Ok(Err(refusal)),
+        }
+    }
+
     /// Refuses a file that is deleted or lost. The backup then goes on without it.
     fn read_file(&mut self, query: &Query) -> Result<Result<QueryReply, Refusal>, Failure> {
-        let chat = &self.state;
-        let asker =
-            Asker { chat, live: &mut Live::default(), now: Instant::ZERO, time: chat.time(), user: None };
-        match query.handler().plan(asker) {
+        match self.plan(query) {
             // An entry that is left out has erased the name.
             Ok(query::Plan::Reply(QueryReply::DescribeFile(file))) if file.info.name.is_empty() => {
                 Ok(Err(Refusal::NoSuchFile))

@@ -78,9 +78,9 @@ pub(crate) fn read<T>(
     Err(Stop::Wrong(lines.join("\n"), if is_usage { Exit::Usage } else { Exit::Config }))
 }
 
-/// Gives every flag its `PAPO_` variable.
+/// Gives every flag its `PAPO_` variable, unless it has `hide_env`.
 fn with_environment(command: Command) -> Command {
-    let named = |arg: Arg| match arg.get_long().map(variable) {
+    let named = |arg: Arg| match arg.get_long().filter(|_| !arg.is_hide_env_set()).map(variable) {
         Some(variable) if std::env::var_os(&variable).is_none_or(|value| !value.is_empty()) => {
             let arg = arg.env(variable);
             if is_switch(&arg) { arg.value_parser(BoolishValueParser::new()) } else { arg }

@@ -85,7 +85,7 @@ pub(crate) fn decode(text: &str) -> String {
     text.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&")
 }
 
-/// The reverse of [`decode`].
-pub(crate) fn encode(text: &str) -> String {
+/// Writes `&`, `<` and `>` as Slack does.
+pub fn encode(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;")
 }

@@ -32,6 +32,7 @@ mod rich_text;
 use serde_json::{Map, Value};
 use thiserror::Error;
 
+pub use crate::angle::encode;
 use crate::body::VALUES;
 pub use crate::body::arguments;
 pub use crate::encoding::decompress;

@@ -17,6 +17,7 @@ mod refused_sign_on;
 mod second_factor;
 mod servidor;
 mod setup;
+mod takeout;
 mod targets;
 mod tokens;
 mod versions;

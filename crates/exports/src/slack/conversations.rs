@@ -99,7 +99,7 @@ impl Reader<'_, '_> {
         if audience != Audience::Direct {
             let description =
                 |key: &str| string(record[key].get("value").unwrap_or(&record[key])).into_owned();
-            conversation.name = first_label([&record["name"], &record["id"]])?;
+            conversation.name = first_label([&record["papo"]["name"], &record["name"], &record["id"]])?;
             conversation.subject = subject(["topic", "purpose"].map(description));
             conversation.is_archived = is_set(&record["is_archived"]);
             conversation.is_default = is_set(&record["is_general"]);

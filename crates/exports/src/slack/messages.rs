@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use papo_slack::history;
 use serde_json::{Value, json};
 
-use super::Reader;
+use super::{Reader, papo};
 use crate::builder::{CONTROLS, EDITED, NOTICES, TIMELESS, append};
 use crate::error::LISTED;
 use crate::json::{self, is_set, items, string};
@@ -32,6 +32,7 @@ const KEYS: &[&str] = &[
     "mrkdwn",
     "pinned_to",
     "is_starred",
+    "papo",
 ];
 /// How the subtypes of notices begin.
 const NOTICE_PREFIXES: [&str; 9] = [
@@ -61,8 +62,9 @@ impl Reader<'_, '_> {
             self.to.notes.changed.add(EDITED, "");
         }
         self.to.note_unused(&message, &[("is_starred", "saved messages")]);
-        let root = self.to.micros(&message["thread_ts"]).filter(|root| *root <= micros);
-        if root.is_none() && is_set(&message["thread_ts"]) {
+        let thread = message.get("thread_ts").unwrap_or(&message["papo"]["thread_ts"]);
+        let root = self.to.micros(thread).filter(|root| *root <= micros);
+        if root.is_none() && is_set(thread) {
             self.to
                 .notes
                 .changed
@@ -76,6 +78,7 @@ impl Reader<'_, '_> {
             is_pinned: self.is_pinned(here, &message, "ts"),
             ..Draft::default()
         };
+        papo::complete(&mut draft, &message);
         self.show(here, &mut draft, &mut message, place);
         self.reactions(&mut draft, &message, place);
         self.reactions(&mut draft, &message["comment"], place);
@@ -139,7 +142,8 @@ impl Reader<'_, '_> {
             names.entry((sign, id.to_owned(), label.to_owned())).or_insert_with(name).clone()
         });
         self.to.note_losses(&shown, place);
-        (draft.text, draft.color) = (shown.text, shown.color);
+        draft.text = shown.text;
+        draft.color = draft.color.take().or(shown.color);
         if message["subtype"] == "huddle_thread" {
             self.to.notes.changed.add("huddles, of which only a mark and the thread remain", place);
             draft.text = format!("🎧 {}", if draft.text.is_empty() { "Huddle" } else { &draft.text });

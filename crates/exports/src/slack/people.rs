@@ -9,7 +9,7 @@ use crate::builder::NAMELESS;
 use crate::container::split;
 use crate::json::{self, is_set, string};
 use crate::text::{first_label, label};
-use crate::{Error, Notes, Person, PersonId, Role};
+use crate::{Error, NO_EMAIL_DOMAIN, Notes, Person, PersonId, Role};
 
 const SLACKBOT: &str = "USLACKBOT";
 
@@ -78,20 +78,22 @@ impl Reader<'_, '_> {
             Role::Member
         };
         let display_name = first_label([&profile["real_name"], &user["real_name"], &profile["display_name"]]);
-        let name =
-            first_label([&user["name"]]).or_else(|| display_name.clone()).unwrap_or_else(|| id.clone());
+        let name = first_label([&user["papo"]["name"], &user["name"]])
+            .or_else(|| display_name.clone())
+            .unwrap_or_else(|| id.clone());
         if first_label([&profile["display_name"]]).is_some_and(|it| it != name && Some(it) != display_name) {
             self.to.note_unused(profile, &[("display_name", "nicknames")]);
         }
         self.to.contents.people[person] = Person {
             name,
             display_name,
-            email: first_label([&profile["email"], &user["email"]]),
+            email: first_label([&profile["email"], &user["email"]])
+                .filter(|email| !email.ends_with(NO_EMAIL_DOMAIN)),
             role,
             is_listed: true,
             is_deactivated: is_set(&user["deleted"]),
             is_teamless: false,
-            picture: self.picture(&id, profile)?,
+            picture: self.packed_picture(&user["papo"])?.or(self.picture(&id, profile)?),
             key: id,
         };
         if let Some(bot) = first_label([&profile["bot_id"]]) {

@@ -65,6 +65,54 @@ pub(crate) fn describe(chat: &mut dyn Chat, file: FileId, seen: Index) -> Result
     }
 }
 
+/// How the download of a file has ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Downloaded {
+    /// All its bytes have come.
+    Whole,
+    /// It was deleted meanwhile.
+    Deleted,
+    /// No servidor has the rest.
+    Lost,
+}
+
+/// Gives the chunks of a file to `take`, in order. `label` names the file in errors.
+pub fn download(
+    chat: &mut dyn Chat,
+    file: FileId,
+    size: u64,
+    seen: Index,
+    label: &str,
+    mut take: impl FnMut(Vec<u8>) -> Result<(), Failure>,
+) -> Result<Downloaded, Failure> {
+    let mut copied = 0;
+    while copied < size {
+        let offsets: Vec<u64> = (copied..size).step_by(CHUNK_BYTES).take(chat.in_flight()).collect();
+        let requests = offsets.iter().map(|&offset| read(Download { file, offset, backup: true }, seen));
+        for (offset, reply) in offsets.iter().zip(chat.replies(requests.collect())) {
+            // A servidor of another release may have chunks of another size.
+            if *offset != copied {
+                break;
+            }
+            if reply.as_ref().is_ok_and(says_lost) {
+                return Ok(Downloaded::Lost);
+            }
+            let data = match reply.and_then(found).map_err(|why| unread(label, &why))? {
+                Some(Answer::Read(QueryReply::Download(part))) => part.data,
+                Some(_) => Vec::new(),
+                None => return Ok(Downloaded::Deleted),
+            };
+            copied += data.len() as u64;
+            if data.is_empty() || copied > size {
+                return Err(unread(label, &Failure::failed(format!("it does not have {size} bytes"))));
+            }
+            take(data)?;
+        }
+    }
+    Ok(Downloaded::Whole)
+}
+
 fn read(query: impl Into<Query>, seen: Index) -> Request {
     // A servidor that lags behind would take a new file for a deleted one.
     Request { seen, ..Request::new(Body::read(query)) }
@@ -104,8 +152,9 @@ impl<S: Sink, F: Fn(io::Error) -> Failure> Copier<'_, S, F> {
         file: FileId,
     ) -> Result<(), Failure> {
         let upto = self.upto;
-        let look_up =
-            |chat: &mut dyn Chat, file| describe(chat, file, upto).map_err(|why| unread(index, file, &why));
+        let look_up = |chat: &mut dyn Chat, file| {
+            describe(chat, file, upto).map_err(|why| unread(&label(index, file), &why))
+        };
         let Some(state) = look_up(chat, file)? else { return Ok(()) };
         if let Some(thumbnail) = state.info.thumbnail
             && let Some(thumbnail) = look_up(chat, thumbnail)?
@@ -128,36 +177,16 @@ impl<S: Sink, F: Fn(io::Error) -> Failure> Copier<'_, S, F> {
         let header = Header { number: self.number, index, id: file, name, size, thumbnail };
         self.write(Piece::File(header.clone()))?;
         let mut copied = 0;
-        while copied < size {
-            let offsets: Vec<u64> = (copied..size).step_by(CHUNK_BYTES).take(chat.in_flight()).collect();
-            let requests =
-                offsets.iter().map(|&offset| read(Download { file, offset, backup: true }, self.upto));
-            for (offset, reply) in offsets.iter().zip(chat.replies(requests.collect())) {
-                // A servidor of another release may have chunks of another size.
-                if *offset != copied {
-                    break;
-                }
-                if reply.as_ref().is_ok_and(says_lost) {
-                    return self.finish_lost(earlier, &header, copied);
-                }
-                let data = match reply.and_then(found).map_err(|why| unread(index, file, &why))? {
-                    Some(Answer::Read(QueryReply::Download(part))) => part.data,
-                    Some(_) => Vec::new(),
-                    None => return self.write(Piece::Deleted(file)),
-                };
-                copied += data.len() as u64;
-                if data.is_empty() || copied > size {
-                    return Err(unread(
-                        index,
-                        file,
-                        &Failure::failed(format!("it does not have {size} bytes")),
-                    ));
-                }
-                self.write(Piece::Data(data))?;
-                self.stage.reached((self.count.bytes + copied) >> 20, Some(self.total >> 20));
-            }
+        let downloaded = download(chat, file, size, self.upto, &label(index, file), |data| {
+            copied += data.len() as u64;
+            self.stage.reached((self.count.bytes + copied) >> 20, Some(self.total >> 20));
+            self.write(Piece::Data(data))
+        })?;
+        match downloaded {
+            Downloaded::Whole => self.count.add(size),
+            Downloaded::Deleted => self.write(Piece::Deleted(file))?,
+            Downloaded::Lost => self.finish_lost(earlier, &header, copied)?,
         }
-        self.count.add(size);
         Ok(())
     }
 
@@ -187,8 +216,12 @@ impl<S: Sink, F: Fn(io::Error) -> Failure> Copier<'_, S, F> {
     }
 }
 
-fn unread(index: Index, file: FileId, why: &Failure) -> Failure {
+fn label(index: Index, file: FileId) -> String {
+    format!("file {file} of record {index}")
+}
+
+fn unread(label: &str, why: &Failure) -> Failure {
     Failure::failed(format!(
-        "cannot read file {file} of record {index}: {why}\nTry again when all servidores and their bucket answer; --no-files leaves all files out"
+        "cannot read {label}: {why}\nTry again when all servidores and their bucket answer; --no-files leaves all files out"
     ))
 }

@@ -20,7 +20,7 @@ pub(crate) mod overlap;
 pub(crate) mod read;
 mod write;
 
-pub use downloads::write_files;
+pub use downloads::{Downloaded, download, write_files};
 pub use earlier::EarlierBackups;
 pub use file_lines::{FileCount, mebibytes};
 pub use format::{End, Sink};

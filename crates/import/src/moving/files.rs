@@ -10,7 +10,7 @@ use papo_core::chat::{AVATAR_BYTES, CHUNK_BYTES, FileId, Operation};
 use papo_core::clock::Lamport;
 use papo_core::log::{Index, Name};
 use papo_exports::records::{file_name, with_missing};
-use papo_exports::{CustomEmoji, File, Format, Location};
+use papo_exports::{CustomEmoji, File, Location};
 use papo_service::Failure;
 use papo_service::stage::Stage;
 
@@ -138,7 +138,7 @@ impl Run<'_> {
 
     pub(super) fn import_emoji(&mut self) -> Result<(), Failure> {
         let (job, kind, mut listed) = (self.job, Kind::Emoji, Vec::new());
-        if job.export.contents.format == Format::Slack {
+        if !job.export.contents.lists_emoji {
             let what = "list of custom emoji, which Slack does not export";
             match job.slack.as_ref().filter(|_| !job.no_files).map(|slack| slack.emoji()) {
                 Some(Ok(emoji)) => listed = emoji,

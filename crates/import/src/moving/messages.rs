@@ -4,6 +4,7 @@ use std::ops::ControlFlow;
 use std::sync::mpsc;
 use std::thread;
 
+use papo_core::chat::operation::DeleteMessage;
 use papo_core::chat::{Operation, Refusal};
 use papo_core::clock::WallTime;
 use papo_core::log::{Index, Name};
@@ -70,6 +71,8 @@ struct Prepared {
     root: Option<Key>,
     /// `None` if its author or its conversation was deleted here.
     records: Option<Records>,
+    /// Whether it stands in for a deleted message, and so counts as none.
+    is_deleted: bool,
 }
 
 impl Job {
@@ -96,8 +99,14 @@ impl Job {
             let place = places[conversation].as_ref();
             let records = place.and_then(|it| translator.translate(&mut message, &it.destination, &mut own));
             let root = message.root.map(|root| key(id(&root), root.time));
-            let prepared =
-                Prepared { id: id(&message.id), time: message.id.time, conversation, root, records };
+            let prepared = Prepared {
+                id: id(&message.id),
+                time: message.id.time,
+                conversation,
+                root,
+                records,
+                is_deleted: message.is_deleted,
+            };
             if to.send(prepared).is_ok() { ControlFlow::Continue(()) } else { ControlFlow::Break(()) }
         })?;
         notes.merge(own);
@@ -121,8 +130,13 @@ impl Run<'_> {
         thread::scope(|scope| {
             let (to, prepared) = mpsc::sync_channel(AHEAD);
             let reader = scope.spawn(move || job.prepare(people, places, &to));
+            let mut deletions = Vec::new();
             for message in prepared {
                 stage.advance();
+                if message.is_deleted {
+                    deletions.extend(self.queue_stand_in(message, places, &mut outbox)?);
+                    continue;
+                }
                 let has_uploaded = self.queue(message, places, &mut outbox)?;
                 // An upload expires if no message takes it.
                 while let Some(batch) = if has_uploaded { outbox.pop() } else { outbox.pop_if_full() } {
@@ -131,11 +145,43 @@ impl Run<'_> {
             }
             let notes = reader.join().expect("it does not panic");
             self.report.notes.merge(notes.map_err(|error| stopped("export", &error))?);
-            while let Some(batch) = outbox.pop() {
-                self.send_batch(batch, places)?;
+            self.send_all(&mut outbox, places)?;
+            for deletion in deletions {
+                deletion.queue_in(&mut outbox);
             }
-            Ok(())
+            self.send_all(&mut outbox, places)
         })
+    }
+
+    fn send_all(&mut self, outbox: &mut Outbox<Note>, places: &[Option<Place>]) -> Result<(), Failure> {
+        while let Some(batch) = outbox.pop() {
+            self.send_batch(batch, places)?;
+        }
+        Ok(())
+    }
+
+    /// Queues the stand-in for a deleted root. Returns its deletion, which must wait for the replies.
+    fn queue_stand_in(
+        &mut self,
+        message: Prepared,
+        places: &[Option<Place>],
+        outbox: &mut Outbox<Note>,
+    ) -> Result<Option<Item>, Failure> {
+        let Prepared { id, time, conversation, records, .. } = message;
+        self.report.expected -= 1;
+        let found = self.here.records.get(&key(id, time))?;
+        let records = records.filter(|_| found.is_none_or(|found| !found.is_erased));
+        let (Some(mut records), Some(place)) = (records, &places[conversation]) else { return Ok(None) };
+        let item = |id: Id, operation, target| {
+            let import = Import { author: Some(records.author.clone()), operation, time, clock: id.clock() };
+            Item { waiting: waiting(id, import), note: Note { conversation, kind: None, target } }
+        };
+        if found.is_none() {
+            item(id, records.parts.swap_remove(0).0, None).queue_in(outbox);
+        }
+        let keys = place.destination.keys(&records.author);
+        let deletion = keys.map(|(channel, dst)| DeleteMessage { channel, dst, ..DeleteMessage::new(0) });
+        Ok(deletion.map(|deletion| item(id.child("deletion"), deletion.into(), Some(key(id, time)))))
     }
 
     /// Queues what is missing of a message. Returns whether files were uploaded for it.
@@ -145,7 +191,7 @@ impl Run<'_> {
         places: &[Option<Place>],
         outbox: &mut Outbox<Note>,
     ) -> Result<bool, Failure> {
-        let Prepared { id, time, conversation, root, records } = message;
+        let Prepared { id, time, conversation, root, records, .. } = message;
         let kind = if root.is_some() { Kind::Replies } else { Kind::Messages };
         let first = self.here.records.get(&key(id, time))?;
         self.report.has_messages[conversation] |= first.is_some();

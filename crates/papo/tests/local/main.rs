@@ -12,6 +12,7 @@ mod places;
 mod program;
 mod rescue;
 mod restores;
+mod takeout;
 mod terminal;
 mod tokens;
 

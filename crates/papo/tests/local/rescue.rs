@@ -7,7 +7,7 @@ use super::*;
 const SAMPLE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../testing/releases/6275897/backup.jsonl.gz");
 
 /// Imports the sample, and returns the chat's export once that no longer changes.
-fn fill(chat: &Local) -> String {
+pub(super) fn fill(chat: &Local) -> String {
     papo_says(&["import", SAMPLE, "--no-retention", &chat.broker(), &chat.keys()]);
     until("the conversation of two deleted accounts is erased", PATIENCE, || {
         let exported = papo_says(&["export", "-", &chat.broker(), &chat.keys()]);

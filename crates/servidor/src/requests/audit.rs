@@ -5,6 +5,7 @@
 
 use papo_core::chat::consequences::AuditDetails;
 use papo_core::chat::operation::Field;
+use papo_core::chat::query::{Query, TakeoutPart};
 use papo_core::chat::{Operation, RestoreStep};
 use papo_core::log::NameKind;
 use papo_wire::admin::AdminRequest;
@@ -39,6 +40,9 @@ impl Object {
                 admin: Some(*is_admin),
                 ..plain
             }),
+            Body::Read(Query::Takeout(takeout)) if takeout.part == TakeoutPart::Start => {
+                Some(plain.with_names(&takeout.export.clone().into()))
+            }
             // Pages after the first belong to the same export. An import has a line for each account and channel.
             Body::Export { after: 0, .. }
             | Body::Restore(RestoreStep::Reserve(_))

@@ -165,8 +165,17 @@ impl ChatState {
         }
     }
 
-    pub(super) fn lasting_id(&self, kind: NameKind, index: Index) -> Option<String> {
+    pub(in crate::chat) fn lasting_id(&self, kind: NameKind, index: Index) -> Option<String> {
         self.id_table(kind).by_index.get(&index).copied().map(write)
+    }
+
+    /// All that came after an entry, also the deleted ones.
+    pub(in crate::chat) fn lasting_ids_after(
+        &self,
+        kind: NameKind,
+        entry: Index,
+    ) -> impl Iterator<Item = (Index, String)> {
+        self.id_table(kind).by_index.range(entry.saturating_add(1)..).map(|(index, id)| (*index, write(*id)))
     }
 
     /// The account or the channel may be deleted.
@@ -178,7 +187,7 @@ impl ChatState {
         self.id_table(kind).by_id.get(&id.0).copied()
     }
 
-    pub(super) fn team_id(&self) -> String {
+    pub(in crate::chat) fn team_id(&self) -> String {
         write(self.apps.ids.team.unwrap_or_default())
     }
 }

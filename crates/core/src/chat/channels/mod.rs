@@ -125,6 +125,10 @@ impl ChatState {
         self.channels.access.get(&channel)?.group.as_ref()
     }
 
+    pub(super) fn is_default_channel(&self, channel: Index) -> bool {
+        self.channels.defaults.contains(&channel)
+    }
+
     pub(super) fn has_default_channels(&self) -> bool {
         !self.channels.defaults.is_empty()
     }

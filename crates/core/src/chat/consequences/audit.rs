@@ -6,6 +6,7 @@ use strum::{EnumString, IntoStaticStr, VariantArray};
 
 use super::Action;
 use crate::chat::Timeline;
+use crate::chat::query::ExportDetails;
 use crate::chat::views::{List, Row, RowKind, Rows, RowsMut};
 use crate::log::Index;
 
@@ -175,6 +176,8 @@ pub struct AuditDetails {
     pub until: Option<String>,
     /// The place of an archive.
     pub place: Option<String>,
+    /// The format and the limits of an export.
+    pub export: Option<ExportDetails>,
 }
 
 impl AuditDetails {

@@ -30,7 +30,7 @@ impl EmojiSet {
 
 impl ChatState {
     /// The entry, the name and the picture of each emoji that was added after an entry, oldest first.
-    pub(super) fn emoji_after(&self, entry: Index) -> impl Iterator<Item = (Index, &str, FileId)> {
+    pub(in crate::chat) fn emoji_after(&self, entry: Index) -> impl Iterator<Item = (Index, &str, FileId)> {
         let later = self.files.emoji.by_entry.range(entry.saturating_add(1)..);
         later.map(|(entry, (name, file))| (*entry, &*name.text, *file))
     }

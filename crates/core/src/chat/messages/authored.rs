@@ -14,9 +14,18 @@ const BATCH: usize = 32;
 
 /// An account, without the hooks that had its name before.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Author {
-    user: Index,
+pub(in crate::chat) struct Author {
+    pub(in crate::chat) user: Index,
     is_bot: bool,
+}
+
+impl Author {
+    /// Whether the entry is one of its messages.
+    pub(in crate::chat) fn wrote(self, entry: &Entry) -> bool {
+        let message = entry.payload.operation().and_then(Operation::extensions);
+        entry.author.id(entry.index) == self.user
+            && message.is_some_and(|message| self.is_bot || !message.bot)
+    }
 }
 
 /// Returns the next messages that are not deleted, and the `after` with which to go on.
@@ -30,12 +39,7 @@ pub(super) fn find(
     let first = after.saturating_add(1).max(author.user);
     let last = first.saturating_add(LOOKS).min(upto).min(tables.applied());
     let is_wanted = |entry: &Entry| {
-        entry.author.id(entry.index) == author.user
-            && entry
-                .payload
-                .operation()
-                .and_then(Operation::extensions)
-                .is_some_and(|it| author.is_bot || !it.bot)
+        author.wrote(entry)
             && was_accepted(tables, entry)
             && tables.get(List::Revisions, entry.index) != Some(0)
     };
@@ -79,7 +83,7 @@ fn deletion(message: &Entry) -> Option<DeleteMessage> {
 }
 
 impl ChatState {
-    pub(super) fn author(&self, user: Index) -> Author {
+    pub(in crate::chat) fn author(&self, user: Index) -> Author {
         Author { user, is_bot: self.is_bot(user) }
     }
 

@@ -21,6 +21,7 @@ pub use super::accounts::reads::people_changes::ChangedPeople;
 pub use super::accounts::reads::people_updates::{PeopleGap, UpdatedPeople};
 pub use super::accounts::reads::users::UserNames;
 pub use super::accounts::twins::Likeness;
+pub use super::administration::operations::export_note::ExportDetails;
 pub use super::administration::reads::audit::{AuditEvent, AuditPage};
 pub use super::administration::reads::audit_trail::{TrailEvent, TrailPage};
 pub use super::administration::reads::cluster::{
@@ -28,6 +29,9 @@ pub use super::administration::reads::cluster::{
 };
 pub use super::administration::reads::departure::{Handover, PassedChannel, PassedHook};
 pub use super::administration::reads::greeting::Greeting;
+pub use super::administration::reads::takeout::lists::{TakeoutChannel, TakeoutPerson};
+pub use super::administration::reads::takeout::messages::TakeoutMessage;
+pub use super::administration::reads::takeout::{TakeoutFormat, TakeoutPage, TakeoutPart};
 pub use super::administration::reads::team::TeamInfo;
 pub use super::apps::reads::bot_events::{BotEvent, BotEventKind, BotEventPage, ThreadRoot};
 pub use super::apps::reads::bot_socket::SocketLease;
@@ -86,6 +90,7 @@ pub use super::programs::reads::tokens::{TokenInfo, TokenList};
 pub use super::recovery::reads::review::{ReviewItem, ReviewPage};
 pub use super::retention::reads::retention_policy::{ChannelAge, RetentionAges};
 pub use super::schedule::reads::scheduled::{ScheduledMessage, ScheduledPage};
+pub use super::search::reads::ranked_search::RankedPage;
 pub use super::search::reads::search::{FullSearchPage, SearchHit, SearchHitOf, SearchPage, SearchPageOf};
 use super::{ChannelInfo, Refusal};
 use crate::log::{NameKind, NameRef};
@@ -168,6 +173,8 @@ queries! {
     "review" 5 recovery::review::ReviewAccount => ReviewPage,
     "full_preferences" 5 attention::preferences::FullPreferences => AllPreferences,
     "full_presence" 5 attention::full_presence::FullPresence => FullOnline,
+    "ranked_search" 5 search::ranked_search::RankedSearch => RankedPage,
+    "takeout" 5 administration::takeout::Takeout => TakeoutPage,
 }
 
 /// Handles one kind of query.
@@ -240,6 +247,7 @@ impl Query {
                 | Greet::WIRE_NAME
                 | ForgotPassword::WIRE_NAME
                 | StopMail::WIRE_NAME
+                | Takeout::WIRE_NAME
         )
     }
 
@@ -281,6 +289,7 @@ impl Query {
             | Self::SecondFactor(_)
             | Self::ForgotPassword(_)
             | Self::StopMail(_)
+            | Self::Takeout(_)
             | Self::MakeSetupLink(_) => false,
             Self::Users(_)
             | Self::Channels(_)
@@ -308,6 +317,7 @@ impl Query {
             | Self::FullMessages(_)
             | Self::FullLookup(_)
             | Self::FullSearch(_)
+            | Self::RankedSearch(_)
             | Self::FullActivity(_)
             | Self::FullThreads(_)
             | Self::FullSavedMessages(_)

@@ -6,6 +6,7 @@ pub(in crate::chat) mod delete_channel;
 pub(in crate::chat) mod device_copies;
 pub(in crate::chat) mod directory_status;
 pub(in crate::chat) mod end_sessions;
+pub(in crate::chat) mod export_note;
 pub(in crate::chat) mod forget;
 pub(in crate::chat) mod guest;
 pub(in crate::chat) mod guest_ended;

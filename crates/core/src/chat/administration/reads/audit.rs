@@ -199,8 +199,8 @@ impl Filter {
             }
             _ if act.channel == 0 => Vec::new(),
             _ if self.is_readable.get(&act.channel).copied().unwrap_or(knew) => vec![act.channel],
-            // A handle concerns the whole chat, so only its channel is hidden.
-            Some(Operation::SetHandle(_) | Operation::FreeHandle(_)) => Vec::new(),
+            // A handle or an export concerns the whole chat, so only its channel is hidden.
+            Some(Operation::SetHandle(_) | Operation::FreeHandle(_) | Operation::NoteExport(_)) => Vec::new(),
             _ => return None,
         };
         let fits = self.actor.is_none_or(|it| Some(it) == actor)
@@ -262,6 +262,7 @@ fn describe(chat: &ChatState, &Found { act, ref entry, ref channels }: &Found) -
         channel_number: channels.iter().copied().find(|id| chat.is_deleted_channel(*id)),
         other: details.other.map(name),
         place: details.place,
+        export: details.export,
         email: chat.invited_address(entry.index, act.user).map(str::to_owned),
     }
 }

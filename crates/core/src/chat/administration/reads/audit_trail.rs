@@ -3,7 +3,7 @@ use serde::{Deserialize, Serialize};
 
 use super::audit::{Audit, AuditEvent};
 use crate::chat::Refusal;
-use crate::chat::query::{Asker, Audience, BadKey, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{Asker, Audience, BadKey, ExportDetails, Plan, QueryHandler, QueryReply};
 use crate::log::{Index, NameKind, NameRef};
 
 /// Reads the audit trail like `audit`, and tells deleted accounts and channels apart by numbers.
@@ -60,6 +60,9 @@ pub struct TrailEvent {
     /// The address to which an invitation was mailed, until it is erased.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
+    /// The format and the limits of an export that is no backup.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub export: Option<ExportDetails>,
 }
 
 impl QueryHandler for AuditTrail {

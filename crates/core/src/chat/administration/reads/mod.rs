@@ -5,4 +5,5 @@ pub(in crate::chat) mod audit_trail;
 pub(in crate::chat) mod cluster;
 pub(in crate::chat) mod departure;
 pub(in crate::chat) mod greeting;
+pub(in crate::chat) mod takeout;
 pub(in crate::chat) mod team;

@@ -18,7 +18,7 @@ pub(in crate::chat) struct Stored {
     /// With its present text.
     pub(in crate::chat) entry: Entry,
     pub(super) last_edit: Option<Entry>,
-    pub(super) reactions: Vec<Row>,
+    pub(in crate::chat) reactions: Vec<Row>,
     pub(super) replies: u64,
     pub(super) last_reply: Option<Entry>,
     pub(super) pin: Option<Entry>,

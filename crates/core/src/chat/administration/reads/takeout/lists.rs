@@ -1,0 +1,133 @@
+//! The people, channels and emoji of an export.
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::{Scope, TakeoutPage};
+use crate::chat::query::{Asker, PAGE_BYTES, PAGE_ITEMS, Person, Plan};
+use crate::chat::views::Tables;
+use crate::chat::{ChatState, FileInfo};
+use crate::clock::timestamp;
+use crate::log::{Index, NameKind};
+
+/// Upper bounds for a channel without its subject and its members, and for one member.
+const CHANNEL_BYTES: usize = 1024;
+pub(super) const INDEX_BYTES: usize = 9;
+
+/// An account, which may be deleted.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(default)]
+#[non_exhaustive]
+pub struct TakeoutPerson {
+    /// What channels and messages call it.
+    pub index: Index,
+    /// Its lasting id.
+    pub id: String,
+    /// Whether `people` lists it.
+    pub listed: bool,
+    /// Its profile. An export of one person has nobody else's address.
+    pub person: Person,
+    /// Its profile picture.
+    pub picture: Option<FileInfo>,
+}
+
+/// A channel or a group.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(default)]
+#[non_exhaustive]
+pub struct TakeoutChannel {
+    /// What messages call it.
+    pub index: Index,
+    /// Its lasting id.
+    pub id: String,
+    /// Its present name.
+    pub name: String,
+    /// Its subject.
+    pub subject: Option<String>,
+    /// When it was made.
+    pub created: Option<String>,
+    /// Its owner.
+    pub owner: Option<Index>,
+    /// Its members. Those of a group may be deleted.
+    pub members: Vec<Index>,
+    /// Whether only members see it.
+    pub private: bool,
+    /// Whether it is a private conversation of several people.
+    pub group: bool,
+    /// Whether it is read-only.
+    pub archived: bool,
+    /// Whether new accounts join it.
+    pub default: bool,
+}
+
+pub(super) fn people(asker: &Asker<'_>, scope: &Scope, after: Index) -> TakeoutPage {
+    let chat = asker.chat;
+    let mut page = TakeoutPage::default();
+    for (index, id) in chat.lasting_ids_after(NameKind::User, after).take(PAGE_ITEMS) {
+        let mut person = Person::seen_by(asker, index);
+        if scope.person.is_some_and(|only| only.user != index) {
+            person.email = None;
+        }
+        let picture = person.avatar.and_then(|file| chat.file_info(file));
+        page.people.push(TakeoutPerson {
+            index,
+            id,
+            listed: chat.user_names().is_listed(index),
+            person,
+            picture,
+        });
+        page.next = Some(index);
+    }
+    page
+}
+
+pub(super) fn emoji(chat: &ChatState, after: Index) -> TakeoutPage {
+    let mut page = TakeoutPage::default();
+    for (index, name, file) in chat.emoji_after(after).take(PAGE_ITEMS) {
+        page.emoji.extend(chat.file_info(file).map(|picture| (name.to_owned(), picture)));
+        page.next = Some(index);
+    }
+    page
+}
+
+pub(super) fn channels(chat: &ChatState, scope: &Scope, after: Index) -> Plan {
+    let mut page = TakeoutPage::default();
+    let mut bytes = 0;
+    let later = chat.lasting_ids_after(NameKind::Channel, after);
+    for (index, id) in later.filter(|(index, _)| scope.has_channel(chat, *index)) {
+        let channel = describe(chat, index, id);
+        bytes += CHANNEL_BYTES
+            + channel.subject.as_ref().map_or(0, String::len)
+            + INDEX_BYTES * channel.members.len();
+        if bytes > PAGE_BYTES && !page.channels.is_empty() {
+            break;
+        }
+        page.channels.push(channel);
+        page.next = Some(index);
+    }
+    let add_times = move |tables: &dyn Tables| {
+        for channel in &mut page.channels {
+            channel.created =
+                tables.entry(channel.index).map(|entry| timestamp::format(entry.first_written().0));
+        }
+        page
+    };
+    Plan::read(add_times, |page, _, _| Ok(page.into_reply()))
+}
+
+fn describe(chat: &ChatState, index: Index, id: String) -> TakeoutChannel {
+    let group = chat.group(index);
+    TakeoutChannel {
+        index,
+        id,
+        name: chat.present_name(index),
+        subject: chat.subject(index).map(str::to_owned),
+        created: None,
+        owner: chat.owner_of(index),
+        members: group.map_or_else(|| chat.members(index).collect(), |group| group.iter().copied().collect()),
+        private: !chat.may_read(None, index),
+        group: group.is_some(),
+        archived: chat.is_archived(index),
+        default: chat.is_default_channel(index),
+    }
+}

@@ -1,0 +1,181 @@
+//! `papo export --format`.
+
+use std::collections::BTreeMap;
+use std::io::{Cursor, Read};
+use std::os::unix::fs::PermissionsExt;
+
+use super::*;
+
+const CHANNEL: &str = "Ação 語.json";
+const TEXTS: [&str; 6] = [
+    "# Título\n\n**forte** *leve* ~~não~~ [rótulo](https://example.org/?a=1&b=2)\n> citação\n\n- um\n  - dois",
+    "```rust\nlet a = b < c && d > e;\n```\n| a | b |\n|---|--:|\n| 1 | 2 |",
+    "<@U1> &amp; <b> _a_ :smile: :festinha:",
+    "@Zé Lima, veja #geral. @todos",
+    "📊 Quando?\n1️⃣ hoje\n2️⃣ amanhã",
+    "simples",
+];
+const PICTURE: &[u8] = b"GIF89a\x01\x00\x01\x00\x00\x00\x00;";
+
+type Files = BTreeMap<String, Vec<u8>>;
+
+fn unzip(zip: &[u8]) -> Files {
+    let mut zip = zip::ZipArchive::new(Cursor::new(zip)).expect("a zip");
+    let count = zip.len();
+    let read = |number| {
+        let mut file = zip.by_index(number).expect("an entry");
+        let mut bytes = Vec::new();
+        file.read_to_end(&mut bytes).expect("it is whole");
+        (String::from_utf8_lossy(file.name_raw()).into_owned(), bytes)
+    };
+    (0..count).map(read).collect()
+}
+
+fn exported(chat: &Local, flags: &[&str]) -> Files {
+    let output = papo(&[&["export", "--format=slack", "-", &chat.broker(), &chat.keys()], flags].concat());
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    unzip(&output.stdout)
+}
+
+/// What an export says, without the ids that each chat gives.
+fn facts(files: &Files) -> Vec<String> {
+    let mut facts = Vec::new();
+    for (path, bytes) in files.iter().filter(|(path, _)| !path.ends_with('/')) {
+        if path.starts_with("__uploads/") {
+            facts.push(format!("{:?} {bytes:?}", path.rsplit('/').next()));
+            continue;
+        }
+        for record in serde_json::from_slice::<Vec<Value>>(bytes).expect("a list") {
+            let text = record["papo"].get("text").unwrap_or(&record["text"]);
+            let values =
+                ["ts", "thread_ts", "deleted", "is_bot", "is_archived", "topic"].map(|key| &record[key]);
+            let counts = ["reactions", "files", "pinned_to", "members"]
+                .map(|key| record[key].as_array().map(Vec::len));
+            facts.push(json!([text, record["papo"]["color"], values, counts]).to_string());
+        }
+    }
+    facts.sort();
+    facts
+}
+
+fn log_in<'a>(chat: &'a Local, user: &str) -> impl Fn(&str, Value) -> Value + use<'a> {
+    let session =
+        chat.settle("login", &json!({"user": user, "password": "um bom segredo"})).data["session"].clone();
+    move |service, mut keys| {
+        keys["session"] = session.clone();
+        let reply = chat.settle(service, &keys);
+        assert!(reply.is_ok(), "{service}: {reply:?}");
+        reply.data
+    }
+}
+
+fn write_channel(chat: &Local) {
+    let ask = log_in(chat, "Zé Lima");
+    let upload = |name: &str| {
+        let file = ask("upload", json!({"name": name, "size": PICTURE.len()}))["file"].take();
+        ask("chunk", json!({"file": file, "offset": 0, "data": PICTURE}));
+        file
+    };
+    ask("channel", json!({"channel": CHANNEL}));
+    ask("add_emoji", json!({"name": "festinha", "file": upload("festa.gif")}));
+    let sent = TEXTS.map(|text| ask("publish", json!({"channel": CHANNEL, "message": text}))["index"].take());
+    ask("publish", json!({"channel": CHANNEL, "message": "", "files": [upload("../fora.gif")]}));
+    for emoji in ["👍🏽", "👍", ":festinha:", "1️⃣"] {
+        ask("react", json!({"target": sent[4], "emoji": emoji}));
+    }
+    ask("pin", json!({"target": sent[0]}));
+    ask("edit", json!({"target": sent[5], "message": "editada"}));
+    let root = ask("publish", json!({"channel": CHANNEL, "message": "raiz que some"}))["index"].take();
+    ask("publish", json!({"channel": CHANNEL, "message": "fica", "reply_to": root, "also_to_channel": true}));
+    ask("delete", json!({"target": root}));
+    ask("message", json!({"dst": "Zé Lima", "message": "só minha", "files": [upload("sigilo.gif")]}));
+}
+
+/// The channel as a newcomer sees it.
+fn shown(chat: &Local) -> Vec<[Value; 6]> {
+    let page = log_in(chat, "leitora")("messages", json!({"channel": CHANNEL}));
+    let keys = ["user", "message", "reactions", "replies", "pinned", "also_to_channel"];
+    page["messages"]
+        .as_array()
+        .expect("a list")
+        .iter()
+        .map(|message| keys.map(|key| message[key].clone()))
+        .collect()
+}
+
+fn has(files: &Files, words: &str) -> bool {
+    files.iter().any(|(path, bytes)| path.contains(words) || String::from_utf8_lossy(bytes).contains(words))
+}
+
+#[test]
+fn an_export_imports_into_an_empty_chat_with_the_same_counts_and_texts() {
+    let [home, other] = [(); 2].map(|()| tempfile::tempdir().expect("a directory"));
+    let [mut chat, mut copy] =
+        [&home, &other].map(|home| Local::new(home, lowest_port(), &["--servidores=1"]));
+    chat.start();
+    copy.start();
+    // The sample has bots, hooks, files, groups and deleted accounts.
+    rescue::fill(&chat);
+    write_channel(&chat);
+    let zip = home.path().join("chat.zip");
+    papo_says(&["export", "--format=slack", "--private", text(&zip), &chat.broker(), &chat.keys()]);
+    assert_eq!(fs::metadata(&zip).expect("it is there").permissions().mode() & 0o777, 0o600);
+    let whole = unzip(&fs::read(&zip).expect("it is there"));
+    let public = exported(&chat, &[]);
+    assert!(["só minha", "sigilo"].iter().all(|words| has(&whole, words) && !has(&public, words)));
+    assert!(!has(&whole, "argon2") && !has(&whole, "raiz que some"));
+
+    // The second import must add nothing.
+    for _ in 0..2 {
+        papo_says(&["import", text(&zip), &copy.broker(), &copy.keys()]);
+    }
+    let (before, after) = (facts(&whole), facts(&exported(&copy, &["--private"])));
+    assert_eq!(before.iter().zip(&after).find(|(before, after)| before != after), None);
+    assert_eq!(before.len(), after.len());
+    assert_eq!(shown(&copy), shown(&chat));
+    let trail = papo_says(&["audit", "--action=export", &format!("--ports={}", chat.lowest), &chat.keys()]);
+    assert!(trail.contains("format slack, with private conversations"), "{trail}");
+    copy.stop();
+    chat.stop();
+
+    let disk = chat.data.join("servidor-1");
+    fs::remove_dir_all(disk.join("files")).expect("it has files");
+    let rescued = papo(&["export", "--format=html", "--user=@zé lima", "--from-disk", text(&disk)]);
+    assert_eq!(rescued.status.code(), Some(65), "{}", String::from_utf8_lossy(&rescued.stderr));
+    let pages = unzip(&rescued.stdout);
+    assert!(has(&pages, "editada") && has(&pages, "fora.gif") && !has(&pages, "GIF89a"));
+}
+
+#[test]
+fn an_export_that_fails_or_is_interrupted_leaves_nothing() {
+    let home = tempfile::tempdir().expect("a directory");
+    let silent = TcpListener::bind("127.0.0.1:0").expect("a port");
+    let broker = format!("--broker={}", silent.local_addr().expect("an address"));
+    let export = |flags: &[&str]| {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_papo"));
+        command.args(["export", &broker]).args(flags).current_dir(&home).env("PAPO_USER", "ana");
+        command
+    };
+    let is_empty = || fs::read_dir(&home).expect("a directory").next().is_none();
+    for (flags, code, words) in [
+        (&["a", "--private"][..], 64, "--format"),
+        (&["a", "--format=html", "--since=ontem"], 64, "--since"),
+        (&["a", "--format=html", "--since=2026-02-01", "--until=2026-01-31"], 64, "is after"),
+        (&["..", "--format=html"], 64, "exists"),
+        (&["a.zip", "--format=slack", "--timeout=10ms"], 1, "no answer"),
+        // The terminal client's variable is no limit, so a backup does not refuse it.
+        (&["-", "--timeout=10ms"], 1, "no answer"),
+    ] {
+        let output = export(flags).output().expect("it runs");
+        let said = String::from_utf8_lossy(&output.stderr);
+        assert!(
+            output.status.code() == Some(code) && said.contains(words) && is_empty(),
+            "{flags:?}: {said}"
+        );
+    }
+    let mut running = export(&["a.zip", "--format=slack", "--timeout=60s"]).spawn().expect("it runs");
+    until("the export has begun", PATIENCE, || (!is_empty()).then_some(()));
+    kill_process(Pid::from_child(&running), Signal::INT).expect("it runs");
+    assert_eq!(running.wait().expect("it ends").code(), Some(130));
+    assert!(is_empty());
+}

@@ -1,0 +1,181 @@
+//! Chooses the people, conversations and emoji of an export. One that is limited to a person or a channel has only those that it needs.
+
+use std::collections::{BTreeMap, BTreeSet, HashMap};
+
+use papo_core::chat::FileInfo;
+use papo_core::chat::query::{TakeoutChannel, TakeoutMessage, TakeoutPart, TakeoutPerson};
+use papo_core::clock::{WallTime, timestamp};
+use papo_core::log::{Index, Name};
+use papo_service::Failure;
+use papo_wire::names;
+
+use crate::files::Copier;
+use crate::model::{Contents, Conversation, Kind, Person};
+use crate::source::Source;
+
+/// For each [`TakeoutMessage::conversation`], its position in [`Contents::conversations`].
+pub(crate) type Positions = HashMap<(Index, Index), u64>;
+
+/// What the messages refer to.
+pub(crate) struct Census {
+    conversations: BTreeMap<(Index, Index), Activity>,
+    /// Each with whether it is used.
+    emoji: BTreeMap<String, (FileInfo, bool)>,
+    file_bytes: u64,
+}
+
+#[derive(Default)]
+struct Activity {
+    messages: u64,
+    first: Option<WallTime>,
+    /// Those who wrote or reacted.
+    people: BTreeSet<Index>,
+}
+
+impl Census {
+    pub(crate) fn new(source: &mut Source<'_>) -> Result<Self, Failure> {
+        // Of two emoji with one name, the older one counts.
+        let emoji = source.list(TakeoutPart::Emoji, |page| page.emoji)?.into_iter().rev();
+        let emoji = emoji.map(|(name, picture)| (name, (picture, false))).collect();
+        Ok(Self { conversations: BTreeMap::new(), emoji, file_bytes: 0 })
+    }
+
+    pub(crate) fn count(&mut self, message: &TakeoutMessage) {
+        let activity = self.conversations.entry(message.conversation).or_default();
+        activity.people.insert(message.author);
+        activity.first = activity.first.into_iter().chain(timestamp::parse(&message.present.timestamp)).min();
+        let Some(text) = &message.present.message else { return };
+        activity.messages += 1;
+        activity.people.extend(message.reactions.iter().flat_map(|(_, people)| people));
+        self.file_bytes += message.present.files.iter().map(|file| file.size).sum::<u64>();
+        let texts = message.reactions.iter().map(|(emoji, _)| emoji).chain([text]);
+        for word in texts.flat_map(|text| text.split(':').skip(1)) {
+            if let Some((_, is_used)) = self.emoji.get_mut(word) {
+                *is_used = true;
+            }
+        }
+    }
+
+    /// Completes the contents, and copies their pictures.
+    pub(crate) fn fill(
+        mut self,
+        contents: &mut Contents,
+        source: &mut Source<'_>,
+        copier: &mut Copier<'_>,
+    ) -> Result<Positions, Failure> {
+        copier.expect(self.file_bytes);
+        let is_whole = contents.limits.user.is_none() && contents.limits.channel.is_none();
+        let (positions, needed) = self.add_conversations(contents, source)?;
+        let only = contents.limits.user.as_deref().map(names::key);
+        for mut account in source.list(TakeoutPart::People, |page| page.people)? {
+            let key = names::key(&account.person.user);
+            if needed.contains(&account.index) || account.listed && is_whole || only.as_ref() == Some(&key) {
+                let picture = account
+                    .picture
+                    .take()
+                    .map(|file| copier.copy_picture(source, file))
+                    .transpose()?
+                    .flatten();
+                let index = account.index;
+                let person = person(account, picture);
+                contents.names.extend(person.name.is_some().then_some((key, index)));
+                contents.people.insert(index, person);
+            }
+        }
+        // The log of the old system may refer to somebody who never had an account.
+        for index in needed {
+            contents
+                .people
+                .entry(index)
+                .or_insert_with(|| Person { key: format!("X{index:010}"), ..Person::default() });
+        }
+        for conversation in &mut contents.conversations {
+            conversation.members.retain(|member| contents.people.contains_key(member));
+            conversation.owner.take_if(|owner| !contents.people.contains_key(owner));
+            if conversation.kind == Kind::Direct {
+                let keys: BTreeSet<_> =
+                    conversation.members.iter().map(|member| &*contents.people[member].key).collect();
+                conversation.key = keys.into_iter().collect();
+            }
+        }
+        for (name, (picture, is_used)) in self.emoji {
+            if is_whole || is_used {
+                contents.emoji.extend(copier.copy_picture(source, picture)?.map(|path| (name, path)));
+            }
+        }
+        Ok(positions)
+    }
+
+    /// Also returns the people whom the conversations need. A channel that was deleted during the export is left out.
+    fn add_conversations(
+        &mut self,
+        contents: &mut Contents,
+        source: &mut Source<'_>,
+    ) -> Result<(Positions, BTreeSet<Index>), Failure> {
+        let channels = source.list(TakeoutPart::Channels, |page| page.channels)?;
+        let mut all: Vec<_> =
+            channels.into_iter().map(|listed| ((listed.index, 0), channel(listed))).collect();
+        for &(one, other) in self.conversations.keys().filter(|(_, other)| *other != 0) {
+            let members = if one == other { vec![one] } else { vec![one, other] };
+            let direct = Conversation {
+                kind: Kind::Direct,
+                members,
+                created: contents.time,
+                ..Conversation::default()
+            };
+            all.push(((one, other), direct));
+        }
+        let is_of_one = contents.limits.user.is_some();
+        let mut positions = Positions::new();
+        let mut needed = BTreeSet::new();
+        for (place, mut conversation) in all {
+            let activity = self.conversations.remove(&place).unwrap_or_default();
+            if is_of_one && activity.messages == 0 {
+                continue;
+            }
+            needed.extend(activity.people);
+            if !is_of_one || matches!(conversation.kind, Kind::Group | Kind::Direct) {
+                needed.extend(&conversation.members);
+            }
+            conversation.messages = activity.messages;
+            conversation.created = conversation.created.min(activity.first.unwrap_or(WallTime::NEVER));
+            positions.insert(place, contents.conversations.len() as u64);
+            contents.conversations.push(conversation);
+        }
+        Ok((positions, needed))
+    }
+}
+
+fn person(TakeoutPerson { id, person, .. }: TakeoutPerson, picture: Option<String>) -> Person {
+    Person {
+        key: id,
+        name: Some(person.user).filter(|name| name != Name::DELETED_USER),
+        display_name: person.display_name,
+        email: person.email,
+        picture,
+        is_admin: person.admin,
+        is_guest: person.guest,
+        is_bot: person.bot,
+        is_deactivated: person.removed,
+    }
+}
+
+fn channel(channel: TakeoutChannel) -> Conversation {
+    let (kind, name) = match (channel.group, channel.private) {
+        (true, _) => (Kind::Group, String::new()),
+        (false, true) => (Kind::Private, channel.name),
+        (false, false) => (Kind::Public, channel.name),
+    };
+    Conversation {
+        key: channel.id,
+        kind,
+        name,
+        subject: channel.subject,
+        owner: channel.owner,
+        members: channel.members,
+        created: channel.created.as_deref().and_then(timestamp::parse).unwrap_or_default(),
+        is_archived: channel.archived,
+        is_default: channel.default,
+        messages: 0,
+    }
+}

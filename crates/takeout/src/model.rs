@@ -1,0 +1,158 @@
+//! What a takeout holds, whichever format it is written in, and how a format gets it.
+
+use std::collections::{BTreeMap, HashMap};
+use std::io::{self, Write};
+
+use papo_core::chat::FileId;
+use papo_core::clock::WallTime;
+use papo_core::log::Index;
+use papo_wire::names;
+use serde::{Deserialize, Serialize};
+
+/// A folder or a zip, which takes one file at a time. What is written goes into the file that was begun last.
+pub(crate) trait Output: Write {
+    /// Ends the file before. The path is relative, has `/` between its parts, and is used once. With a `/` at its end, it is an empty folder.
+    fn begin(&mut self, path: &str) -> io::Result<()>;
+}
+
+/// Writes one format. The bytes of all files are in the output before its first call.
+pub(crate) trait Writer {
+    /// Begins each of [`Contents::conversations`] in turn, also an empty one.
+    fn conversation(&mut self, out: &mut dyn Output, conversation: &Conversation) -> io::Result<()>;
+
+    /// Takes the messages of that conversation by their times, except that each is followed by all its replies.
+    fn message(&mut self, out: &mut dyn Output, message: Message) -> io::Result<()>;
+
+    /// Comes after the last message.
+    fn finish(&mut self, out: &mut dyn Output) -> io::Result<()>;
+}
+
+/// Everything but the messages, which may not fit in memory.
+#[derive(Debug, Default)]
+pub(crate) struct Contents {
+    /// Digits and capitals, like all keys. They are the same in every takeout of a chat, also after a restore.
+    pub(crate) team_key: String,
+    pub(crate) team_name: Option<String>,
+    /// When the takeout began.
+    pub(crate) time: WallTime,
+    pub(crate) limits: Limits,
+    /// Everybody to whom a conversation or a message refers is among them.
+    pub(crate) people: BTreeMap<Index, Person>,
+    /// Those who are not deleted, by the keys of their names.
+    pub(crate) names: HashMap<String, Index>,
+    pub(crate) conversations: Vec<Conversation>,
+    /// The paths of the custom emoji, by their names without colons.
+    pub(crate) emoji: BTreeMap<String, String>,
+}
+
+impl Contents {
+    /// The person whom a word after an `@` means.
+    pub(crate) fn mentioned(&self, word: &str) -> Option<&Person> {
+        self.people.get(self.names.get(&names::key(word))?)
+    }
+}
+
+/// Which part of the history is written.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct Limits {
+    /// Only what this account wrote, and all of its direct conversations and groups.
+    pub user: Option<String>,
+    /// Only this channel.
+    pub channel: Option<String>,
+    /// The earliest time.
+    pub since: Option<WallTime>,
+    /// The latest time.
+    pub until: Option<WallTime>,
+    /// Whether private channels, groups and direct conversations are included.
+    pub private: bool,
+    /// Whether the bytes of files are left out.
+    pub no_files: bool,
+}
+
+/// A person, a bot or a hook.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Person {
+    pub(crate) key: String,
+    /// The name after an `@`; `None` if the account is deleted.
+    pub(crate) name: Option<String>,
+    pub(crate) display_name: Option<String>,
+    pub(crate) email: Option<String>,
+    /// The path of their picture in the output.
+    pub(crate) picture: Option<String>,
+    pub(crate) is_admin: bool,
+    pub(crate) is_guest: bool,
+    pub(crate) is_bot: bool,
+    pub(crate) is_deactivated: bool,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Kind {
+    #[default]
+    Public,
+    Private,
+    Group,
+    /// It has two members, or one for somebody's notes.
+    Direct,
+}
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Conversation {
+    pub(crate) key: String,
+    pub(crate) kind: Kind,
+    /// The present name of a channel; empty for a group or a direct conversation.
+    pub(crate) name: String,
+    pub(crate) subject: Option<String>,
+    pub(crate) owner: Option<Index>,
+    pub(crate) members: Vec<Index>,
+    pub(crate) created: WallTime,
+    pub(crate) is_archived: bool,
+    pub(crate) is_default: bool,
+    /// How many of its messages and replies are written, without stand-ins.
+    pub(crate) messages: u64,
+}
+
+/// Why the first message of a thread is missing, although replies are written.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Absence {
+    /// It is deleted, or has expired.
+    Deleted,
+    OutsideLimits,
+}
+
+/// A message as it is now.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub(crate) struct Message {
+    /// Unique in the takeout.
+    pub(crate) index: Index,
+    /// Whole microseconds, and unique in its conversation.
+    pub(crate) time: WallTime,
+    /// If set, this only stands in for the first message of a thread. It has an index, a time and `replies`. Only a deleted one has an author.
+    pub(crate) absence: Option<Absence>,
+    pub(crate) author: Index,
+    /// Markdown, as it was typed. A poll is a text with reactions.
+    pub(crate) text: String,
+    pub(crate) edited: Option<WallTime>,
+    /// As `#rrggbb`.
+    pub(crate) color: Option<String>,
+    pub(crate) is_pinned: bool,
+    pub(crate) is_reply: bool,
+    pub(crate) also_to_channel: bool,
+    /// How many replies follow it.
+    pub(crate) replies: u64,
+    /// Each emoji or `:custom:` with its people, in the order given. Skin tones are apart.
+    pub(crate) reactions: Vec<(String, Vec<Index>)>,
+    pub(crate) files: Vec<File>,
+}
+
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub(crate) struct File {
+    pub(crate) id: FileId,
+    /// As it was sent, so it may have any character.
+    pub(crate) name: String,
+    pub(crate) size: u64,
+    /// Only if its bytes show it to be a picture, a sound or a video.
+    pub(crate) media_type: Option<String>,
+    /// Where its bytes are in the output; `None` if they are lost or left out.
+    pub(crate) path: Option<String>,
+}
