@@ -75,7 +75,7 @@ export default {
   deletion: {
     withMessages: 'Delete all its messages and files first',
     hint: 'They disappear for everybody, also in private conversations. This is not possible once the account is deleted.',
-    deactivates: 'Meanwhile, the account is deactivated.',
+    deactivates: 'If you choose this, the account is deactivated at once.',
     askAdministrator: 'An administrator can delete all its messages, but only while the account exists.',
     waiting: 'The messages are being deleted, and the account is next. If you cancel or leave now, the messages still go, but the account stays until you delete it again.',
     stopped: (name) => `The account of ${name} was not deleted.`,

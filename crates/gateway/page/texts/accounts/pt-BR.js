@@ -98,7 +98,7 @@ export default {
   deletion: {
     withMessages: 'Apagar antes todas as mensagens e os arquivos da conta',
     hint: 'Eles somem para todo mundo, também nas conversas particulares. Depois de apagar a conta, isso não é mais possível.',
-    deactivates: 'Enquanto isso, a conta fica desativada.',
+    deactivates: 'Com esta opção, a conta é desativada na hora.',
     askAdministrator: 'Quem administra o chat pode apagar todas as mensagens da conta, mas só enquanto ela existir.',
     waiting: 'As mensagens estão sendo apagadas, e depois vem a conta. Se você cancelar ou sair agora, as mensagens somem mesmo assim, mas a conta fica até você apagá-la de novo.',
     /** @type {Named} */
