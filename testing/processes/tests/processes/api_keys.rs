@@ -122,6 +122,7 @@ fn values_without_effect_are_warned_of() {
     ana.call("messages", &json!({ "channel": "geral", "limit": 1000, "with": "bia" }), &["limit", "with"]);
     ana.call("messages", &json!({ "channel": "geral", "around": 5, "before": 3 }), &["before"]);
     ana.call("search", &json!({ "query": "oi", "order": "newest" }), &[]);
+    ana.call("search", &json!({ "query": "oi", "order": "desc" }), &["order"]);
     ana.call("full_search", &json!({ "query": "oi", "order": "relevance" }), &[]);
     ana.call("search", &json!({ "query": "oi", "order": "relevance", "before": 3 }), &["order"]);
     let refused = ana.gateway.call(&ana.bearer, "delete_messages", &json!({ "user": "ninguém" }));

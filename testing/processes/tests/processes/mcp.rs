@@ -189,9 +189,6 @@ fn bad_requests_get_their_cause_and_stay_out_of_the_log() {
         assert_eq!(chat.gateway.send("POST /mcp", &headers, search.as_bytes()).status, status, "{origin}");
     }
     tool(&chat, &token, "people", &Value::Null).expect("it needs no arguments");
-    let wrong =
-        tool(&chat, &token, "search", &json!({"query": "a", "order": "best"})).expect_err("it is no order");
-    assert!(wrong.contains("`order` must be"), "{wrong}");
     assert_eq!(chat.gateway.send("GET /mcp/", &[&format!("authorization: Bearer {token}")], b"").status, 405);
     let missing = tool(&chat, &token, "about", &json!({})).expect_err("it names no channel");
     assert!(missing.contains("`channel` is missing"), "{missing}");

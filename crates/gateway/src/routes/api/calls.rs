@@ -53,12 +53,8 @@ pub(super) fn successor(service: Service) -> Option<Service> {
 }
 
 /// The same for one request, whose keys may lead to another read.
-fn successor_for(service: Service, keys: &Map<String, Value>) -> Result<Option<Service>, Refused> {
-    Ok(if search_order::is_ranked(service, keys)? {
-        offered(search_order::RANKED)
-    } else {
-        successor(service)
-    })
+fn successor_for(service: Service, keys: &Map<String, Value>) -> Option<Service> {
+    if search_order::is_ranked(service, keys) { offered(search_order::RANKED) } else { successor(service) }
 }
 
 async fn chat_offers(people: &People, service: &str, bearer: &str) -> Result<bool, Refused> {
@@ -92,7 +88,7 @@ pub(super) async fn answer(
         })?;
         web.limits.admit_call(visitor.home, bearer)?;
         let data = data?;
-        let mut attempt = match successor_for(service, &data)? {
+        let mut attempt = match successor_for(service, &data) {
             None => Attempt::new(service, data, bearer)?,
             Some(successor) => {
                 // Parsed again, because the keys may be far larger than the body, and the question can wait for seconds.
@@ -164,7 +160,7 @@ pub(in crate::routes) async fn read(
     keys: &Map<String, Value>,
 ) -> Result<(Service, Value), Refused> {
     let bearer = bearer(&head.headers)?;
-    let service = match successor_for(service, keys)? {
+    let service = match successor_for(service, keys) {
         Some(successor) if people.has_version(successor.since_version(), Some(bearer)).await? => successor,
         _ => service,
     };

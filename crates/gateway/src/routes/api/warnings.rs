@@ -42,6 +42,7 @@ enum Cause {
     Replaced(f64),
     NoThread,
     NoColor,
+    NoOrder,
     NoRanking,
 }
 
@@ -96,10 +97,12 @@ fn cause(key: &str, given: &Map<String, Value>, request: &Request, sent: &Value)
             (!value.is_boolean()).then_some(Cause::Unusable)
         }
         (search_order::KEY, _) if service == search_order::RANKED && value == search_order::RELEVANCE => None,
-        (search_order::KEY, _) if search_order::SERVICES.contains(&service) => {
-            let cause = if is_given("before") { Cause::Overridden("before") } else { Cause::NoRanking };
-            (value == search_order::RELEVANCE).then_some(cause)
-        }
+        (search_order::KEY, _) if search_order::SERVICES.contains(&service) => match value.as_str() {
+            Some(search_order::NEWEST) => None,
+            Some(search_order::RELEVANCE) if is_given("before") => Some(Cause::Overridden("before")),
+            Some(search_order::RELEVANCE) => Some(Cause::NoRanking),
+            _ => Some(Cause::NoOrder),
+        },
         ("admin", _) if service == "invitation" => None,
         ("code" | "password" | "invitation", _) if !kept.is_null() => None,
         ("session", _) => (value != kept).then_some(Cause::Overridden("Authorization")),
@@ -146,6 +149,7 @@ fn sentence(key: &str, cause: &Cause, language: Language) -> String {
             "it is not the index of a message that can be answered in this conversation",
             "não é o índice de uma mensagem que possa ser respondida nesta conversa",
         ),
+        Cause::NoOrder => language.pick("it must be `relevance` or `newest`", "ele deve ser `relevance` ou `newest`"),
         Cause::NoRanking => language.pick(
             "until the chat's upgrade is finished, a search needs every word and gives the newest first",
             "até ser concluída a atualização do chat, a busca exige todas as palavras e começa pelas mensagens mais novas",
