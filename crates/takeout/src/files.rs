@@ -23,7 +23,7 @@ pub(crate) struct Copier<'a> {
 
 impl From<FileInfo> for File {
     fn from(FileInfo { id, name, size, media_type, .. }: FileInfo) -> Self {
-        Self { id, name, size, media_type, path: None }
+        Self { id, name, size, media_type, ..Self::default() }
     }
 }
 
@@ -71,7 +71,9 @@ impl<'a> Copier<'a> {
         // Any chunk may turn out to be lost, and a stream cannot take the earlier ones back.
         let mut whole = temporary_file()?;
         let label = format!("file {}", file.id);
+        let mut first_sign = None;
         let downloaded = download(source.chat, file.id, file.size, source.upto, &label, |chunk| {
+            first_sign = first_sign.or(chunk.trim_ascii_start().first().copied());
             self.bytes += chunk.len() as u64;
             self.stage.reached(self.bytes >> 20, Some(self.expected_bytes >> 20));
             Ok(whole.write_all(&chunk).map_err(no_room)?)
@@ -81,6 +83,7 @@ impl<'a> Copier<'a> {
             self.lost += 1;
             return Ok(());
         }
+        file.begins_with_tag = first_sign == Some(b'<');
         self.out.begin(file.path.insert((self.path_of)(file)))?;
         whole.rewind()?;
         io::copy(&mut whole, self.out)?;

@@ -153,6 +153,8 @@ pub(crate) struct File {
     pub(crate) size: u64,
     /// Only if its bytes show it to be a picture, a sound or a video.
     pub(crate) media_type: Option<String>,
+    /// Whether its bytes begin like HTML or XML. This is known before its path is chosen.
+    pub(crate) begins_with_tag: bool,
     /// Where its bytes are in the output; `None` if they are lost or left out.
     pub(crate) path: Option<String>,
 }

@@ -68,10 +68,6 @@ impl<'a> ConversationPages<'a> {
         self.end_page(out, false)?;
         let site = self.site;
         let content = html! {
-            @if !self.conversation.members.is_empty() {
-                h2 { (site.say("Membros", "Members")) }
-                p { (site.names(&self.conversation.members)) }
-            }
             h2 { (site.message_count(self.conversation.messages)) }
             ul.rows {
                 @for (number, start) in (1_usize..).zip(&self.starts) {
@@ -80,6 +76,10 @@ impl<'a> ConversationPages<'a> {
                         span.note { (site.say("desde ", "from ")) (site.day(*start)) }
                     }
                 }
+            }
+            @if !self.conversation.members.is_empty() {
+                h2 { (site.say("Membros nesta exportação", "Members in this export")) }
+                p { (site.names(&self.conversation.members)) }
             }
         };
         self.write(out, "index", &content)
@@ -100,7 +100,7 @@ impl<'a> ConversationPages<'a> {
         let messages = mem::take(&mut self.messages);
         self.day = None;
         let navigation = html! {
-            nav {
+            div.pager {
                 span {
                     (site.say("Página ", "Page ")) (number)
                     a href="index.html" { (site.say("Páginas e membros", "Pages and members")) }
@@ -114,7 +114,7 @@ impl<'a> ConversationPages<'a> {
             }
         };
         let content = html! {
-            (navigation)
+            nav { (navigation) }
             @if messages.is_empty() {
                 p { (site.say("Nenhuma mensagem nesta exportação.", "No messages in this export.")) }
             } @else {

@@ -13,13 +13,18 @@ const PASSIVE_EXTENSIONS: &str = "avif bmp gif heic ico jpeg jpg png psd tif tif
     aac avi flac m4a m4v mkv mov mp3 mp4 mpeg oga ogg opus wav weba webm \
     doc docx epub key numbers odg odp ods odt pages pdf ppt pptx rtf xls xlsx \
     csv diff ics json log md patch sql toml tsv txt vcf yaml yml \
+    ai blend db dng dwg dxf eps fig indd otf parquet pcap sketch sqlite step stl ttf vsdx woff2 xcf \
     7z bin bz2 gz rar tar tgz xz zip zst";
 const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'/').remove(b'.').remove(b'-').remove(b'_');
 
-/// The path of a file's bytes. On a disk, only the extension decides whether a click runs a file, so a doubtful one gets another.
+/// The path of a file's bytes. No header can keep a file on a disk from running, so a doubtful one gets another extension.
 pub(crate) fn file_path(file: &File) -> String {
     let name = safe_name(&file.name);
     let path = format!("files/{}/{name}", file.id);
+    // Firefox takes such a file for a page, if the system does not know its extension.
+    if file.begins_with_tag && !name.ends_with(".txt") {
+        return format!("{path}.txt");
+    }
     if passive_ending(&name, '.').is_some() {
         return path;
     }

@@ -12,6 +12,7 @@ impl Site<'_> {
         html! {
             article.reply[message.is_reply] id={ "m" (message.index) } {
                 @if let Some(absence) = message.absence {
+                    span.avatar {}
                     em.note { (self.absence(absence)) }
                 } @else {
                     (self.avatar(ROOT, message.author))

@@ -31,8 +31,8 @@ impl Site<'_> {
             }
             p.note {
                 (self.say(
-                    "Não há mensagens apagadas nem versões anteriores das editadas. Arquivos que poderiam ser executados têm .txt no fim do nome.",
-                    "Deleted messages and earlier versions of edited ones are not included. Files that might run have .txt added to their names.",
+                    "Mensagens apagadas e versões anteriores das editadas ficam de fora. Arquivos executáveis ou de tipo desconhecido têm .txt no fim do nome.",
+                    "Deleted messages and earlier versions of edited ones are not included. Files of active or unknown kinds have .txt added to their names.",
                 ))
             }
             (self.conversations(Kind::Public, self.say("Canais", "Channels")))

@@ -97,6 +97,8 @@ fn a_file_that_might_run_gets_another_extension() {
         let file = File { name: name.into(), media_type: media_type.map(str::to_owned), ..File::default() };
         assert_eq!(files::address("", &file_path(&file)), format!("files/{}/{address}", file.id));
     }
+    let disguised = File { name: "a.toml".into(), begins_with_tag: true, ..File::default() };
+    assert!(file_path(&disguised).ends_with("/a.toml.txt"));
 }
 
 #[test]

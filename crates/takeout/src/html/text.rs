@@ -1,7 +1,10 @@
 //! The Markdown of a message.
 
+use std::panic::AssertUnwindSafe;
+
 use maud::{Markup, html};
 use papo_markup::{Align, Crowd, Node};
+use papo_service::contain_panic;
 
 use super::files::address;
 use super::{ROOT, Site};
@@ -9,7 +12,9 @@ use super::{ROOT, Site};
 impl Site<'_> {
     pub(super) fn text(self, markdown: &str) -> Markup {
         let is_known = |word: &str| self.contents.mentioned(word).is_some() || Crowd::of(word).is_some();
-        let tree = papo_markup::parse(markdown, |word| is_known(word).then(String::new));
+        let parse = || papo_markup::parse(markdown, |word| is_known(word).then(String::new));
+        let as_typed = || vec![Node::Text(markdown.to_owned())];
+        let tree = contain_panic("markdown", AssertUnwindSafe(parse)).unwrap_or_else(as_typed);
         html! {
             div.text dir="auto" { (self.nodes(&tree)) }
         }
