@@ -16,6 +16,7 @@
 //! | `room` | how much a disk grows while messages arrive and expire |
 //! | `archive`, `restore` | what the archive costs writes, and how fast a history comes back from it |
 //! | `slack_export`, `moving_in` | an export of Slack, and how fast it is imported |
+//! | `moving_out` | the time and memory of exports for Slack's importers and for browsers |
 //! | `tool`, `archiver` | commands of `papo`, with their time and memory |
 //! | `files` | uploads, compared with the disk; messages and memory meanwhile |
 //! | `checking` | what checking files costs writers |
@@ -48,6 +49,7 @@ mod history;
 mod import;
 mod keywords;
 mod moving_in;
+mod moving_out;
 mod old_chat;
 mod outage;
 mod pages;
@@ -189,6 +191,9 @@ fn measure(bench: &Bench) -> Result<Report, Failure> {
     }
     if all || only.only_moving_in {
         report.moving_in = Some(moving_in::measure(bench)?);
+    }
+    if all || only.only_moving_out {
+        report.moving_out = Some(moving_out::measure(bench)?);
     }
     Ok(report)
 }

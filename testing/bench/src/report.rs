@@ -21,6 +21,7 @@ use crate::history::CatchUp;
 use crate::import::Import;
 use crate::keywords::Keywords;
 use crate::moving_in::MovingIn;
+use crate::moving_out::MovingOut;
 use crate::old_chat::Storage;
 use crate::outage::Outage;
 use crate::pages::OpenPages;
@@ -74,6 +75,7 @@ pub(crate) struct Report {
     pub(crate) restores: Option<Restores>,
     pub(crate) archive: Option<Archive>,
     pub(crate) moving_in: Option<MovingIn>,
+    pub(crate) moving_out: Option<MovingOut>,
 }
 
 impl fmt::Display for Report {
@@ -191,12 +193,13 @@ impl Report {
         if !self.search.is_empty() {
             writeln!(
                 f,
-                "\nfirst page of a search                   p50 ms  slowest  hits  requests  ÷ quoted"
+                "\nfirst page of a search                   p50 ms  slowest  hits  requests  cut short  ÷ quoted  ÷ phrase"
             )?;
         }
-        for Search { kind, p50_ms, slowest_ms, to_quoted, hits, requests } in &self.search {
-            let ratio = to_quoted.map(|ratio| format!("{ratio:>10.2}")).unwrap_or_default();
-            writeln!(f, "{kind:<39}  {p50_ms:>6.1}  {slowest_ms:>7.1}  {hits:>4.0}  {requests:>8}{ratio}")?;
+        for Search { kind, p50_ms, slowest_ms, to_quoted, to_phrase, hits, requests, cut_short } in &self.search {
+            let ratio = to_quoted.map(|ratio| format!("{ratio:>10.2}"));
+let ratio = ratio.or(to_phrase.map(|ratio| format!("{ratio:>20.2}"))).unwrap_or_default();
+            writeln!(f, "{kind:<39}  {p50_ms:>6.1}  {slowest_ms:>7.1}  {hits:>4.0}  {requests:>8}  {cut_short:>9}{ratio}")?;
         }
         if let Some(activity) = &self.activity {
             write!(f, "\n{activity}")?;
@@ -220,6 +223,7 @@ impl Report {
         }
         self.import.iter().try_for_each(|import| write!(f, "\n{import}"))?;
         self.moving_in.iter().try_for_each(|moving_in| write!(f, "\n{moving_in}"))?;
+        self.moving_out.iter().try_for_each(|moving_out| write!(f, "\n{moving_out}"))?;
         self.restores.iter().try_for_each(|restores| write!(f, "\n{restores}"))?;
         self.archive.iter().try_for_each(|archive| write!(f, "\n{archive}"))
     }

@@ -140,6 +140,9 @@ pub(crate) struct Parts {
     /// Measure only importing Slack exports of --messages and of a tenth of them, compared with 256 writers
     #[arg(long)]
     pub(crate) only_moving_in: bool,
+    /// Measure only the time and memory of exporting both histories in Slack's format and as HTML
+    #[arg(long)]
+    pub(crate) only_moving_out: bool,
 }
 
 impl Parts {

@@ -115,6 +115,7 @@ fn all_measurements_are_printed_as_a_table_and_as_json() {
         "/moving_in/long/again_ratio",
         "/moving_in/long/records",
         "/moving_in/long/servidor_peak",
+        "/moving_out/3/bytes",
         "/archive/ratio",
         "/restores/short/archive/peak",
         "/restores/long/bytes",
