@@ -38,7 +38,13 @@ impl PhraseWord {
                 || self.forms.iter().any(|form| form == it)
         };
         (word.is_joined || !self.is_joined)
-            && (fits(word.folded) || self.may_be_part && word.parts(text).into_iter().any(fits))
+            && (fits(word.folded)
+                || self.may_be_part && self.is_within(word.folded) && word.parts(text).into_iter().any(fits))
+    }
+
+    /// Whether a folded text has its letters anywhere. That rules out most words and most files cheaply.
+    fn is_within(&self, folded: &str) -> bool {
+        folded.contains(&self.folded) || self.forms.iter().any(|form| folded.contains(form))
     }
 }
 
@@ -87,7 +93,12 @@ impl Phrase {
         text: &'a str,
         words: &'a Words,
     ) -> impl Iterator<Item = Range<usize>> + 'a {
-        words.iter().enumerate().filter_map(move |(start, _)| self.span_at(text, words, start))
+        let may_occur = self.words.iter().all(|wanted| wanted.is_within(words.folded()));
+        words
+            .iter()
+            .take_while(move |_| may_occur)
+            .enumerate()
+            .filter_map(move |(start, _)| self.span_at(text, words, start))
     }
 
     /// Its span, if it begins with the word at this position.

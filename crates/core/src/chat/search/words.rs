@@ -138,6 +138,11 @@ impl Words {
         Some(Word { folded: &self.folded[folded], span, is_joined })
     }
 
+    /// The folded forms of all words, with nothing between them.
+    pub(super) fn folded(&self) -> &str {
+        &self.folded
+    }
+
     /// All words, in order.
     pub fn iter(&self) -> impl Iterator<Item = Word<'_>> {
         (0..).map_while(|position| self.get(position))
