@@ -27,7 +27,7 @@ pub(super) fn fitting<'a>(items: impl IntoIterator<Item = &'a Value>, room: usiz
 
 /// Halves the largest values of an object until it has room, and names their keys in `shortened`.
 pub(super) fn shrink(object: &mut Value, room: usize) {
-    let mut shortened = Vec::new();
+    let mut shortened = object["shortened"].as_array().cloned().unwrap_or_default();
     while size(object) > room {
         let large =
             object.as_object_mut().into_iter().flatten().filter(|(_, value)| size(value) > SMALL_BYTES);
@@ -35,8 +35,8 @@ pub(super) fn shrink(object: &mut Value, room: usize) {
             large.max_by_key(|(key, value)| size(value) / if *key == "message" { TEXT_WORTH } else { 1 });
         let Some((key, value)) = largest else { return };
         halve(value);
-        if !shortened.contains(key) {
-            shortened.push(key.clone());
+        if shortened.iter().all(|name| name != key) {
+            shortened.push(key.as_str().into());
             object["shortened"] = shortened.clone().into();
         }
     }

@@ -85,7 +85,7 @@ impl Server {
         if let Some(message) = answer.get_mut("root") {
             add_addresses(message, &root);
         }
-        let paging = if service.as_str() == search_order::RANKED { Paging::Rest } else { read.paging };
+        let paging = if service.as_str() == search_order::RANKED { Paging::Ranking } else { read.paging };
         paging.fit(&mut answer, keys);
         Ok(answer)
     }

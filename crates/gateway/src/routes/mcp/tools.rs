@@ -31,7 +31,7 @@ It matches words, not meaning, so write in the team's language. Case and accents
 - `has:link`, `has:file`, `has:image`, `ext:pdf`, `has:reaction`, `is:pinned`, `is:saved`, `is:thread`
 Filters also work without words. If the result has `unknown`, correct those filters: `people` and `directory` list the names.
 While `more` is true, call again with `next` as `before`, even after an empty page.
-A ranking has one page: give its `rest` to `lookup`. If `cut_short` is true, older messages were not considered, so narrow the search with filters.
+A ranking has one page: `lookup` reads its `rest`, and the whole text of a `shortened` hit. If `cut_short` is true, older messages were not considered, so narrow the search with filters.
 A hit in a file has the matching piece in `excerpts`. To read what surrounds a hit, give its `link` to `messages`."#;
 
 /// Each service, with its paging and its description. Any token can call them, so none may change anything.

@@ -1,6 +1,7 @@
 //! Ends an answer at the [budget](super::budget), and says in `note` how to get the rest.
 
 mod conversation;
+mod ranking;
 #[cfg(test)]
 mod tests;
 
@@ -24,6 +25,8 @@ pub(super) enum Paging {
     Before(&'static str),
     /// `lookup` reads the messages in `rest`.
     Rest,
+    /// The same, but long texts are cut first.
+    Ranking,
     /// Older and newer messages are read by their indices.
     Conversation,
     /// The chat returns the whole list under this key, so `after` is the number of items to skip.
@@ -50,6 +53,7 @@ impl Paging {
         let way_on = match self {
             Self::Before(key) => end_before(answer, key),
             Self::Rest => end_with_rest(answer),
+            Self::Ranking => end_ranking(answer),
             Self::Conversation => conversation::end(answer, keys),
             Self::Whole(list) => end_list(answer, list, after, 1),
             Self::People => end_list(answer, "people", after, PERSON_STEP),
@@ -82,6 +86,15 @@ fn end_with_rest(answer: &mut Value) -> Option<String> {
     rest.extend(take(answer, "rest"));
     answer["rest"] = rest.into();
     Some("To read the other messages, call `lookup` with `rest` as `targets`.".to_owned())
+}
+
+fn end_ranking(answer: &mut Value) -> Option<String> {
+    let mut hits = take(answer, "messages");
+    ranking::shorten_texts(&mut hits, room_in(answer));
+    let has_cut_text = hits.iter().any(|hit| hit.get("shortened").is_some());
+    answer["messages"] = hits.into();
+    let whole = "To read a `shortened` message whole, give its `index` to `lookup`.";
+    end_with_rest(answer).or_else(|| has_cut_text.then(|| whole.to_owned()))
 }
 
 /// Each item adds `step` to the place in the list.

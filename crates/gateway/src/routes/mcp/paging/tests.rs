@@ -20,7 +20,7 @@ fn indices(items: &Value) -> Vec<u64> {
 #[test]
 fn a_small_answer_stays_as_it_is() {
     let answer = json!({"messages": [message(2)], "events": [{"index": 1}], "older": false, "more": false});
-    for paging in [Paging::Before("at"), Paging::Rest, Paging::Conversation, Paging::Whole("messages")] {
+    for paging in [Paging::Before("at"), Paging::Ranking, Paging::Conversation, Paging::Whole("messages")] {
         assert_eq!(fitted(paging, answer.clone(), &json!({})), answer);
     }
 }
@@ -36,6 +36,18 @@ fn a_list_of_messages_goes_on_after_the_last_that_fits() {
     );
     let page = fitted(Paging::Rest, answer, &json!({}));
     assert_eq!(json!([page["more"], page["near"], page["rest"]]), json!([false, [4], [8, 2, 1]]));
+}
+
+#[test]
+fn a_ranking_cuts_long_texts_around_their_matches_before_it_loses_hits() {
+    let text = format!("a {0} budget {0}", "会".repeat(1300));
+    let hits: Value = (0..20)
+        .map(|index| json!({"index": index, "message": text, "highlights": ["a", "budget"]}))
+        .collect();
+    let page = fitted(Paging::Ranking, json!({"messages": hits}), &json!({}));
+    let last = &page["messages"][19];
+    assert!(last["message"].as_str().unwrap().contains("会 budget 会"), "{last}");
+    assert_eq!(last["shortened"], json!(["message"]));
 }
 
 #[test]
