@@ -148,6 +148,14 @@ test('a check keeps the order of the chat, leaves out later messages, and does n
   assert.deepEqual([shown(session).slice(-3), session.open('search')[0].before], [[77, 90, 3], 7]);
 });
 
+test('a check does not search the whole history for a hit that is gone', async () => {
+  const session = await searching();
+  await session.answer('search', page([90]));
+  session.client.search.check();
+  for (let round = 0; round < 11; round++) await session.answer('search', page([], { more: true, next: 80 - round }));
+  assert.deepEqual([shown(session), session.open('search'), session.client.search.hasMore], [[], [], true]);
+});
+
 async function searchingWithRanks() {
   const session = await searching();
   session.client.features.assume({ version: 5, services: ['ranked_search'] });
@@ -177,8 +185,22 @@ test('near hits follow deletions and edits, and may change places with exact one
   assert.deepEqual(near(session), [20, 30]);
   await session.answer('search', page([30], { index: 102 }));
   assert.deepEqual(shown(session), [30, 20]);
+  await session.answer('lookup', page([20], { index: 102 }));
   await session.answer('ranked_search', page([30, 40], { index: 102, near: [40] }));
   assert.deepEqual([shown(session), near(session)], [[30, 40], [40]]);
+});
+
+test('a ranking with hits that send no events is repeated only when one of them has changed', async () => {
+  const session = await searchingWithRanks();
+  const outside = hit(10, { channel: 'alheio' });
+  await session.answer('search', page([]));
+  await session.answer('ranked_search', page([], { messages: [outside], near: [10] }));
+  for (const [message, rankings] of [[outside.message, 0], ['torta', 1]]) {
+    await session.wait(10_000);
+    await session.answer('search', page([]));
+    await session.answer('lookup', page([], { messages: [{ ...outside, message }] }));
+    assert.deepEqual([near(session), session.open('ranked_search').length], [[10], rankings]);
+  }
 });
 
 test('exact hits stay if the ranking fails, and only the ranking is repeated', async () => {
@@ -214,6 +236,9 @@ test('until an upgrade is finished, a search by relevance goes by date', async (
   search.start('bolo');
   await session.answer('search', page([10]));
   assert.deepEqual([shown(session), search.isByRelevance, session.open('ranked_search')], [[10], false, []]);
+  session.client.features.assume({ version: 5, services: ['ranked_search'] });
+  search.sortBy('relevance');
+  assert.equal(search.isByRelevance, true);
 });
 
 test('an excerpt outlasts a reaction, but not its file', async () => {

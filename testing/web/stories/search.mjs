@@ -88,7 +88,7 @@ test('search on a phone: /buscar, file names, and what it says when it finds not
     if (isOffline) return opened.close();
     // The first one is the page's, and `meet` opens another.
     socket ??= opened;
-    opened.connectToServer().onMessage((text) => opened.send(indexing ? text.replace('"event":"search"', '$&,"indexing":42') : text));
+    opened.connectToServer().onMessage((text) => opened.send(indexing ? text.replace(/"event":"(ranked_)?search"/, '$&,"indexing":42') : text));
   });
   await page.reload();
   await meet('contas', page);

@@ -18,6 +18,10 @@ const MOST_ROUNDS = 10;
 const WHILE_INDEXING = 3000;
 const WHILE_UNFOLLOWED = 10_000;
 
+/** What decides whether a message of an answer is a hit, and what it shows. @param {Record<string, any>} message @returns {string} */
+const contentOf = ({ index, user, message, files = [], pinned = false, reactions = {} }) =>
+  JSON.stringify([index, user, message, files.length, pinned, Object.keys(reactions)]);
+
 /**
  * The user's search and its results. Its words are never stored or put into the address, so a logout leaves nothing of them.
  *
@@ -52,8 +56,12 @@ export class Search {
   #next;
   /** Messages from this index on came after the search, and are left out. Undefined until the first answer. @type {number | undefined} */
   #top;
+  /** How many answers the exact hits took. A check gives up after a few more. */
+  #rounds = 0;
   /** Settles when the last request for a ranking has its answer. @type {Promise<unknown> | undefined} */
   #ranking;
+  /** The messages of the last ranking, unless it must be repeated anyway. @type {{index: number}[] | undefined} */
+  #ranked;
   /** The request whose answers are awaited. Answers to others are outdated. @type {object | undefined} */
   #request;
   #isWatched = false;
@@ -91,9 +99,9 @@ export class Search {
     else this.#client.changed();
   }
 
-  /** Repeats the search if the order is a new one. @param {Order} order */
+  /** Repeats the search if the order is a new one, or has only now become possible. @param {Order} order */
   sortBy(order) {
-    if (order === this.order) return;
+    if (order === this.order && this.isByRelevance === (order === 'relevance' && this.canRank)) return;
     this.order = order;
     this.start(this.query);
   }
@@ -107,7 +115,8 @@ export class Search {
   #reset(query) {
     clearTimeout(this.#timer);
     Object.assign(this, { query, hits: [], isLoading: false, failure: undefined, unknown: [], badDates: [], unsupported: [], indexing: undefined, opened: undefined });
-    this.#next = this.#top = this.#request = undefined;
+    this.#next = this.#top = this.#request = this.#ranked = undefined;
+    this.#rounds = 0;
     this.#isStale = this.isCutShort = false;
     this.isByRelevance = this.order === 'relevance' && this.canRank;
   }
@@ -141,6 +150,7 @@ export class Search {
       if (this.#request !== request) return;
       this.#top ??= page.index + 1;
       this.#next = page.more ? page.next : undefined;
+      this.#rounds++;
       this.#adopt(page, [...this.hits, ...this.#hitsOf(page)]);
       if (!page.more) break;
     }
@@ -158,6 +168,7 @@ export class Search {
     const page = await answer;
     if (this.#request !== request) return;
     this.#top ??= page.index + 1;
+    this.#ranked = Number.isFinite(page.indexing) ? undefined : page.messages;
     this.isCutShort = !!page.cut_short;
     this.failure = undefined;
     const ranked = this.#hitsOf(page);
@@ -189,11 +200,21 @@ export class Search {
     try {
       if (!this.isByRelevance) await this.#checkExact(request);
       this.#client.changed();
-      await this.#rank(request);
+      if (!(await this.#isRankingCurrent())) await this.#rank(request);
     } catch {
       pause = WHILE_INDEXING;
     }
     if (this.#request === request) this.#finish(pause);
+  }
+
+  /** Looking its messages up is far cheaper than another ranking, and moves no row. @returns {Promise<boolean>} */
+  async #isRankingCurrent() {
+    const ranked = this.#ranked;
+    if (!ranked || this.failure) return false;
+    if (!ranked.length) return true;
+    const { messages } = await this.#client.connection.ask('lookup', { targets: ranked.map(({ index }) => index) });
+    const present = new Set(messages.map(contentOf));
+    return ranked.every((message) => present.has(contentOf(message)));
   }
 
   /** Fetches the exact hits again, as far as the last one that is shown. @param {object} request @returns {Promise<void>} */
@@ -203,18 +224,21 @@ export class Search {
     /** @type {ChatEvent[]} */
     const pages = [];
     let found;
+    let isBehind;
     do {
       pages.push(await this.#ask('search', LARGEST_PAGE, pages.at(-1)?.next));
       if (this.#request !== request) return;
       found = pages.flatMap((page) => this.#hitsOf(page));
-    } while (pages.at(-1)?.more && shown.length && found.length <= shown.length && !found.some(isLast));
+      isBehind = shown.length > 0 && found.length <= shown.length && !found.some(isLast);
+    } while (isBehind && pages.at(-1)?.more && pages.length < this.#rounds + MOST_ROUNDS);
     const page = pages[pages.length - 1];
     const covered = found.findIndex(isLast) + 1;
     const goesFurther = covered < found.length;
     // The list grows only if its last hit is gone, or if a finished search finds more because the index has grown.
     if (goesFurther && covered && this.hasMore) found = found.slice(0, covered);
     else if (!page.more) this.#next = undefined;
-    else if (goesFurther) this.#next = page.next;
+    else if (goesFurther || isBehind) this.#next = page.next;
+    if (this.hasMore) this.#ranked = undefined;
     const near = this.hasMore ? [] : this.hits.filter(({ isNear }) => isNear);
     this.#adopt(page, [...found, ...near]);
   }
@@ -232,6 +256,7 @@ export class Search {
       const others = this.hits.filter(({ id }) => store.get(id) !== store.get(`#${event.channel}`));
       this.#isStale ||= others.length < this.hits.length;
       this.hits = others;
+      this.#ranked = undefined;
     }
     if (this.#isStale) this.check();
   }
