@@ -162,6 +162,11 @@ fn write_backup(chat: &mut dyn Chat, dir: &Path, no_files: bool) -> Result<(), F
         eprintln!("{} records up to index {}{}", end.records.unwrap_or(0), end.end, files.suffix());
         return Ok(());
     }
+    if dir.extension().is_some_and(|extension| extension == "zip") {
+        eprintln!(
+            "Without --format, this is a folder with a backup, which has password hashes and all private messages."
+        );
+    }
     let ((users, channels, messages), (end, files)) = directory(chat, dir, !no_files)?;
     println!(
         "{users} users, {channels} channels and {messages} messages up to index {}{}, in {}",

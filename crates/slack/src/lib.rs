@@ -39,7 +39,7 @@ pub use crate::encoding::decompress;
 pub use crate::hook::unfurls_links;
 pub use crate::ids::{mentioned_ids, replace_ids};
 pub use crate::interactive::{Interactive, stored_blocks};
-pub use crate::outgoing::{channel_names, to_mrkdwn};
+pub use crate::outgoing::{channel_names, to_exported_mrkdwn, to_mrkdwn};
 
 /// What a hook publishes.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -14,6 +14,24 @@ pub fn to_mrkdwn(
     user_id: &dyn Fn(&str) -> Option<String>,
     channel_id: &dyn Fn(&str) -> Option<String>,
 ) -> String {
+    convert(markdown, "", user_id, channel_id)
+}
+
+/// The same for an export. Importers hand code blocks to Markdown, which needs their fences on lines of their own.
+pub fn to_exported_mrkdwn(
+    markdown: &str,
+    user_id: &dyn Fn(&str) -> Option<String>,
+    channel_id: &dyn Fn(&str) -> Option<String>,
+) -> String {
+    convert(markdown, "\n", user_id, channel_id)
+}
+
+fn convert(
+    markdown: &str,
+    fence_gap: &str,
+    user_id: &dyn Fn(&str) -> Option<String>,
+    channel_id: &dyn Fn(&str) -> Option<String>,
+) -> String {
     if is_plain(markdown) {
         return encode(markdown);
     }
@@ -24,6 +42,7 @@ pub fn to_mrkdwn(
     let mut writer = Writer {
         mrkdwn: String::with_capacity(markdown.len()),
         source: markdown,
+        fence_gap,
         margin: String::new(),
         marks: Vec::new(),
         is_in_link: false,
@@ -76,6 +95,8 @@ struct Writer<'a> {
     mrkdwn: String,
     /// The Markdown from the start of the current line. The tree lacks its blank lines and the spaces that end a line.
     source: &'a str,
+    /// What stands between a block of code and its fences.
+    fence_gap: &'a str,
     /// What begins each line in the open quotes and lists.
     margin: String,
     /// The marks of the open emphases.
@@ -221,7 +242,9 @@ impl<'a> Writer<'a> {
         if first.is_empty() || after_fence.trim() != first {
             self.skip_line();
         }
-        self.code(FENCE, text);
+        self.mrkdwn.extend([FENCE, self.fence_gap]);
+        self.literal(text);
+        self.mrkdwn.extend([self.fence_gap, FENCE]);
         let rest = self.source[self.line().len()..].trim_start_matches([' ', '\t', '\r', '\n', '>']);
         if !self.line().trim_end().ends_with(FENCE) && rest.starts_with(FENCE) {
             self.source = rest;

@@ -78,8 +78,14 @@ impl<'a> Copier<'a> {
             self.stage.reached(self.bytes >> 20, Some(self.expected_bytes >> 20));
             Ok(whole.write_all(&chunk).map_err(no_room)?)
         });
-        if downloaded.map_err(|failure| io::Error::other(failure.to_string()))? != Downloaded::Whole {
-            note(format_args!("{label} is lost, so the export lacks its bytes"));
+        let downloaded = downloaded.map_err(|failure| io::Error::other(failure.to_string()))?;
+        if downloaded != Downloaded::Whole {
+            let why = if downloaded == Downloaded::Lost {
+                "is lost"
+            } else {
+                "was deleted meanwhile, or is out of reach"
+            };
+            note(format_args!("{label} {why}, so the export lacks its bytes"));
             self.lost += 1;
             return Ok(());
         }

@@ -56,9 +56,12 @@ pub struct Summary {
 impl fmt::Display for Summary {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { people, conversations, messages, files, lost_files } = self;
-        write!(f, "{people} people, {conversations} conversations, {messages} messages and {files} files")?;
+        write!(
+            f,
+            "{people} account(s), {conversations} conversation(s), {messages} message(s) and {files} file(s)"
+        )?;
         if *lost_files > 0 {
-            write!(f, " ({lost_files} more are lost)")?;
+            write!(f, ", without {lost_files} missing file(s)")?;
         }
         Ok(())
     }

@@ -46,7 +46,6 @@ pub(crate) fn no_room(error: impl std::error::Error) -> io::Error {
     io::Error::other(format!("cannot use a temporary file: {error}. Set TMPDIR to a folder with room"))
 }
 
-/// A container of Compose has only `/tmp`, which is enough for a small chat.
 fn folders() -> Vec<PathBuf> {
-    papo_import::scratch_folders().chain(["/tmp".into()]).map(PathBuf::from).collect()
+    papo_import::scratch_folders().map(PathBuf::from).collect()
 }

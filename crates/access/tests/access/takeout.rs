@@ -48,6 +48,7 @@ fn each_limit_narrows_the_messages() {
     let chat = &mut team();
     publish(chat, "ana", "geral", "da ana");
     publish(chat, "bia", "cofre", "no cofre");
+    chat.must("bia", "subject", json!({"channel": "cofre", "subject": "planos"}));
     chat.must("ana", "message", json!({"dst": "bia", "message": "para bia"}));
     chat.must("ana", "message", json!({"dst": "caio", "message": "para caio"}));
     chat.time = chat.time.plus(2 * DAY);
@@ -66,6 +67,10 @@ fn each_limit_narrows_the_messages() {
     }
     let channels = send(chat, OPERATOR, "takeout", json!({"part": "channels"})).unwrap().to_string();
     assert!(channels.contains("geral") && !channels.contains("cofre"), "{channels}");
+    for (person, subject) in [("bia", json!("planos")), ("caio", json!(null))] {
+        let keys = json!({"part": "channels", "channel": "cofre", "person": person, "private": true});
+        assert_eq!(send(chat, OPERATOR, "takeout", keys).unwrap()["channels"][0]["subject"], subject);
+    }
 }
 
 #[test]

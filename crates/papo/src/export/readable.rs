@@ -16,7 +16,7 @@ pub(super) struct Readable {
     /// Include private channels, groups and direct conversations
     #[arg(long, requires = "format", hide_env = true)]
     private: bool,
-    /// Only what this account wrote. With --private, also all of its direct conversations and groups
+    /// Only what this account wrote. With --private, also what others wrote in its direct conversations and present groups
     #[arg(long, alias = "person", value_name = "NAME", requires = "format", hide_env = true)]
     user: Option<String>,
     /// Only this channel

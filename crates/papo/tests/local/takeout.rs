@@ -123,6 +123,9 @@ fn an_export_imports_into_an_empty_chat_with_the_same_counts_and_texts() {
     let whole = unzip(&fs::read(&zip).expect("it is there"));
     let public = exported(&chat, &[]);
     assert!(["só minha", "sigilo"].iter().all(|words| has(&whole, words) && !has(&public, words)));
+    assert!(
+        has(&whole, r"```\nlet a = b &lt; c &amp;&amp; d &gt; e;\n```") && has(&whole, "+1::skin-tone-4")
+    );
     assert!(!has(&whole, "argon2") && !has(&whole, "raiz que some"));
 
     // The second import must add nothing.

@@ -3,6 +3,7 @@
 use std::collections::{HashMap, HashSet};
 use std::io;
 
+use papo_core::chat::operation::CreateGroup;
 use papo_core::clock::WallTime;
 use papo_core::log::Index;
 use papo_exports::{EMOJI_LIST, NO_EMAIL_DOMAIN};
@@ -80,8 +81,11 @@ impl<'a> Directory<'a> {
         for (name, kind) in
             LISTS.into_iter().filter(|(_, kind)| *kind == Kind::Public || contents.limits.private)
         {
-            let listed =
-                contents.conversations.iter().zip(&self.places).filter(|(listed, _)| listed.kind == kind);
+            let listed = contents
+                .conversations
+                .iter()
+                .zip(&self.places)
+                .filter(|(listed, _)| listed_kind(listed) == kind);
             write_list(
                 out,
                 name,
@@ -136,7 +140,7 @@ impl<'a> Directory<'a> {
         }
         let subject = papo_slack::encode(conversation.subject.as_deref().unwrap_or_default());
         // Mattermost drops a group without a creator, and looks for a large one in the folder that its purpose names.
-        let (creator, purpose) = match conversation.kind {
+        let (creator, purpose) = match listed_kind(conversation) {
             Kind::Group => (conversation.members.first().copied(), folder),
             _ => (conversation.owner, &subject),
         };
@@ -155,7 +159,15 @@ impl<'a> Directory<'a> {
     }
 }
 
-fn place(Conversation { key, kind, name, .. }: &Conversation) -> Place {
+/// Importers would mix a group that has shrunk to two people into their direct conversation.
+fn listed_kind(conversation: &Conversation) -> Kind {
+    match conversation.kind {
+        Kind::Group if conversation.members.len() < *CreateGroup::SIZE.start() => Kind::Private,
+        kind => kind,
+    }
+}
+
+fn place(conversation @ Conversation { key, kind, name, .. }: &Conversation) -> Place {
     let mut folder = safe_name(name);
     // The folder must not pass for `__uploads`, `__MACOSX` or a list.
     if folder.starts_with("__") || folder.to_lowercase().ends_with(".json") {
@@ -163,6 +175,9 @@ fn place(Conversation { key, kind, name, .. }: &Conversation) -> Place {
     }
     match kind {
         Kind::Public | Kind::Private => Place { id: format!("C{key}"), folder },
+        Kind::Group if listed_kind(conversation) == Kind::Private => {
+            Place { id: format!("G{key}"), folder: "group".to_owned() }
+        }
         Kind::Group => Place { id: format!("G{key}"), folder: format!("mpdm-{}-1", key.to_lowercase()) },
         Kind::Direct => Place { id: format!("D{key}"), folder: format!("D{key}") },
     }

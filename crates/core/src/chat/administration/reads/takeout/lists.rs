@@ -42,13 +42,13 @@ pub struct TakeoutChannel {
     pub id: String,
     /// Its present name.
     pub name: String,
-    /// Its subject.
+    /// Its subject, unless the export is of a person who may not read that.
     pub subject: Option<String>,
     /// When it was made.
     pub created: Option<String>,
     /// Its owner.
     pub owner: Option<Index>,
-    /// Its members. Those of a group may be deleted.
+    /// Its members.
     pub members: Vec<Index>,
     /// Whether only members see it.
     pub private: bool,
@@ -95,7 +95,7 @@ pub(super) fn channels(chat: &ChatState, scope: &Scope, after: Index) -> Plan {
     let mut bytes = 0;
     let later = chat.lasting_ids_after(NameKind::Channel, after);
     for (index, id) in later.filter(|(index, _)| scope.has_channel(chat, *index)) {
-        let channel = describe(chat, index, id);
+        let channel = describe(chat, scope, index, id);
         bytes += CHANNEL_BYTES
             + channel.subject.as_ref().map_or(0, String::len)
             + INDEX_BYTES * channel.members.len();
@@ -115,18 +115,18 @@ pub(super) fn channels(chat: &ChatState, scope: &Scope, after: Index) -> Plan {
     Plan::read(add_times, |page, _, _| Ok(page.into_reply()))
 }
 
-fn describe(chat: &ChatState, index: Index, id: String) -> TakeoutChannel {
-    let group = chat.group(index);
+fn describe(chat: &ChatState, scope: &Scope, index: Index, id: String) -> TakeoutChannel {
+    let is_readable = scope.person.is_none_or(|person| chat.may_read(Some(person.user), index));
     TakeoutChannel {
         index,
         id,
         name: chat.present_name(index),
-        subject: chat.subject(index).map(str::to_owned),
+        subject: chat.subject(index).filter(|_| is_readable).map(str::to_owned),
         created: None,
         owner: chat.owner_of(index),
-        members: group.map_or_else(|| chat.members(index).collect(), |group| group.iter().copied().collect()),
+        members: chat.members(index).collect(),
         private: !chat.may_read(None, index),
-        group: group.is_some(),
+        group: chat.is_group(index),
         archived: chat.is_archived(index),
         default: chat.is_default_channel(index),
     }
