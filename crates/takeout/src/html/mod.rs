@@ -72,7 +72,7 @@ impl Writer for Pages<'_> {
         self.end_conversation(out)?;
         write_file(out, "style.css", include_str!("style.css"))?;
         write_file(out, "people.html", &self.site.people_page())?;
-        write_file(out, "index.html", &self.site.index_page())
+        self.site.write_index(out)
     }
 }
 

@@ -1,16 +1,21 @@
 //! The first page, which says what the export covers, and the list of people.
 
+use std::io;
+
 use maud::{Markup, Render, html};
 use papo_markup::with_emoji;
 
-use super::Site;
 use super::conversation::folder;
 use super::files::address;
 use super::layout::tag;
-use crate::model::{Conversation, Kind};
+use super::{Site, write_file};
+use crate::model::{Conversation, Kind, Output};
+
+/// A longer list of conversations is split into pages of its own.
+pub(super) const LIST_LENGTH: usize = 1000;
 
 impl Site<'_> {
-    pub(super) fn index_page(self) -> String {
+    pub(super) fn write_index(self, out: &mut dyn Output) -> io::Result<()> {
         let limits = &self.contents.limits;
         let messages: u64 =
             self.contents.conversations.iter().map(|conversation| conversation.messages).sum();
@@ -35,12 +40,16 @@ impl Site<'_> {
                     "Deleted messages and earlier versions of edited ones are not included. Files of active or unknown kinds have .txt added to their names.",
                 ))
             }
-            (self.conversations(Kind::Public, self.say("Canais", "Channels")))
-            (self.conversations(Kind::Private, self.say("Canais privados", "Private channels")))
-            (self.conversations(Kind::Group, self.say("Grupos", "Groups")))
-            (self.conversations(Kind::Direct, self.say("Mensagens diretas", "Direct messages")))
+            (self.section(out, Kind::Public, self.say("Canais", "Channels"))?)
+            (self.section(out, Kind::Private, self.say("Canais privados", "Private channels"))?)
+            (self.section(out, Kind::Group, self.say("Grupos", "Groups"))?)
+            (self.section(out, Kind::Direct, self.say("Mensagens diretas", "Direct messages"))?)
         };
-        self.document("", self.say("Histórico do chat", "Chat history"), &content)
+        write_file(
+            out,
+            "index.html",
+            &self.document("", self.say("Histórico do chat", "Chat history"), &content),
+        )
     }
 
     pub(super) fn omits_messages(self) -> bool {
@@ -58,15 +67,32 @@ impl Site<'_> {
         }
     }
 
-    fn conversations(self, kind: Kind, heading: &str) -> Markup {
+    fn section(self, out: &mut dyn Output, kind: Kind, heading: &str) -> io::Result<Markup> {
         let mut listed: Vec<_> =
             self.contents.conversations.iter().filter(|conversation| conversation.kind == kind).collect();
         if listed.is_empty() {
-            return html! {};
+            return Ok(html! {});
         }
         listed.sort_by_cached_key(|conversation| self.title(conversation).to_lowercase());
-        html! {
+        if listed.len() <= LIST_LENGTH {
+            return Ok(html! { h2 { (heading) } (self.list(&listed)) });
+        }
+        let mut links = Vec::new();
+        for (number, part) in (1..).zip(listed.chunks(LIST_LENGTH)) {
+            let path = format!("{kind:?}-{number}.html").to_lowercase();
+            write_file(out, &path, &self.document("", heading, &self.list(part)))?;
+            links.push(html! { a href=(path) { bdi { (self.title(part[0])) } " …" } });
+        }
+        Ok(html! {
             h2 { (heading) }
+            ul.rows {
+                @for link in links { li { (link) } }
+            }
+        })
+    }
+
+    fn list(self, listed: &[&Conversation]) -> Markup {
+        html! {
             ul.rows {
                 @for conversation in listed {
                     li {

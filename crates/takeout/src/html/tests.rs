@@ -12,6 +12,12 @@ const FIRST_PAGE: &str = "conversations/ana-C1/1.html";
 #[derive(Default)]
 struct Memory(Vec<(String, Vec<u8>)>);
 
+impl Memory {
+    fn texts(self) -> BTreeMap<String, String> {
+        self.0.into_iter().map(|(path, bytes)| (path, String::from_utf8(bytes).unwrap())).collect()
+    }
+}
+
 impl Write for Memory {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         self.0.last_mut().unwrap().1.write(bytes)
@@ -55,7 +61,7 @@ fn pages(name: &str, messages: impl IntoIterator<Item = Message>) -> BTreeMap<St
         pages.message(&mut out, message).unwrap();
     }
     pages.finish(&mut out).unwrap();
-    out.0.into_iter().map(|(path, bytes)| (path, String::from_utf8(bytes).unwrap())).collect()
+    out.texts()
 }
 
 fn message(text: &str) -> Message {
@@ -111,6 +117,20 @@ fn a_thread_of_any_length_is_split_into_linked_pages() {
     assert_eq!(pages.map(|page| page.contains("rel=\"prev\"")), [false, true, true]);
     assert_eq!(pages.map(|page| page.contains("rel=\"next\"")), [true, true, false]);
     assert_eq!(pages.map(|page| page.contains("href=\"1.html#m7\"")), [false, true, false]);
+}
+
+#[test]
+fn a_long_list_of_conversations_is_split() {
+    let conversations = vec![Conversation::default(); overview::LIST_LENGTH + 1];
+    let contents = Contents { conversations, ..Contents::default() };
+    let style = Style { language: MailLanguage::English, zone: TimeZone::UTC };
+    let mut out = Memory::default();
+    Pages::new(&contents, &style).finish(&mut out).unwrap();
+    let pages = out.texts();
+    let rows =
+        ["index.html", "public-1.html", "public-2.html"].map(|path| pages[path].matches("<li>").count());
+    assert_eq!(rows, [2, overview::LIST_LENGTH, 1]);
+    assert!(pages["index.html"].contains("href=\"public-2.html\""));
 }
 
 #[test]
