@@ -125,8 +125,6 @@ fn values_without_effect_are_warned_of() {
     ana.call("search", &json!({ "query": "oi", "order": "desc" }), &["order"]);
     ana.call("full_search", &json!({ "query": "oi", "order": "relevance" }), &[]);
     ana.call("search", &json!({ "query": "oi", "order": "relevance", "before": 3 }), &["order"]);
-    let refused = ana.gateway.call(&ana.bearer, "delete_messages", &json!({ "user": "ninguém" }));
-    assert!(refused.body["warnings"].to_string().contains("before `forget`"), "{refused:?}");
     ana.call("users?limit=1", &json!({ "password": "x" }), &["password", "limit"]);
     let login = json!({ "user": "eva", "password": "um bom segredo", "register": true, "admin": true });
     let answer = ana.gateway.call_with("none", "login", &["accept-language: pt"], &login).ok();
@@ -134,6 +132,14 @@ fn values_without_effect_are_warned_of() {
         answer["warnings"],
         json!(["O campo `admin` foi ignorado: este serviço não aceita esse campo."])
     );
+}
+
+#[test]
+fn deleting_the_messages_of_a_missing_account_names_the_right_order() {
+    let chat = crate::small_chat::Chat::start();
+    let refused = chat.gateway.call(&chat.administrator("ana"), "delete_messages", &json!({ "user": "bia" }));
+    assert_eq!(refused.refusal(), (404, "no_such_user"));
+    assert!(refused.body["warnings"].to_string().contains("before `forget`"), "{refused:?}");
 }
 
 #[test]
