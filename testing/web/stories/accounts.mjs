@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { operate } from '../chat.mjs';
 import { inspect } from '../inspect.mjs';
 import { eventually, go, join, LANGUAGES, request, say } from '../people.mjs';
 import { arrive, arriveAsAdmin, chooseAtTeam, conclude, gone, informed, LONG, manage, meet, message, openSettings, SCREENS } from '../stage.mjs';
@@ -112,6 +113,15 @@ for (const [n, options] of SCREENS.entries()) {
     await admin.waitForSelector(`[data-user="${user}"]:not(:has(.detail))`);
   });
 }
+
+test('the audit trail shows the format and the limits of an export', LONG, async (context) => {
+  const admin = await arriveAsAdmin(context, 'Perita');
+  await request(admin, [{ service: 'channel', channel: 'laudos' }]);
+  await operate('export', '-', '--format=html', '--user=Perita', '--channel=laudos', '--since=2020-06-15');
+  await go(admin, '#/auditoria');
+  const sentence = /exportou o chat como páginas web, só as mensagens de Perita, só #laudos, desde .*2020.*, sem conversas privadas/;
+  await admin.getByText(sentence).waitFor();
+});
 
 test('the audit trail of a channel is read page by page', LONG, async (context) => {
   const [admin, channel] = [await arriveAsAdmin(context, 'Arquivista'), 'vaivém'];

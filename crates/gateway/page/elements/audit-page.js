@@ -44,9 +44,11 @@ function sentence({ people }, event) {
   const other = event.other ? people.inFull(event.other) : people.deletedLabel;
   const nameless = (/** @type {number} */ n) => (n === channels.indexOf('') && deleted.channel) || texts.deletedChannel;
   const channel = list.format(channels.map((name, n) => (name ? `#${isolate(name)}` : nameless(n))));
+  const shown = (time = '') => time && moment.format(new Date(time));
+  const limits = event.export && { ...event.export, since: shown(event.export.since), until: shown(event.export.until) };
   // A newer servidor may know more actions.
   const [, describe = () => `${action} ${user} ${channel}`] = texts.actions[action] ?? [];
-  return `${actor} ${describe({ ...event, user, other, isSelf: actor === user, channel, until: endText(event.until) }).trim()}`;
+  return `${actor} ${describe({ ...event, user, other, isSelf: actor === user, channel, until: endText(event.until), export: limits }).trim()}`;
 }
 
 /** Lists and filters the audit trail. */

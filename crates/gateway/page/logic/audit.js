@@ -2,8 +2,10 @@
  * An act, as the services `audit` and `audit_trail` report it. Only the latter gives numbers to deleted accounts and channels.
  * @typedef {{index: number, timestamp: string, action: string, by?: string, source: string, user?: string, channels?: string[], days?: number,
  *   until?: string, id?: number, server?: string, version?: number, other?: string, email?: string,
- *   by_number?: number, user_number?: number, channel_number?: number}} AuditEvent
+ *   by_number?: number, user_number?: number, channel_number?: number, export?: ExportDetails}} AuditEvent
  */
+
+/** @typedef {{format: string, private: boolean, one_channel: boolean, since?: string, until?: string}} ExportDetails */
 
 /** The number of events that one step adds. */
 const PAGE = 50;

@@ -1,6 +1,19 @@
 /** @param {number} [days] */
 const age = (days) => (days === 1 ? '1 day' : days ? `${days} days` : 'no limit');
 
+/** @param {import('./pt-BR.js').Facts} facts */
+function exported({ export: limits, user, channel }) {
+  if (!limits) return 'exported the chat';
+  return [
+    `exported the chat ${limits.format === 'html' ? 'as web pages' : 'in Slack’s format'}`,
+    user && `only the messages of ${user}`,
+    limits.one_channel && `only ${channel || 'a private channel'}`,
+    limits.since && `from ${limits.since}`,
+    limits.until && `until ${limits.until}`,
+    limits.private ? 'with private conversations' : 'without private conversations',
+  ].filter(Boolean).join(', ');
+}
+
 /** @type {typeof import('./pt-BR.js').default} */
 export default {
   title: 'Audit trail',
@@ -82,7 +95,7 @@ export default {
     team_picture: ['Team’s picture changed', () => 'changed the team’s picture'],
     device_copies_off: ['Copies on devices turned off', () => 'stopped devices from keeping messages'],
     device_copies_on: ['Copies on devices turned on', () => 'let devices keep recent messages'],
-    export: ['Export', () => 'exported the chat'],
+    export: ['Export', exported],
     import: ['Import', () => 'imported data into the chat'],
     restore: ['Restore', () => 'restored the chat'],
     promote: ['Standby promoted', () => 'promoted the standby'],

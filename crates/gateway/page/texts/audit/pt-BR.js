@@ -1,11 +1,24 @@
 /**
  * What an event names. A missing name or time is empty.
  * @typedef {{user: string, isSelf: boolean, channel: string, until: string, days?: number, server?: string, version?: number,
- *   other: string, place?: string, user_number?: number, channel_number?: number}} Facts
+ *   other: string, place?: string, user_number?: number, channel_number?: number, export?: import('../../logic/audit.js').ExportDetails}} Facts
  */
 
 /** @param {number} [days] */
 const age = (days) => (days === 1 ? '1 dia' : days ? `${days} dias` : 'sem limite');
+
+/** @param {Facts} facts */
+function exported({ export: limits, user, channel }) {
+  if (!limits) return 'exportou o chat';
+  return [
+    `exportou o chat ${limits.format === 'html' ? 'como páginas web' : 'no formato do Slack'}`,
+    user && `só as mensagens de ${user}`,
+    limits.one_channel && `só ${channel || 'um canal privado'}`,
+    limits.since && `desde ${limits.since}`,
+    limits.until && `até ${limits.until}`,
+    limits.private ? 'com conversas privadas' : 'sem conversas privadas',
+  ].filter(Boolean).join(', ');
+}
 
 export default {
   title: 'Auditoria',
@@ -90,7 +103,7 @@ export default {
     team_picture: ['Imagem da equipe alterada', () => 'mudou a imagem da equipe'],
     device_copies_off: ['Cópias nos aparelhos desativadas', () => 'impediu os aparelhos de guardar mensagens'],
     device_copies_on: ['Cópias nos aparelhos ativadas', () => 'permitiu que os aparelhos guardem as mensagens recentes'],
-    export: ['Exportação', () => 'exportou o chat'],
+    export: ['Exportação', exported],
     import: ['Importação', () => 'importou dados para o chat'],
     restore: ['Restauração', () => 'restaurou o chat'],
     promote: ['Reserva promovida', () => 'promoveu a cópia de reserva'],
