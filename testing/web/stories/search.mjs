@@ -6,6 +6,8 @@ import { eventually, go, LANGUAGES, logIn, PHONE, request, say } from '../people
 import { act, arrive, informed, logOut, MAIN, meet, message, PANEL, reply } from '../stage.mjs';
 
 const FIELD = 'papo-search [name=query]';
+/** The messages of other stories may be near hits. */
+const EXACT_MARKS = '.hits:not(.near *) mark';
 const hit = (text) => `.hits a:has-text("${text}")`;
 
 /** Waits until the page shows exactly these texts of something. @param {object} page @param {string} selector @param {string[]} expected */
@@ -98,7 +100,7 @@ test('search on a phone: /buscar, file names, and what it says when it finds not
   await page.waitForSelector(`${message('北京')} a.file`);
 
   await say(page, '/buscar orcamento 北京');
-  await shows(page, '.hits mark', ['北京', 'Orçamento']);
+  await shows(page, EXACT_MARKS, ['北京', 'Orçamento']);
   await inspect(page, 'search-pt-phone');
   await page.tap('.hits a');
   await page.waitForSelector('.found:has-text("北京")');
@@ -112,7 +114,7 @@ test('search on a phone: /buscar, file names, and what it says when it finds not
   await search(page, 'tapioca is:unread');
   await shows(page, '.outcome', [t.search.unsupported(['is:unread'])]);
   await search(page, 'orçamentos tem:arquivo');
-  await shows(page, '.hits mark', ['Orçamento']);
+  await shows(page, EXACT_MARKS, ['Orçamento']);
   await search(page, 'tapioca antes:30/02/2026');
   await shows(page, '.outcome', [t.search.badDates(['antes:30/02/2026'])]);
   await search(page, 'tapioca" OR (');
@@ -124,7 +126,7 @@ test('search on a phone: /buscar, file names, and what it says when it finds not
   await search(page, 'tapioca');
   await shows(page, '.outcome', [t.search.offline]);
   isOffline = false;
-  await shows(page, '.hits mark', ['tapioca', 'tapioca']);
+  await shows(page, EXACT_MARKS, ['tapioca', 'tapioca']);
   await shows(page, 'papo-search .warning', [t.search.indexing(42)]);
   await page.tap('.filters [name=before]');
   await page.fill('dialog input', '2020-01-01');
