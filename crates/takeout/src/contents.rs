@@ -1,6 +1,6 @@
 //! Chooses the people, conversations and emoji of an export. One that is limited to a person or a channel has only those that it needs.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet};
 
 use papo_core::chat::FileInfo;
 use papo_core::chat::query::{TakeoutChannel, TakeoutMessage, TakeoutPart, TakeoutPerson};
@@ -14,11 +14,13 @@ use crate::model::{Contents, Conversation, Kind, Person};
 use crate::source::Source;
 
 /// For each [`TakeoutMessage::conversation`], its position in [`Contents::conversations`].
-pub(crate) type Positions = HashMap<(Index, Index), u64>;
+pub(crate) type Positions = BTreeMap<(Index, Index), u64>;
 
 /// What the messages refer to.
 pub(crate) struct Census {
     conversations: BTreeMap<(Index, Index), Activity>,
+    /// Those who wrote or reacted.
+    people: BTreeSet<Index>,
     /// Each with whether it is used.
     emoji: BTreeMap<String, (FileInfo, bool)>,
     file_bytes: u64,
@@ -28,8 +30,6 @@ pub(crate) struct Census {
 struct Activity {
     messages: u64,
     first: Option<WallTime>,
-    /// Those who wrote or reacted.
-    people: BTreeSet<Index>,
 }
 
 impl Census {
@@ -37,16 +37,16 @@ impl Census {
         // Of two emoji with one name, the older one counts.
         let emoji = source.list(TakeoutPart::Emoji, |page| page.emoji)?.into_iter().rev();
         let emoji = emoji.map(|(name, picture)| (name, (picture, false))).collect();
-        Ok(Self { conversations: BTreeMap::new(), emoji, file_bytes: 0 })
+        Ok(Self { conversations: BTreeMap::new(), people: BTreeSet::new(), emoji, file_bytes: 0 })
     }
 
     pub(crate) fn count(&mut self, message: &TakeoutMessage) {
         let activity = self.conversations.entry(message.conversation).or_default();
-        activity.people.insert(message.author);
+        self.people.insert(message.author);
         activity.first = activity.first.into_iter().chain(timestamp::parse(&message.present.timestamp)).min();
         let Some(text) = &message.present.message else { return };
         activity.messages += 1;
-        activity.people.extend(message.reactions.iter().flat_map(|(_, people)| people));
+        self.people.extend(message.reactions.iter().flat_map(|(_, people)| people));
         self.file_bytes += message.present.files.iter().map(|file| file.size).sum::<u64>();
         let texts = message.reactions.iter().map(|(emoji, _)| emoji).chain([text]);
         for word in texts.flat_map(|text| text.split(':').skip(1)) {
@@ -113,27 +113,30 @@ impl Census {
         source: &mut Source<'_>,
     ) -> Result<(Positions, BTreeSet<Index>), Failure> {
         let channels = source.list(TakeoutPart::Channels, |page| page.channels)?;
-        let mut all: Vec<_> =
-            channels.into_iter().map(|listed| ((listed.index, 0), channel(listed))).collect();
-        for &(one, other) in self.conversations.keys().filter(|(_, other)| *other != 0) {
+        let pairs: Vec<_> = self.conversations.keys().copied().filter(|(_, other)| *other != 0).collect();
+        // A large team has tens of thousands of pairs.
+        contents.conversations.reserve_exact(channels.len() + pairs.len());
+        let direct = pairs.into_iter().map(|(one, other)| {
             let members = if one == other { vec![one] } else { vec![one, other] };
-            let direct = Conversation {
-                kind: Kind::Direct,
-                members,
-                created: contents.time,
-                ..Conversation::default()
-            };
-            all.push(((one, other), direct));
-        }
+            (
+                (one, other),
+                Conversation {
+                    kind: Kind::Direct,
+                    members,
+                    created: contents.time,
+                    ..Conversation::default()
+                },
+            )
+        });
+        let all = channels.into_iter().map(|listed| ((listed.index, 0), channel(listed))).chain(direct);
         let is_of_one = contents.limits.user.is_some();
         let mut positions = Positions::new();
-        let mut needed = BTreeSet::new();
+        let mut needed = std::mem::take(&mut self.people);
         for (place, mut conversation) in all {
             let activity = self.conversations.remove(&place).unwrap_or_default();
             if is_of_one && activity.messages == 0 {
                 continue;
             }
-            needed.extend(activity.people);
             if !is_of_one || matches!(conversation.kind, Kind::Group | Kind::Direct) {
                 needed.extend(&conversation.members);
             }

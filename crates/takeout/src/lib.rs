@@ -92,6 +92,7 @@ pub fn write(
     let positions = census.fill(&mut contents, &mut source, &mut copier)?;
     let messages = contents.conversations.iter().map(|conversation| conversation.messages).sum();
     let threads = timelines.into_threads(&positions, messages, |file| copier.copy(&mut source, file))?;
+    drop(positions);
     let (files, lost_files) = copier.counts();
     let mut writer: Box<dyn Writer> = match format {
         Format::Slack => Box::new(slack::Archive::new(&contents)),
