@@ -28,7 +28,7 @@ pub struct Criteria {
 /// Something that is true of a message, or not.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Condition {
-    /// It occurs in its text, or in the name of one of its files.
+    /// It occurs in its text, or in the name or the text of one of its files.
     Phrase(Phrase),
     /// These characters occur in its text, in lower case and without quotes, and no letter comes before them.
     Verbatim(String),

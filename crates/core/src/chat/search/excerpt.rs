@@ -13,6 +13,8 @@ use crate::chat::FileId;
 /// The most bytes that an excerpt has before its first match, and from there on.
 const BYTES_BEFORE: usize = 60;
 const BYTES_AFTER: usize = 180;
+/// What it is worth to show the first highlight, if the file has it only once.
+const FULL_WORTH: usize = 1 << 24;
 
 /// The piece of a text file in which a search has found its words.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -35,17 +37,28 @@ impl Document {
     }
 }
 
-/// The match from which an excerpt shows the most different highlights. Long ones count more, because they tend to be rare.
+/// The match from which an excerpt shows the most different highlights.
+///
+/// Those that are rare in the file count more. So do the first ones, because a ranking lists its rarest words first.
 fn best_match(text: &str, highlights: &[String]) -> Option<Range<usize>> {
     // Looking for a highlight's bytes is much faster than comparing its words.
     let present: Vec<_> = highlights.iter().filter(|highlight| text.contains(*highlight)).cloned().collect();
     let spans = highlighted_spans(text, &present);
-    let shown_bytes = |first: usize| {
-        let shown = spans[first..].iter().take_while(|span| span.end <= spans[first].start + BYTES_AFTER);
-        let different: BTreeSet<_> = shown.map(|span| &text[span.clone()]).collect();
-        different.into_iter().map(str::len).sum::<usize>()
+    let rank_of = |span: &Range<usize>| {
+        present.iter().position(|highlight| *highlight == text[span.clone()]).unwrap_or(present.len())
     };
-    let best = (0..spans.len()).min_by_key(|first| Reverse(shown_bytes(*first)))?;
+    let ranks: Vec<_> = spans.iter().map(rank_of).collect();
+    let mut counts = vec![0; present.len() + 1];
+    for rank in &ranks {
+        counts[*rank] += 1;
+    }
+    let worth = |first: usize| {
+        let shown =
+            (first..spans.len()).take_while(|later| spans[*later].end <= spans[first].start + BYTES_AFTER);
+        let different: BTreeSet<_> = shown.map(|position| ranks[position]).collect();
+        different.into_iter().map(|rank| FULL_WORTH / (rank + 1) / counts[rank]).sum::<usize>()
+    };
+    let best = (0..spans.len()).min_by_key(|first| Reverse(worth(*first)))?;
     Some(spans[best].clone())
 }
 

@@ -7,6 +7,7 @@ use std::ops::RangeInclusive;
 
 use super::imports::{Block, has_imports};
 use super::stretch::Stretch;
+use crate::chat::messages::reads::lookup::first_since;
 use crate::chat::views::Tables;
 use crate::log::{Entry, Index};
 
@@ -41,7 +42,7 @@ pub(super) struct NewestFirst<'a, F> {
     tables: &'a dyn Tables,
     candidates: F,
     before: Moment,
-    /// The first entry that did not arrive before that moment.
+    /// From this entry on, none has arrived before that moment.
     live_before: Index,
     /// The number tells work of the same moment apart.
     queue: BTreeMap<(Moment, usize), Work>,
@@ -60,7 +61,7 @@ impl<'a, F: FnMut(usize) -> Vec<Index>> NewestFirst<'a, F> {
             Some((0, _)) => (Moment { micros: 0, index: 0 }, 0),
             Some((index, Some(entry))) if Block::of(tables, index).is_imported(index) => {
                 let moment = Moment::of(&entry, true);
-                (moment, first_arrival_since(tables, moment))
+                (moment, first_since(tables, moment.micros + 1))
             }
             Some((index, Some(entry))) => (Moment::of(&entry, false), index),
             Some((_, None)) | None => (Moment::END, Index::MAX),
@@ -135,18 +136,4 @@ impl<F: FnMut(usize) -> Vec<Index>> Iterator for NewestFirst<'_, F> {
             }
         }
     }
-}
-
-/// The times of arrival never decrease, so the log can be bisected.
-fn first_arrival_since(tables: &dyn Tables, moment: Moment) -> Index {
-    let mut left = 1..tables.applied() + 1;
-    while !left.is_empty() {
-        let middle = left.start.midpoint(left.end);
-        if tables.entry(middle).is_some_and(|entry| Moment::of(&entry, false) < moment) {
-            left.start = middle + 1;
-        } else {
-            left.end = middle;
-        }
-    }
-    left.start
 }

@@ -25,6 +25,24 @@ fn more_rarer_and_closer_words_come_first_and_then_shorter_and_newer_texts() {
     assert_eq!(order(&["budget", "we did not talk of the budget"], "budget"), [0, 1]);
     assert_eq!(order(&["kubuntu desktop", "desktop kubuntu", "a desktop"], "kubuntu-desktop"), [0, 1, 2]);
     assert_eq!(order(&["install", "isnt"], "inst"), [0, 1]);
+    assert_eq!(order(&["counter", "control"], "conter")[0], 0);
+    assert_eq!(order(&["dark theme", "the dark"], "dark thme"), [0, 1]);
+    assert_eq!(order(&["login", "log"], "log in"), [0, 1]);
+    assert_eq!(order(&["password"], "does anybody remember where that pasword went"), [0]);
+}
+
+#[test]
+fn a_long_file_with_both_words_comes_between_messages_with_both_and_with_one() {
+    let mut chat = team();
+    let filler = " and so on".repeat(5);
+    let [both, first, second] = ["budget Lisbon", "budget", "Lisbon"]
+        .map(|words| say(&mut chat, "ana", "geral", &format!("{words}{filler}")));
+    let file = chat.upload_text("ana", "minutes.md", &format!("budget{} Lisbon", filler.repeat(100)));
+    let attached = chat.must("ana", "publish", json!({"channel": "geral", "message": "", "files": [file]}));
+    chat.note_file_texts();
+    let page = ranked(&mut chat, "budget Lisbon");
+    assert_eq!(indices(&page["messages"]), [both, attached, second, first]);
+    assert_eq!(page["messages"][1]["excerpts"][0]["file"], json!(file));
 }
 
 #[test]
@@ -51,7 +69,7 @@ fn slips_forms_and_spellings_are_found_and_highlighted_as_written() {
         say(&mut chat, "ana", "geral", "something else");
         let page = ranked(&mut chat, query);
         assert_eq!(indices(&page["messages"]), [said], "{query}");
-        assert_eq!(page["messages"][0]["highlights"][0], written, "{query}");
+        assert!(list(&page["messages"][0]["highlights"]).contains(&json!(written)), "{query}");
         assert_eq!(page["near"], json!([said]), "{query}");
     }
 }

@@ -39,6 +39,10 @@ impl Entries {
         self.0.get(place as usize >> 14).is_some_and(|bits| bits >> (place >> 8 & 63) & 1 == 1)
     }
 
+    pub(in crate::chat::search) fn bytes(&self) -> usize {
+        size_of_val(self.0.as_slice())
+    }
+
     pub(in crate::chat::search) fn count(&self) -> usize {
         self.0.iter().map(|bits| bits.count_ones() as usize).sum()
     }

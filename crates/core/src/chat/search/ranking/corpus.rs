@@ -19,6 +19,8 @@ const MAX_BYTES: usize = 32 << 20;
 pub(super) struct Corpus<'a> {
     pub(super) parts: Vec<Part<'a>>,
     pub(super) is_cut_short: bool,
+    /// Parts that the filters rule out. They only refine the weights, so their words are counted last.
+    ruled_out: Vec<Part<'a>>,
     bytes: usize,
 }
 
@@ -78,6 +80,11 @@ impl<'a> Corpus<'a> {
                 corpus.add(Part::new(Box::new(segment), tables, strict, &entries, &[])?, wanted)?;
             }
         }
+        while let Some(part) = corpus.ruled_out.pop()
+            && !corpus.must_end(index)
+        {
+            corpus.count(part, wanted)?;
+        }
         Ok(corpus)
     }
 
@@ -87,10 +94,19 @@ impl<'a> Corpus<'a> {
         self.is_cut_short
     }
 
-    fn add(&mut self, mut part: Part<'a>, wanted: &[Wanted]) -> Result<(), Damaged> {
+    fn add(&mut self, part: Part<'a>, wanted: &[Wanted]) -> Result<(), Damaged> {
+        self.bytes += 3 * part.readable.bytes();
+        if part.allowed.count() > 0 {
+            self.count(part, wanted)?;
+        } else if part.readable.count() > 0 {
+            self.ruled_out.push(part);
+        }
+        Ok(())
+    }
+
+    fn count(&mut self, mut part: Part<'a>, wanted: &[Wanted]) -> Result<(), Damaged> {
         part.matches = wanted.iter().map(|word| part.find(word)).collect::<Result<_, _>>()?;
-        let sets = 3 + 2 * wanted.len();
-        self.bytes += sets * part.segment.coverage().length().div_ceil(8);
+        self.bytes += 2 * wanted.len() * part.readable.bytes();
         self.parts.push(part);
         Ok(())
     }

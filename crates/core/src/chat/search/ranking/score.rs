@@ -10,7 +10,9 @@ use crate::chat::search::{Document, Phrase, Words};
 
 const K1: f32 = 1.2;
 const B: f32 = 0.75;
-const DELTA: f32 = 0.5;
+const DELTA: f32 = 1.25;
+/// What a word in a very long text is worth, compared with one in a usual message. Two of those still outweigh one of these.
+pub(super) const IN_LONG_TEXT: f32 = DELTA / (DELTA + 1.0);
 /// The usual length of a message. The index has no lengths, and the average of the candidates alone ranks worse.
 const AVERAGE_WORDS: f32 = 16.0;
 
@@ -18,7 +20,8 @@ const AVERAGE_WORDS: f32 = 16.0;
 const OTHER_FORM: f32 = 0.9;
 const SAME_STEM: f32 = 0.8;
 const SAME_BEGINNING: f32 = 0.5;
-const CORRECTED: f32 = 0.45;
+const CORRECTED: f32 = 0.4;
+const SIMILAR_BEGINNING: f32 = 0.3;
 
 /// The inverse document frequencies of a wanted word.
 pub(super) struct Weight {
@@ -43,8 +46,9 @@ impl Weight {
         match likeness {
             Likeness::Close if word.folded.split(' ').next() == Some(first_folded) => self.close,
             Likeness::Close => self.close * OTHER_FORM,
-            Likeness::Loose if has_same_stem() => self.any * SAME_STEM,
-            Likeness::Loose => self.any * SAME_BEGINNING,
+            Likeness::Longer | Likeness::Stem if has_same_stem() => self.any * SAME_STEM,
+            Likeness::Longer => self.any * SAME_BEGINNING,
+            Likeness::Stem => self.any * SIMILAR_BEGINNING,
             Likeness::Corrected => self.any * CORRECTED,
         }
     }
@@ -97,13 +101,14 @@ impl<'a> SplitText<'a> {
         let mut by_position = BTreeMap::<usize, f32>::new();
         for (likeness, phrase) in &word.patterns {
             for (position, span) in self.matches(phrase) {
-                // Close patterns come first, and stemming a match again would take long.
-                if *likeness != Likeness::Close && by_position.contains_key(&position) {
+                let worth = by_position.entry(position).or_default();
+                // Stemming a match takes long, and could not raise this one.
+                if *likeness != Likeness::Close && *worth >= weight.any * SAME_STEM {
                     continue;
                 }
                 let written = &self.text[span];
                 let first_folded = self.words.get(position).map_or("", |first| first.folded);
-                by_position.insert(position, weight.of_match(word, *likeness, written, first_folded));
+                *worth = worth.max(weight.of_match(word, *likeness, written, first_folded));
                 add_highlight(highlights, written);
             }
         }

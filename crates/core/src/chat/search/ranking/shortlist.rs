@@ -1,7 +1,7 @@
 //! Decides from the index alone in which order messages are worth reading.
 
 use super::corpus::{Corpus, Part};
-use super::score::Weight;
+use super::score::{IN_LONG_TEXT, Weight};
 use crate::chat::search::Coverage;
 use crate::chat::search::newest_first::{Moment, NewestFirst};
 use crate::chat::search::stretch::Stretch;
@@ -56,7 +56,8 @@ impl Tally {
             }
         }
         // A long file has most words somewhere, and would crowd out the messages that BM25 prefers.
-        part.with_long_files.for_each(|offset| points[offset] = points[offset].div_ceil(2));
+        part.with_long_files
+            .for_each(|offset| points[offset] = (f32::from(points[offset]) * IN_LONG_TEXT).ceil() as Points);
         Self { coverage, best: highest(&points), points }
     }
 

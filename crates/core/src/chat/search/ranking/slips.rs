@@ -20,7 +20,7 @@ const SHORTEST_PREFIX: usize = 6;
 const RARE: usize = 3;
 const COMMONER: usize = 5;
 /// These bound the work of one search.
-const MAX_SUSPECTS: usize = 4;
+const MAX_SUSPECTS: usize = 16;
 const MAX_CORRECTIONS: usize = 12;
 const TIME_SHARE: f32 = 0.85;
 
@@ -37,8 +37,9 @@ pub(super) fn correct(
     let may_be_wrong = |word: &Wanted| word.is_plain() && LETTERS.contains(&word.folded.chars().count());
     let suspects: BTreeSet<_> = (0..wanted.len())
         .filter(|number| may_be_wrong(&wanted[*number]))
-        .map(|number| (corpus.counts(number).close, number))
-        .filter(|(messages, _)| *messages <= RARE)
+        .map(|number| (corpus.counts(number), number))
+        .filter(|(counts, _)| counts.close <= RARE)
+        .map(|(counts, number)| (counts.close + counts.others, number))
         .collect();
     for (_, number) in suspects.into_iter().take(MAX_SUSPECTS) {
         if index.time_used() >= TIME_SHARE {
@@ -68,6 +69,11 @@ fn corrections(corpus: &Corpus<'_>, word: &str, counts: Counts) -> Result<Vec<(L
     let mut known: Vec<_> =
         neighbours.iter().filter(|other| uses.of(other) > COMMONER * counts.close).collect();
     known.retain(|other| folded(other) == **other);
+    // Corrections share one weight, so "the" would make "theme" worthless as a correction of `thme`.
+    let is_long = |other: &&String| other.chars().count() >= *LETTERS.start();
+    if known.iter().any(is_long) {
+        known.retain(is_long);
+    }
     known.sort_by_cached_key(|other| Reverse(uses.of(other)));
     let mut patterns = Vec::new();
     for other in known.into_iter().take(MAX_CORRECTIONS) {

@@ -15,8 +15,10 @@ const LONGEST_TERM: usize = 512;
 pub(super) enum Likeness {
     /// It is that word, or a regular form or another spelling of it.
     Close,
-    /// It begins with the word or with its stem.
-    Loose,
+    /// It begins with the word.
+    Longer,
+    /// It begins with what may be the word's stem.
+    Stem,
     /// It differs by a slip, although the word finds something as it is.
     Corrected,
 }
@@ -40,10 +42,10 @@ impl Wanted {
     }
 
     fn forgiving(piece: &str) -> Self {
-        let mut forms = near::forms(piece);
+        let forms = near::forms(piece);
         let mut patterns = patterns_of(piece);
-        patterns.extend(forms.spellings.drain(..).map(|phrase| (Likeness::Close, phrase)));
-        patterns.extend(forms.stems.drain(..).map(|phrase| (Likeness::Loose, phrase)));
+        patterns.extend(forms.spellings.iter().map(|phrase| (Likeness::Close, phrase.clone())));
+        patterns.extend(forms.stems.iter().map(|phrase| (Likeness::Stem, phrase.clone())));
         Self { folded: folded(piece), share: 1.0, patterns, forms: Some(forms) }
     }
 
@@ -94,7 +96,7 @@ fn add_compounds(wanted: &mut [Wanted]) {
         if pair.iter().all(Wanted::is_plain) {
             let compound = whole(Phrase::of(&format!("{}{}", pair[0].folded, pair[1].folded)));
             for word in pair {
-                word.patterns.push((Likeness::Loose, compound.clone()));
+                word.patterns.push((Likeness::Close, compound.clone()));
             }
         }
     }
@@ -106,7 +108,7 @@ pub(super) fn patterns_of(typed: &str) -> Vec<(Likeness, Phrase)> {
     for variant in Phrase::of(typed).variants(typed) {
         patterns.push((Likeness::Close, whole(variant.clone())));
         if variant.words.iter().any(|word| word.is_prefix) {
-            patterns.push((Likeness::Loose, variant));
+            patterns.push((Likeness::Longer, variant));
         }
     }
     patterns
