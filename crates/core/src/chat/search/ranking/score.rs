@@ -16,6 +16,9 @@ pub(super) const IN_LONG_TEXT: f32 = DELTA / (DELTA + 1.0);
 /// The usual length of a message. The index has no lengths, and the average of the candidates alone ranks worse.
 const AVERAGE_WORDS: f32 = 16.0;
 
+/// Further matches of a pattern in one text would add little, and a file may have thousands.
+const MAX_MATCHES: usize = 24;
+
 /// What a match is worth, compared with the word as it was typed.
 const OTHER_FORM: f32 = 0.9;
 const SAME_STEM: f32 = 0.8;
@@ -100,7 +103,7 @@ impl<'a> SplitText<'a> {
     fn score(&self, word: &Wanted, weight: &Weight, highlights: &mut Vec<String>) -> f32 {
         let mut by_position = BTreeMap::<usize, f32>::new();
         for (likeness, phrase) in &word.patterns {
-            for (position, span) in self.matches(phrase) {
+            for (position, span) in self.matches(phrase).take(MAX_MATCHES) {
                 let worth = by_position.entry(position).or_default();
                 // Stemming a match takes long, and could not raise this one.
                 if *likeness != Likeness::Close && *worth >= weight.any * SAME_STEM {
