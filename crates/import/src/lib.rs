@@ -42,6 +42,7 @@ pub use scratch::folders as scratch_folders;
 #[non_exhaustive]
 pub struct Scope {
     /// Restore only this channel, with its messages, files and members. Can be repeated
+    // PAPO_CHANNEL is the terminal client's, and must not cut a restore short.
     #[arg(long, value_name = "NAME", hide_env = true)]
     pub channel: Vec<String>,
     /// Restore what is readable of a cut, damaged or edited backup. People whose removal is lost get their access back

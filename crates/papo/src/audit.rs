@@ -31,6 +31,7 @@ pub(crate) struct Audit {
     #[arg(long, value_name = "NAME")]
     by: Option<String>,
     /// Only what was done to this account
+    // PAPO_USER and PAPO_CHANNEL are the terminal client's, and must not hide anything here.
     #[arg(long, value_name = "NAME", hide_env = true)]
     user: Option<String>,
     /// Only what was done in this channel
@@ -76,16 +77,12 @@ fn time(typed: &str, time_of_day: &str) -> Result<String, &'static str> {
 }
 
 pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
-    // PAPO_USER and PAPO_CHANNEL are the terminal client's, and must not hide anything here.
-    let [has_user, has_channel] = ["--user", "--channel"]
-        .map(|flag| arguments.iter().any(|it| it.as_encoded_bytes().starts_with(flag.as_bytes())));
     papo_service::run_tool_from(arguments, |boot: Boot<Audit>| -> Result<(), Failure> {
         let Audit { by, user, channel, action, since, until, limit, json, servidores } = boot.settings;
         let mut query = AuditTrail::new(query::Audit { action, since, until, ..query::Audit::default() });
         (query.audit.actor, query.actor_number) = name_or_number(by.as_deref());
-        (query.audit.person, query.person_number) = name_or_number(user.as_deref().filter(|_| has_user));
-        (query.audit.channel, query.channel_number) =
-            name_or_number(channel.as_deref().filter(|_| has_channel));
+        (query.audit.person, query.person_number) = name_or_number(user.as_deref());
+        (query.audit.channel, query.channel_number) = name_or_number(channel.as_deref());
         let mut operator = Operator::new(&boot.context, servidores)?;
         if !is_released(&query) {
             operator.require("audit_trail")?;

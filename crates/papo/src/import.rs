@@ -78,12 +78,7 @@ pub(crate) struct ImportSettings {
 impl Settings for ImportSettings {}
 
 pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
-    let names_channels = arguments.iter().any(|it| it.as_encoded_bytes().starts_with(b"--channel"));
-    papo_service::run_tool_from(arguments, |mut boot: Boot<ImportSettings>| {
-        // PAPO_CHANNEL is the terminal client's, and must not cut a restore short.
-        if !names_channels {
-            boot.settings.scope.channel.clear();
-        }
+    papo_service::run_tool_from(arguments, |boot: Boot<ImportSettings>| {
         import_or_advise(&boot.settings.dir, &boot.settings.s3, || import(&boot))
     })
 }

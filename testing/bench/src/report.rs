@@ -196,10 +196,15 @@ impl Report {
                 "\nfirst page of a search                   p50 ms  slowest  hits  requests  cut short  ÷ quoted  ÷ phrase"
             )?;
         }
-        for Search { kind, p50_ms, slowest_ms, to_quoted, to_phrase, hits, requests, cut_short } in &self.search {
+        for Search { kind, p50_ms, slowest_ms, to_quoted, to_phrase, hits, requests, cut_short } in
+            &self.search
+        {
             let ratio = to_quoted.map(|ratio| format!("{ratio:>10.2}"));
-let ratio = ratio.or(to_phrase.map(|ratio| format!("{ratio:>20.2}"))).unwrap_or_default();
-            writeln!(f, "{kind:<39}  {p50_ms:>6.1}  {slowest_ms:>7.1}  {hits:>4.0}  {requests:>8}  {cut_short:>9}{ratio}")?;
+            let ratio = ratio.or(to_phrase.map(|ratio| format!("{ratio:>20.2}"))).unwrap_or_default();
+            writeln!(
+                f,
+                "{kind:<39}  {p50_ms:>6.1}  {slowest_ms:>7.1}  {hits:>4.0}  {requests:>8}  {cut_short:>9}{ratio}"
+            )?;
         }
         if let Some(activity) = &self.activity {
             write!(f, "\n{activity}")?;
