@@ -10,8 +10,6 @@ use encoding_rs::{Encoding, ISO_2022_JP, UTF_8, UTF_16BE, UTF_16LE};
 const DOCUMENT_SIGNATURES: [&str; 3] = ["%PDF-", "%!PS", "{\\rtf"];
 /// The escape sequence with which ISO-2022-JP leaves ASCII.
 const SHIFT_TO_KANJI: &[u8] = b"\x1b$B";
-/// Binary data and UTF-16 have a zero among so many first bytes. A log may have one later.
-const START_BYTES: usize = 1024;
 /// How many bytes the detector of code pages gets. It is slow, and more would rarely change its guess.
 const SAMPLE_BYTES: usize = 4096;
 /// A text may have one stray character, and one more for every so many characters.
@@ -37,7 +35,7 @@ pub fn decode(bytes: &[u8], limit: usize) -> Option<String> {
 fn guess_encoding(bytes: &[u8], is_whole: bool) -> Option<&'static Encoding> {
     if let Some((encoding, _)) = Encoding::for_bom(bytes) {
         Some(encoding)
-    } else if bytes.iter().take(START_BYTES).any(|byte| *byte == 0) {
+    } else if bytes.contains(&0) && !is_utf8_with_few_zeros(bytes, is_whole) {
         guess_utf16(bytes)
     } else if bytes.is_ascii() && bytes.windows(SHIFT_TO_KANJI.len()).any(|window| window == SHIFT_TO_KANJI) {
         Some(ISO_2022_JP)
@@ -46,6 +44,13 @@ fn guess_encoding(bytes: &[u8], is_whole: bool) -> Option<&'static Encoding> {
     } else {
         Some(guess_code_page(bytes))
     }
+}
+
+/// Logs and exports of tables may have a zero here and there. Binary data have other control characters too.
+fn is_utf8_with_few_zeros(bytes: &[u8], is_whole: bool) -> bool {
+    let mut strays = bytes.iter().filter(|byte| is_stray(char::from(**byte)));
+    let are_few = strays.clone().count() <= 1 + bytes.len() / CHARS_PER_STRAY;
+    are_few && strays.all(|byte| *byte == 0) && is_mostly_utf8(bytes, is_whole)
 }
 
 /// In every script, spaces and line ends show the byte order. A text without any must be mostly ASCII.

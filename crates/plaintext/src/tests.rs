@@ -48,8 +48,7 @@ fn unicode_is_read_with_and_without_a_byte_order_mark() {
 
 #[test]
 fn a_cut_or_broken_character_spoils_no_other() {
-    let log = "ok\n".repeat(START_BYTES);
-    assert_eq!(whole(format!("{log}\0fim").as_bytes()), Some(format!("{log}fim")));
+    assert_eq!(whole("João\0\n12".as_bytes()).as_deref(), Some("João\n12"));
     assert_eq!(decode("um café".as_bytes(), 7).as_deref(), Some("um caf"));
     let (bytes, ..) = encoding_rs::SHIFT_JIS.encode(JAPANESE);
     assert_eq!(decode(&bytes, bytes.len() - 2).as_deref(), JAPANESE.strip_suffix("。\n"));

@@ -13,8 +13,8 @@ use crate::chat::FileId;
 /// The most bytes that an excerpt has before its first match, and from there on.
 const BYTES_BEFORE: usize = 60;
 const BYTES_AFTER: usize = 180;
-/// What it is worth to show the first highlight, if the file has it only once.
-const FULL_WORTH: usize = 1 << 24;
+/// Keeps the worth of a highlight a whole number.
+const WORTH_SCALE: usize = 1 << 24;
 
 /// The piece of a text file in which a search has found its words.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -56,7 +56,7 @@ fn best_match(text: &str, highlights: &[String]) -> Option<Range<usize>> {
         let shown =
             (first..spans.len()).take_while(|later| spans[*later].end <= spans[first].start + BYTES_AFTER);
         let different: BTreeSet<_> = shown.map(|position| ranks[position]).collect();
-        different.into_iter().map(|rank| FULL_WORTH / (rank + 1) / counts[rank]).sum::<usize>()
+        different.into_iter().map(|rank| WORTH_SCALE / (rank + 2) / counts[rank]).sum::<usize>()
     };
     let best = (0..spans.len()).min_by_key(|first| Reverse(worth(*first)))?;
     Some(spans[best].clone())

@@ -50,6 +50,11 @@ fn an_excerpt_shows_the_place_with_most_of_the_words() {
     let (spaced, unspaced) = ("linha\r\n".repeat(99), "あ".repeat(99));
     for (text, query, expected) in [
         ("um\tPorto\n".to_owned(), "porto", "um Porto".to_owned()),
+        (
+            format!("reunião {spaced}reunião {spaced}reunião {spaced}Rio"),
+            "reunião rio",
+            format!("…{}Rio", "linha ".repeat(8)),
+        ),
         (format!("porto {spaced}Porto novo"), "porto novo", format!("…{}Porto novo", "linha ".repeat(8))),
         (
             format!("{unspaced}.会議.{unspaced}"),
