@@ -132,7 +132,7 @@ impl Comparison<'_> {
                 let before = ask(self.original, sessions[0].as_deref(), service, question.clone());
                 let after = ask(&mut self.restored, sessions[1].as_deref(), service, translated);
                 // A busy machine cuts a search short, and a deleted channel ends a page of `sync`.
-                if before["more"] == true || after["more"] == true {
+                if ["more", "cut_short"].iter().any(|key| before[key] == true || after[key] == true) {
                     continue;
                 }
                 if before["error"] == "invalid_session" {
