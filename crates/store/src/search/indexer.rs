@@ -12,6 +12,7 @@ use std::time::{Duration, Instant};
 
 use papo_core::chat::search::terms::{self, Posting};
 use papo_core::chat::search::{Document, last_rewrite};
+use papo_core::chat::views::{ALL, List, Order};
 use papo_core::log::Index;
 use papo_service::Activity;
 
@@ -199,7 +200,10 @@ impl Indexer {
             return Ok(None);
         }
         let dirty = self.due(saved.applied);
-        let next = dirty.map(|old| (old.first, old.last)).or_else(|| self.next_gap(saved.applied));
+        let last_file =
+            views.tables(&saved, |tables| tables.first(List::FileChanges, ALL, Order::Descending))?;
+        let last_file = last_file.map_or(0, |row| row.index);
+        let next = dirty.map(|old| (old.first, old.last)).or_else(|| self.next_gap(saved.applied, last_file));
         let Some((first, until)) = next else { return Ok(None) };
         if views.free_bytes()? < LOG_RESERVE {
             return Err("the disk is nearly full".into());
@@ -214,9 +218,13 @@ impl Indexer {
     }
 
     /// The first and the last entry of the newest stretch that is worth a segment.
-    fn next_gap(&self, applied: Index) -> Option<(Index, Index)> {
+    ///
+    /// One file can have the words of a thousand messages, so a short tail is worth one if it has the `last_file`.
+    fn next_gap(&self, applied: Index, last_file: Index) -> Option<(Index, Index)> {
         let mut gaps = self.catalog.gaps(applied).into_iter().map(|gap| gap.into_inner());
-        let (mut first, last) = gaps.rfind(|(first, last)| *last < applied || last - first + 1 >= TAIL)?;
+        let (mut first, last) = gaps.rfind(|(first, last)| {
+            *last < applied || last - first + 1 >= TAIL || (*first..=*last).contains(&last_file)
+        })?;
         // Takes in the small segments before it, so that each is less than half as long as the one before.
         for before in self.catalog.segments().iter().rev().filter(|_| last == applied) {
             if before.last + 1 == first && !before.is_full && before.length() <= 2 * (last - first + 1) {

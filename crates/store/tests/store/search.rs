@@ -455,3 +455,14 @@ fn the_index_changes_no_result_and_spares_reading_what_does_not_match() {
         mirror.wait_until_it_finds(query, &[]);
     }
 }
+
+#[test]
+fn a_text_file_is_indexed_without_waiting_for_more_entries() {
+    let mut mirror = Mirror::new(SOON);
+    let file = mirror.chat.upload_text("ana", "notas.txt", &word(7));
+    mirror.chat.must("ana", "publish", json!({"channel": "geral", "message": "", "files": [file]}));
+    mirror.chat.note_file_texts();
+    mirror.follow(true);
+    let folder = mirror.dir.path().join("search");
+    wait_until("a segment has its word", || numbers_in(&folder) == [7].into());
+}
