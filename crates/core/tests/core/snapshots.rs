@@ -235,7 +235,7 @@ fn the_layout_changes_only_with_the_version() {
     let found = (snapshot_of(&log).state[0], &hasher.finalize().to_hex()[..16]);
     assert_eq!(
         found,
-        (18, "78a82ba7d126d517"),
+        (19, "c5ce556e2b26e0fe"),
         "if the state's fields have changed since the last release, raise VERSION in replica/snapshot.rs"
     );
 }
