@@ -196,7 +196,7 @@ fn scan_block(
 ) -> Option<()> {
     let mut decoded = Vec::new();
     while let Some(length) = block.split_off_first() {
-        let term = terms::from_bytes(block.split_off(..usize::from(*length))?)?;
+        let term = take_term(&mut block, usize::from(*length))?;
         ranges = &ranges[ranges.iter().take_while(|range| *range.end() < term).count()..];
         let Some(range) = ranges.first() else { break };
         let length = take_number(&mut block)? as usize;
@@ -226,6 +226,17 @@ fn put_number(bytes: &mut Vec<u8>, mut number: u32) {
         number >>= 7;
     }
     bytes.push(number as u8);
+}
+
+#[inline]
+fn take_term(bytes: &mut &[u8], length: usize) -> Option<Term> {
+    // Loading a whole number and clearing its end is much quicker than copying a varying count of bytes.
+    let whole = bytes.first_chunk().copied().filter(|_| length <= TERM_BYTES);
+    let own = bytes.split_off(..length)?;
+    match whole {
+        Some(whole) => Some(Term::from_be_bytes(whole) & !(Term::MAX >> (8 * length))),
+        None => terms::from_bytes(own),
+    }
 }
 
 #[inline]

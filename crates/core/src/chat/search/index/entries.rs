@@ -23,7 +23,7 @@ impl Entries {
         self.0.fill(u64::MAX);
     }
 
-    pub(super) fn insert(&mut self, places: &[Place]) {
+    pub(in crate::chat::search) fn insert(&mut self, places: &[Place]) {
         for place in places {
             if let Some(bits) = self.0.get_mut(*place as usize >> 14) {
                 *bits |= 1 << (place >> 8 & 63);

@@ -81,7 +81,7 @@ pub fn word(folded: &str, is_prefix: bool) -> RangeInclusive<Term> {
 }
 
 /// The terms of which a message has one if this word matches it: ascending, and without overlaps.
-pub(super) fn matching(wanted: &PhraseWord) -> Vec<RangeInclusive<Term>> {
+pub(in crate::chat::search) fn matching(wanted: &PhraseWord) -> Vec<RangeInclusive<Term>> {
     let mut ranges = vec![word(&wanted.folded, wanted.is_prefix)];
     for form in wanted.forms.iter().chain([&wanted.folded]) {
         ranges.push(word(form, false));
@@ -144,6 +144,7 @@ pub(super) fn timeline(term: Term) -> Timeline {
 }
 
 /// The term that begins with these bytes; `None` if they are too many.
+#[inline]
 pub fn from_bytes(bytes: &[u8]) -> Option<Term> {
     let mut all = [0; 16];
     all[..TERM_BYTES].get_mut(..bytes.len())?.copy_from_slice(bytes);

@@ -3,8 +3,9 @@
 use std::cmp::Reverse;
 use std::ops::RangeInclusive;
 
-use super::wanted::{Likeness, Wanted};
-use crate::chat::search::index::candidates::{Finder, with_phrase};
+use super::lookup::{Lookup, Matches};
+use super::wanted::Wanted;
+use crate::chat::search::index::candidates::Finder;
 use crate::chat::search::index::{Entries, MemorySegment};
 use crate::chat::search::stretch::Stretch;
 use crate::chat::search::{Coverage, Criteria, Damaged, SearchIndex, Segment, edited_since};
@@ -35,13 +36,6 @@ pub(super) struct Part<'a> {
     pub(super) matches: Vec<Matches>,
 }
 
-/// The readable messages with a wanted word.
-pub(super) struct Matches {
-    pub(super) close: Entries,
-    /// Those that have only something less like it.
-    pub(super) others: Entries,
-}
-
 /// How many readable messages there are, and how many of them are in each set of [`Matches`].
 #[derive(Clone, Copy, Default)]
 pub(super) struct Counts {
@@ -57,6 +51,7 @@ impl<'a> Corpus<'a> {
         strict: &Criteria,
         wanted: &[Wanted],
     ) -> Result<Self, Damaged> {
+        let wanted: &[_] = &wanted.iter().map(Lookup::new).collect::<Vec<_>>();
         let mut corpus = Self::default();
         let mut stretches = Stretch::all(tables, index);
         stretches.sort_by_key(|stretch| Reverse((*stretch.micros.end(), *stretch.entries.end())));
@@ -94,7 +89,7 @@ impl<'a> Corpus<'a> {
         self.is_cut_short
     }
 
-    fn add(&mut self, part: Part<'a>, wanted: &[Wanted]) -> Result<(), Damaged> {
+    fn add(&mut self, part: Part<'a>, wanted: &[Lookup<'_>]) -> Result<(), Damaged> {
         self.bytes += 3 * part.readable.bytes();
         if part.allowed.count() > 0 {
             self.count(part, wanted)?;
@@ -104,8 +99,9 @@ impl<'a> Corpus<'a> {
         Ok(())
     }
 
-    fn count(&mut self, mut part: Part<'a>, wanted: &[Wanted]) -> Result<(), Damaged> {
-        part.matches = wanted.iter().map(|word| part.find(word)).collect::<Result<_, _>>()?;
+    fn count(&mut self, mut part: Part<'a>, wanted: &[Lookup<'_>]) -> Result<(), Damaged> {
+        part.matches =
+            wanted.iter().map(|word| word.find(&*part.segment, &part.readable)).collect::<Result<_, _>>()?;
         self.bytes += 2 * wanted.len() * part.readable.bytes();
         self.parts.push(part);
         Ok(())
@@ -143,18 +139,5 @@ impl<'a> Part<'a> {
         finder.narrow(&mut allowed, &strict.conditions)?;
         let with_long_files = finder.with_long_files()?;
         Ok(Self { segment, readable, allowed, with_long_files, matches: Vec::new() })
-    }
-
-    pub(super) fn find(&self, word: &Wanted) -> Result<Matches, Damaged> {
-        let mut close = self.readable.emptied();
-        let mut others = self.readable.emptied();
-        for (likeness, phrase) in &word.patterns {
-            let found = if *likeness == Likeness::Close { &mut close } else { &mut others };
-            with_phrase(&*self.segment, phrase, found)?;
-        }
-        close.combine(&self.readable, |close, readable| close & readable);
-        others.combine(&self.readable, |others, readable| others & readable);
-        others.combine(&close, |others, close| others & !close);
-        Ok(Matches { close, others })
     }
 }

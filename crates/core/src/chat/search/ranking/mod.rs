@@ -7,6 +7,7 @@
 //! messages would tell whether a word occurs in a private one. Nothing is kept between searches, so nothing must be erased.
 
 mod corpus;
+mod lookup;
 mod score;
 mod shortlist;
 mod slips;
@@ -21,9 +22,9 @@ use super::{Condition, Criteria, Damaged, Document, Phrase, SearchIndex};
 use crate::chat::views::{Tables, was_accepted};
 
 /// How many messages are scored.
-const SCORED: usize = 300;
+const SCORED: usize = 200;
 /// A message counts as one more for so many bytes of its files' texts.
-const BYTES_PER_MESSAGE: usize = 12 * 1024;
+const BYTES_PER_MESSAGE: usize = 20 * 1024;
 /// So many are read even if the search is late, or all its counting would be lost.
 const ALWAYS_READ: usize = 20;
 

@@ -12,12 +12,17 @@ use crate::log::{Entry, Index};
 type Points = u16;
 const POINTS_PER_WEIGHT: f32 = 16.0;
 
+/// How many entries share a peak.
+const GROUP: usize = 256;
+
 pub(super) struct Shortlist(Vec<Tally>);
 
 /// The points of the entries of one part, or 0 for those that are taken or no candidates.
 struct Tally {
     coverage: Coverage,
     points: Vec<Points>,
+    /// The highest points of each [`GROUP`], so that taking the best skips the others.
+    peaks: Vec<Points>,
     best: Points,
 }
 
@@ -45,7 +50,7 @@ impl Shortlist {
 impl Tally {
     fn new(part: Part<'_>, weights: &[Weight]) -> Self {
         let coverage = part.segment.coverage();
-        let mut points: Vec<Points> = vec![0; coverage.length().next_multiple_of(64)];
+        let mut points: Vec<Points> = vec![0; coverage.length().next_multiple_of(GROUP)];
         for (matches, weight) in part.matches.into_iter().zip(weights) {
             for (mut entries, weight) in
                 [(matches.close, weight.close), (matches.others, weight.expected_of_others())]
@@ -58,18 +63,24 @@ impl Tally {
         // A long file has most words somewhere, and would crowd out the messages that BM25 prefers.
         part.with_long_files
             .for_each(|offset| points[offset] = (f32::from(points[offset]) * IN_LONG_TEXT).ceil() as Points);
-        Self { coverage, best: highest(&points), points }
+        let peaks: Vec<_> = points.chunks(GROUP).map(highest).collect();
+        Self { coverage, best: highest(&peaks), peaks, points }
     }
 
     fn take_best(&mut self) -> Vec<Index> {
         let mut entries = Vec::new();
-        for (points, entry) in self.points.iter_mut().zip(self.coverage.first..) {
-            if *points == self.best {
-                entries.push(entry);
-                *points = 0;
+        for (number, peak) in self.peaks.iter_mut().enumerate().filter(|(_, peak)| **peak == self.best) {
+            let start = number * GROUP;
+            let group = &mut self.points[start..start + GROUP];
+            for (points, entry) in group.iter_mut().zip(self.coverage.first + start as Index..) {
+                if *points == self.best {
+                    entries.push(entry);
+                    *points = 0;
+                }
             }
+            *peak = highest(group);
         }
-        self.best = highest(&self.points);
+        self.best = highest(&self.peaks);
         entries
     }
 }

@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
 use super::corpus::{Corpus, Counts};
+use super::lookup::Lookup;
 use super::wanted::{Likeness, Wanted, patterns_of};
 use crate::chat::search::syntax::folded;
 use crate::chat::search::terms::{self, Term};
@@ -49,8 +50,9 @@ pub(super) fn correct(
         let word = &mut wanted[number];
         let patterns = corrections(corpus, &word.folded, corpus.counts(number))?;
         word.patterns.extend(patterns);
+        let lookup = Lookup::new(word);
         for part in &mut corpus.parts {
-            part.matches[number] = part.find(word)?;
+            part.matches[number] = lookup.find(&*part.segment, &part.readable)?;
         }
     }
     Ok(())
