@@ -200,18 +200,26 @@ fn scan_block(
         ranges = &ranges[ranges.iter().take_while(|range| *range.end() < term).count()..];
         let Some(range) = ranges.first() else { break };
         let length = take_number(&mut block)? as usize;
-        let (mut places, mut place) = (block.split_off(..length)?, 0_u32);
+        let places = block.split_off(..length)?;
         if term >= *range.start() && wanted(term) {
-            decoded.clear();
-            decoded.reserve(places.len());
-            while !places.is_empty() {
-                place = place.wrapping_add(take_number(&mut places)?) & PLACE_MASK as Place;
-                decoded.push(place);
-            }
-            each(term, &decoded);
+            each(term, decode_places(places, &mut decoded)?);
         }
     }
     Some(())
+}
+
+/// The lengths of the differences are unpredictable, so this does the same for every byte, without a branch.
+fn decode_places<'a>(bytes: &[u8], buffer: &'a mut Vec<Place>) -> Option<&'a [Place]> {
+    buffer.resize(buffer.len().max(bytes.len()), 0);
+    let (mut place, mut shift, mut count) = (0_u32, 0_u32, 0);
+    for byte in bytes {
+        let goes_on = u32::from(byte >> 7);
+        place = place.wrapping_add(u32::from(byte & 0x7f).wrapping_shl(shift));
+        buffer[count] = place & PLACE_MASK as Place;
+        count += 1 - goes_on as usize;
+        shift = shift.wrapping_add(7) & goes_on.wrapping_neg();
+    }
+    (shift == 0).then_some(&buffer[..count])
 }
 
 fn read(file: &File, Extent { start, end, crc }: Extent) -> Result<Vec<u8>, DiskError> {
