@@ -154,7 +154,11 @@ test('near hits follow the exact ones, text files are quoted, and the order by r
   await page.waitForSelector(`${message('From the meeting')} a.file`);
 
   await say(page, '/search gondola');
-  await page.waitForSelector(`${hit('minutes.txt')} .in-file:has-text("<b>gondola</b>") mark:text-is("gondola")`);
+  // The chat reads a file a moment after it was sent.
+  await eventually(async () => {
+    await search(page, 'gondola');
+    await page.waitForSelector(`${hit('minutes.txt')} .in-file:has-text("<b>gondola</b>") mark:text-is("gondola")`, { timeout: 5000 });
+  });
   await search(page, 'zepelin');
   await shows(page, '.outcome', [t.search.foundOnlyNear(2)]);
   await shows(page, '.near mark', ['zeppelin', 'zeppelin']);

@@ -202,7 +202,7 @@ impl Indexer {
         let dirty = self.due(saved.applied);
         let last_file =
             views.tables(&saved, |tables| tables.first(List::FileChanges, ALL, Order::Descending))?;
-        let last_file = last_file.map_or(0, |row| row.index);
+        let last_file = last_file.filter(|row| row.value <= saved.applied).map_or(0, |row| row.index);
         let next = dirty.map(|old| (old.first, old.last)).or_else(|| self.next_gap(saved.applied, last_file));
         let Some((first, until)) = next else { return Ok(None) };
         if views.free_bytes()? < LOG_RESERVE {

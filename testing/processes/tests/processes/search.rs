@@ -37,12 +37,13 @@ fn words_that_were_deleted_just_before_a_crash_leave_the_index_after_it() {
         gateway.call(&ana, "publish", &json!({"channel": "cofre", "message": text, "files": files})).ok()["index"].take()
     };
     let file = gateway.upload(&ana, "Planilha.csv", b"pre\xe7o;Queijoraro").ok()["file"].take();
-    let (deleted, edited) = (say("Zebrafalsa", json!([file])), say("Gatovelho", json!([])));
+    let edited = say("Gatovelho", json!([]));
+    // The text of its file makes the servidor index both messages at once.
+    let deleted = say("Zebrafalsa", json!([file]));
     assert_eq!(search(&ana, "planilha zebra*"), std::slice::from_ref(&deleted));
     until("the text of the file is found", PATIENCE, || search(&ana, "preço").pop());
     assert_eq!(search(&bia, "planilha"), [Value::Null; 0]);
     assert_eq!(gateway.call("", "search", &json!({"query": "planilha"})).status, 401);
-    (0..512).for_each(|_| _ = say("mais", json!([])));
     let (data, words) = (cluster.data("servidor-1"), ["zebrafalsa", "gatovelho", "planilha", "queijoraro"]);
     until("the index has the words", PATIENCE, || {
         let folder = data.join("search");
