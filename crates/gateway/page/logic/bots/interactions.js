@@ -9,6 +9,8 @@ import { pause, within } from '../waits.js';
  * A message with controls, where it is shown, and as of which index. It has a `proof` if it is ephemeral.
  * @typedef {Place & {key: string, bot: string, target?: number, revision?: number, proof?: string}} Source
  */
+/** A modal or a Home. With `revision`, an action is refused if the bot has updated it. @typedef {{key: string, bot: string, view: number, revision?: number}} ViewSource */
+/** @typedef {{block_id: string, action_id: string}} ControlIds */
 /**
  * `unsure`: the request has no answer, and is being withdrawn. `unsent`: that has worked. `unknown`: the chat cannot say what became of it.
  * @typedef {'sending' | 'unsure' | 'waiting' | 'slow' | 'answered' | 'expired' | 'unsent' | 'refused' | 'unknown'} State
@@ -22,15 +24,18 @@ import { pause, within } from '../waits.js';
  * @property {number} [index]
  * @property {string} [control]  Identifies what was pressed.
  * @property {string} [option]
+ * @property {number} [view]  The modal or Home that shows its note.
+ * @property {boolean} [isQuiet]  Whether it gets no note, because its caller says what became of it.
+ * @property {() => void} [onEnd]
  * @property {import('../outbox.js').Failure} [failure]
  */
-/** A command or a press. @typedef {Place & Progress} Interaction */
+/** A command, a press, a shortcut or a submission. @typedef {Partial<Place> & Progress} Interaction */
 
 /** The times until an interaction gets a note, and between two questions about it. All are in milliseconds. */
 const FRESH = 400;
 const POLL = 4000;
 const RETRY = 1500;
-/** How long the gateway may take to name a deadline. */
+/** How long the gateway may take to name a deadline, and a bot to suggest options. */
 const PATIENCE = 10_000;
 /** For this long, an ephemeral message counts as the answer to a press. */
 const RECENT = 30_000;
@@ -42,8 +47,14 @@ const DOUBTFUL = ['offline', 'unknown', 'internal'];
 /** @param {Interaction} interaction @returns {boolean} */
 export const isOpen = ({ state }) => ['sending', 'unsure', 'waiting', 'slow'].includes(state);
 
-/** @param {Source} source @param {Control} control @returns {string} */
+/** @param {{key: string}} source @param {ControlIds} control @returns {string} */
 const keyOf = ({ key }, { block_id, action_id }) => JSON.stringify([key, block_id, action_id]);
+
+/** The keys by which `interact` finds a control. @param {Source | ViewSource} source @param {ControlIds} control @returns {object} */
+function addressOf(source, { block_id, action_id }) {
+  if ('view' in source) return { block_id, action_id, view: source.view, revision: source.revision };
+  return { block_id, action_id, target: source.target, proof: source.proof, expect: { revision: source.revision } };
+}
 
 /** @param {typeof import('../../texts/pt-BR.js').default} t @param {import('../people.js').People} people @param {Interaction} interaction @returns {string} */
 export function describeInteraction(t, people, { state, bot, label, failure }) {
@@ -52,7 +63,7 @@ export function describeInteraction(t, people, { state, bot, label, failure }) {
   return failure ? `${sentence} ${t.errorText(failure)}` : sentence;
 }
 
-/** The user's commands and presses. A late one is dangerous, so each is sent once, at once, and never through the outbox. */
+/** What the user asks of bots. A late interaction is dangerous, so each is sent once, at once, and never through the outbox. */
 export class Interactions {
   /** Those that are open or have failed, the oldest first. @type {Interaction[]} */
   all = [];
@@ -86,19 +97,58 @@ export class Interactions {
     return !!interaction.index;
   }
 
-  /** @param {Source} source @param {Control} control @param {{label: string, value: string}} [option] @returns {Promise<void>} */
+  /** @param {Source} source @param {Control} control @param {{label: string, value: string}} [option] @returns {Promise<boolean>} whether the bot took it */
   async press(source, control, option) {
-    if (this.isPending(source, control)) return;
+    if (this.isPending(source, control)) return false;
     const { conversation, thread, bot, target, revision, proof } = source;
     const interaction = this.#add({ conversation, thread, bot, label: (option ?? control).label, control: keyOf(source, control), option: option?.value });
     this.#presses.set(control, interaction);
     this.#lastPress = { ...source, time: Date.now() };
     const keys = { target, proof, action_id: control.action_id, block_id: control.block_id || undefined, option: option?.value || undefined };
-    await this.#send(interaction, 'press', { ...keys, expect: { revision } })
-      .catch((failure) => this.#set(Object.assign(interaction, { failure }), 'refused'));
+    return this.#complete(interaction, 'press', { ...keys, expect: { revision } });
   }
 
-  /** @param {Source} source @param {Control} control @returns {boolean} */
+  /**
+   * Sends the action of an element of a layout, with the values of all its elements.
+   * @param {Source | ViewSource} source @param {ControlIds & {label: string, values: object}} action @returns {Promise<boolean>} whether the bot took it
+   */
+  act(source, action) {
+    const place = 'view' in source ? { view: source.view } : { conversation: source.conversation, thread: source.thread };
+    const interaction = this.#add({ ...place, bot: source.bot, label: action.label, control: keyOf(source, action) });
+    if ('conversation' in source) this.#lastPress = { ...source, time: Date.now() };
+    return this.#complete(interaction, 'interact', { kind: 'action', ...addressOf(source, action), values: JSON.stringify(action.values) });
+  }
+
+  /**
+   * Asks a bot for the options of a menu. Throws if it does not answer soon.
+   * @param {Source | ViewSource} source @param {ControlIds & {query: string}} question @returns {Promise<any[]>}
+   */
+  async suggest(source, question) {
+    const interaction = this.#add({ bot: source.bot, label: '', isQuiet: true });
+    const keys = { kind: 'suggest', ...addressOf(source, question), text: question.query || undefined };
+    const isAnswered = await within(this.#complete(interaction, 'interact', keys), PATIENCE);
+    if (!isAnswered) {
+      this.#set(interaction, 'expired');
+      throw interaction.failure ?? new RequestError({ reason: 'unavailable' });
+    }
+    const { options = [] } = await this.#client.connection.askOnce('interaction_state', { interaction: interaction.index });
+    return options;
+  }
+
+  /** Sends any other `interact`, and follows it. @param {Omit<Interaction, 'state'>} about @param {object} keys @returns {Interaction} */
+  start(about, keys) {
+    const interaction = this.#add(about);
+    this.#complete(interaction, 'interact', keys);
+    return interaction;
+  }
+
+  /** Sends an `interact` that needs no answer of the bot. Throws unless it is known to be stored. @param {object} keys @returns {Promise<void>} */
+  async report(keys) {
+    const deadline = await this.#askDeadline();
+    await this.#client.connection.askOnce('interact', { ...keys, deadline });
+  }
+
+  /** @param {{key: string}} source @param {ControlIds} control @returns {boolean} */
   isPending(source, control) {
     return this.all.some((one) => isOpen(one) && one.control === keyOf(source, control));
   }
@@ -133,7 +183,7 @@ export class Interactions {
     const { store } = this.#client;
     const own = this.all.find((one) => one.index === index);
     if (own) this.#set(own, state);
-    else if (state === 'expired') {
+    else if (state === 'expired' && (event.kind ?? 'action') === 'action') {
       // The user has made it before a reload, or on another device.
       const conversation = store.get(store.idOf(event) ?? `@${bot}`);
       this.#set(this.#add({ conversation, thread, bot, index, label: command ? `/${command}` : '' }), state);
@@ -159,13 +209,29 @@ export class Interactions {
   #set(interaction, state) {
     if (!isOpen(interaction) || interaction.state === state) return;
     const client = this.#client;
-    const { shown, panel } = client.store;
     interaction.state = state;
     this.version += 1;
-    const isInSight = interaction.conversation.id === shown && (!panel || (!!panel.thread && panel.thread === interaction.thread));
-    if (state === 'answered') this.dismiss([interaction]);
-    else if (!isOpen(interaction) && !isInSight) client.notice((t) => describeInteraction(t, client.people, interaction));
+    const hasEnded = !isOpen(interaction);
+    // A shortcut may have no place for a note, and would seem to do nothing.
+    const isNews = hasEnded || (state === 'slow' && !interaction.conversation);
+    if (state === 'answered' || (hasEnded && interaction.isQuiet)) this.dismiss([interaction]);
+    else if (isNews && !interaction.isQuiet && !this.#isInSight(interaction)) client.notice((t) => describeInteraction(t, client.people, interaction));
+    if (hasEnded) interaction.onEnd?.();
     client.changed();
+  }
+
+  /** @param {Interaction} interaction @returns {boolean} */
+  #isInSight({ conversation, thread }) {
+    const { shown, panel } = this.#client.store;
+    return conversation?.id === shown && (!panel || (!!panel.thread && panel.thread === thread));
+  }
+
+  /** Sends an interaction, and waits for its end. @param {Interaction} interaction @param {string} service @param {object} keys @returns {Promise<boolean>} */
+  #complete(interaction, service, keys) {
+    return new Promise((resolve) => {
+      interaction.onEnd = () => resolve(interaction.state === 'answered');
+      this.#send(interaction, service, keys).catch((failure) => this.#set(Object.assign(interaction, { failure }), 'refused'));
+    });
   }
 
   /** @param {Interaction} interaction @param {string} service @param {object} keys @returns {Promise<void>} */
