@@ -351,6 +351,36 @@ refusals! {
     /// The expectation has an index that the log has not reached.
     HistoryChanged = 104, "history_changed", "`expect` tem um índice a que este chat não chegou. Talvez ele tenha sido restaurado: leia de novo.",
         "`expect` has an index that this chat has not reached. It may have been restored, so read again.";
+    /// The coordinator has no room for more streamed answers.
+    TooMuchStreamed = 105, "too_much_streamed", "Há respostas demais sendo transmitidas agora. Envie esta de uma só vez.",
+        "Too many answers are being streamed now. Send this one as a whole.";
+    /// The author has no such modal or Home tab.
+    NoSuchView = 106, "no_such_view", "Este formulário não existe, ou já foi fechado.",
+        "This form does not exist, or has been closed.";
+    /// The view has another revision, or another view lies on it.
+    ViewChanged = 107, "view_changed", "O formulário mudou depois que você o viu.",
+        "The form has changed since you saw it.";
+    /// An earlier submission of the view waits for its bot.
+    SubmissionWaits = 108, "submission_waits", "Este formulário já foi enviado, e o bot ainda não respondeu.",
+        "This form has been sent already, and the bot has not answered yet.";
+    /// The values do not fit the layout.
+    InvalidValues = 109, "invalid_values", "Um campo obrigatório está vazio, um texto não segue as regras do seu campo, ou uma escolha não está entre as oferecidas.",
+        "A required field is empty, a text breaks the rules of its field, or a choice is not among those offered.";
+    /// A shortcut is for a message that its bot may not read.
+    BotCannotRead = 110, "bot_cannot_read", "Este bot não pode ler esta conversa, e por isso não recebe a mensagem.",
+        "This bot may not read this conversation, so it cannot get the message.";
+    /// The interaction has opened a modal already.
+    TriggerUsed = 111, "trigger_used", "Esta interação já abriu um formulário.",
+        "This interaction has opened a form already.";
+    /// The interaction is too old to open a modal.
+    TriggerExpired = 112, "trigger_expired", "Uma interação só abre um formulário em até três minutos.",
+        "An interaction can open a form only within three minutes.";
+    /// The stack has as many modals as allowed.
+    PushLimitReached = 113, "push_limit_reached", "Já há três formulários um sobre o outro.",
+        "Three forms lie on each other already.";
+    /// Another view of the bot has that `external_id`.
+    DuplicateExternalId = 114, "duplicate_external_id", "Outro formulário deste bot já tem este `external_id`.",
+        "Another view of this bot has this `external_id` already.";
 }
 
 /// An outcome as one byte. It is part of the state's digest.
