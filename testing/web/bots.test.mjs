@@ -83,15 +83,15 @@ test('a command is not given to a silent connection', async () => {
   assert.deepEqual(session.open('run_command'), []);
 });
 
-test('a pending control takes no second press, and a refused choice is taken back', async () => {
+test('a pending control takes no second press, and a refused one fails', async () => {
   const { session, client: { interactions }, conversation, states } = await open();
   const menu = { ...APPROVE, value: 'a', options: [{ label: 'A', value: 'a' }, { label: 'B', value: 'b' }] };
-  for (let n = 0; n < 2; n++) interactions.press({ conversation, key: '7', bot: 'ci', target: 7 }, menu, menu.options[1]);
+  const [first] = [1, 2].map(() => interactions.press({ conversation, key: '7', bot: 'ci', target: 7 }, menu, menu.options[1]));
   assert.equal(session.open('deadline').length, 1);
   await session.answer('deadline', { deadline: 7 });
-  assert.deepEqual([session.open('press').length, interactions.choiceIn(menu)], [1, 'b']);
+  assert.equal(session.open('press').length, 1);
   await session.answer('press', { event: 'answer', outcome: 'refused', reason: 'bot_gone' });
-  assert.deepEqual([states(), interactions.choiceIn(menu)], [['refused'], 'a']);
+  assert.deepEqual([states(), await first], [['refused'], false]);
 });
 
 test('ephemeral messages keep their place, are bounded, and are not stored', async () => {

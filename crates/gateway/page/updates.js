@@ -62,7 +62,8 @@ const hasText = (input) => !!input.value && !WITHOUT_TEXT.includes(input.type) &
 function isBusy() {
   // The login may have failed because this version is no longer the gateways'.
   const hasFailedLogin = !!document.querySelector('papo-login [role=alert]:not(:empty)');
-  const hasInput = !hasFailedLogin && [...document.querySelectorAll('input')].some(hasText);
+  const fields = /** @type {NodeListOf<HTMLInputElement>} */ (document.querySelectorAll('input, papo-blocks textarea'));
+  const hasInput = !hasFailedLogin && [...fields].some(hasText);
   const hasForm = hasInput || !!document.querySelector('dialog[open], .editor');
   const isPlaying = [...document.querySelectorAll('audio'), ...document.querySelectorAll('video')].some(({ paused }) => !paused);
   return hasForm || isPlaying || isRecording() || !!current?.uploads.isBusy || Date.now() - activeAt < IDLE || current?.drawer.isComplete === false;

@@ -48,6 +48,8 @@ function isOutOfSight({ currentTarget, target }) {
  */
 function linesOf(element, columns) {
   if (element.matches('tr')) return 0.4 + Math.max(...[...element.children].map((cell) => linesOf(cell, columns)));
+  if (element.matches('.block-fields')) return [...element.children].reduce((sum, field) => sum + linesOf(field, columns / 2), 0) / 2;
+  if (element.matches('.block-context')) return Math.max(...[...element.children].map((part) => linesOf(part, columns)), 0);
   let [lines, text] = [Number(element.matches('hr, pre')), ''];
   for (const child of element.childNodes) {
     if (child instanceof Element && !child.matches('a, span, mark, strong, em, s, code')) lines += linesOf(child, columns);

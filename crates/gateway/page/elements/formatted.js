@@ -52,8 +52,8 @@ function directed(block) {
   return block;
 }
 
-/** @param {string | undefined} href @param {(Node | string)[]} content */
-function drawLink(href, content) {
+/** @param {string | undefined} href @param {(Node | string)[]} content @returns {HTMLElement} */
+export function drawLink(href, content) {
   const target = href?.startsWith(`${location.origin}${location.pathname}#/`) ? null : '_blank';
   // The text of a link may differ from where it leads.
   return h('a', { href, title: href, target, dir: 'auto', rel: 'noopener noreferrer nofollow' }, content);

@@ -1,4 +1,4 @@
-import { h, iconButton } from '../dom.js';
+import { h, iconButton, isTyping } from '../dom.js';
 import { awaitHold, isByFinger } from '../parts/hold.js';
 import { openMenu } from '../parts/menu.js';
 import { t } from '../settings.js';
@@ -12,7 +12,7 @@ import { offerQuickReactions } from './quick-reactions.js';
 const BUTTONS = /** @type {const} */ ([['show', 'eye'], ['react', 'smile'], ['reply', 'thread'], ['edit', 'pencil'], ['more', 'more']]);
 const QUICK_REACTIONS = 3;
 /** The parts of a message in which a resting finger means something else. */
-const NOT_HELD = '.reaction, .editor, papo-composer, audio, video';
+const NOT_HELD = '.reaction, .editor, papo-composer, input, textarea, audio, video';
 /** The keys that act on the message that was reached with the arrow keys. @type {Record<string, string>} */
 const KEYS = { r: 'react', t: 'thread', e: 'edit', q: 'quote', f: 'forward', c: 'copy', l: 'link', u: 'unread', delete: 'delete', backspace: 'delete' };
 
@@ -105,7 +105,7 @@ export class MessageActions {
     const message = messageAt(target);
     const row = message ?? /** @type {Element} */ (target).closest('.item-heading');
     if (event.altKey || event.ctrlKey || event.metaKey || (!row && target !== this.#log)) return;
-    if (/** @type {Element} */ (target).closest('papo-composer')) return;
+    if (isTyping(target) || /** @type {Element} */ (target).closest('papo-composer')) return;
     const action = KEYS[key.toLowerCase()];
     if (key === 'ArrowUp' || key === 'ArrowDown') this.focusMessage(row, key === 'ArrowUp' ? -1 : 1);
     else if (!message || /** @type {Element} */ (target).matches('pre, .cells, .tabular, audio, video')) return;

@@ -21,7 +21,7 @@ export function drawText(words, entry, client, folding) {
 }
 
 /** @param {Element} element @param {import('../logic/keywords.js').Keywords} keywords @returns {void} */
-function markKeywords(element, keywords) {
+export function markKeywords(element, keywords) {
   if (!keywords.all.length) return;
   for (const node of [...element.childNodes]) {
     if (node instanceof Element && !node.matches('.mention, button')) markKeywords(node, keywords);

@@ -11,7 +11,7 @@ import { addressOfMessage, routeTo } from '../route.js';
 import { t } from '../settings.js';
 import { timeFormat } from '../time.js';
 import { drawAttachments } from './attachments.js';
-import { drawControls } from './bot/controls.js';
+import { drawMessageBlocks } from './bot/controls.js';
 import { drawEphemeral } from './bot/ephemeral.js';
 import { drawLinked } from './formatted.js';
 import { drawLinkedMessage } from './linked-message.js';
@@ -124,7 +124,10 @@ function drawMessage(row, client) {
   const failure = write?.failure;
   const isPending = !!write && !write.index && !failure;
   const mark = isPending ? state('clock', t.timeline.pending) : state(row.isLatestOwn ? 'check' : undefined, t.timeline.stored);
-  const classes = ['message', first && 'first', failure && 'failed', isPending && 'pending', isFound && 'found', color && 'colored',
+  const hasLayout = !!set?.layout?.length;
+  const blocks = set && drawMessageBlocks(client, { key, bot: from, conversation: client.store.get(entry.id), thread, target: entry.index, revision: entry.asOf },
+    set, hasLayout ? { entry, isSought: isFound } : {});
+  const classes = ['message', first && 'first', failure && 'failed', isPending && 'pending', isFound && 'found', color && !hasLayout && 'colored',
     reacts && 'reacts', isMention(entry, client) && 'calls'];
   const spoken = { 'aria-label': client.people.markedAuthor(entry), 'aria-description': describeMessage(row, client) };
   // A hook may have the name of a person.
@@ -136,7 +139,7 @@ function drawMessage(row, client) {
   const isSaving = !row.remindAt && waitingOn(entry, client).some(({ request }) => request.service === 'save');
   // The message's own text names its controls, for clients that do not draw them.
   const { words, forwarded, linked } = referencesOf(set?.caption === undefined ? entry : { text: set.caption, tree: set.caption_tree });
-  const poll = set?.caption === undefined ? pollOf(entry) : undefined;
+  const poll = set?.caption === undefined && !hasLayout ? pollOf(entry) : undefined;
   const face = first && (bot ? drawSymbol('bot', author, picture) : avatar(author, picture));
   if (face && hasCard) for (const [attribute, value] of Object.entries(opensCard)) face.setAttribute(attribute, value);
   const article = h('article', { class: classes.filter(Boolean).join(' '), tabIndex: -1, 'data-key': key, ...spoken },
@@ -144,7 +147,8 @@ function drawMessage(row, client) {
     h('div', { class: 'body' },
       first && h('div', { class: 'head' }, name, bot && botTag('bot'), guestTag(client.people.isByGuest(entry)), when),
       !!entry.reply_to && !isInThread && entry.listing?.isFirst !== false && drawReplyTo(row),
-      words.length ? drawText(poll?.question ?? words, entry, client, { isSought: isFound })
+      hasLayout && blocks,
+      words.length && !hasLayout ? drawText(poll?.question ?? words, entry, client, { isSought: isFound })
         : !hasContent(entry) && h('p', { class: 'deleted' }, text === '' ? t.timeline.fileRemoved : t.timeline.deleted),
       text && edited && h('span', { class: 'edited', title: moment.format(new Date(edited)) }, t.timeline.edited),
       failure && drawFailure(write, failure),
@@ -154,8 +158,7 @@ function drawMessage(row, client) {
         drawLinkedMessage(client, forwarded, true)],
       write && isWaiting ? [drawHeldFiles(client, write), drawHeld(client.uploads.isStuck(write))] : drawAttachments(files, { canRemove, lost: entry.lost_files }),
       own && !text && hasContent(entry) && !failure && !isWaiting && mark,
-      set?.controls && drawControls(client,
-        { key, bot: from, conversation: client.store.get(entry.id), thread, target: entry.index, revision: entry.asOf }, set.controls),
+      !hasLayout && blocks,
       linked.map((link) => drawLinkedMessage(client, link)),
       drawLinkPreview(row, client),
       pinned && drawPin(entry, client),

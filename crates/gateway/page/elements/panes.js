@@ -2,7 +2,7 @@
 
 const PANES = 'papo-message-notice, papo-sidebar, .content .log, .pane > papo-composer, .content:not(:has(.log)), papo-bottom-bar';
 /** What takes the focus in a pane, the best first. */
-const TARGETS = ['textarea', 'a[aria-current]', 'input', 'a[href], button:enabled'];
+const TARGETS = ['textarea:not([data-control])', 'a[aria-current]', 'input', 'a[href], button:enabled'];
 
 /** @param {HTMLElement} element @returns {boolean} */
 const isVisible = (element) => element.getClientRects().length > 0 && getComputedStyle(element).visibility === 'visible';

@@ -1,19 +1,22 @@
-import { h, redraw } from '../dom.js';
+import { h, icon, redraw } from '../dom.js';
 import { channelIn, personIn } from '../logic/names.js';
 import { fold, nearly, search } from '../logic/text.js';
 import { openDialog } from '../parts/dialog.js';
+import { openPopover } from '../parts/popover.js';
 import { botTag, drawSymbol, guestTag } from './symbol.js';
 
 /**
  * An item to choose. `kind` selects its icon. `alias` is another name that finds it. `key` identifies it while the list changes.
- * @typedef {{kind: import('./symbol.js').SymbolKind | 'plus' | 'search', name: string, alias?: string, key?: string, hint?: string, keepsOpen?: boolean,
- *   picture?: string, guest?: boolean, choose: () => void}} Item
+ * @typedef {{kind?: import('./symbol.js').SymbolKind | 'plus' | 'search', name: string, alias?: string, key?: string, hint?: string, keepsOpen?: boolean,
+ *   picture?: string, guest?: boolean, detail?: string, group?: string, isChosen?: boolean, choose: () => void}} Item
  */
 
 /** The maximum number of items shown. */
 const SHOWN = 100;
 /** The maximum number of those that match but for a slip. */
 const SIMILAR = 5;
+/** The least width of a picker at a control, in pixels. */
+const NARROWEST = 340;
 let pickers = 0;
 
 /**
@@ -24,7 +27,7 @@ function find(items, typed) {
   const [channel, person] = [channelIn(typed), personIn(typed)];
   const plain = typed.trim().normalize();
   const kinds = channel !== plain ? ['hash', 'lock', 'archive'] : person !== plain ? ['person', 'online', 'bot', 'people'] : undefined;
-  const fitting = kinds ? items.filter(({ kind }) => kinds.includes(kind)) : items;
+  const fitting = kinds ? items.filter(({ kind }) => !kind || kinds.includes(kind)) : items;
   const wanted = channel !== plain ? channel : person;
   const found = new Set([...search(fitting, wanted, ({ name }) => name), ...search(fitting, wanted, ({ alias = '' }) => alias)]);
   // Enter takes the first one. Nobody's display name comes before the account that has exactly the typed name.
@@ -35,11 +38,12 @@ function find(items, typed) {
 
 /**
  * A dialog with a list that users filter by typing, and navigate with the arrow keys and Enter.
- * @param {{title: string, placeholder: string, nothing: string, items: Item[], more?: (n: number) => string, extra?: (typed: string) => Item[]}} options
- *   `extra` are items that depend on what was typed
+ * @param {{title: string, placeholder: string, nothing: string, items: Item[], more?: (n: number) => string, extra?: (typed: string) => Item[],
+ *   anchor?: HTMLElement, search?: (typed: string) => void}} options
+ *   `extra` are items that depend on what was typed. With `anchor` it is a popover. With `search`, the caller finds the items.
  * @param {HTMLElement} [footer]
  */
-export function pick({ title, placeholder, nothing, items, more, extra = () => [] }, footer) {
+export function pick({ title, placeholder, nothing, items, more, extra = () => [], anchor, search: searchElsewhere }, footer) {
   const id = `picker-${++pickers}`;
   let chosen = 0;
   /** @type {Item[]} */
@@ -48,7 +52,7 @@ export function pick({ title, placeholder, nothing, items, more, extra = () => [
   const input = h('input', {
     type: 'text', role: 'combobox', placeholder, autofocus: true, autocomplete: 'off', spellcheck: false, enterKeyHint: 'go',
     'aria-label': placeholder, 'aria-expanded': 'true', 'aria-controls': id, 'aria-autocomplete': 'list',
-    oninput: () => draw(),
+    oninput: () => (searchElsewhere ? searchElsewhere(input.value) : draw()),
     onkeydown: (/** @type {KeyboardEvent} */ event) => {
       // Safari ends a composition before the Enter that confirms it, which then has this code.
       if (event.isComposing || event.keyCode === 229) return;
@@ -72,10 +76,14 @@ export function pick({ title, placeholder, nothing, items, more, extra = () => [
   function take(index) {
     if (!found[index]) return;
     const item = found[index];
-    if (item.keepsOpen) {
+    if (!item.keepsOpen) dialog.close();
+    else if (searchElsewhere || !input.value) {
+      input.select();
+      choose(index);
+    } else {
       input.value = '';
       draw();
-    } else dialog.close();
+    }
     item.choose();
   }
 
@@ -92,30 +100,34 @@ export function pick({ title, placeholder, nothing, items, more, extra = () => [
   /** @param {boolean} [isUpdate] whether only the items have changed, so that the chosen one and the scroll position stay */
   function draw(isUpdate) {
     const kept = isUpdate && chosen ? found[chosen]?.key : undefined;
-    const { matching, similar } = find(items, input.value);
+    const { matching, similar } = searchElsewhere ? { matching: items, similar: [] } : find(items, input.value);
     const extras = extra(input.value.trim());
     // A new name may differ from an existing one by a single letter, and Enter must then still create it.
     const creates = extras.some(({ kind }) => kind === 'plus');
     found = [...matching.slice(0, SHOWN), ...(creates ? [...extras, ...similar] : [...similar, ...extras])];
-    redraw(list, found.map(({ kind, name, hint, picture, guest }, index) =>
-      h('div', { role: 'option', id: `${id}-${index}`, 'data-kind': kind, 'aria-selected': 'false' },
-        drawSymbol(kind, name, picture),
-        h('span', { class: 'name', dir: 'auto' }, name),
+    redraw(list, found.map(({ kind, name, hint, picture, guest, detail, group, isChosen }, index) =>
+      h('div', { role: 'option', id: `${id}-${index}`, 'data-kind': kind, 'aria-selected': 'false', 'aria-checked': isChosen },
+        group && group !== found[index - 1]?.group && h('span', { class: 'name option-group', dir: 'auto' }, group),
+        kind && drawSymbol(kind, name, picture),
+        h('span', { class: 'name', dir: 'auto' }, name, detail && h('small', null, detail)),
         botTag(kind),
         guestTag(guest),
-        hint && h('span', { class: 'hint' }, hint))));
+        hint && h('span', { class: 'hint' }, hint),
+        isChosen && icon('check'))));
     list.hidden = !found.length;
     note.textContent = !found.length ? nothing : matching.length > SHOWN && more ? more(matching.length - SHOWN) : '';
     choose(Math.max(0, kept ? found.findIndex(({ key }) => key === kept) : 0), !isUpdate);
   }
 
-  const dialog = openDialog({ title }, h('div', { class: 'picker' }, input, list, note), footer);
+  const content = [h('div', { class: anchor ? 'picker anchored' : 'picker' }, input, list, note), footer];
+  const dialog = anchor ? openPopover(anchor, { title, width: Math.max(NARROWEST, anchor.offsetWidth) }, ...content) : openDialog({ title }, ...content);
   draw();
   return {
     dialog,
-    /** Replaces the items. @param {Item[]} present */
-    update(present) {
+    /** Replaces the items, and what is said while there are none. @param {Item[]} present @param {string} [ifNone] */
+    update(present, ifNone = nothing) {
       items = present;
+      nothing = ifNone;
       draw(true);
     },
   };

@@ -52,6 +52,19 @@ function channelsOf(client) {
   return distinct([...joined, ...listed]).sort((a, b) => +(a.kind === 'archive') - +(b.kind === 'archive') || byName(a.name, b.name));
 }
 
+/**
+ * The channels that the user can read and that are not archived, the people, and the user's groups.
+ * @param {Client} client @param {(kind: import('../logic/blocks/layout.js').ConversationKind) => boolean} isWanted @returns {Item[]}
+ */
+export function conversationsByKind(client, isWanted) {
+  const own = Object.values(client.store.list()).flat();
+  const ids = new Set(own.map(({ id }) => id));
+  const channels = channelsOf(client).filter(({ kind, key = '' }) => (kind === 'hash' ? isWanted('public') : kind === 'lock' && isWanted('private') && ids.has(key)));
+  const people = peopleOf(client).filter(({ kind }) => isWanted(kind === 'bot' ? 'bots' : 'people'));
+  const groups = own.filter(({ group }) => group && isWanted('groups')).map((group) => itemOf(client, group));
+  return [...channels, ...people, ...groups];
+}
+
 /** Keeps the first item of each key. @param {Item[]} items @returns {Item[]} */
 function distinct(items) {
   const seen = new Set();
@@ -61,8 +74,9 @@ function distinct(items) {
 /**
  * Opens a picker whose items follow the lists of people and channels.
  * @param {Client} client @param {Omit<Parameters<typeof pick>[0], 'items'>} options @param {() => Item[]} list @param {HTMLElement} [footer]
+ * @returns {ReturnType<typeof pick>}
  */
-function pickLive(client, options, list, footer) {
+export function pickLive(client, options, list, footer) {
   const { people, directory } = client;
   const picker = pick({ ...options, items: list() }, footer);
   // Items must not move under the pointer with every message.

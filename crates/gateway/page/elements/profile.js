@@ -77,7 +77,7 @@ export class NameOffer extends View {
   /** Passes the focus on, which would otherwise be lost with the offer. */
   #leave() {
     this.remove();
-    if (!isTouch()) document.querySelector('textarea')?.focus();
+    if (!isTouch()) document.querySelector('papo-composer')?.querySelector('textarea')?.focus();
   }
 }
 

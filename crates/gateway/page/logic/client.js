@@ -1,5 +1,6 @@
 import { AccountNews } from './account-news.js';
 import { Actions } from './actions.js';
+import { MessageForms } from './blocks/message-forms.js';
 import { BotCommands } from './bots/commands.js';
 import { Ephemerals } from './bots/ephemerals.js';
 import { Interactions } from './bots/interactions.js';
@@ -162,6 +163,8 @@ export class Client extends EventTarget {
     this.commands = new BotCommands(this);
     /** @type {LateDetails} */
     this.lateDetails = new LateDetails(this);
+    /** @type {MessageForms} */
+    this.messageForms = new MessageForms(this);
     /** @type {Interactions} */
     this.interactions = new Interactions(this);
     /** @type {Ephemerals} */

@@ -36,6 +36,7 @@ import { carryControls } from './bots/controls.js';
  * @property {string[]} [repliers]  A message without this key has come without its details.
  * @property {import('./previews/previews.js').LinkPreview} [preview]
  * @property {import('./bots/controls.js').Control[]} [controls]
+ * @property {import('./blocks/layout.js').Layout} [layout]  What is shown instead of the text and the controls.
  * @property {string} [caption]  What is shown above the controls, instead of the text.
  * @property {TextNode[]} [caption_tree]
  * @property {string} [edited]
@@ -54,7 +55,7 @@ import { carryControls } from './bots/controls.js';
  * @property {import('./outbox.js').Write} [write]  The user's write that the entry shows in advance.
  * @property {import('./outbox.js').Write[]} [changes]  All of the user's actions on a stored message that have not arrived as events.
  */
-/** What is shown beside a message. @typedef {Pick<Entry, 'repliers' | 'preview' | 'controls' | 'caption' | 'caption_tree'>} Details */
+/** What is shown beside a message. @typedef {Pick<Entry, 'repliers' | 'preview' | 'controls' | 'layout' | 'caption' | 'caption_tree'>} Details */
 
 /** The operations that a conversation shows as a sentence. */
 export const HAPPENINGS = ['subject', 'invite', 'remove', 'rename', 'archive', 'unarchive', 'transfer', 'retention', 'announcements', 'make_public'];

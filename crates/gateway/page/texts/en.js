@@ -3,6 +3,7 @@ import activity from './activity/en.js';
 import arranging from './arranging/en.js';
 import attention from './attention/en.js';
 import audit from './audit/en.js';
+import blocks from './blocks/en.js';
 import bots from './bots/en.js';
 import customEmoji from './emoji/en.js';
 import devices from './devices/en.js';
@@ -116,6 +117,7 @@ export default {
   locale: 'en',
   team,
   tokens,
+  blocks,
   bots,
   handles,
   mail,

@@ -3,6 +3,7 @@ import activity from './activity/pt-BR.js';
 import arranging from './arranging/pt-BR.js';
 import attention from './attention/pt-BR.js';
 import audit from './audit/pt-BR.js';
+import blocks from './blocks/pt-BR.js';
 import bots from './bots/pt-BR.js';
 import customEmoji from './emoji/pt-BR.js';
 import devices from './devices/pt-BR.js';
@@ -114,6 +115,7 @@ export default {
   locale: 'pt-BR',
   team,
   tokens,
+  blocks,
   bots,
   handles,
   mail,

@@ -1,13 +1,9 @@
-/** The buttons and menus under a bot's message. */
-import { button, h, icon } from '../../dom.js';
-import { blocksOf, controlsOf } from '../../logic/bots/controls.js';
-import { choose } from '../../parts/dialog.js';
-import { openMenu } from '../../parts/menu.js';
-import { row } from '../../parts/row.js';
-import { t } from '../../settings.js';
+/** The blocks of a bot's message, or the buttons and menus under one that has no layout. */
+import { controlsOf } from '../../logic/bots/controls.js';
+import { drawBlocks } from '../blocks/blocks.js';
 
 /** @typedef {import('../../logic/client.js').Client} Client */
-/** @typedef {import('../../logic/bots/controls.js').Control} Control */
+/** @typedef {import('../blocks/surface.js').Host} Host */
 /** @typedef {import('../../logic/bots/interactions.js').Source} Source */
 /** What a row shows of controls. `look` changes when they must be drawn again. @typedef {{set?: import('../../logic/entry.js').Details, thread?: number, look?: string}} ControlDetails */
 
@@ -23,62 +19,26 @@ export function withControls(shown, client, { conversation, thread }) {
 }
 
 /**
- * A bot's update may replace the control that was just pressed. The focus then goes to its message, and never to another control.
- * @param {HTMLElement} log @param {() => void} draw
+ * @param {Client} client @param {Source} source @param {import('../../logic/blocks/message-forms.js').Content} content
+ * @param {Pick<Host, 'entry' | 'isSought'>} [stored] @returns {HTMLElement | false}
  */
-export function keepControlFocus(log, draw) {
-  const focused = document.activeElement;
-  if (!(focused instanceof HTMLElement) || !focused.dataset.control || !log.contains(focused)) return draw();
-  const [message, { control }] = [focused.closest('article'), focused.dataset];
-  draw();
-  if (!focused.isConnected || focused.dataset.control !== control) (message?.isConnected ? message : log).focus({ preventScroll: true });
-}
-
-/** @param {Client} client @param {Source} source @param {Control[]} controls @returns {HTMLElement | false} */
-export function drawControls(client, source, controls) {
-  const drawBlock = (/** @type {Control[]} */ block) => {
-    const { context } = block[0];
-    return h('div', context ? { role: 'group', 'aria-label': context } : null,
-      context && h('p', { class: 'hint', dir: 'auto' }, context), block.map((control) => drawControl(client, source, control)));
-  };
-  return controls.length > 0 && h('div', { class: 'bot-controls' }, blocksOf(controls).map(drawBlock));
-}
-
-/** @param {Client} client @param {Source} source @param {Control} control @returns {HTMLElement} */
-function drawControl(client, source, control) {
+export function drawMessageBlocks(client, source, content, stored) {
   const { interactions } = client;
-  const { label, style, options = [] } = control;
-  const [isMenu, isPending] = [options.length > 0, interactions.isPending(source, control)];
-  const isOverflow = isMenu && style === 'overflow';
-  const chosen = isOverflow ? undefined : options.find(({ value }) => value === interactions.choiceIn(control));
-  const drawOption = (/** @type {(typeof options)[0]} */ option) => row(
-    { title: option.label, end: option === chosen && icon('check'), press: () => press(client, source, control, option) },
-    { title: option.label, 'aria-current': option === chosen ? 'true' : null });
-  const onclick = (/** @type {MouseEvent} */ { currentTarget, detail }) => {
-    // A quick bot has answered before the second half of a double click.
-    if (detail > 1 || interactions.isPending(source, control)) return;
-    if (isMenu) openMenu(/** @type {Element} */ (currentTarget), options.map(drawOption), isOverflow ? t.bots.more : label);
-    else press(client, source, control);
+  const { layout = [], controls = [] } = content;
+  if (!layout.length && !controls.length) return false;
+  /** @type {Host['act']} */
+  const press = async ({ block_id, action_id, values }) => {
+    const control = controls.find((one) => one.block_id === block_id && one.action_id === action_id);
+    const [chosen] = values[block_id][action_id];
+    return !!control && interactions.press(source, control, control.options?.find(({ value }) => value === chosen));
   };
-  const content = isOverflow ? [icon('more')] : [h('span', { dir: 'auto' }, (chosen ?? control).label), isMenu && icon('expand')];
-  return button(content, null, style === 'primary' || style === 'danger' ? style : '', {
-    onclick, disabled: source.conversation.isArchived, 'data-control': control.action_id,
-    // A disabled button would lose the focus.
-    'aria-disabled': isPending ? 'true' : null,
-    'aria-haspopup': isMenu || control.confirm ? 'dialog' : null,
-    'aria-label': isOverflow ? t.bots.more : chosen && `${label}: ${chosen.label}`,
+  return drawBlocks(client, client.messageForms.of(source, content), {
+    ...stored,
+    bot: source.bot,
+    isMessage: true,
+    isDisabled: source.conversation.isArchived,
+    act: layout.length ? (action) => interactions.act(source, action) : press,
+    suggest: (request) => interactions.suggest(source, request),
+    isPending: (ids) => interactions.isPending(source, ids),
   });
-}
-
-/** @param {Client} client @param {Source} source @param {Control} control @param {{label: string, value: string}} [option] @returns {Promise<void>} */
-async function press(client, source, control, option) {
-  if (control.confirm) {
-    const { title, text, confirm, deny } = control.confirm;
-    // The words are the bot's, and must not pass for Papo's own.
-    const asker = h('p', { class: 'hint' }, t.bots.asks(client.people.inSentence(source.bot)));
-    /** @type {[string, string]} */
-    const action = [confirm || t.bots.confirm, control.style === 'danger' ? 'danger' : 'primary'];
-    if ((await choose({ title: title || (option ?? control).label, text, cancel: deny || undefined, actions: [action] }, asker)) !== 0) return;
-  }
-  await client.interactions.press(source, control, option);
 }

@@ -4,7 +4,7 @@ import { t } from '../../settings.js';
 import { timeFormat } from '../../time.js';
 import { drawTree } from '../formatted.js';
 import { botTag, drawSymbol } from '../symbol.js';
-import { drawControls } from './controls.js';
+import { drawMessageBlocks } from './controls.js';
 
 const clock = timeFormat({ timeStyle: 'short' });
 
@@ -13,7 +13,7 @@ const clock = timeFormat({ timeStyle: 'short' });
  * @param {{message: import('../../logic/bots/ephemerals.js').Ephemeral, thread?: number}} row
  * @param {import('../../logic/client.js').Client} client @returns {HTMLElement}
  */
-export function drawEphemeral({ message: { key, bot, conversation, time, tree, controls, proof }, thread }, client) {
+export function drawEphemeral({ message: { key, bot, conversation, time, tree, controls, layout, proof }, thread }, client) {
   const { people } = client;
   const [name, date] = [people.label(bot), new Date(time)];
   const onclick = (/** @type {Event} */ { target }) => {
@@ -27,7 +27,7 @@ export function drawEphemeral({ message: { key, bot, conversation, time, tree, c
     drawSymbol('bot', name, people.pictureOf(bot)),
     h('div', { class: 'body' },
       h('div', { class: 'head' }, h('span', { class: 'author', dir: 'auto' }, name), botTag('bot'), h('time', { dateTime: date.toISOString() }, clock.format(date))),
-      h('div', { class: 'text' }, drawTree(tree, client)),
-      drawControls(client, { key, bot, conversation, thread, proof }, controls),
+      !layout?.length && h('div', { class: 'text' }, drawTree(tree, client)),
+      drawMessageBlocks(client, { key, bot, conversation, thread, proof }, { layout, controls }),
       h('p', { class: 'waits' }, icon('eye'), t.bots.onlyYou, button(t.bots.dismiss, null, 'link', { name: 'dismiss', onclick }))));
 }

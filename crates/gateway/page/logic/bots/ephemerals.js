@@ -11,6 +11,7 @@ import { labelOf } from '../store.js';
  * @property {number} time
  * @property {import('../entry.js').TextNode[]} tree
  * @property {import('./controls.js').Control[]} controls
+ * @property {import('../blocks/layout.js').Layout} [layout]
  * @property {string} [proof]
  */
 
@@ -50,13 +51,13 @@ export class Ephemerals {
   /** @param {import('../connection.js').ChatEvent} signal */
   #show(signal) {
     const { store, connection, interactions, people } = this.#client;
-    const { id, user: bot, thread, message, tree = [], controls = [], proof } = signal;
+    const { id, user: bot, thread, message, tree = [], controls = [], layout, proof } = signal;
     const key = `ephemeral ${id} ${bot}`;
-    if (!message && !controls.length) return this.dismiss(key);
+    if (!message && !controls.length && !layout?.length) return this.dismiss(key);
     const conversation = store.get(store.idOf(signal) ?? `@${bot}`);
     const earlier = this.in(conversation, thread).find((one) => one.key === key);
     if (earlier) {
-      this.#all[this.#all.indexOf(earlier)] = { ...earlier, tree, controls, proof };
+      this.#all[this.#all.indexOf(earlier)] = { ...earlier, tree, controls, layout, proof };
       return;
     }
     // A press on a thread's first message is answered in the conversation, which the thread covers on a phone.
@@ -64,7 +65,7 @@ export class Ephemerals {
     const threads = press ? [thread, press.thread] : [thread];
     const others = this.#all.filter((one) => one.key !== key);
     const surplus = others.filter((one) => one.bot === bot).at(-MOST_OF_BOT);
-    const added = { key, bot, conversation, threads, after: connection.index, time: Date.now(), tree, controls, proof };
+    const added = { key, bot, conversation, threads, after: connection.index, time: Date.now(), tree, controls, layout, proof };
     this.#all = [...others.filter((one) => one !== surplus), added].slice(-MOST);
     if (conversation.id === store.shown && threads.includes(store.panel?.thread)) return;
     if (!this.#client.isMuted(conversation)) this.#client.notice((t) => t.bots.elsewhere(people.inSentence(bot), labelOf(conversation), !!thread));

@@ -23,7 +23,6 @@ import { pause, within } from '../waits.js';
  * @property {boolean} [isFresh]  Whether it is too new for a note, which a quick bot would only make flash.
  * @property {number} [index]
  * @property {string} [control]  Identifies what was pressed.
- * @property {string} [option]
  * @property {number} [view]  The modal or Home that shows its note.
  * @property {boolean} [isQuiet]  Whether it gets no note, because its caller says what became of it.
  * @property {() => void} [onEnd]
@@ -50,10 +49,12 @@ export const isOpen = ({ state }) => ['sending', 'unsure', 'waiting', 'slow'].in
 /** @param {{key: string}} source @param {ControlIds} control @returns {string} */
 const keyOf = ({ key }, { block_id, action_id }) => JSON.stringify([key, block_id, action_id]);
 
-/** The keys by which `interact` finds a control. @param {Source | ViewSource} source @param {ControlIds} control @returns {object} */
-function addressOf(source, { block_id, action_id }) {
-  if ('view' in source) return { block_id, action_id, view: source.view, revision: source.revision };
-  return { block_id, action_id, target: source.target, proof: source.proof, expect: { revision: source.revision } };
+/** The keys by which `interact` finds a control. @param {Source | ViewSource} source @param {ControlIds & {isPress?: boolean}} control @returns {object} */
+function addressOf(source, { block_id, action_id, isPress }) {
+  // After an update, a button with the same ids may mean something else. Other elements bring their own values.
+  const revision = isPress ? source.revision : undefined;
+  if ('view' in source) return { block_id, action_id, view: source.view, revision };
+  return { block_id, action_id, target: source.target, proof: source.proof, expect: { revision } };
 }
 
 /** @param {typeof import('../../texts/pt-BR.js').default} t @param {import('../people.js').People} people @param {Interaction} interaction @returns {string} */
@@ -72,8 +73,6 @@ export class Interactions {
 
   /** What signals have said, by index. A signal may overtake the answer that names the index. @type {Map<number, State>} */
   #ended = new Map();
-  /** The latest press of each control. A bot's update brings new controls. @type {WeakMap<Control, Interaction>} */
-  #presses = new WeakMap();
   /** @type {Source & {time: number} | undefined} */
   #lastPress;
   #client;
@@ -101,8 +100,7 @@ export class Interactions {
   async press(source, control, option) {
     if (this.isPending(source, control)) return false;
     const { conversation, thread, bot, target, revision, proof } = source;
-    const interaction = this.#add({ conversation, thread, bot, label: (option ?? control).label, control: keyOf(source, control), option: option?.value });
-    this.#presses.set(control, interaction);
+    const interaction = this.#add({ conversation, thread, bot, label: (option ?? control).label, control: keyOf(source, control) });
     this.#lastPress = { ...source, time: Date.now() };
     const keys = { target, proof, action_id: control.action_id, block_id: control.block_id || undefined, option: option?.value || undefined };
     return this.#complete(interaction, 'press', { ...keys, expect: { revision } });
@@ -110,11 +108,13 @@ export class Interactions {
 
   /**
    * Sends the action of an element of a layout, with the values of all its elements.
-   * @param {Source | ViewSource} source @param {ControlIds & {label: string, values: object}} action @returns {Promise<boolean>} whether the bot took it
+   * @param {Source | ViewSource} source @param {ControlIds & {label: string, values: object, isPress?: boolean, isQuiet?: boolean}} action
+   * @returns {Promise<boolean>} whether the bot took it
    */
   act(source, action) {
     const place = 'view' in source ? { view: source.view } : { conversation: source.conversation, thread: source.thread };
-    const interaction = this.#add({ ...place, bot: source.bot, label: action.label, control: keyOf(source, action) });
+    const interaction = this.#add(action.isQuiet
+      ? { bot: source.bot, label: '', isQuiet: true } : { ...place, bot: source.bot, label: action.label, control: keyOf(source, action) });
     if ('conversation' in source) this.#lastPress = { ...source, time: Date.now() };
     return this.#complete(interaction, 'interact', { kind: 'action', ...addressOf(source, action), values: JSON.stringify(action.values) });
   }
@@ -151,12 +151,6 @@ export class Interactions {
   /** @param {{key: string}} source @param {ControlIds} control @returns {boolean} */
   isPending(source, control) {
     return this.all.some((one) => isOpen(one) && one.control === keyOf(source, control));
-  }
-
-  /** The value that a menu shows: the user's choice, unless that has failed. @param {Control} control @returns {string | undefined} */
-  choiceIn(control) {
-    const press = this.#presses.get(control);
-    return press && (isOpen(press) || press.state === 'answered') ? press.option : control.value;
   }
 
   /** Where the user has just pressed a control of a bot. @param {Place['conversation']} conversation @param {string} bot @returns {Place | undefined} */
