@@ -16,7 +16,7 @@ use self::groups::Group;
 use crate::{
     archive, archives, audit, backup, clock, completions, deactivation, disk, doubles, export, files, health,
     import, invitations, invite, keys, local, logins, logout, make_public, members, others, passwords,
-    people, promote, restore, retention, review, second_factor, setup, status, tokens, upgrade,
+    people, promote, relay, restore, retention, review, second_factor, setup, status, tokens, upgrade,
 };
 
 /// Runs the whole chat on one machine, and operates a running one
@@ -93,6 +93,8 @@ enum Papo {
     Tokens,
     /// End a token or a webhook
     Revoke,
+    /// Post events and commands to a Slack app that takes HTTP requests
+    Relay,
 
     /// Show whether an upgrade is finished, and finish it
     Upgrade,
@@ -161,7 +163,9 @@ impl Papo {
             Self::Passwords | Self::SecondFactor | Self::Logins | Self::Logout | Self::Review => {
                 Group::Logins
             }
-            Self::Hook | Self::Bot | Self::Token | Self::Tokens | Self::Revoke => Group::Programs,
+            Self::Hook | Self::Bot | Self::Token | Self::Tokens | Self::Revoke | Self::Relay => {
+                Group::Programs
+            }
             Self::Upgrade
             | Self::Clock
             | Self::Members
@@ -202,6 +206,7 @@ impl Papo {
             Self::Hook => tool::<tokens::NewHook>(tokens::hook),
             Self::Tokens => tool::<tokens::List>(tokens::list),
             Self::Revoke => tool::<tokens::Revoke>(tokens::revoke),
+            Self::Relay => Program { flags: service_command::<relay::Relay>, main: relay::run },
             Self::MakePublic => tool::<make_public::MakePublicSettings>(make_public::run),
             Self::Retention => tool::<retention::Retention>(retention::run),
             Self::Export => tool::<export::Export>(export::run),

@@ -31,6 +31,7 @@ mod others;
 mod passwords;
 mod people;
 mod promote;
+mod relay;
 mod restore;
 mod retention;
 mod review;

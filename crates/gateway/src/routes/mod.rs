@@ -24,6 +24,7 @@ mod mcp;
 mod naming;
 mod page;
 mod posting;
+mod preload;
 mod previews;
 mod refused;
 mod scim;
@@ -72,6 +73,7 @@ struct Shared {
     wrong_tokens: Arc<hooks::WrongTokens>,
     feed: Arc<Feed>,
     rendering: Rendering,
+    journals: slack::Journals,
     oidc: Option<Arc<oidc::Provider>>,
     /// `None` if previews of links are off.
     sites: Option<previews::Sites>,
@@ -96,6 +98,7 @@ pub(crate) fn router(
         exposure: settings.into(),
         allowed_names: AllowedNames::new(settings.page_url.as_deref()),
         problems: Arc::default(),
+        journals: slack::Journals::default(),
         limits: Arc::clone(&server.limits),
         memory,
         transfers: Arc::new(transfers),
@@ -113,6 +116,7 @@ pub(crate) fn router(
         .route(scim::ROUTE, any(scim::serve))
         .merge(hooks::routes())
         .merge(mcp::routes())
+        .merge(preload::routes())
         .layer(axum::middleware::from_fn_with_state(web.clone(), guard::check));
     Ok(router.with_state(web))
 }

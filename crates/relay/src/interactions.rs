@@ -1,0 +1,111 @@
+//! Posts commands and other interactions: at once, at most once, and never after their deadline.
+
+use std::collections::HashMap;
+use std::sync::Arc;
+use std::time::Duration;
+
+use futures::FutureExt;
+use futures::future::{BoxFuture, Shared};
+use serde_json::{Value, json};
+use tokio::time::{Instant, sleep, timeout_at};
+
+use crate::PAUSE;
+use crate::app::App;
+use crate::envelope::{Envelope, Kind};
+use crate::gateway::Gateway;
+use crate::web::NoAnswer;
+
+struct Attempt {
+    deadline: Instant,
+    /// The payload of the acknowledgement, which may be null. Without an acknowledgement, the chat later tells the person.
+    answer: Shared<BoxFuture<'static, Option<Value>>>,
+}
+
+pub(crate) struct Interactions {
+    app: Arc<App>,
+    gateway: Arc<Gateway>,
+    /// Attempts outlast a connection. The next one brings the interaction again, and takes the answer back.
+    attempts: HashMap<u64, Attempt>,
+}
+
+impl Interactions {
+    pub(crate) fn new(app: Arc<App>, gateway: Arc<Gateway>) -> Self {
+        Self { app, gateway, attempts: HashMap::new() }
+    }
+
+    /// Returns the acknowledgement, if there is to be one.
+    pub(crate) fn deliver(
+        &mut self,
+        interaction: u64,
+        envelope: Envelope,
+    ) -> BoxFuture<'static, Option<Value>> {
+        let mut acknowledgement = envelope.acknowledgement();
+        let attempt = self.attempts.entry(interaction).or_insert_with(|| {
+            let deadline = Instant::now() + Duration::from_millis(envelope.expires_in_ms);
+            let running =
+                run(Arc::clone(&self.app), Arc::clone(&self.gateway), interaction, envelope, deadline);
+            let task = tokio::spawn(timeout_at(deadline, running));
+            Attempt { deadline, answer: async { task.await.ok()?.ok()? }.boxed().shared() }
+        });
+        let answer = attempt.answer.clone();
+        Box::pin(async {
+            acknowledgement["payload"] = answer.await?;
+            Some(acknowledgement)
+        })
+    }
+
+    pub(crate) fn forget_expired(&mut self) {
+        let now = Instant::now();
+        self.attempts.retain(|_, attempt| now < attempt.deadline);
+    }
+}
+
+async fn run(
+    app: Arc<App>,
+    gateway: Arc<Gateway>,
+    interaction: u64,
+    envelope: Envelope,
+    deadline: Instant,
+) -> Option<Value> {
+    let may_repeat = envelope.kind == Kind::EventsApi || envelope.asks_for_options();
+    if !may_repeat && !gateway.claim(interaction).await {
+        tracing::warn!(
+            interaction,
+            "An interaction has expired or has run before. / Uma interação expirou ou já foi executada."
+        );
+        return None;
+    }
+    let cause = loop {
+        match app.post(&envelope, deadline.checked_duration_since(Instant::now())?).await {
+            Ok(answer) if answer.status().is_success() => return Some(payload(&envelope, answer.body())),
+            Ok(answer) => break format!("HTTP {}", answer.status().as_u16()),
+            Err(NoAnswer::NotSent(_)) => sleep(PAUSE).await,
+            Err(error) => break error.to_string(),
+        }
+    };
+    tracing::warn!(
+        interaction,
+        cause,
+        "The app has failed on an interaction. / O app falhou em uma interação."
+    );
+    match envelope.kind {
+        Kind::SlashCommands => {
+            Some(json!({ "text": "O app falhou neste comando.\nThe app has failed on this command." }))
+        }
+        Kind::EventsApi => Some(Value::Null),
+        // An acknowledgement would close a form, and lose what the person has typed.
+        Kind::Interactive => None,
+    }
+}
+
+fn payload(envelope: &Envelope, body: &[u8]) -> Value {
+    if !envelope.accepts_response_payload || body.trim_ascii().is_empty() {
+        return Value::Null;
+    }
+    match serde_json::from_slice(body) {
+        Ok(value @ (Value::Object(_) | Value::Null)) => value,
+        _ if envelope.kind != Kind::SlashCommands => Value::Null,
+        Ok(Value::String(text)) => json!({ "text": text }),
+        _ => json!({ "text": String::from_utf8_lossy(body) }),
+    }
+}
