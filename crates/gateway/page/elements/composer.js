@@ -8,6 +8,7 @@ import { isolate } from '../logic/names.js';
 import { isRoom, labelOf, takesPart } from '../logic/store.js';
 import { t } from '../settings.js';
 import { awayNote } from './away-note.js';
+import { AssistantBar, statusLines } from './bot/assistant.js';
 import { InteractionNotes } from './bot/interaction-notes.js';
 import { whyClosed } from './closed.js';
 import { lastSeenFrom, pickReaction } from './commands/reaction.js';
@@ -155,7 +156,7 @@ export class Composer extends View {
     const label = thread ? t.threads.placeholder : t.composer.placeholder(isolate(labelOf(conversation)));
     if (textarea.placeholder !== label) textarea.placeholder = textarea.ariaLabel = label;
     const typing = t.composer.typing(client.presence.typing(conversation, thread).map((user) => isolate(client.people.label(user))));
-    redraw(this.#typing, typing);
+    redraw(this.#typing, [...statusLines(this.destination), typing].filter(Boolean).join(' · '));
     this.#also.hidden = !client.features.hasActivity || (!!conversation.may && !client.may(conversation, 'post'));
     if (this.#also.hidden) this.#alsoBox.checked = false;
     redraw(this.#alsoText, isRoom(conversation) ? t.activity.threads.alsoTo(labelOf(conversation)) : t.activity.threads.alsoToConversation);
@@ -200,6 +201,7 @@ export class Composer extends View {
     switch (kind) {
       case 'field':
         return [awayNote(client, this.destination.conversation, this.#field.textarea), this.#scheduling.notes, this.#uncalled.element,
+          new AssistantBar(this.destination, this.#field.textarea),
           this.#linkPreview?.element ?? '', this.#voice?.element ?? '', this.#field.element, ...(this.destination.thread ? [this.#also] : []), this.#typing];
       case 'ended':
         return note(this.#why);

@@ -147,6 +147,7 @@ function drawMessage(row, client) {
     h('div', { class: 'body' },
       first && h('div', { class: 'head' }, name, bot && botTag('bot'), guestTag(client.people.isByGuest(entry)), when),
       !!entry.reply_to && !isInThread && entry.listing?.isFirst !== false && drawReplyTo(row),
+      entry.thread_title && !isInThread && h('p', { class: 'thread-title', dir: 'auto' }, entry.thread_title),
       hasLayout && blocks,
       words.length && !hasLayout ? drawText(poll?.question ?? words, entry, client, { isSought: isFound })
         : !hasContent(entry) && h('p', { class: 'deleted' }, text === '' ? t.timeline.fileRemoved : t.timeline.deleted),

@@ -53,7 +53,8 @@ export class Panel extends View {
     const { client } = this;
     const conversation = this.#conversation;
     const close = () => goBack(this.#list ?? routeTo(conversation.id));
-    const title = this.#isWhole ? titleOf(conversation) : this.timeline.feed.pinned ? t.pins.title : t.threads.one;
+    const { pinned, entries } = this.timeline.feed;
+    const title = this.#isWhole ? titleOf(conversation) : pinned ? t.pins.title : entries[0]?.thread_title ?? t.threads.one;
     if (this.ariaLabel !== title) this.ariaLabel = title;
     redraw(this.#header,
       keep('back', backButton(client, t.close, close)),

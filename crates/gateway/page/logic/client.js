@@ -1,6 +1,8 @@
 import { AccountNews } from './account-news.js';
 import { Actions } from './actions.js';
 import { MessageForms } from './blocks/message-forms.js';
+import { Apps } from './bots/apps.js';
+import { Assistants } from './bots/assistants.js';
 import { BotCommands } from './bots/commands.js';
 import { Ephemerals } from './bots/ephemerals.js';
 import { Interactions } from './bots/interactions.js';
@@ -161,6 +163,10 @@ export class Client extends EventTarget {
     this.health = new Health(this);
     /** @type {BotCommands} */
     this.commands = new BotCommands(this);
+    /** @type {Apps} */
+    this.apps = new Apps(this);
+    /** @type {Assistants} */
+    this.assistants = new Assistants(this);
     /** @type {LateDetails} */
     this.lateDetails = new LateDetails(this);
     /** @type {MessageForms} */
@@ -236,6 +242,8 @@ export class Client extends EventTarget {
     this.interactions.hear(event);
     this.ephemerals.hear(event);
     this.handles.hear(event);
+    this.apps.hear(event);
+    this.assistants.hear(event);
     this.scheduled.hear(event);
     this.linkPreviews.hear(event);
     this.mail.hear(event);
@@ -324,6 +332,7 @@ export class Client extends EventTarget {
     this.accountNews.refresh();
     this.identities.refresh();
     this.handles.refresh();
+    this.apps.refresh();
     this.scheduled.refresh();
   }
 
@@ -468,6 +477,7 @@ export class Client extends EventTarget {
     this.reading.lookAway();
     store.show(id, panel);
     this.reading.arrive(found, isRevisit);
+    if (id) this.assistants.visit(store.get(id), panel?.thread);
     if (id && before !== store.shown) {
       const conversation = store.get(id);
       this.retention.refresh();
@@ -540,7 +550,7 @@ export class Client extends EventTarget {
   /**
    * @param {string} id @param {string} message @param {number} [thread] @param {import('./files/uploads.js').Upload[]} [uploads]
    * @param {boolean} [alsoToChannel] whether a reply also appears in its conversation
-   * @param {{at?: string, preview?: false}} [extras] with a time, the chat sends it then
+   * @param {{at?: string, preview?: false, chat?: {empty?: boolean}}} [extras] with a time, the chat sends it then
    */
   say(id, message, thread, uploads = [], alsoToChannel = false, extras = {}) {
     const reply = thread && { reply_to: thread, ...(alsoToChannel && { also_to_channel: true }) };
@@ -548,7 +558,9 @@ export class Client extends EventTarget {
     const service = extras.at ? 'schedule' : conversation.isChannel ? 'publish' : 'message';
     const link = thread ? this.store.feedsOf(conversation).flatMap(({ entries }) => entries).find(({ index }) => index === thread)?.link : undefined;
     const follows = conversation.feed.entries.findLast((entry) => !entry.service)?.timestamp;
-    this.actions.add(id, { service, message, ...reply, ...extras }, { uploads: uploads.map(({ key }) => key), link, follows });
+    const start = service === 'message' && !thread && this.assistants.keysFor(conversation, extras.chat);
+    const write = this.actions.add(id, { service, message, ...reply, ...extras, ...start }, { uploads: uploads.map(({ key }) => key), link, follows });
+    if (write) this.assistants.expect(write);
     this.uploads.release(uploads);
   }
 

@@ -39,6 +39,7 @@ import { carryControls } from './bots/controls.js';
  * @property {import('./blocks/layout.js').Layout} [layout]  What is shown instead of the text and the controls.
  * @property {string} [caption]  What is shown above the controls, instead of the text.
  * @property {TextNode[]} [caption_tree]
+ * @property {string} [thread_title]  The title of the chat with an assistant that it begins.
  * @property {string} [edited]
  * @property {boolean} [deleted]
  * @property {boolean} [pinned]

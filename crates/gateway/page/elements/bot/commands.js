@@ -22,8 +22,13 @@ export class BotCommandList extends View {
     this.client.commands.refresh();
   }
 
+  /** @returns {Command[]} */
+  get all() {
+    return this.bot ? this.client.commands.all.filter(({ bot }) => bot === this.bot) : this.#chosen;
+  }
+
   render() {
-    const commands = this.bot ? this.client.commands.all.filter(({ bot }) => bot === this.bot) : this.#chosen;
+    const commands = this.all;
     return [section({ title: texts.title, hint: texts.hint, level: 'h3' },
       h('ul', { class: 'row-list ruled secrets', hidden: !commands.length, tabIndex: -1 }, commands.map((command) => this.#drawCommand(command))),
       h('div', { class: 'error', role: 'alert' }, this.#refusals.map((refusal) => h('p', null, refusal))),
@@ -41,7 +46,7 @@ export class BotCommandList extends View {
     const named = commands.map((command) => ({ ...command, name: commandName(command.name) }));
     if (this.bot) this.#refusals = await this.#write(named);
     else this.#chosen = [...new Map([...this.#chosen, ...named].map((command) => [command.name, command])).values()];
-    this.update();
+    this.client.changed();
     return !this.#refusals.length;
   }
 
@@ -73,7 +78,7 @@ export class BotCommandList extends View {
     this.querySelector('ul')?.focus({ preventScroll: true });
     if (this.bot) this.#refusals = await this.#write([{ name, remove: true }]);
     else this.#chosen = this.#chosen.filter((command) => command.name !== name);
-    this.update();
+    this.client.changed();
   }
 
   /** @param {Command} command @returns {HTMLElement} */

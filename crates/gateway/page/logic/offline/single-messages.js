@@ -4,7 +4,7 @@ import { afterEvent, isIncomplete, ofMessage } from '../entry.js';
 /** @typedef {import('../entry.js').Entry} Entry */
 
 /** The records that change a message, but take nothing away that must be erased. */
-export const HARMLESS = ['react', 'pin', 'add_preview'];
+export const HARMLESS = ['react', 'pin', 'add_preview', 'thread_context'];
 /** So many new messages stay in memory although nothing wants them yet. The counts say a moment later which of them call the user. */
 const SPARE = 100;
 

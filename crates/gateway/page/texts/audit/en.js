@@ -93,6 +93,8 @@ export default {
     passwords_on: ['Passwords turned on', () => 'turned passwords on'],
     team_name: ['Team renamed', () => 'changed the team’s name'],
     team_picture: ['Team’s picture changed', () => 'changed the team’s picture'],
+    show_addresses: ['Addresses shown to a bot', ({ user }) => `let ${user} see e-mail addresses`],
+    hide_addresses: ['Addresses hidden from a bot', ({ user }) => `hid e-mail addresses from ${user}`],
     device_copies_off: ['Copies on devices turned off', () => 'stopped devices from keeping messages'],
     device_copies_on: ['Copies on devices turned on', () => 'let devices keep recent messages'],
     export: ['Export', exported],

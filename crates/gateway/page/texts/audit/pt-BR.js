@@ -101,6 +101,8 @@ export default {
     passwords_on: ['Senhas ativadas', () => 'ativou as senhas'],
     team_name: ['Nome da equipe alterado', () => 'mudou o nome da equipe'],
     team_picture: ['Imagem da equipe alterada', () => 'mudou a imagem da equipe'],
+    show_addresses: ['Endereços mostrados a um bot', ({ user }) => `deixou ${user} ver os endereços de e-mail`],
+    hide_addresses: ['Endereços ocultados de um bot', ({ user }) => `ocultou os endereços de e-mail de ${user}`],
     device_copies_off: ['Cópias nos aparelhos desativadas', () => 'impediu os aparelhos de guardar mensagens'],
     device_copies_on: ['Cópias nos aparelhos ativadas', () => 'permitiu que os aparelhos guardem as mensagens recentes'],
     export: ['Exportação', exported],
