@@ -8,8 +8,12 @@ import { address, arrive, arriveAsAdmin, conclude, gone, MAIN, meet, message, PA
 
 const channel = 'guinchos';
 const MANIFEST = `display_information: { name: guincho }
-features: { slash_commands: [{ command: /deploy, description: Ships a version }, { command: /join, description: Joins }], app_home: { home_tab_enabled: true } }
-settings: { socket_mode_enabled: true }`;
+features:
+  slash_commands: [{ command: /deploy, description: Ships a version }, { command: /join, description: Joins }]
+  shortcuts: [{ name: Roll back, type: global, callback_id: undo }]
+settings: { socket_mode_enabled: true, event_subscriptions: { bot_events: [app_mention, link_shared] } }`;
+const ASSISTANT = `features: { assistant_view: { assistant_description: Knows every release, suggested_prompts: [{ title: Status, message: What is live? }] } }
+settings: { event_subscriptions: { request_url: 'https://example.org/slack/events' } }`;
 const REGIONS = [{ label: 'Europe', value: 'eu' }, { label: 'Brazil', value: 'br' }];
 const CONTROLS = [
   { action_id: 'yes', block_id: 'decide', label: 'Approve', style: 'primary' },
@@ -29,6 +33,28 @@ async function take(bot) {
   return events[0];
 }
 
+/** The page shows the channel. @param {import('playwright').Page} page @param {Account} bot */
+async function chatWithAssistant(page, bot) {
+  await go(page, '#/p/guincho');
+  await page.click('[name=new-chat]');
+  await page.click(`${PANEL} [name=prompt]:text("Status")`);
+  await gone(page, `${PANEL} [name=prompt]`);
+  let start;
+  await eventually(async () => {
+    const { events } = await bot.ask('bot_events', { since: 0 });
+    start = events.at(-2);
+    assert.deepEqual([start.subscriptions, start.context, events.at(-1).about.message], [['assistant_thread_started'], channel, 'What is live?']);
+  });
+  const place = { with: start.user, thread: start.index };
+  await bot.ask('thread_title', { target: start.index, title: 'Live versions' });
+  await bot.ask('show_status', { ...place, text: 'is thinking…' });
+  await page.waitForSelector(`${PANEL}:has(h1:text("Live versions")) .typing:has-text("is thinking…")`);
+  await bot.ask('message', { dst: start.user, reply_to: start.index, message: 'Version 7.' });
+  await gone(page, '.typing:has-text("is thinking…")');
+  await bot.ask('show_prompts', { ...place, prompts: [{ title: 'Why?', message: 'Why not 8?' }] });
+  await page.waitForSelector(`${PANEL} [name=prompt]:text("Why?")`);
+}
+
 test('a bot is set up on one screen, and answers commands, buttons and menus', async (context) => {
   const link = await network(address);
   context.after(() => link.close());
@@ -38,7 +64,7 @@ test('a bot is set up on one screen, and answers commands, buttons and menus', a
   await go(owner, '#/tokens');
   await owner.click('[name=set-up-bot]');
   await owner.fill('[name=manifest]', MANIFEST);
-  await owner.waitForSelector('[data-lack=app_home]');
+  await owner.waitForSelector('[data-lack=event]:has-text("link_shared")');
   await owner.click('[name=add-channel]');
   await owner.fill('.picker input', channel);
   await owner.click(`[role=option]:has(:text-is("${channel}"))`);
@@ -51,6 +77,11 @@ test('a bot is set up on one screen, and answers commands, buttons and menus', a
   await owner.click('[name=add-command]');
   await owner.waitForSelector('[data-command="2fa"]');
   const bot = Account.ofToken(token);
+  for (const name of ['events:message.im', 'escaped_commands:2fa', 'addresses']) await owner.check(`[name="${name}"]`);
+  await eventually(async () => {
+    const [{ events, shortcuts, escaped_commands, addresses }] = (await bot.ask('apps', { bot: 'guincho' })).apps;
+    assert.deepEqual([events, shortcuts[0].name, escaped_commands, addresses], [['app_mention', 'message.im'], 'Roll back', ['2fa'], true]);
+  });
 
   await phone.fill('textarea', '/de');
   await phone.waitForSelector('[role=option]:has-text("guincho · Ships a version")');
@@ -79,6 +110,10 @@ test('a bot is set up on one screen, and answers commands, buttons and menus', a
   await owner.keyboard.press('Escape');
   await owner.click('[data-bot=guincho] button');
   await owner.waitForSelector(`papo-bot-channels button:has-text("${channel}")`);
+  await owner.fill('[name=manifest]', ASSISTANT);
+  await owner.waitForSelector('.relay pre:text-is("papo relay http://localhost:3000/slack/events")');
+  await owner.click('[name=adopt]');
+  await owner.waitForSelector('papo-manifest :text("is applied")');
   await owner.click('[name=skip]');
   await conclude(owner);
   await phone.waitForSelector('.interactions [data-state=expired]');
@@ -118,6 +153,7 @@ test('a bot is set up on one screen, and answers commands, buttons and menus', a
   await owner.waitForSelector(`${message('In Europe?', PANEL)}:focus`);
   await request(owner, [{ service: 'archive', channel }]);
   await owner.waitForSelector(`${PANEL} [data-control=yes]:disabled`);
+  await chatWithAssistant(owner, bot);
   // Later stories would be offered its commands.
   await request(owner, [{ service: 'forget', user: 'guincho' }]);
 });

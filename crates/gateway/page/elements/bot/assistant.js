@@ -61,7 +61,7 @@ export class AssistantBar extends View {
       if (detail > 1) return;
       const { conversation, thread, sent } = this.#destination;
       this.client.say(conversation.id, text, thread, [], false, { chat });
-      sent?.();
+      sent(text);
       if (!isTouch()) this.#field.focus();
     };
   }
