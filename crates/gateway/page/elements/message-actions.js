@@ -162,7 +162,7 @@ function focusControl(message, step) {
 /** The part of a message's text that is selected. A triple click selects beyond its end. @param {HTMLElement} message @returns {string} */
 function selectedIn(message) {
   const selection = getSelection();
-  const text = [...message.querySelectorAll('.text')].find((one) => selection?.containsNode(one, true));
+  const text = [...message.querySelectorAll('papo-blocks, .text')].find((one) => selection?.containsNode(one, true));
   if (!text || !selection?.rangeCount) return '';
   const range = selection.getRangeAt(0);
   if (!text.contains(range.startContainer)) range.setStart(text, 0);

@@ -87,7 +87,7 @@ export function drawTimeField(surface, field) {
   };
   const input = h('input', { ...inputOptions(surface, field, shown), ...TIME_INPUTS[type], title: label, oninput });
   // These fields cannot show a placeholder, which in a row is all that tells two of them apart.
-  const caption = [field.block.type === 'actions' && label, time_zone?.replaceAll('_', ' ')].filter(Boolean).join(' · ');
+  const caption = [field.block.type === 'actions' && !value && label, time_zone?.replaceAll('_', ' ')].filter(Boolean).join(' · ');
   return h('div', { class: 'block-time' }, input, caption && h('span', { class: 'hint', dir: 'auto' }, caption));
 }
 

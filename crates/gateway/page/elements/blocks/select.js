@@ -36,7 +36,7 @@ export function drawSelect(surface, field) {
   const { type, label, multiple, options = [] } = field.element;
   const labels = surface.form.get(field).map((value) => labelOfValue(surface, field, value));
   const isShort = type === 'select' && !multiple && options.length > 0 && options.length <= FEW && !options[0].group;
-  const shown = labels.map((text) => h('span', { class: multiple ? 'name block-chip' : 'name', dir: 'auto' }, surface.drawPlain(text)));
+  const shown = labels.flatMap((text) => [h('span', { class: multiple ? 'name block-chip' : 'name', dir: 'auto' }, surface.drawPlain(text)), ' ']);
   const placeholder = h('span', { class: 'name placeholder', dir: 'auto' }, surface.drawPlain(label ?? t.blocks.choose));
   const id = surface.idOf(field, 'control');
   const opener = button([h('span', null, labels.length ? shown : placeholder), icon('expand')], null, '', {
