@@ -1,4 +1,4 @@
-"""The person, the bots and the gateway that check.py directs."""
+"""The person, the bots, the relays and the gateway that check.py directs."""
 
 import contextlib
 import json
@@ -9,6 +9,7 @@ import signal
 import subprocess
 import threading
 import urllib.request
+from collections import defaultdict
 from collections.abc import Iterable
 from http.client import HTTPException
 from pathlib import Path
@@ -24,7 +25,7 @@ class Person:
         self.api, self.name, self.headers = f"http://{gateway}/api/v1", name, {}
         login = self.call("login", user=name, password="um bom segredo", register=True)
         self.headers = {"Authorization": f"Bearer {login['session']}"}
-        self.ephemeral: list[dict] = []
+        self.events: defaultdict[str, list[dict]] = defaultdict(list)
         stream = urllib.request.urlopen(urllib.request.Request(f"{self.api}/events", headers=self.headers))
         threading.Thread(target=self._listen, args=[stream], daemon=True).start()
 
@@ -34,8 +35,8 @@ class Person:
             for line in stream:
                 key, _, value = line.decode().strip().partition(":")
                 fields[key] = value.strip()
-                if not key and fields.pop("event", None) == "ephemeral":
-                    self.ephemeral.append(json.loads(fields["data"]))
+                if not key and "event" in fields:
+                    self.events[fields.pop("event")].append(json.loads(fields["data"]))
 
     def call(self, service: str, **data: object) -> dict:
         headers = {**self.headers, "Idempotency-Key": secrets.token_hex(8)}
@@ -61,6 +62,12 @@ class Program:
         with self.log.open("a") as log:
             self.process = subprocess.Popen(self.command, cwd=self.log.parent, env=os.environ | self.variables, stdout=log, stderr=log)
 
+    def run(self, **changes: str) -> tuple[int, str]:
+        """Runs another copy to its end, and returns its exit code and its errors."""
+        variables = os.environ | self.variables | changes
+        ended = subprocess.run(self.command, cwd=self.log.parent, env=variables, capture_output=True, text=True, timeout=PATIENCE_S)
+        return ended.returncode, ended.stderr
+
     def stop(self, how: signal.Signals = signal.SIGTERM) -> None:
         self.process.send_signal(how)
         self.process.wait(PATIENCE_S)
@@ -81,7 +88,7 @@ class Gateway(Program):
 class Bot(Program):
     """An app with its account. It has a command of its own name, and a channel to itself."""
 
-    def __init__(self, name: str, command: list[str], owner: Person, gateway: Gateway) -> None:
+    def __init__(self, name: str, command: list[str], owner: Person, gateway: Gateway, **more: str) -> None:
         self.owner, self.channel = owner, f"{name}-team"
         owner.call("bot", name=name)
         owner.call("command", bot=name, name=name, description="Deploys")
@@ -89,12 +96,33 @@ class Bot(Program):
         owner.call("invite", channel=self.channel, user=name)
         token = owner.call("token", name="bolt", bot=name)["token"]
         variables = {"SLACK_BOT_TOKEN": f"xoxb-{token}", "SLACK_APP_TOKEN": f"xapp-{token}", "SLACK_API_URL": gateway.api}
-        super().__init__(name, command, gateway.log.parent, variables)
+        super().__init__(name, command, gateway.log.parent, variables | more)
 
     def status(self) -> dict:
         assert self.process.poll() is None, f"{self.name} has ended"
         return self.owner.call("bot_status", bot=self.name)
 
+    def wait_for_connection(self) -> None:
+        until(f"{self.name} connects", lambda: self.status()["connected"])
+
+    def messages(self, **keys: object) -> list[dict]:
+        found = self.owner.call("messages", channel=self.channel, **keys)["messages"]
+        return [message for message in found if message["user"] == self.name]
+
+    def wait_for_ephemeral(self, text: str) -> None:
+        def is_meant(shown: dict) -> bool:
+            return shown.get("channel") == self.channel and text in shown["message"]
+
+        until(f"the person is shown {text!r}", lambda: any(map(is_meant, self.owner.events["ephemeral"])))
+
     def heard(self) -> list[tuple[int, str]]:
         """Returns the number and the `event_id` of each delivery."""
         return [(int(number), event_id) for number, event_id in re.findall(r"heard (\d+) (\w+)\n", self.log.read_text())]
+
+
+class Relay(Program):
+    """The relay of a bot that has a PORT. It has no keys."""
+
+    def __init__(self, papo: str, bot: Bot, *flags: str) -> None:
+        command = [papo, "relay", f"http://127.0.0.1:{bot.variables['PORT']}/slack/events", *flags]
+        super().__init__(f"{bot.name}-relay", command, bot.log.parent, bot.variables | {"PAPO_KEYS": ""})

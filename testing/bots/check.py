@@ -5,49 +5,43 @@ usage: check.py PAPO FOLDER HOST BROKER_PORT PROXY_PORT
 FOLDER has the apps, and gets the logs. The variables are those of scripts/with-local.
 """
 
+import itertools
 import os
 import signal
 import subprocess
 import sys
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack, suppress
 from pathlib import Path
 
-from actors import Bot, Gateway, Person
+import preloading
+import relaying
+import views
+from actors import Bot, Gateway, Person, Relay
 from senders import until
 from session import Checks
 
 EVENTS = 1000
 CHANNEL = "events"
 # These wait for the stopped bots. Bolt for Python exceeds its limit of recursion if a megabyte arrives without a gap.
-LONG_EVENTS = range(690, 750)
-
-
-def messages_of(bot: Bot, **keys: object) -> list[dict]:
-    return [it for it in bot.owner.call("messages", channel=bot.channel, **keys)["messages"] if it["user"] == bot.name]
+LONG_EVENTS = range(740, 800)
 
 
 def answer_to(bot: Bot, service: str, **data: object) -> dict:
     """Sends a request, and returns the message that the bot then posts or changes."""
-    known = {(it["index"], it["message"]) for it in messages_of(bot)}
+    known = {(it["index"], it["message"]) for it in bot.messages()}
     bot.owner.call(service, **data)
-    return until(f"{bot.name} answers", lambda: [it for it in messages_of(bot) if (it["index"], it["message"]) not in known])[0]
+    return until(f"{bot.name} answers", lambda: [it for it in bot.messages() if (it["index"], it["message"]) not in known])[0]
 
 
 def question_of(bot: Bot) -> int:
     return answer_to(bot, "publish", channel=bot.channel, message="ask us")["index"]
 
 
-def wait_for_ephemeral(bot: Bot, text: str) -> None:
-    def is_meant(shown: dict) -> bool:
-        return shown.get("channel") == bot.channel and text in shown["message"]
-
-    until(f"the person is shown {text!r}", lambda: any(map(is_meant, bot.owner.ephemeral)))
-
-
 def mention(checks: Checks, bot: Bot) -> None:
-    until(f"{bot.name} connects", lambda: bot.status()["connected"])
+    bot.wait_for_connection()
     root = bot.owner.call("publish", channel=bot.channel, message=f"olá @{bot.name}, **bom** dia")["index"]
-    reply = until(f"{bot.name} replies", lambda: messages_of(bot, thread=root))[0]
+    reply = until(f"{bot.name} replies", lambda: bot.messages(thread=root))[0]
     expected = (f"@{bot.owner.name} said: olá me, **bom** dia", [bot.owner.name])
     checks.that(f"{bot.name} answers a mention with a mention", (reply["message"], reply.get("mentions")) == expected, reply)
 
@@ -66,18 +60,39 @@ def presses(checks: Checks, bot: Bot) -> None:
 
 def command(checks: Checks, bot: Bot) -> None:
     answer_to(bot, "run_command", channel=bot.channel, name=bot.name, text="v8")
-    wait_for_ephemeral(bot, "deploying v8")
-    posted = {it["message"] for it in messages_of(bot) if "v8" in it["message"]}
+    bot.wait_for_ephemeral("deploying v8")
+    posted = {it["message"] for it in bot.messages() if "v8" in it["message"]}
     checks.that(f"{bot.name} answers a command, both to the person alone and in the channel", posted == {"deployed v8"}, posted)
 
 
-def modal(checks: Checks, bot: Bot) -> None:
-    answer = answer_to(bot, "press", target=question_of(bot), action_id="details")
-    wait_for_ephemeral(bot, "Papo has no forms")
-    checks.that(f"{bot.name} and the person learn that there are no modals", answer["message"] == "`modals_not_supported`", answer)
+def subscriptions(checks: Checks, bot: Bot) -> None:
+    events = ["app_home_opened", "app_mention", "assistant_thread_started", "message.groups", "message.im", "reaction_removed"]
+    shortcuts = [{"type": kind, "callback_id": kind, "name": "Deploy"} for kind in ("global", "message")]
+    bot.owner.call("bot_settings", bot=bot.name, events=events, shortcuts=shortcuts, home=True, assistant=True)
+    target = question_of(bot)
+    for remove in (False, True):
+        bot.owner.call("react", target=target, emoji="👍", remove=remove)
+    until(f"{bot.name} hears of the removal", lambda: "reaction_removed" in bot.log.read_text())
+    checks.that(f"{bot.name} gets only what it has subscribed to", "reaction_added" not in bot.log.read_text())
 
 
-def faults(checks: Checks, person: Person, bots: list[Bot], gateway: Gateway) -> None:
+def retry(checks: Checks, bot: Bot) -> None:
+    answer = answer_to(bot, "publish", channel=bot.channel, message="fail once")
+    checks.that(f"{bot.name} gets an event again on which it has failed", answer["message"] == "recovered", answer)
+
+
+def assistant(checks: Checks, bot: Bot) -> None:
+    def read(**keys: object) -> list[dict]:
+        return bot.owner.call("full_messages", **{"with": bot.name}, **keys)["messages"]
+
+    root = bot.owner.call("message", dst=bot.name, message="v9")["index"]
+    until("the stream ends", lambda: any(reply["message"].endswith(".") for reply in read(thread=root)))
+    replies = [reply["message"] for reply in read(thread=root) if reply["user"] == bot.name]
+    checks.that(f"{bot.name} streams one answer into its thread", replies == ["It is **quite new**."], replies)
+    checks.that(f"{bot.name} gives that thread a title", read()[0].get("thread_title") == "About v9", read())
+
+
+def faults(checks: Checks, person: Person, bots: list[Bot], relays: list[Relay], gateway: Gateway) -> None:
     def stop_bots() -> None:
         for bot in bots:
             bot.stop()
@@ -85,6 +100,11 @@ def faults(checks: Checks, person: Person, bots: list[Bot], gateway: Gateway) ->
     def start_bots() -> None:
         for bot in bots:
             bot.start()
+
+    def kill_relays() -> None:
+        for relay in relays:
+            relay.stop(signal.SIGKILL)
+            relay.start()
 
     def kill_coordinator() -> None:
         until("the coordinator is killed", lambda: subprocess.call(os.environ["INTEROP_ELECTION"], shell=True) == 0)
@@ -105,6 +125,7 @@ def faults(checks: Checks, person: Person, bots: list[Bot], gateway: Gateway) ->
         ("the gateway is killed", lambda: gateway.stop(signal.SIGKILL), gateway.start),
         # `papo local` starts the servidor again.
         ("the coordinator is killed", kill_coordinator, lambda: None),
+        ("the relays are killed", kill_relays, lambda: None),
         ("the bots are stopped", stop_bots, start_bots),
         ("the gateway is stopped", gateway.stop, gateway.start),
     ]
@@ -123,6 +144,9 @@ def faults(checks: Checks, person: Person, bots: list[Bot], gateway: Gateway) ->
         wait_for_bots(numbers[share // 2 :])
         print(f"      the bots have caught up after {what}")
 
+    # An event that met a stopping app may come as a retry, which is not a part of the backlog.
+    with suppress(TimeoutError):
+        until("all is heard", lambda: all(len(dict(bot.heard())) == EVENTS for bot in bots))
     # Only a bot that has ended is known to have run all its listeners.
     stop_bots()
     for bot in bots:
@@ -133,24 +157,41 @@ def faults(checks: Checks, person: Person, bots: list[Bot], gateway: Gateway) ->
         checks.that(f"{bot.name} got one event_id for each event", counts == (EVENTS, EVENTS), counts)
 
 
+def converse(checks: Checks, bot: Bot) -> None:
+    for part in (mention, presses, command, subscriptions, views.home, views.modal, views.shortcuts, assistant, retry):
+        checks.part(f"{part.__name__} of {bot.name}", part, bot)
+        if checks.failed:
+            return
+
+
 def main() -> None:
     papo, folder, host, broker, proxy = sys.argv[1:6]
     checks = Checks()
-    # `papo local` serves the page two ports above its broker, and leaves the tenth free.
+    # `papo local` serves the page two ports above its broker, and leaves the tenth and the next ones free.
     person = Person(f"{host}:{int(broker) + 2}", "ana")
-    with (
-        Gateway(papo, Path(folder), f"{host}:{int(broker) + 10}", f"{host}:{broker}", f"{host}:{proxy}") as gateway,
-        Bot("python", [sys.executable, "app.py"], person, gateway) as python,
-        Bot("javascript", ["node", "app.js"], person, gateway) as javascript,
-    ):
-        parts = [(part, bot) for bot in (python, javascript) for part in (mention, presses, command, modal)]
-        for part, *arguments in [*parts, (faults, person, [python, javascript], gateway)]:
-            checks.part(part.__name__, part, *arguments)
-            if checks.failed:
-                for program in (gateway, python, javascript):
-                    lines = [line for line in program.log.read_text().splitlines() if not line.startswith("heard")]
-                    print(f"--- the end of {program.log}", *lines[-30:], sep="\n")
-                sys.exit(1)
+    ports = map(str, itertools.count(int(broker) + 10))
+    with ExitStack() as stack:
+        start = stack.enter_context
+        gateway = start(Gateway(papo, Path(folder), f"{host}:{next(ports)}", f"{host}:{broker}", f"{host}:{proxy}"))
+        bots, relays = [], []
+        for name, app in [("python", [sys.executable, "app.py"]), ("javascript", ["node", "app.js"])]:
+            bots.append(start(Bot(name, app, person, gateway)))
+            bots.append(start(Bot(f"{name}-http", app, person, gateway, PORT=next(ports), SLACK_SIGNING_SECRET="segredo")))
+            relays.append(start(Relay(papo, bots[-1])))
+        # These mostly wait, so they run side by side.
+        with ThreadPoolExecutor(len(bots) + 2) as pool:
+            pool.submit(checks.part, "preloading", preloading.check, person, gateway)
+            pool.submit(checks.part, "relaying", relaying.check, papo, person, gateway, next(ports))
+            for bot in bots:
+                pool.submit(converse, checks, bot)
+        if not checks.failed:
+            checks.part("settings", relaying.wrong_settings, relays[0])
+            checks.part("faults", faults, person, bots, relays, gateway)
+    if checks.failed:
+        for log in sorted(Path(folder).glob("*.log")):
+            lines = [line for line in log.read_text().splitlines() if not line.startswith("heard")]
+            print(f"--- the end of {log}", *lines[-30:], sep="\n")
+        sys.exit(1)
 
 
 if __name__ == "__main__":

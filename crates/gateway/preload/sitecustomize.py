@@ -11,9 +11,10 @@ import functools
 import os
 import re
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from importlib.machinery import ModuleSpec
 from types import ModuleType
+from typing import Any, cast
 from urllib.parse import urlsplit
 
 API = os.environ.get("SLACK_API_URL", "").rstrip("/") + "/"
@@ -21,7 +22,7 @@ SLACK = re.compile(r"(^|\.)slack(-gov)?\.com\.?$", re.IGNORECASE)
 CLIENTS = re.compile(r"(^|\.)slack(_sdk)?\.web\.\w*base_client$")
 
 
-def guard(owner: object, name: str, hosts_of: Callable) -> None:
+def guard(owner: object, name: str, hosts_of: Callable[..., list[str | None]]) -> None:
     """Makes a function fail if `hosts_of` finds one of Slack's hosts in its arguments."""
     original = getattr(owner, name)
 
@@ -58,7 +59,7 @@ def redirect(module: ModuleType) -> None:
             client.base_url = property(lambda self: API, lambda self, ignored: None)
 
 
-def patch_for(name: str) -> Callable | None:
+def patch_for(name: str) -> Callable[[ModuleType], None] | None:
     if CLIENTS.search(name):
         return redirect
     return {"socket": guard_lookups, "ssl": guard_tls, "http.client": guard_requests}.get(name)
@@ -67,27 +68,29 @@ def patch_for(name: str) -> Callable | None:
 class PatchingLoader:
     """Loads a module with its own loader, and then patches it."""
 
-    def __init__(self, spec: ModuleSpec) -> None:
-        self.loader = spec.loader
+    def __init__(self, loader: Any, patch: Callable[[ModuleType], None]) -> None:
+        self.loader = loader
+        self.patch = patch
 
     def __getattr__(self, name: str) -> object:
         return getattr(self.loader, name)
 
     def exec_module(self, module: ModuleType) -> None:
         self.loader.exec_module(module)
-        patch_for(module.__name__)(module)
+        self.patch(module)
 
 
 class PatchingFinder:
     """Waits for the app's own imports, because the app may first extend its path, or load gevent."""
 
-    def find_spec(self, name: str, path: list[str] | None = None, target: ModuleType | None = None) -> ModuleSpec | None:
-        if not patch_for(name):
+    def find_spec(self, name: str, path: Sequence[str] | None = None, target: ModuleType | None = None) -> ModuleSpec | None:
+        patch = patch_for(name)
+        if not patch:
             return None
         for finder in sys.meta_path[sys.meta_path.index(self) + 1 :]:
-            spec = hasattr(finder, "find_spec") and finder.find_spec(name, path, target)
+            spec = finder.find_spec(name, path, target) if hasattr(finder, "find_spec") else None
             if spec:
-                spec.loader = PatchingLoader(spec)
+                spec.loader = cast(Any, PatchingLoader(spec.loader, patch))
                 return spec
         return None
 
@@ -101,8 +104,9 @@ def install() -> None:
         )
     sys.meta_path.insert(0, PatchingFinder())
     for name, module in list(sys.modules.items()):
-        if patch_for(name):
-            patch_for(name)(module)
+        patch = patch_for(name)
+        if patch:
+            patch(module)
     token = re.sub(r"^(xoxb|xapp)-", "", os.environ.get("PAPO_BOT_TOKEN", ""))
     if token:
         os.environ.update(SLACK_BOT_TOKEN=f"xoxb-{token}", SLACK_APP_TOKEN=f"xapp-{token}")
