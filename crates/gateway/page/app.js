@@ -36,7 +36,7 @@ import { askSession, finishLogout, probe, rememberedUser, session } from './sess
 import { apply, t } from './settings.js';
 import { closeEarlySocket, openSocket } from './sockets.js';
 import { hasOutcome, takeOutcome } from './sso.js';
-import { browserShelf } from './storage.js';
+import { browserShelf, tabShelf } from './storage.js';
 import { followUpdates } from './updates.js';
 
 /** @typedef {import('./session.js').Session} Session */
@@ -179,7 +179,7 @@ function showChat(who, isNewcomer = false, copy = undefined) {
   });
   const connect = () => openSocket(diagnosis);
   const device = deviceOf(() => who, copy?.rows);
-  const client = new Client({ user, admin, guest, connect, shelf: browserShelf, fileTools: fileToolsOf(user), device, sender: senderOf(user) });
+  const client = new Client({ user, admin, guest, connect, shelf: browserShelf, tabShelf, fileTools: fileToolsOf(user), device, sender: senderOf(user) });
   const isSettingUp = admin && isAtSetup();
   const page = isSettingUp ? Object.assign(new SetupSteps(), { client, registration }) : Object.assign(new ChatPage(), { client, registration, isNewcomer });
   const listening = new AbortController();

@@ -10,6 +10,7 @@ import { t } from '../settings.js';
 import { awayNote } from './away-note.js';
 import { AssistantBar, statusLines } from './bot/assistant.js';
 import { InteractionNotes } from './bot/interaction-notes.js';
+import { pickShortcut } from './bot/shortcuts.js';
 import { whyClosed } from './closed.js';
 import { lastSeenFrom, pickReaction } from './commands/reaction.js';
 import { EarlyEdit } from './early-edit.js';
@@ -51,6 +52,7 @@ export class Composer extends View {
     },
   });
   #poll = iconButton('poll', t.polls.create, () => startPoll({ ...this.destination, alsoToChannel: this.#alsoBox.checked }), { name: 'poll' });
+  #shortcuts = iconButton('bolt', t.forms.shortcuts, () => pickShortcut(this.client), { name: 'shortcuts', 'aria-haspopup': 'dialog' });
   #scheduling = new Scheduling((at) => this.#field.submit((text) => this.#submit(text, at)));
   /** @type {DraftPreview | undefined} */
   #linkPreview;
@@ -97,7 +99,7 @@ export class Composer extends View {
       reactToLast: () => pickReaction(this),
       isEdit: () => !!this.#early?.write,
       attach: (text) => attachText(client, this.#draft, text),
-    }, [this.#voice.button, this.#scheduling.button, this.#send], [this.#attach, ...(meetingService.template ? [this.#call] : []), this.#poll]);
+    }, [this.#voice.button, this.#scheduling.button, this.#send], [this.#attach, ...(meetingService.template ? [this.#call] : []), this.#poll, this.#shortcuts]);
     this.#linkPreview = new DraftPreview(client, this.#draft, this.#field);
     this.#early = timeline && new EarlyEdit(timeline, this.#field);
     this.#uploads = new UploadList(client, () => client.uploads.inDraft(this.#draft), (upload) => {
@@ -157,6 +159,7 @@ export class Composer extends View {
     if (textarea.placeholder !== label) textarea.placeholder = textarea.ariaLabel = label;
     const typing = t.composer.typing(client.presence.typing(conversation, thread).map((user) => isolate(client.people.label(user))));
     redraw(this.#typing, [...statusLines(this.destination), typing].filter(Boolean).join(' · '));
+    this.#shortcuts.hidden = !client.apps.shortcuts('global').length;
     this.#also.hidden = !client.features.hasActivity || (!!conversation.may && !client.may(conversation, 'post'));
     if (this.#also.hidden) this.#alsoBox.checked = false;
     redraw(this.#alsoText, isRoom(conversation) ? t.activity.threads.alsoTo(labelOf(conversation)) : t.activity.threads.alsoToConversation);

@@ -1,6 +1,7 @@
 import { h, isTouch, redraw } from '../dom.js';
 import { goBack } from '../navigation.js';
 import { routeTo } from '../route.js';
+import { AppHome } from './bot/home.js';
 import { Composer } from './composer.js';
 import { renderHeader } from './conversation-header.js';
 import { Panel } from './panel.js';
@@ -21,7 +22,8 @@ export class ConversationView extends View {
   build() {
     const { client, conversation } = this;
     const timeline = Object.assign(this.#timeline, { client, conversation, feed: conversation.feed });
-    this.replaceChildren(h('div', { class: 'pane' }, this.#header, timeline, Object.assign(new Composer(), { client, timeline })));
+    const home = !conversation.isChannel && new AppHome(client, conversation);
+    this.replaceChildren(h('div', { class: 'pane' }, this.#header, home, timeline, Object.assign(new Composer(), { client, timeline })));
     document.addEventListener('keydown', (event) => this.#press(event), { signal: this.#listening.signal });
   }
 

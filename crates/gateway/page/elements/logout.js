@@ -1,3 +1,4 @@
+import { FORM } from '../logic/bots/modal.js';
 import { within } from '../logic/waits.js';
 import { eraseCopy } from '../device-copy.js';
 import { eraseKeptFiles } from '../kept-files.js';
@@ -16,7 +17,8 @@ const PATIENCE = 5000;
  */
 export async function confirmLogout(drawer, uploads = []) {
   const drafts = new Set([...drawer.keys('draft:'), ...uploads.map(({ draft }) => `draft:${draft}`)]);
-  const unsent = drawer.keys('outbox:').length + drafts.size;
+  const forms = drawer.keys(FORM).filter((key) => drawer.get(key)?.typed);
+  const unsent = drawer.keys('outbox:').length + drafts.size + forms.length;
   const question = { title: t.settings.logoutTitle, text: t.settings.unsent(unsent), action: t.settings.logout };
   return !unsent || confirm(question);
 }

@@ -9,6 +9,7 @@ import { confirm, openDialog } from '../parts/dialog.js';
 import { menuItem, SEPARATOR } from '../parts/menu.js';
 import { addressOfMessage, routeTo } from '../route.js';
 import { t } from '../settings.js';
+import { messageShortcuts } from './bot/shortcuts.js';
 import { copyField, copyText } from './copy.js';
 import { pickEmoji } from './emoji-picker.js';
 import { forward } from './forward.js';
@@ -140,7 +141,8 @@ export function perform(timeline, action, entry, part, control) {
 export function menuItemsOf(timeline, entry, choose) {
   const itemsOf = (/** @type {Readonly<typeof MENU>} */ group) => group.filter(([action]) => allows(timeline, action, entry))
     .map(([action, symbol]) => menuItem(action, symbol, LABELS[action], () => choose(action)));
-  return [...savingItems(timeline.client, entry), ...itemsOf(ORGANISING), SEPARATOR, ...itemsOf(SHARING), SEPARATOR, ...itemsOf(DELETING)];
+  return [...savingItems(timeline.client, entry), ...itemsOf(ORGANISING), SEPARATOR, ...itemsOf(SHARING), SEPARATOR,
+    ...messageShortcuts(timeline.client, entry), SEPARATOR, ...itemsOf(DELETING)];
 }
 
 /** @param {import('../logic/client.js').Client} client @param {Entry} entry @returns {Promise<boolean>} */

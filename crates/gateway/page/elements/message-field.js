@@ -306,7 +306,7 @@ export class MessageField {
     const before = this.#suggestions;
     const shown = (/** @type {Suggestion[]} */ list) => JSON.stringify(list.map(({ text, label, hint }) => [text, label, hint]));
     if (before.length && shown(before) === shown(suggestions)) return;
-    const chosen = suggestions.findIndex(({ text }) => this.#chosen > 0 && text === before[this.#chosen]?.text);
+    const chosen = suggestions.findIndex(({ text }) => this.#chosen > 0 && text && text === before[this.#chosen]?.text);
     this.#suggestions = suggestions;
     this.#list.hidden = !suggestions.length;
     this.#list.replaceChildren(...suggestions.map((suggestion, index) => h('div', {
@@ -335,12 +335,13 @@ export class MessageField {
   }
 
   /** @param {Suggestion} suggestion */
-  #take({ text }) {
+  #take({ text, run }) {
     const end = this.textarea.selectionStart;
     const start = end - begunIn(this.#beforeCursor).join('').length;
     // A name in colons must stand alone.
     const space = text.startsWith(':') && endsInDoubtfulEmoji(this.#beforeCursor) ? ' ' : '';
     this.replace(space + text, start, end);
+    run?.();
   }
 
   /** @param {string} emoji */

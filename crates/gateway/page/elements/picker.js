@@ -7,7 +7,7 @@ import { botTag, drawSymbol, guestTag } from './symbol.js';
 
 /**
  * An item to choose. `kind` selects its icon. `alias` is another name that finds it. `key` identifies it while the list changes.
- * @typedef {{kind?: import('./symbol.js').SymbolKind | 'plus' | 'search', name: string, alias?: string, key?: string, hint?: string, keepsOpen?: boolean,
+ * @typedef {{kind?: import('./symbol.js').SymbolKind | 'plus' | 'search' | 'bolt', name: string, alias?: string, key?: string, hint?: string, keepsOpen?: boolean,
  *   picture?: string, guest?: boolean, detail?: string, group?: string, isChosen?: boolean, choose: () => void}} Item
  */
 

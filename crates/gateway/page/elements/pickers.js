@@ -7,6 +7,7 @@ import { go, goTo } from '../navigation.js';
 import { form } from '../parts/forms.js';
 import { addressOfSearch } from '../route.js';
 import { t } from '../settings.js';
+import { shortcutItems } from './bot/shortcuts.js';
 import { openCreation } from './create-channel.js';
 import { pick } from './picker.js';
 import { unreadText } from './sidebar-row.js';
@@ -93,7 +94,7 @@ export function pickLive(client, options, list, footer) {
 
 /**
  * Opens a dialog to switch to any conversation: first those with calls or other unread messages, then the most recent, the muted ones,
- * and all other channels and people.
+ * and all other channels and people. The shortcuts of apps come last.
  * @param {Client} client
  */
 export function openSwitcher(client) {
@@ -106,7 +107,7 @@ export function openSwitcher(client) {
   const extra = (typed) => (/^[#@]/.test(typed)
     ? [] : [{ key: 'search', kind: 'search', name: typed ? t.search.typed : t.frame.searchAll, choose: () => searchFor(client, typed) }]);
   pickLive(client, { title: t.switcher.title, placeholder: t.frame.find, nothing: t.switcher.nothing, extra },
-    () => distinct([...known.map(({ conversation }) => itemOf(client, conversation)), ...channelsOf(client), ...peopleOf(client)]));
+    () => distinct([...known.map(({ conversation }) => itemOf(client, conversation)), ...channelsOf(client), ...peopleOf(client), ...shortcutItems(client)]));
   client.people.refresh();
   client.directory.refresh();
 }

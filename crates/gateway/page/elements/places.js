@@ -5,6 +5,7 @@ import { isListed, isRoom } from '../logic/store.js';
 import { badge, row } from '../parts/row.js';
 import { ACTIVITY, addressOfSearch, isTab, listOfAddress, PRIVATE, SAVED, THREADS, UNREADS } from '../route.js';
 import { t } from '../settings.js';
+import { appsRow } from './bot/shortcuts.js';
 import { scheduledRow } from './scheduled/list.js';
 import { View } from './view.js';
 
@@ -49,7 +50,7 @@ export class PlaceRows extends View {
     // The bare address shows Activity beside the sidebar.
     const shown = document.querySelector('papo-activity') ? ACTIVITY : listOfAddress();
     const rows = places.map((place) => row({ ...place, end: countOf(place), isCurrent: shown === place.href, isUnread: place.isUnread ?? place.count > 0 }));
-    return [...rows, scheduledRow(this.client)];
+    return [...rows, scheduledRow(this.client), appsRow(this.client)];
   }
 }
 

@@ -6,14 +6,15 @@ import { complete } from '../logic/completion.js';
 import { findEmoji, inTone } from '../logic/emoji.js';
 import { t } from '../settings.js';
 import { statusText } from './away-note.js';
+import { shortcutSuggestions } from './bot/shortcuts.js';
 import { allEmoji, loadEmoji, nameOf } from './emoji-picker.js';
 import { handleSuggestion } from './handles/writing.js';
 import { drawEmoji } from './picture.js';
 import { drawSymbol } from './symbol.js';
 
 /**
- * `text` replaces what was begun. Enter takes a suggestion that `isVague` only after the user has moved to it.
- * @typedef {{text: string, label: string, image: Node | string, kind?: string, guest?: boolean, hint?: string, isVague?: boolean}} Suggestion
+ * `text` replaces what was begun, and then `run` is called. Enter takes a suggestion that `isVague` only after the user has moved to it.
+ * @typedef {{text: string, label: string, image: Node | string, kind?: string, guest?: boolean, hint?: string, isVague?: boolean, run?: () => void}} Suggestion
  */
 /** @typedef {{client: import('../logic/client.js').Client, conversation: import('../logic/store.js').Conversation, thread?: number, hasCommands?: boolean}} Place */
 
@@ -107,5 +108,6 @@ function commands({ client, conversation, thread }, begun) {
   });
   const ofBots = taken.map(({ name, description, bot }) =>
     ({ text: `/${name} `, label: `/${name}`, image: '', kind: 'bot', hint: [client.people.inSentence(bot), description].filter(Boolean).join(' · ') }));
-  return complete([...offered, ...ofBots], `/${begun}`, ({ label }) => [label]).slice(0, MOST_COMMANDS);
+  const found = complete([...offered, ...ofBots], `/${begun}`, ({ label }) => [label]);
+  return [...found, ...shortcutSuggestions(client, begun)].slice(0, MOST_COMMANDS);
 }

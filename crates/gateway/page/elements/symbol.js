@@ -40,7 +40,7 @@ export const pictureOf = ({ people }, { isChannel, name }) => (isChannel ? undef
 
 /**
  * The picture before the name of a conversation or a person.
- * @param {SymbolKind | 'plus' | 'thread' | 'search' | 'link'} kind @param {string} name @param {string} [id] of the person's picture @returns {Element}
+ * @param {SymbolKind | 'plus' | 'thread' | 'search' | 'link' | 'bolt'} kind @param {string} name @param {string} [id] of the person's picture @returns {Element}
  */
 export function drawSymbol(kind, name, id) {
   if (kind === 'bot') return h('span', { class: 'avatar bot', 'aria-hidden': 'true' }, icon('bot'), id && picture(id, ''));

@@ -5,7 +5,9 @@ import { Apps } from './bots/apps.js';
 import { Assistants } from './bots/assistants.js';
 import { BotCommands } from './bots/commands.js';
 import { Ephemerals } from './bots/ephemerals.js';
+import { Homes } from './bots/homes.js';
 import { Interactions } from './bots/interactions.js';
+import { Modals } from './bots/modals.js';
 import { Connection } from './connection.js';
 import { CustomEmoji } from './custom-emoji.js';
 import { Directory } from './directory.js';
@@ -92,13 +94,15 @@ export class Client extends EventTarget {
   /**
    * @param {{user: string, admin: boolean, guest?: boolean, connect: () => import('./connection.js').Socket, shelf: import('./drawer.js').Shelf,
    *   fileTools: import('./files/uploads.js').FileTools, device?: import('./offline/copy.js').Device,
-   *   sender?: import('./offline/background.js').Sender}} options
+   *   sender?: import('./offline/background.js').Sender, tabShelf?: import('./drawer.js').Shelf}} options
    */
-  constructor({ user, admin, guest, connect, shelf, fileTools, device, sender }) {
+  constructor({ user, admin, guest, connect, shelf, fileTools, device, sender, tabShelf = shelf }) {
     super();
     this.user = user;
     this.#firstRole = { admin, guest };
     this.drawer = new Drawer(user, shelf);
+    /** What only this tab keeps. It survives a reload. */
+    this.tabDrawer = new Drawer(user, tabShelf);
     const { positions, conversations, lastRecord, people, peopleIndex } = this.drawer.get('state') ?? {};
     this.#replay = new Replay(lastRecord);
     /** @type {Connection} */
@@ -173,6 +177,10 @@ export class Client extends EventTarget {
     this.messageForms = new MessageForms(this);
     /** @type {Interactions} */
     this.interactions = new Interactions(this);
+    /** @type {Modals} */
+    this.modals = new Modals(this);
+    /** @type {Homes} */
+    this.homes = new Homes(this);
     /** @type {Ephemerals} */
     this.ephemerals = new Ephemerals(this);
     /** @type {Handles} */
@@ -240,6 +248,8 @@ export class Client extends EventTarget {
     this.team.hear(event);
     this.health.hear(event);
     this.interactions.hear(event);
+    this.modals.hear(event);
+    this.homes.hear(event);
     this.ephemerals.hear(event);
     this.handles.hear(event);
     this.apps.hear(event);
@@ -330,6 +340,7 @@ export class Client extends EventTarget {
   refreshExtras() {
     this.#refreshAfterLogin();
     this.accountNews.refresh();
+    this.modals.refresh();
     this.identities.refresh();
     this.handles.refresh();
     this.apps.refresh();
@@ -464,6 +475,7 @@ export class Client extends EventTarget {
   forget() {
     this.end();
     this.drawer.clear();
+    this.tabDrawer.clear();
   }
 
   /**

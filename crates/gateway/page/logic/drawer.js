@@ -19,6 +19,7 @@ const SHAPES = {
   draft: isText,
   emoji: (recent) => isList(recent, isText),
   folded: (keys) => isList(keys, isText),
+  form: ({ typed = {} }) => isRecord(typed),
   handles: (names) => isList(names, isText),
   last: (route) => isText(route) && route.startsWith('#'),
   origin: isRecord,
@@ -27,9 +28,11 @@ const SHAPES = {
     && isText(request.message ?? '') && new Date(written).getTime() >= 0 && isList(uploads, isText) && isList(files, isFile),
   preferences: ({ conversations }) => isList(conversations, isPlace),
   sidebar: ({ sections, conversations }) => isList(sections, ({ id, name }) => id > 0 && isText(name)) && isList(conversations, isPlace),
+  stacks: (roots) => isList(roots, Number.isInteger),
   state: ({ conversations = {}, people = [], positions }) => isRecord(conversations)
     && isText(positions ?? '') && isList(people, ({ user }) => isText(user))
     && Object.entries(conversations).every(([id, { group, title }]) => /^[#@]./s.test(id) && isList(group ?? [], isText) && isText(title ?? '')),
+  triggers: (indexes) => isList(indexes, Number.isInteger),
   upload: ({ key, draft, name, size, added, alive, info, failure = {}, location = 'none' }) => [key, draft, name].every(isText)
     && [size, added, alive].every(Number.isFinite) && (!info || isFile(info)) && isRecord(failure) && ['none', 'removed', 'possible'].includes(location),
 };
@@ -84,7 +87,7 @@ export class Drawer {
 
   /** Whether closing the page would lose a draft or an unsent message. */
   get hasUnsavedText() {
-    return [...this.#unsaved].some(([stored, text]) => text && /^(draft|outbox|upload):/.test(this.keyOf(stored) ?? ''));
+    return [...this.#unsaved].some(([stored, text]) => text && /^(draft|form|outbox|upload):/.test(this.keyOf(stored) ?? ''));
   }
 
   /** The keys that begin with `start`. @param {string} start @returns {string[]} */

@@ -6,8 +6,8 @@ import { raiseNotice } from './notice.js';
 let dialogs = 0;
 
 /**
- * Opens a dialog above the page. Closing it removes it.
- * @param {{title: string, kind?: 'large' | 'popup' | 'sheet' | 'small' | 'viewer'}} options @param {...(import('../dom.js').Child)} content
+ * Opens a dialog above the page. Closing it removes it. A click outside closes it, unless it is a bot's `modal`.
+ * @param {{title: string, kind?: 'large' | 'modal' | 'popup' | 'sheet' | 'small' | 'viewer'}} options @param {...(import('../dom.js').Child)} content
  */
 export function openDialog({ title, kind }, ...content) {
   const heading = h('h2', { id: `dialog-${++dialogs}` }, title);
@@ -20,7 +20,7 @@ export function openDialog({ title, kind }, ...content) {
       raiseNotice();
     },
     // The event's target is the dialog itself only if the click was outside its content.
-    onmousedown: (/** @type {MouseEvent} */ event) => event.target === dialog && dialog.close(),
+    onmousedown: (/** @type {MouseEvent} */ event) => event.target === dialog && (kind === 'modal' ? event.preventDefault() : dialog.close()),
   }, h('div', { class: 'dialog' }, h('header', null, heading, iconButton('close', t.close, () => dialog.close())), ...content));
   document.body.append(dialog);
   dialog.showModal();

@@ -8,6 +8,18 @@ import { h } from '../dom.js';
 
 let created = 0;
 
+/** Handles the keys of a list of tabs. @param {KeyboardEvent} event */
+export function moveBetweenTabs(event) {
+  const buttons = [.../** @type {Element} */ (event.currentTarget).querySelectorAll('button')];
+  const position = buttons.findIndex((button) => button === event.target);
+  const next = { ArrowLeft: position - 1, ArrowRight: position + 1, Home: 0, End: -1 }[event.key];
+  if (next === undefined) return;
+  event.preventDefault();
+  const button = buttons.at(next % buttons.length);
+  button?.focus();
+  button?.click();
+}
+
 /**
  * @param {string} label @param {(Tab | false)[]} offered @param {string} [first] the name of the tab to show
  * @returns {HTMLElement & {show: (name: string) => void}}
@@ -34,18 +46,7 @@ export function tabs(label, offered, first) {
     if (!panel.hasChildNodes()) panel.append(...h('div', null, all[chosen].create()).childNodes);
   }
 
-  /** @param {KeyboardEvent} event */
-  function onkeydown(event) {
-    const position = buttons.findIndex((button) => button === event.target);
-    const next = { ArrowLeft: position - 1, ArrowRight: position + 1, Home: 0, End: -1 }[event.key];
-    if (next === undefined) return;
-    event.preventDefault();
-    const button = buttons.at(next % buttons.length);
-    button?.focus();
-    button?.click();
-  }
-
   show(first);
-  const list = h('div', { role: 'tablist', 'aria-label': label, onkeydown }, buttons);
+  const list = h('div', { role: 'tablist', 'aria-label': label, onkeydown: moveBetweenTabs }, buttons);
   return Object.assign(h('div', { class: 'tabs' }, list, panels), { show });
 }

@@ -32,6 +32,7 @@ import messages from './messages/en.js';
 import preferences from './settings/en.js';
 import offline from './offline/en.js';
 import setup from './setup/en.js';
+import forms from './forms/en.js';
 import forwarding from './forwarding/en.js';
 import viewing from './viewing/en.js';
 import voice from './voice/en.js';
@@ -48,6 +49,7 @@ const keepsTrying = 'I keep trying; what you write will be sent afterwards.';
 const errors = {
   ...tokens.factor.refusals,
   ...bots.refusals,
+  ...forms.refusals,
   ...handles.refusals,
   ...mail.refusals,
   ...scheduled.refusals,
@@ -122,6 +124,7 @@ export default {
   handles,
   mail,
   polls,
+  forms,
   previews,
   scheduled,
   everyday,

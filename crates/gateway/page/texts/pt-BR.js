@@ -32,6 +32,7 @@ import messages from './messages/pt-BR.js';
 import preferences from './settings/pt-BR.js';
 import offline from './offline/pt-BR.js';
 import setup from './setup/pt-BR.js';
+import forms from './forms/pt-BR.js';
 import forwarding from './forwarding/pt-BR.js';
 import viewing from './viewing/pt-BR.js';
 import voice from './voice/pt-BR.js';
@@ -48,6 +49,7 @@ const keepsTrying = 'Continuo tentando; o que você escrever é enviado depois.'
 const errors = {
   ...tokens.factor.refusals,
   ...bots.refusals,
+  ...forms.refusals,
   ...handles.refusals,
   ...mail.refusals,
   ...scheduled.refusals,
@@ -120,6 +122,7 @@ export default {
   handles,
   mail,
   polls,
+  forms,
   previews,
   scheduled,
   everyday,

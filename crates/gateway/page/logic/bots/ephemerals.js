@@ -67,7 +67,7 @@ export class Ephemerals {
     const surplus = others.filter((one) => one.bot === bot).at(-MOST_OF_BOT);
     const added = { key, bot, conversation, threads, after: connection.index, time: Date.now(), tree, controls, layout, proof };
     this.#all = [...others.filter((one) => one !== surplus), added].slice(-MOST);
-    if (conversation.id === store.shown && threads.includes(store.panel?.thread)) return;
+    if (conversation.id === store.shown && !this.#client.homes.shown && threads.includes(store.panel?.thread)) return;
     if (!this.#client.isMuted(conversation)) this.#client.notice((t) => t.bots.elsewhere(people.inSentence(bot), labelOf(conversation), !!thread));
   }
 }

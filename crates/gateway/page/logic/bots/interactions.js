@@ -25,6 +25,7 @@ import { pause, within } from '../waits.js';
  * @property {string} [control]  Identifies what was pressed.
  * @property {number} [view]  The modal or Home that shows its note.
  * @property {boolean} [isQuiet]  Whether it gets no note, because its caller says what became of it.
+ * @property {(index: number) => void} [onStored]
  * @property {() => void} [onEnd]
  * @property {import('../outbox.js').Failure} [failure]
  */
@@ -207,16 +208,20 @@ export class Interactions {
     this.version += 1;
     const hasEnded = !isOpen(interaction);
     // A shortcut may have no place for a note, and would seem to do nothing.
-    const isNews = hasEnded || (state === 'slow' && !interaction.conversation);
+    const isNews = hasEnded || (state === 'slow' && (!interaction.conversation || !!client.homes.shown));
     if (state === 'answered' || (hasEnded && interaction.isQuiet)) this.dismiss([interaction]);
     else if (isNews && !interaction.isQuiet && !this.#isInSight(interaction)) client.notice((t) => describeInteraction(t, client.people, interaction));
     if (hasEnded) interaction.onEnd?.();
+    client.modals.refresh();
+    if (hasEnded) client.homes.refresh();
     client.changed();
   }
 
   /** @param {Interaction} interaction @returns {boolean} */
-  #isInSight({ conversation, thread }) {
-    const { shown, panel } = this.#client.store;
+  #isInSight({ conversation, thread, view }) {
+    const { store: { shown, panel }, homes, modals } = this.#client;
+    const cover = modals.shown ?? homes.of(homes.shown);
+    if (cover || homes.shown) return !!view && view === cover?.content.view;
     return conversation?.id === shown && (!panel || (!!panel.thread && panel.thread === thread));
   }
 
@@ -278,6 +283,8 @@ export class Interactions {
     if (!isOpen(interaction)) return;
     this.dismiss(this.all.filter((one) => one.index === index));
     interaction.index = index;
+    interaction.onStored?.(index);
+    this.#client.modals.expect(index);
     this.#set(interaction, this.#ended.get(index) ?? 'waiting');
     for (await pause(delay); isOpen(interaction); await pause(POLL)) {
       const { state, reason } = await this.#client.connection.ask('interaction_state', { interaction: index }).catch((failure) => failure);
