@@ -7,7 +7,7 @@ import { isOpen } from './interactions.js';
  *   waiting?: boolean, problem?: string, clear_on_close?: boolean}} Listing
  */
 /** @typedef {Listing & {title: string, submit?: string, close?: string, layout: any[]}} Content */
-/** What `interaction_state` says about a submission. @typedef {{index: number, state: string, errors?: Record<string, string>}} Answer */
+/** What `interaction_state` says about a submission. @typedef {{index: number, state?: string, errors?: Record<string, string>}} Answer */
 /**
  * What the device keeps of a modal. `sent` is the submission whose answer is awaited. A modal that `isClosed` is yet to be closed in the chat.
  * @typedef {{typed?: any, current?: string, sent?: {index: number, revision: number}, isClosed?: boolean, all?: boolean}} Kept
@@ -128,13 +128,12 @@ export class Modal {
   adopt(listing, answer, isOnTop) {
     const { submission, waiting, revision } = listing;
     const sent = this.#sent;
+    const before = this.listing;
     this.listing = listing;
-    if (submission && waiting) {
-      // A reload may have come before the chat's confirmation.
-      if (!sent) this.#await({ index: submission, revision });
-      return;
-    }
-    if (!sent || answer?.index !== sent.index || answer.state === 'waiting') return;
+    // A reload may come before the chat's confirmation, and a bot may answer after its time.
+    if (!sent && submission && waiting) this.#await({ index: submission, revision });
+    if (!sent && before.submission && !submission) this.#await({ index: before.submission, revision: before.revision });
+    if (!sent || waiting || answer?.index !== sent.index || answer.state === 'waiting') return;
     this.#await(undefined);
     this.attempt = undefined;
     if (!submission) this.rounds += 1;

@@ -1,3 +1,4 @@
+import { UNDECIDED } from '../connection.js';
 import { isolate } from '../names.js';
 import { FORM, Modal } from './modal.js';
 import { watcher } from './watcher.js';
@@ -153,7 +154,9 @@ export class Modals {
     const isListed = (/** @type {string} */ key) => listings.some(({ view }) => FORM + view === key);
     const isOnTop = (/** @type {Listing} */ { view }) => !listings.some(({ previous }) => previous === view);
     const { shown } = this;
-    if (shown?.isTouched && !shown.isBusy && !isListed(FORM + shown.id)) this.#client.notice((t) => t.forms.ended(isolate(shown.content.title)));
+    if (shown?.isTouched && !shown.isBusy && !isListed(FORM + shown.id)) {
+      this.#client.notice((t) => t.forms.ended(isolate(shown.content.title), shown.isUnanswered));
+    }
     this.#all = wanted.flatMap((listing, position) => {
       const content = contents[position];
       const modal = this.#find(listing.view) ?? (content && new Modal(this.#client, content));
@@ -186,7 +189,10 @@ export class Modals {
   async #fetchAnswers() {
     const answers = new Map();
     for (const { id, sent } of this.#all) {
-      if (sent) answers.set(id, { ...await this.#client.connection.ask('interaction_state', { interaction: sent }), index: sent });
+      if (!sent) continue;
+      // The chat forgets an interaction after half an hour.
+      const { state, errors, reason } = await this.#client.connection.ask('interaction_state', { interaction: sent }).catch((failure) => failure);
+      if (!UNDECIDED.has(reason)) answers.set(id, { index: sent, state, errors });
     }
     return answers;
   }

@@ -15,7 +15,7 @@ export default {
   unexplained: (bot) => `${bot} got this form, but did not accept it. Send it again to see why.`,
   says: (bot, error) => `${bot} says: ${error}`,
   problem: (bot, problem) => `Papo cannot show what ${bot} sent, because ${problems[problem] ?? `it needs ${problem}`}. Tell the bot’s owner.`,
-  ended: (title) => `The form “${title}” is no longer open.`,
+  ended: (title, wasSent) => `The form “${title}” is no longer open.${wasSent ? ' The bot has probably accepted it after all.' : ''}`,
   aside: (title, bot) => `You have not finished “${title}” for ${bot}.`,
   asideSent: (title, bot) => `“${title}” is waiting for ${bot} to answer.`,
   resume: 'Continue',

@@ -15,7 +15,8 @@ export default {
   says: (/** @type {string} */ bot, /** @type {string} */ error) => `${bot} diz: ${error}`,
   problem: (/** @type {string} */ bot, /** @type {string} */ problem) =>
     `O Papo não consegue mostrar o que ${bot} enviou, porque ${problems[problem] ?? `precisa de ${problem}`}. Avise quem cuida do bot.`,
-  ended: (/** @type {string} */ title) => `O formulário “${title}” não está mais aberto.`,
+  ended: (/** @type {string} */ title, /** @type {boolean} */ wasSent) =>
+    `O formulário “${title}” não está mais aberto.${wasSent ? ' O bot provavelmente acabou aceitando o envio.' : ''}`,
   aside: (/** @type {string} */ title, /** @type {string} */ bot) => `Você não terminou “${title}” para ${bot}.`,
   asideSent: (/** @type {string} */ title, /** @type {string} */ bot) => `“${title}” espera a resposta de ${bot}.`,
   resume: 'Continuar',
