@@ -61,5 +61,6 @@ import './stories/commands.mjs';
 import './stories/voice.mjs';
 import './stories/previews.mjs';
 import './stories/mail.mjs';
+import './stories/forms.mjs';
 // This story stops all servidores for a moment.
 import './stories/health.mjs';

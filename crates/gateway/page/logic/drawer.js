@@ -19,7 +19,7 @@ const SHAPES = {
   draft: isText,
   emoji: (recent) => isList(recent, isText),
   folded: (keys) => isList(keys, isText),
-  form: ({ typed = {} }) => isRecord(typed),
+  form: ({ typed = {} }) => Object.values(typed).every(({ values }) => isList(values, isText)),
   handles: (names) => isList(names, isText),
   last: (route) => isText(route) && route.startsWith('#'),
   origin: isRecord,

@@ -1,4 +1,4 @@
-import { button, h, reconcile, redraw } from '../../dom.js';
+import { button, h, redraw } from '../../dom.js';
 import { draftOf } from '../../logic/files/held.js';
 import { badge } from '../../parts/row.js';
 import { moveBetweenTabs } from '../../parts/tabs.js';
@@ -75,12 +75,9 @@ export class AppHome extends View {
   #drawHome() {
     const { client } = this;
     const home = client.homes.of(this.#conversation.name);
-    const focus = () => this.#panel.focus({ preventScroll: true });
-    const hadFocus = this.#panel.contains(document.activeElement);
-    reconcile(this.#blocks, home ? [home] : [], { key: () => 'home', create: (shown) => drawViewBlocks(client, shown) });
+    redraw(this.#blocks, home && drawViewBlocks(client, home));
     redraw(this.#remark, this.#drawRemark(home));
-    if (home) this.#notes.updateView(client, home.content.view, focus);
-    if (hadFocus && document.activeElement === document.body) focus();
+    if (home) this.#notes.updateView(client, home.content.view, () => this.#panel.focus({ preventScroll: true }));
   }
 
   /** @param {import('../../logic/bots/homes.js').Home | undefined} home @returns {import('../../dom.js').Child} */

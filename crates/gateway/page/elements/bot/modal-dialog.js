@@ -1,4 +1,4 @@
-import { button, h, iconButton, isTouch, reconcile, redraw } from '../../dom.js';
+import { button, h, iconButton, isTouch, redraw } from '../../dom.js';
 import { describeInteraction } from '../../logic/bots/interactions.js';
 import { isolate } from '../../logic/names.js';
 import { choose, openDialog } from '../../parts/dialog.js';
@@ -50,7 +50,7 @@ export class ModalDialog {
     redraw(this.#asker, drawAsker(client, bot));
     redraw(this.#heading, title);
     const handlers = { onInput: () => modal.save(), submit: () => modal.submit() };
-    reconcile(this.#blocks, [modal], { key: ({ id }) => String(id), create: () => drawViewBlocks(client, modal, handlers) });
+    redraw(this.#blocks, drawViewBlocks(client, modal, handlers));
     this.#notes.updateView(client, modal.id, () => this.#blocks.focus());
     redraw(this.#status, drawStatus(client, modal));
     redraw(this.#buttons, drawButtons(client, modal));
@@ -67,7 +67,7 @@ export class ModalDialog {
     if (isNew) this.#blocks.scrollTop = 0;
     if (isNew || document.activeElement === document.body) this.#blocks.focus();
     // A phone's keyboard would cover a form that the user has not read yet.
-    if (isNew && (!isTouch() || this.#blocks.querySelector('[aria-invalid=true]'))) focusBlocks(this.#blocks);
+    if (isNew && (!isTouch() || this.#modal.form.errors.size > 0)) focusBlocks(this.#blocks);
   }
 
   /** @param {KeyboardEvent} event */

@@ -1,3 +1,4 @@
+import { fieldsOf, isPressed } from '../../logic/blocks/layout.js';
 import { drawBlocks } from '../blocks/blocks.js';
 
 /**
@@ -12,8 +13,8 @@ export function drawViewBlocks(client, { content: { view, bot, revision }, form 
     bot,
     act: (action) => {
       // After an update, a button with the same ids may mean something else. An input brings its own value.
-      const hasValue = !!action.values[action.block_id]?.[action.action_id];
-      return interactions.act({ ...source, revision: hasValue ? undefined : revision }, action);
+      const used = form.layout.flatMap(fieldsOf).find(({ block_id, element }) => block_id === action.block_id && element.action_id === action.action_id);
+      return interactions.act({ ...source, revision: used && isPressed(used.element) ? revision : undefined }, action);
     },
     suggest: (question) => interactions.suggest(source, question),
     isPending: (control) => interactions.isPending(source, control),

@@ -1,4 +1,4 @@
-import { Form } from '../blocks/form.js';
+import { currentOf, Form } from '../blocks/form.js';
 import { watcher } from './watcher.js';
 
 /** @typedef {'home' | 'messages'} Tab */
@@ -80,6 +80,6 @@ export class Homes {
     if (!content) return void this.#byBot.delete(bot);
     const known = this.of(bot);
     if (known && known.content.revision !== content.revision) known.form.update(content.layout);
-    this.#byBot.set(bot, { content, form: known?.form ?? new Form(content.layout, { current: `@${bot}` }) });
+    this.#byBot.set(bot, { content, form: known?.form ?? new Form(content.layout, { current: currentOf(this.#client, `@${bot}`) }) });
   }
 }

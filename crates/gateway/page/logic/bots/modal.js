@@ -1,4 +1,4 @@
-import { Form } from '../blocks/form.js';
+import { currentOf, Form } from '../blocks/form.js';
 import { isOpen } from './interactions.js';
 
 /**
@@ -6,11 +6,12 @@ import { isOpen } from './interactions.js';
  * @typedef {{view: number, revision: number, bot: string, root: number, previous?: number, trigger?: number, submission?: number,
  *   waiting?: boolean, problem?: string, clear_on_close?: boolean}} Listing
  */
-/** @typedef {Listing & {title: string, submit?: string, close?: string, layout: any[]}} Content */
+/** @typedef {Listing & {title: string, submit?: string, close?: string, layout: import('../blocks/layout.js').Layout}} Content */
 /** What `interaction_state` says about a submission. @typedef {{index: number, state?: string, errors?: Record<string, string>}} Answer */
 /**
  * What the device keeps of a modal. `sent` is the submission whose answer is awaited. A modal that `isClosed` is yet to be closed in the chat.
- * @typedef {{typed?: any, current?: string, sent?: {index: number, revision: number}, isClosed?: boolean, all?: boolean}} Kept
+ * @typedef {{typed?: import('../blocks/form.js').Typed, current?: import('../blocks/form.js').Current,
+ *   sent?: {index: number, revision: number}, isClosed?: boolean, all?: boolean}} Kept
  */
 
 /** The beginning of the drawer's keys, which end with a modal's id. */
@@ -38,7 +39,7 @@ export class Modal {
     this.id = content.view;
     this.content = content;
     this.listing = content;
-    const { typed, sent, current = client.store.shown ?? undefined } = this.#kept;
+    const { typed, sent, current = currentOf(client, client.store.shown) } = this.#kept;
     this.#sent = sent;
     this.#current = current;
     this.form = new Form(content.layout, { current, typed });
