@@ -172,7 +172,7 @@ for (const [name, end] of Object.entries(ENDINGS)) {
 test('a bot hears of a visit once, and its Home is kept for the next', async () => {
   const tab = await Tab.open();
   const { homes, apps } = tab.client;
-  apps.all = [{ bot: 'ci', home: true, hears_opening: true }];
+  apps.listed = [{ bot: 'ci', usable: true, home: true, hears_opening: true }];
   homes.open('ci', 'home');
   const { kind, tab: opened } = await tab.store(101);
   await tab.serve([{ ...FIRST, home: true }]);

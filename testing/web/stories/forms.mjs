@@ -28,7 +28,7 @@ async function next(bot, kind) {
 test('an app has shortcuts, a Home and forms, which keep what is typed while servers die', async (context) => {
   const page = await arriveAsAdmin(context, user, { locale: 'en' });
   await ask(page, 'bot', { name: 'balcao' });
-  const bot = Account.ofToken((await ask(page, 'token', { user: 'balcao', name: 'app' })).token);
+  const bot = Account.ofToken((await ask(page, 'token', { bot: 'balcao', name: 'app' })).token);
   await ask(page, 'bot_settings', { bot: 'balcao', home: true, shortcuts: SHORTCUTS });
 
   await page.click('papo-sidebar [name=apps]');

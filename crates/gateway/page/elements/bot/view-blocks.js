@@ -1,4 +1,3 @@
-import { fieldsOf, isPressed } from '../../logic/blocks/layout.js';
 import { drawBlocks } from '../blocks/blocks.js';
 
 /**
@@ -11,11 +10,7 @@ export function drawViewBlocks(client, { content: { view, bot, revision }, form 
   const source = { key: `view ${view}`, bot, view };
   return drawBlocks(client, form, {
     bot,
-    act: (action) => {
-      // After an update, a button with the same ids may mean something else. An input brings its own value.
-      const used = form.layout.flatMap(fieldsOf).find(({ block_id, element }) => block_id === action.block_id && element.action_id === action.action_id);
-      return interactions.act({ ...source, revision: used && isPressed(used.element) ? revision : undefined }, action);
-    },
+    act: (action) => interactions.act({ ...source, revision }, action),
     suggest: (question) => interactions.suggest(source, question),
     isPending: (control) => interactions.isPending(source, control),
     ...handlers,
