@@ -124,6 +124,14 @@ test('leaving an untouched stack closes it, if need be after a reload', async ()
   assert.deepEqual([kind, view, all, reloaded.modals.shown, reloaded.modals.aside], ['close', 105, true, undefined, []]);
 });
 
+test('leaving the result of a submitted form closes it', async () => {
+  const tab = await Tab.withSubmission();
+  await tab.serve([{ ...FIRST, revision: 104, submit: undefined, layout: [] }], { state: 'answered' });
+  assert.deepEqual([tab.hasText, tab.modals.shown.isUnexplained], [false, false]);
+  tab.modals.leave(102);
+  assert.deepEqual([(await tab.store(105)).kind, tab.modals.aside], ['close', []]);
+});
+
 test('a form is sent once, and only if it is complete', async () => {
   const tab = await Tab.withForm();
   tab.modals.shown.submit();

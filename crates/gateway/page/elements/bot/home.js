@@ -1,4 +1,4 @@
-import { button, h, redraw } from '../../dom.js';
+import { button, h, isTouch, redraw } from '../../dom.js';
 import { draftOf } from '../../logic/files/held.js';
 import { badge } from '../../parts/row.js';
 import { moveBetweenTabs } from '../../parts/tabs.js';
@@ -50,10 +50,14 @@ export class AppHome extends View {
     this.classList.toggle('at-home', this.#tab === 'home');
     this.parentElement?.classList.toggle('with-tabs', !!app?.home);
     if (!app?.home) return this.replaceChildren();
-    if (!this.#tabs.isConnected) this.append(this.#tabs, this.#panel);
+    const isNew = !this.#tabs.isConnected;
+    if (isNew) this.append(this.#tabs, this.#panel);
     redraw(this.#tabs, this.#drawTab('home'), this.#drawTab('messages', this.#tab === 'home' && badge(unread, true, t.sidebar.unread(unread))));
     this.#panel.hidden = this.#tab !== 'home';
-    if (this.#tab === 'home') this.#drawHome();
+    if (this.#tab !== 'home') return;
+    this.#drawHome();
+    // The message field would have taken the focus.
+    if (isNew && !isTouch()) this.#tabs.querySelector('button')?.focus();
   }
 
   /** @param {Tab} tab */

@@ -5,8 +5,9 @@ import { watcher } from './watcher.js';
 
 /** @typedef {import('./modal.js').Listing} Listing */
 
-/** The most interactions for which a tab awaits a modal. */
+/** The most interactions for which a tab awaits a modal, and for how many milliseconds. The chat allows three minutes. */
 const MOST_TRIGGERS = 50;
+const TRIGGER_TIME = 240_000;
 
 /**
  * The modals that bots have opened for the user. The chat holds them, and this device holds what is typed, like a draft.
@@ -21,6 +22,7 @@ export class Modals {
   #closing = new Set();
   /** The latest signal about a view that Papo has refused. It may overtake the index of its trigger. @type {import('../connection.js').ChatEvent | undefined} */
   #refusal;
+  #triggeredAt = Date.now();
   #watch;
   #client;
 
@@ -67,6 +69,7 @@ export class Modals {
   /** Notes an interaction of this tab, with which its bot may open a modal. @param {number} index */
   expect(index) {
     this.#triggers = [...this.#triggers, index];
+    this.#triggeredAt = Date.now();
     this.#reportRefusal();
   }
 
@@ -85,11 +88,12 @@ export class Modals {
     if (event.event === 'view' || event.event === 'caught_up' || (event.event === 'interaction' && this.#all.length)) this.refresh();
   }
 
-  /** The user has left the dialog, perhaps by a slip. So only a stack without any input is closed. @param {number} root */
+  /** The user has left the dialog, perhaps by a slip. So only a stack with nothing to lose is closed. @param {number} root */
   leave(root) {
     const stack = this.stackOf(root);
     const top = stack.at(-1);
-    if (top && !stack.some((modal) => modal.isTouched)) this.close(top, true);
+    // A modal that cannot be submitted only shows a result.
+    if (top && !stack.some((modal) => modal.isTouched && modal.content.submit)) this.close(top, true);
     this.#roots = this.#roots.filter((other) => other !== root);
     this.#client.changed();
   }
@@ -181,6 +185,7 @@ export class Modals {
       this.#triggers = this.#triggers.filter((index) => index !== trigger);
       this.#roots = [...this.#roots, root];
     }
+    if (Date.now() - this.#triggeredAt > TRIGGER_TIME) this.#triggers = [];
     const kept = listings.filter(({ view }) => this.#client.drawer.get(FORM + view)).map(({ root }) => root);
     return listings.filter(({ root }) => this.#roots.includes(root) || kept.includes(root));
   }
