@@ -67,18 +67,19 @@ impl Interactive {
     }
 }
 
-/// Returns the JSON of the `text`, `blocks` and `attachments` that a bot gets back with a press, or `None` if it is too long.
-///
-/// It has the ids that [`Interactive`] invents, also if [`replace_ids`](crate::replace_ids) runs between the two.
-pub fn stored_blocks(arguments: &Map<String, Value>) -> Option<String> {
-    let present = |key: &str| Some((key.to_owned(), arguments.get(key).filter(|it| !it.is_null())?.clone()));
-    let mut stored = ["text", "blocks", "attachments"].into_iter().filter_map(present).collect();
-    identified_rows(&mut stored);
-    Some(Value::Object(stored).to_string()).filter(|json| json.len() <= Control::MAX_BYTES)
+/// Returns the blocks that have controls, after giving ids to them and to their controls.
+pub(crate) fn identified_rows(arguments: &mut Map<String, Value>) -> Vec<&mut Value> {
+    let mut rows = all_blocks(arguments);
+    rows.retain_mut(|row| !controls_of(row).is_empty());
+    identify(&mut rows, "block_id", "block");
+    for row in &mut rows {
+        identify(&mut controls_of(row), "action_id", "action");
+    }
+    rows
 }
 
-/// Returns the blocks that have controls, after giving ids to them and to their controls.
-fn identified_rows(arguments: &mut Map<String, Value>) -> Vec<&mut Value> {
+/// Returns the blocks of a message, and then those of its attachments.
+pub(crate) fn all_blocks(arguments: &mut Map<String, Value>) -> Vec<&mut Value> {
     let (mut rows, mut attached) = (Vec::new(), Vec::new());
     for (key, value) in arguments {
         match key.as_str() {
@@ -90,16 +91,11 @@ fn identified_rows(arguments: &mut Map<String, Value>) -> Vec<&mut Value> {
         }
     }
     rows.append(&mut attached);
-    rows.retain_mut(|row| !controls_of(row).is_empty());
-    identify(&mut rows, "block_id", "block");
-    for row in &mut rows {
-        identify(&mut controls_of(row), "action_id", "action");
-    }
     rows
 }
 
 /// Gives each object an id that no other has. The first one with an id keeps it.
-fn identify(objects: &mut [&mut Value], key: &str, prefix: &str) {
+pub(crate) fn identify(objects: &mut [&mut Value], key: &str, prefix: &str) {
     let given: BTreeSet<_> = objects.iter().filter_map(|it| scalar(&it[key])).collect();
     let mut free =
         (1..usize::MAX).map(|number| format!("{prefix}-{number}")).filter(|id| !given.contains(id));
@@ -110,7 +106,7 @@ fn identify(objects: &mut [&mut Value], key: &str, prefix: &str) {
     }
 }
 
-fn items(value: &mut Value) -> std::slice::IterMut<'_, Value> {
+pub(crate) fn items(value: &mut Value) -> std::slice::IterMut<'_, Value> {
     match value {
         Value::Array(items) => items.iter_mut(),
         _ => std::slice::from_mut(value).iter_mut(),
@@ -168,7 +164,7 @@ fn option(element: &Value) -> MenuOption {
     option
 }
 
-fn confirmation(element: &Value) -> Confirmation {
+pub(crate) fn confirmation(element: &Value) -> Confirmation {
     let mut confirmation = Confirmation::default();
     confirmation.title = plain(&element["title"], QUESTION);
     confirmation.text = plain(&element["text"], QUESTION);
@@ -187,8 +183,8 @@ fn excerpt(section: &Value) -> String {
     plain(section.get("text").unwrap_or(&section["fields"][0]), EXCERPT)
 }
 
-/// Returns a text object as one line without formatting.
-fn plain(object: &Value, most: usize) -> String {
+/// Returns a text object as one line without formatting, of at most so many characters.
+pub fn plain(object: &Value, most: usize) -> String {
     if object["type"] == "mrkdwn" {
         let markdown = calls::without_tags(&blocks::text_object(Hook, object));
         return one_line(
@@ -210,7 +206,7 @@ fn words(node: &Node) -> String {
 }
 
 /// Ids and values go back to the bot exactly as they came.
-fn scalar(value: &Value) -> Option<String> {
+pub(crate) fn scalar(value: &Value) -> Option<String> {
     match value {
         Value::String(text) => Some(text.clone()),
         Value::Number(_) | Value::Bool(_) => Some(value.to_string()),

@@ -9,6 +9,7 @@ use papo_client::query::{
     SearchPageOf,
 };
 use papo_client::{Answer, Answered, Ask, HistoryPage, Operation, Record, RequestId, RequestOutcome};
+use papo_core::chat::Layout;
 use papo_core::log::Index;
 use papo_wire::limits::MESSAGE_BYTES;
 
@@ -76,7 +77,7 @@ fn shorten_reply(reply: &mut QueryReply, start: Start) {
             shorten_list(page);
         }
         QueryReply::OwnMessages(page) => {
-            if let Some(last) = truncate(&mut page.messages, |own| [&own.message, ""]) {
+            if let Some(last) = truncate(&mut page.messages, |own| vec![&own.message]) {
                 page.next = Some(last.index);
             }
         }
@@ -134,7 +135,7 @@ fn shorten_messages(page: &mut MessagePageOf<impl Message>, start: Start) {
 
 fn shorten_history(page: &mut HistoryPage, start: Start) {
     let count = page.messages.len();
-    let texts = page.messages.iter().map(|message| [text_in(&message.record).unwrap_or_default(), ""]);
+    let texts = page.messages.iter().map(|message| vec![text_in(&message.record).unwrap_or_default()]);
     if matches!(start, Start::Oldest) {
         let kept = fitting(texts);
         page.messages.truncate(kept);
@@ -158,11 +159,11 @@ fn fitting<'a>(texts: impl Iterator<Item = Texts<'a>> + Clone) -> usize {
     if texts.clone().flatten().map(str::len).sum::<usize>() <= MESSAGE_BYTES {
         return texts.count();
     }
-    papo_wire::reply::fitting(texts.map(|pair| pair.into_iter().map(tree::size).sum()))
+    papo_wire::reply::fitting(texts.map(|own| own.into_iter().map(tree::size).sum()))
 }
 
-/// The text of a message and its caption, each of which gets a tree.
-type Texts<'a> = [&'a str; 2];
+/// The text of a message, its caption and the texts of its layout, each of which gets a tree.
+type Texts<'a> = Vec<&'a str>;
 
 /// A message in either of its forms.
 trait Message: AsRef<PresentMessage> {
@@ -175,13 +176,16 @@ trait Message: AsRef<PresentMessage> {
 
 impl Message for PresentMessage {
     fn texts(&self) -> Texts<'_> {
-        [self.message.as_deref().unwrap_or_default(), ""]
+        vec![self.message.as_deref().unwrap_or_default()]
     }
 }
 
 impl Message for FullMessage {
     fn texts(&self) -> Texts<'_> {
-        [&self.present.message, &self.details.caption].map(|text| text.as_deref().unwrap_or_default())
+        let own =
+            [&self.present.message, &self.details.caption].map(|text| text.as_deref().unwrap_or_default());
+        let in_layout = self.details.layout.iter().flat_map(Layout::texts);
+        own.into_iter().chain(in_layout.map(|text| text.markdown.as_str())).collect()
     }
 }
 

@@ -49,7 +49,15 @@ impl Serialize for WithTrees<'_> {
         let mut map = serializer.serialize_map(None)?;
         for (key, value) in keys {
             match key.as_str() {
-                "root" | "messages" | "changed" => map.serialize_entry(key, &WithTrees(value, self.1))?,
+                "root" | "messages" | "changed" | "views" => {
+                    map.serialize_entry(key, &WithTrees(value, self.1))?
+                }
+                "layout" | "options" => {
+                    // The signal of an ephemeral message has it as a JSON text.
+                    let parsed: Option<Value> = value.as_str().and_then(|json| serde_json::from_str(json).ok());
+                    let layout = InLayout { part: parsed.as_ref().unwrap_or(value), message: object, highlighter: self.1 };
+                    map.serialize_entry(key, &layout)?;
+                }
                 _ => map.serialize_entry(key, value)?,
             }
         }
@@ -59,13 +67,49 @@ impl Serialize for WithTrees<'_> {
         let caption = object["caption"].as_str().filter(|_| text.is_some());
         for (key, text) in [("tree", text), ("caption_tree", caption)] {
             let Some(text) = text else { continue };
-            let mentioned = object["mentions"].as_array().into_iter().flatten().filter_map(Value::as_str);
-            let mut tree = parse(text, |name| papo_client::mentioned(name, mentioned.clone()));
+            let mut tree = parse(text, |name| papo_client::mentioned(name, mentions_in(object)));
             self.1.colour(&mut tree);
             map.serialize_entry(key, &tree)?;
         }
         map.end()
     }
+}
+
+/// A part of a layout, which is written with `tree` beside each `markdown`.
+#[derive(Clone, Copy)]
+struct InLayout<'a> {
+    part: &'a Value,
+    message: &'a Value,
+    highlighter: &'a Highlighter,
+}
+
+impl Serialize for InLayout<'_> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let Self { part, message, highlighter } = *self;
+        let inner = |part| Self { part, ..*self };
+        let Some(markdown) = part["markdown"].as_str() else {
+            return match part {
+                Value::Array(items) => serializer.collect_seq(items.iter().map(inner)),
+                Value::Object(keys) => {
+                    serializer.collect_map(keys.iter().map(|(key, value)| (key, inner(value))))
+                }
+                _ => part.serialize(serializer),
+            };
+        };
+        let mut tree = parse(markdown, |name| {
+            let notified = papo_client::mentioned(name, mentions_in(message));
+            notified.or_else(|| mentions_in(part).find(|shown| *shown == name).map(str::to_owned))
+        });
+        highlighter.colour(&mut tree);
+        let mut map = serializer.serialize_map(None)?;
+        map.serialize_entry("markdown", markdown)?;
+        map.serialize_entry("tree", &tree)?;
+        map.end()
+    }
+}
+
+fn mentions_in(object: &Value) -> impl Iterator<Item = &str> {
+    object["mentions"].as_array().into_iter().flatten().filter_map(Value::as_str)
 }
 
 /// A text that makes the parser panic is shown as it was typed.
@@ -94,6 +138,20 @@ mod tests {
         for text in [json!(1), json!("a".repeat(MESSAGE_BYTES + 1))] {
             assert!(preview(&json!({ "text": text })).is_err());
         }
+    }
+
+    #[test]
+    fn a_text_in_a_layout_shows_its_own_mentions_and_those_of_its_message() {
+        let layout = json!([{ "fields": [{ "markdown": "@ana @bia @caio", "mentions": ["bia"] }] }]);
+        let users = |event: Value| {
+            let written = with_trees(&event);
+            ["Ana", "bia", "caio"].map(|name| written.contains(&format!(r#""user":"{name}""#)))
+        };
+        assert_eq!(
+            users(json!({ "messages": [{ "mentions": ["Ana"], "layout": layout }] })),
+            [true, true, false]
+        );
+        assert_eq!(users(json!({ "views": [{ "layout": layout }] })), [false, true, false]);
     }
 
     #[test]
