@@ -25,7 +25,7 @@ MANUAL = Path(__file__).parents[2] / "docs/integrating/api.md"
 PATIENCE = 60
 PICTURE = b"GIF89a\x01\x00\x01\x00\x00\x00\x00,\x00\x00\x00\x00\x01\x00\x01\x00\x00\x02\x02D\x01\x00;"
 # These events are no records, and a person never gets them.
-FOR_BOTS = "run_command", "press"
+FOR_BOTS = "run_command", "press", "interact"
 MANIFEST = "features: {bot_user: {display_name: deploys}, slash_commands: [{command: /deploy}], shortcuts: [{name: Undo}]}"
 CONTROLS = json.dumps([{"action_id": "onde", "label": "Onde", "confirm": {"text": "Mesmo?"}, "options": [{"label": "Aqui", "value": "1"}]}])
 os.environ["no_proxy"] = HOST
@@ -187,6 +187,7 @@ def check_conversations(session, other):
             call(read, session)
         call("repliers", session, targets=[root])
         call("message_at", session, **where, at="2025-03-01T00:00:00Z")
+        call("messages_by_time", session, **where, oldest="2025-03-01T00:00:00Z")
         call("delete", other, target=reply)
         call("read", session, **where, upto=root)
         call("messages", session, **where)
@@ -238,8 +239,8 @@ def check_apps(session: str) -> str:
     manifest = call("slack_manifest", session, manifest=MANIFEST)
     assert manifest["lacks"] == [{"kind": "shortcut", "name": "Undo"}]
     bot = manifest["name"]
-    call("bot", session, name=bot)
-    call("command", session, bot=bot, **manifest["commands"][0])
+    assert call("apply_manifest", session, manifest=MANIFEST)["created"]
+    assert call("apps", session)["apps"]
     token = call("token", session, bot=bot, name="teste")["token"]
     call("join", token, channel="geral")
     stream = events(token)
@@ -248,14 +249,22 @@ def check_apps(session: str) -> str:
     target = call("publish", token, channel="geral", message="Publicar?")["index"]
     call("controls", token, target=target, controls=CONTROLS, caption="Onde?", blocks="{}")
     assert call("message_controls", session, targets=[target])["messages"]
+    call("message_sources", token, targets=[target])
+    call("sync_stream", token, target=target)
     call("publish", session, channel="geral", message=f"@{bot}", reply_to=target)
     call("react", session, target=target, emoji="👍")
     call("press", session, target=target, action_id="onde", option="1")
     interaction = call("run_command", session, channel="geral", name="deploy", text="api")["index"]
+    trigger = call("run_command", session, channel="geral", name="deploy")["index"]
+    layout = '[{"type": "divider"}]'
+    view = call("show_view", token, action="open", interaction=trigger, title="Pedido", submit="Enviar", layout=layout)["index"]
+    call("answer", token, interaction=call("interact", session, kind="submit", view=view)["index"], claim=True)
+    assert call("views", session, view=view)["views"]
     assert call("bot_events", token, since=since)["events"]
     call("bot_status", session, bot=bot)
     call("interaction_state", session, interaction=interaction)
     call("ids", token, users=["ana"], channels=["geral"])
+    call("describe", token, users=["ana"], channels=["geral"])
     missing = set(FOR_BOTS)
     while missing:
         missing.discard(next(stream)[1]["service"])
@@ -307,6 +316,9 @@ def check_events(session, other, bot, first_id):
         call(service, session, channel="sigilo")
     for service in "invite", "transfer":
         call(service, session, channel="sigilo", user="bia")
+    root = call("message", bot, dst="ana", message="Posso ajudar?")["index"]
+    call("thread_title", bot, target=root, title="Ajuda")
+    call("thread_context", session, target=root)
     # A signal may be lost. The message after it cannot, and ends the wait.
     for attempt in range(20):
         for service in "leave", "join", "typing":
@@ -319,7 +331,10 @@ def check_events(session, other, bot, first_id):
         call("remove_emoji", session, file=emoji)
         interaction = call("run_command", session, channel="geral", name="deploy")["index"]
         call("show_ephemeral", bot, interaction=interaction, message="Onde?", controls=CONTROLS)
+        call("show_view", bot, action="publish", to="ana", layout="[]")
         call("acknowledge", bot, interaction=interaction)
+        call("show_status", bot, thread=root, text="pensa…", **{"with": "ana"})
+        call("show_prompts", bot, prompts=[{"title": "Sim", "message": "Pode."}], **{"with": "ana"})
         later = call("schedule", session, dst="bia", message="depois", at=tomorrow())["index"]
         call("unschedule", session, target=later)
         last = call("publish", other, channel="geral", message="fim")["index"]

@@ -20,12 +20,15 @@
 - mail_status
 # A backup has neither replaced passwords nor who has invited a person. `own_mail` and `people` show what is suspended.
 - review
+# A backup lacks the refused requests by which a name may have entered the log.
+- describe.created
 # Everybody logs in again.
 - devices
 # Scheduled messages return to their authors.
 - scheduled.refused
-# Bots get no events from before the restore.
+# Bots get no events from before the restore, and show their views anew.
 - bot_events
+- views
 - bot_status.behind
 - bot_status.behind_since
 - bot_status.connected
@@ -43,6 +46,9 @@
 - full_presence
 - save_markers
 - show_ephemeral
+- sync_stream
+- show_status
+- show_prompts
 - setup_link
 - takeout
 - second_factor.secret

@@ -34,7 +34,8 @@ sequels:
   devices: [end_device]
   command: [listen, run_command]
   controls: [listen, press]
-  run_command: [interaction_state, show_ephemeral, acknowledge]
+  run_command: [interaction_state, show_ephemeral, answer, show_view, acknowledge]
+  show_view: [views, interact]
   add_emoji: [react, remove_emoji]
   add_preview: [remove_preview]
   schedule: [unschedule]
@@ -71,6 +72,23 @@ rules:
   - {keys: [free_handle.handle], seen: [handle.handle]}
   - {keys: [for, handle], values: [$name], seen: [bot.name, hook.name, handle.handle], chance: 79}
   - {keys: [channel.channel], values: [$name]}
+  - {keys: [bot_settings.events], values: [app_mention, message.im, assistant_thread_started]}
+  - {keys: [escaped_commands], values: [deploy]}
+  - {keys: [shortcuts], values: [{type: global, callback_id: deploy, name: Publicar}]}
+  - {keys: [prompts], values: [{title: Resumo, message: Resuma o canal.}]}
+  - {keys: [thread_title.target, thread_context.target], seen: [message.index]}
+  - {keys: [thread_context.context], seen: [ids.id], chance: 30}
+  - {keys: [show_view.layout], values: ['[{"type": "actions", "elements": [{"type": "button", "action_id": "ok", "label": "Sim"}]}]'], chance: 95}
+  - {keys: [show_ephemeral.layout], values: ['[{"type": "divider"}]']}
+  - {keys: [show_view.interaction], seen: [run_command.index, interact.index], chance: 95}
+  - {keys: [view], seen: [show_view.index], chance: 80}
+  - {keys: [submit, close], values: [Enviar], chance: 80}
+  - {keys: [problem], values: [file_input], chance: 5}
+  - {keys: [interaction_time, acknowledge, answer.clear], chance: 5}
+  - {keys: [claim], values: [true], chance: 85}
+  - {keys: [interact.values, errors], values: ["{}"], chance: 10}
+  - {keys: [answer.options], values: ["[]"], chance: 5}
+  - {keys: [callback_id], values: [deploy]}
   - {keys: [command.name], values: [deploy, ana]}
   - {keys: [run_command.name], seen: [command.name]}
   - {keys: [name, title, display_name, user_name], values: [$name], chance: 80}
@@ -120,8 +138,13 @@ rules:
   - {keys: [action_id], values: [ok]}
   - {keys: [block_id, option], values: [b1], chance: 10}
   - {keys: [blocks], values: ["[]"]}
+  - {keys: [controls.layout], values: ['[{"type": "divider"}]', "[]"], chance: 40}
+  - {keys: [controls.continues], seen: [publish.index], chance: 10}
+  - {keys: [additions], values: [{color: "#a30200"}], chance: 10}
+  - {keys: [writer, known, copy_from, written], values: [0, 0, 7]}
 
   - {keys: [guest_until], values: [$in %00], chance: 20}
+  - {keys: [oldest, latest], values: [$in %], chance: 20}
   - {keys: [at, until, remind_at, audit.since, audit_trail.since], values: [$in %, $in %00, $in %0000], chance: 55}
   - {keys: [seconds, expires_in, session_seconds], values: [60, 3600, 864000], chance: 70}
   - {keys: [uses], values: [1, 5]}

@@ -6,9 +6,9 @@ use serde_json::{Value, json};
 
 use crate::MemoryChat;
 use crate::chat::USERS;
-use crate::samples::{control, name};
+use crate::samples::{app, control, form, name};
 
-pub(crate) const SERVICES: [&str; 9] = [
+pub(crate) const SERVICES: [&str; 17] = [
     "controls",
     "command",
     "run_command",
@@ -17,7 +17,15 @@ pub(crate) const SERVICES: [&str; 9] = [
     "expire_interactions",
     "listen",
     "heard",
+    "join_stream",
     "skip_backlog",
+    "show_view",
+    "interact",
+    "answer",
+    "bot_settings",
+    "bot_addresses",
+    "thread_title",
+    "thread_context",
 ];
 
 const BOT: &str = "robo";
@@ -29,7 +37,7 @@ pub(crate) fn act(
     channel: &str,
     random: &mut fastrand::Rng,
 ) {
-    if chat.state.cluster_version() < 4 {
+    if chat.state.cluster_version() < Operation::introduced_in(service) {
         return;
     }
     let admin = USERS.into_iter().find(|user| chat.state.is_admin(&name(user))).unwrap_or(person);
@@ -44,7 +52,14 @@ pub(crate) fn act(
         "controls": (random.u8(..5) > 0).then(|| json!([control()]).to_string()), "caption": text, "action_id": "ok", "option": "sim",
     });
     match service {
-        "command" | "skip_backlog" => _ = write(chat, admin, service, &keys),
+        "bot_settings" => _ = write(chat, admin, service, &app(BOT, &text)),
+        "thread_title" | "thread_context" => {
+            let Some(root) = write(chat, person, "message", &json!({"dst": BOT, "message": "Ajuda?"})) else {
+                return;
+            };
+            write(chat, person, service, &json!({"target": root, "title": text}));
+        }
+        "command" | "skip_backlog" | "bot_addresses" => _ = write(chat, admin, service, &keys),
         "controls" | "press" => {
             let earlier =
                 chat.records().rfind(|it| it.from == BOT && it.text().is_some()).filter(|_| random.bool());
@@ -62,6 +77,25 @@ pub(crate) fn act(
             keys["interaction"] = write(chat, person, "run_command", &keys).unwrap_or(0).into();
             if service == "acknowledge" {
                 write(chat, BOT, service, &keys);
+            }
+        }
+        "join_stream" => _ = write(chat, BOT, service, &json!({"target": 1, "writer": 7})),
+        "show_view" | "interact" | "answer" => {
+            write(chat, admin, "command", &keys);
+            let Some(trigger) = write(chat, person, "run_command", &keys) else { return };
+            let modal = json!({"action": "open", "interaction": trigger, "title": "Pedido", "submit": "Enviar", "layout": form()});
+            let Some(view) = write(chat, BOT, "show_view", &modal).filter(|_| service != "show_view") else {
+                return;
+            };
+            let submission = write(chat, person, "interact", &json!({"kind": "submit", "view": view}));
+            if submission.is_some() && service == "answer" {
+                let errors = is_private.then_some(r#"{"b1": "Falta."}"#);
+                write(
+                    chat,
+                    BOT,
+                    service,
+                    &json!({"interaction": submission, "errors": errors, "clear": errors.is_none()}),
+                );
             }
         }
         "expire_interactions" => _ = chat.append(None, false, None, checked(service, &keys).into()),

@@ -52,13 +52,23 @@ fn own_keys(service: &str, bot: &str, text: &str) -> Value {
         "controls" => {
             json!({"controls": json!([control()]).to_string(), "caption": text, "blocks": "[]", "revision": 2})
         }
+        "join_stream" => json!({"writer": 7}),
         "command" | "skip_backlog" => {
             json!({"bot": bot, "name": "deploy", "description": "Publica uma versão"})
         }
+        "bot_settings" | "bot_addresses" => app(bot, "Publica uma versão"),
+        "thread_context" => json!({"context": ID}),
         "run_command" => json!({"name": "deploy", "text": text, "dst": null}),
         "press" => json!({
             "action_id": "ok", "block_id": "b1", "option": "sim", "control": control().to_string(), "bot": bot, "ephemeral": 7,
         }),
+        "interact" => {
+            json!({"kind": "open_home", "bot": bot, "tab": "home", "target": null, "text": null, "channel": null, "dst": null, "thread": null})
+        }
+        "show_view" => {
+            json!({"action": "publish", "to": bot, "layout": form(), "submit": "Enviar", "source": text, "external_id": null})
+        }
+        "answer" => json!({"interaction": 2, "claim": true}),
         "acknowledge" => json!({"interaction": 2}),
         "expire_interactions" | "heard" => json!({"upto": 2}),
         "file_text" => json!({"file": TEXT_FILE, "text": text}),
@@ -150,13 +160,14 @@ pub fn operation_at(version: u32, service: &str, channel: &str, user: &str, text
 pub fn query(service: &str, channel: Option<&str>, user: &str, index: Index) -> Query {
     let channel = channel.or_else(|| (service == "about").then_some(user));
     let keys = json!({
-        "channel": channel, "with": channel.is_none().then_some(user), "users": [user], "person": user,
+        "channel": channel, "with": (channel.is_none() || service == "show_prompts").then_some(user), "users": [user], "person": user,
         "since": if service.starts_with("audit") || service == "takeout" { json!("2025-11-03T21:14:07.123456Z") } else { json!(index) },
         "before": (service != "ranked_search").then_some(index),
         "after": index, "around": index, "thread": index, "upto": index, "pinned": true,
         "link": "29-642b73c0a8a00", "limit": index % 200 + 1, "endpoint": "https://push.example/1",
         "file": FILE, "offset": index, "query": "orçamento from:bia", "utc_offset": -180, "targets": [index],
         "at": (service == "message_at").then_some("2025-11-03T21:14:07.123456Z"), "of": "pedido-1",
+        "oldest": "2025-11-03T21:14:07.123456Z", "latest": "2035-11-03T21:14:07.123456Z", "forwards": true,
         "bot": user, "interaction": index, "socket": index, "release": true, "interactions_only": true, "channels": ["geral"], "ids": [ID],
         "account": (service == "forgot_password").then_some(user), "language": "pt",
         "to": user, "id": (service == "show_ephemeral").then_some(7), "message": "Só para você", "controls": json!([control()]).to_string(),
@@ -338,9 +349,17 @@ pub fn query_reply(service: &str, channel: &str, user: &str, text: &str, index: 
         "message_controls" => {
             json!({"messages": [{"index": index, "message": text, "mentions": [user], "controls": [control()]}], "rest": [3]})
         }
+        "apps" => json!({"apps": [app(user, text)], "subscriptions": ["app_mention"]}),
         "commands" => {
             json!({"commands": [{"name": "deploy", "description": text, "bot": user}], "built_in": ["msg"]})
         }
+        "views" => json!({"views": [{
+            "view": index, "revision": index, "bot": user, "user": user, "root": 2, "previous": 2, "opened": time, "trigger": 1,
+            "submission": index, "waiting": true, "problem": "file_input", "clear_on_close": true, "title": text, "submit": text,
+            "close": text, "layout": [{"type": "actions", "elements": [{"type": "radios", "action_id": "a", "options": [
+                {"label": text, "value": "1", "text": {"markdown": text, "mentions": [user]}},
+            ]}]}],
+        }]}),
         "interaction_state" => json!({"state": "answered", "bot": user}),
         "ids" => json!({"ids": ids, "people": [{"user": user}]}),
         "bot_events" => {
@@ -350,12 +369,21 @@ pub fn query_reply(service: &str, channel: &str, user: &str, text: &str, index: 
                 "control": control(), "blocks": "[]", "ephemeral": 7, "expires": time,
             }]})
         }
+        "message_sources" => {
+            json!({"messages": [{"index": index, "source": "{}", "parts": [2, index]}], "rest": [3]})
+        }
+        "sync_stream" => json!({"state": "open", "length": 7, "news": text, "has_turn": true}),
         "bot_socket" => json!({"granted": true, "position": index}),
         "bot_status" => {
             json!({"socket_mode": true, "connected": true, "behind": 3, "more": true, "behind_since": time})
         }
         "local_time" => json!({"time_zone": "America/Sao_Paulo", "off_until": time}),
         "message_at" => json!({"found": index, "link": "29-642b73c0a8a00", "written": time}),
+        "messages_by_time" => json!({"messages": [message], "next": index}),
+        "describe" => json!({
+            "people": [{"user": user, "created": time, "time_zone": "America/Sao_Paulo"}], "target": index,
+            "channels": [{"channel": channel, "created": {"timestamp": time, "by": user}, "subject_set": {"timestamp": time}}],
+        }),
         "doubles" => {
             json!({"doubles": [{"user": user, "other": text, "reason": "name", "confirmed": true}], "total": 1})
         }
@@ -411,6 +439,13 @@ pub fn signals(
         });
         serde_json::from_value(keys).expect("its keys are among these")
     });
+    let [status, prompts] = ["assistant_status", "assistant_prompts"].map(|service| {
+        let keys = json!({
+            "service": service, "user": user, "channel": channel, "thread": 2, "text": "pensa…", "title": "Sugestões",
+            "prompts": [{"title": "Resumo", "message": "Resuma o canal."}],
+        });
+        serde_json::from_value(keys).expect("its keys are among these")
+    });
     [
         Signal::Read { channel: channel.clone(), with, thread, upto: 70_000 },
         Signal::Typing { user: user.clone(), channel: channel.clone(), thread },
@@ -429,7 +464,28 @@ pub fn signals(
         interaction,
         ephemeral,
         Signal::ScheduledChanged,
+        serde_json::from_value(
+            json!({"service": "view", "bot": "robo", "view": 9, "trigger": 7, "problem": "file_input"}),
+        )
+        .expect("its keys"),
+        status,
+        prompts,
+        serde_json::from_value(json!({"service": "bot_event", "at": 70_000})).expect("it has one key"),
     ]
+}
+
+/// Returns the keys of `bot_settings`.
+pub fn app(bot: &str, text: &str) -> Value {
+    json!({
+        "bot": bot, "events": ["app_mention", "message.im"], "home": true, "assistant": true, "description": text,
+        "shortcuts": [{"type": "global", "callback_id": "deploy", "name": text, "description": text}],
+        "prompts": [{"title": text, "message": text}], "escaped_commands": ["deploy"],
+    })
+}
+
+/// Returns the JSON of a layout with one optional field.
+pub fn form() -> String {
+    json!([{"type": "input", "block_id": "b1", "label": "Motivo", "optional": true, "element": {"type": "text", "action_id": "ok"}}]).to_string()
 }
 
 /// Returns a menu with all keys that a control can have.
@@ -544,6 +600,37 @@ fn with_bot(first: Index) -> impl Iterator<Item = (Option<Name>, RequestId, Payl
     })
 }
 
+/// Returns the settings of the bot, and Dora's chat with it.
+fn with_assistant() -> [(Option<Name>, RequestId, Payload); 4] {
+    let steps = [
+        (None, "bot_settings"),
+        (None, "bot_addresses"),
+        (Some("dora"), "thread_title"),
+        (Some("dora"), "thread_context"),
+    ];
+    steps.map(|(author, service)| {
+        let id = if author.is_some() { RequestId::Client } else { RequestId::Operator };
+        (author.map(name), id(service.to_owned()), operation(service, "Geral", "bot", "agora").into())
+    })
+}
+
+/// Returns Dora's Home tab, and a command of hers that is claimed. That command becomes the entry `first`.
+fn with_views(first: Index) -> [(Option<Name>, RequestId, Payload); 4] {
+    let steps = [
+        ("dora", "run_command", "bot"),
+        ("bot", "answer", "dora"),
+        ("dora", "interact", "bot"),
+        ("bot", "show_view", "dora"),
+    ];
+    steps.map(|(author, service, other)| {
+        let mut operation = operation(service, "Geral", other, "agora");
+        if let Operation::AnswerInteraction(answer) = &mut operation {
+            answer.interaction = first;
+        }
+        (Some(name(author)), RequestId::Client(format!("{service}-5")), operation.into())
+    })
+}
+
 /// Returns the scheduled messages, previews and mails that take effect. The first of these requests becomes the entry `first`.
 fn everyday(first: Index) -> impl Iterator<Item = (Option<Name>, RequestId, Payload)> {
     let of_dora = ["schedule", "unschedule", "add_preview", "request_email", "confirm_email"]
@@ -577,6 +664,19 @@ fn with_extras(version: u32) -> [(Option<Name>, RequestId, Payload); 2] {
         extras.keywords.now.extend(scheduled.is_none().then_some(7));
         let message = operation_at(1, "publish", "Geral", "dora", "https://example.org/");
         (Some(name("dora")), RequestId::Client(id.to_owned()), Payload::message(message, extras, version))
+    })
+}
+
+/// Returns the writes by which the bot streams, and continues a text with a layout.
+fn with_long_answer() -> [(Option<Name>, RequestId, Payload); 2] {
+    ["join_stream", "controls"].map(|service| {
+        let mut operation = operation(service, "Geral", "bot", "agora");
+        if let Operation::SetControls(controls) = &mut operation {
+            controls.revision = None;
+            controls.layout = Some(r#"[{"type":"divider"}]"#.into());
+            controls.continues = Some(1);
+        }
+        (Some(name("bot")), RequestId::Client(format!("longa-{service}")), operation.into())
     })
 }
 
@@ -735,6 +835,9 @@ pub fn write_requests(version: u32) -> Vec<WriteRequest> {
         all.extend(with_extras(version));
         all.push(with_expectation());
         all.extend(with_text_file());
+        all.extend(with_long_answer());
+        all.extend(with_assistant());
+        all.extend(with_views((system(version).len() + all.len() + 1) as Index));
         // Only a newcomer has no address yet.
         for service in ["login", "invited_email"] {
             let operation = operation(service, "Geral", "nina", "segredo");

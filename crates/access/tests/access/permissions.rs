@@ -64,6 +64,7 @@ pub(crate) fn team() -> (MemoryChat, Value) {
     );
     let values = json!({
         "interaction": interaction, "offer": offer,
+        "question": chat.must("mara", "message", json!({"dst": "robo", "message": "ajuda"})),
         "scheduled": chat.must("mara", "schedule", json!({"channel": "geral", "message": "logo", "now": true})),
         "emoji": emoji, "picture": picture, "guests_picture": guests_picture,
         "channel": "geral", "user": "eva", "bot": "robo", "new": "nova", "text": "oi", "query": "oi", "target": target, "file": file,

@@ -73,7 +73,9 @@ fn texts(chat: &MemoryChat, state: &ChatState) -> Vec<String> {
             format!("{:?}", (it.endpoint, it.p256dh, it.auth, it.language, it.page, it.signing_key))
         }));
         seen.push(format!("{:?}", state.also_known_as(&name("ana lima")).collect::<Vec<_>>()));
-        for service in ["directory", "people", "invitations", "tokens", "commands", "handles", "own_mail"] {
+        for service in
+            ["directory", "people", "invitations", "tokens", "commands", "apps", "handles", "own_mail"]
+        {
             seen.push(format!("{:?}", reader.ask(user, service, json!({}))));
         }
         seen.extend(

@@ -5,10 +5,13 @@
 
 use papo_client::operation::SetControls;
 use papo_client::{Expectation, Failure, Operation, Reason, RequestExtras, Service};
+use papo_core::chat::{ChatStart, Writing};
 use papo_core::log::Index;
 use papo_wire::json::Bounds;
 use papo_wire::reply::Reply;
 use papo_wire::request::{Body, Request};
+use serde::Deserialize;
+use serde_json::Value;
 
 use super::Web;
 use super::api::calls;
@@ -18,6 +21,8 @@ use super::refused::Refused;
 
 /// A request of the page or the API in which this key is `false` gets no preview.
 pub(super) const PREVIEW_KEY: &str = "preview";
+/// What a person says about the chat with an assistant that a private message starts.
+pub(super) const CHAT_KEY: &str = "chat";
 /// The services that post or edit a message.
 pub(super) const SERVICES: [&str; 3] = ["publish", "message", "edit"];
 
@@ -25,11 +30,13 @@ pub(super) const SERVICES: [&str; 3] = ["publish", "message", "edit"];
 #[derive(Clone, Default)]
 pub(super) struct Additions {
     pub(super) no_preview: bool,
+    pub(super) chat: Option<ChatStart>,
     pub(super) controls: Option<Controls>,
     pub(super) expect: Option<Box<Expectation>>,
+    pub(super) writing: Writing,
 }
 
-/// The write that gives a message its buttons and menus. It gets its target once the text is stored.
+/// The write that gives a message its controls and its layout. It gets its target once the text is stored.
 #[derive(Clone)]
 pub(super) struct Controls {
     pub(super) operation: SetControls,
@@ -40,9 +47,15 @@ impl Additions {
     /// Reads them from the JSON of a request of the page or the API.
     pub(super) fn read(request: &[u8]) -> Self {
         let request = request.strip_prefix("\u{feff}".as_bytes()).unwrap_or(request);
-        let keys = Bounds { keys: Some(&[PREVIEW_KEY]), ..Bounds::REQUEST }.parse(request);
-        Self { no_preview: !keys.is_ok_and(|keys| keys[PREVIEW_KEY] != false), ..Self::default() }
+        let keys = Bounds { keys: Some(&[PREVIEW_KEY, CHAT_KEY]), ..Bounds::REQUEST }.parse(request);
+        let chat = keys.as_ref().ok().and_then(|keys| chat_start(&keys[CHAT_KEY]));
+        Self { chat, no_preview: !keys.is_ok_and(|keys| keys[PREVIEW_KEY] != false), ..Self::default() }
     }
+}
+
+/// Earlier releases ignored this key, so a wrong value only brings a warning.
+pub(super) fn chat_start(value: &Value) -> Option<ChatStart> {
+    ChatStart::deserialize(value).ok()
 }
 
 /// A message or an edit on its way. Dropping this cancels its additions.
@@ -66,11 +79,12 @@ impl Posting {
             _ => (operation.text()?, None),
         };
         let link = link_in(web, text.as_str()?);
-        if link.is_none() && additions.controls.is_none() {
+        if link.is_none() && additions.controls.is_none() && additions.chat.is_none() {
             return None;
         }
         let mut extras = RequestExtras::default();
         extras.no_preview = additions.no_preview && link.is_some();
+        extras.chat = additions.chat;
         let wanted = link.filter(|_| !additions.no_preview);
         let preview = wanted.and_then(|link| Pending::start(web, bearer, link, edited));
         let controls = additions.controls.map(|Controls { operation, request_id }| Request {
@@ -114,8 +128,8 @@ pub(super) async fn require_checks(web: &Web, bearer: &str, service: Service) ->
 /// A request that has succeeded.
 pub(super) struct Sent {
     pub(super) reply: Reply,
-    /// Whether the controls among its additions are stored too.
-    pub(super) has_controls: bool,
+    /// Why the controls among its additions are not stored.
+    pub(super) controls_failure: Option<Failure>,
 }
 
 /// Sends a request. If it posts or edits a message, that gets the additions.
@@ -125,6 +139,7 @@ pub(super) async fn send(
     request: Request,
     mut additions: Additions,
 ) -> Result<Sent, Refused> {
+    let writing = additions.writing;
     let expect = additions.expect.take();
     if expect.is_some() {
         Box::pin(require_checks(web, bearer, request.service())).await?;
@@ -136,10 +151,11 @@ pub(super) async fn send(
         None => RequestExtras::default(),
     };
     extras.expect = expect.map(|expect| *expect);
+    extras.writing = writing;
     let reply = calls::call(&web.people, request, extras, bearer).await?;
-    let has_controls = match posting.and_then(|posting| posting.stored(web, reply.index)) {
-        Some(controls) => controls.await.answer.is_ok(),
-        None => false,
+    let controls_failure = match posting.and_then(|posting| posting.stored(web, reply.index)) {
+        Some(controls) => controls.await.answer.err(),
+        None => None,
     };
-    Ok(Sent { reply, has_controls })
+    Ok(Sent { reply, controls_failure })
 }

@@ -1,18 +1,33 @@
-//! Compares what a manifest asks for with what Papo has.
+//! Names what Papo ignores of a manifest.
 
 use serde::Serialize;
 use serde_json::Value;
 
-use super::name;
+use super::{SCOPES, is_set, name};
 use crate::fields::Origin::Slack;
 
-/// The events that bots get.
-const EVENTS: &str = "app_mention member_joined_channel message.channels message.groups message.im message.mpim \
-                      reaction_added reaction_removed";
-/// The scopes whose main methods or events exist, separated by spaces.
-pub const SCOPES: &str = "app_mentions:read channels:history channels:join channels:read chat:write chat:write.public commands \
-                      connections:write files:read files:write groups:history groups:read im:history im:read im:write incoming-webhook \
-                      mpim:history mpim:read mpim:write reactions:read reactions:write team:read users:read";
+/// Each object that is looked into, by its path, with the kind of its other keys, and the keys that are read or named elsewhere.
+const OBJECTS: [(&str, Kind, &str); 17] = [
+    ("", Kind::Other, "$schema _metadata functions workflows"),
+    ("/display_information", Kind::Appearance, "name"),
+    ("/features", Kind::Other, "unfurl_domains workflow_steps"),
+    ("/features/agent_view", Kind::Assistant, "agent_description"),
+    ("/features/agent_view/suggested_prompts", Kind::Assistant, "title message"),
+    ("/features/app_home", Kind::AppHome, "home_tab_enabled messages_tab_enabled"),
+    ("/features/assistant_view", Kind::Assistant, "assistant_description"),
+    ("/features/assistant_view/suggested_prompts", Kind::Assistant, "title message"),
+    ("/features/bot_user", Kind::Appearance, "display_name"),
+    ("/features/shortcuts", Kind::Other, "name type callback_id description"),
+    ("/features/slash_commands", Kind::Other, "command description usage_hint should_escape url"),
+    ("/oauth_config", Kind::Oauth, ""),
+    ("/oauth_config/scopes", Kind::Other, "bot bot_optional user user_optional"),
+    ("/settings", Kind::Other, "socket_mode_enabled"),
+    ("/settings/event_subscriptions", Kind::Event, "request_url bot_events user_events"),
+    ("/settings/incoming_webhooks", Kind::Other, "incoming_webhooks_enabled"),
+    ("/settings/interactivity", Kind::Other, "is_enabled request_url message_menu_options_url"),
+];
+/// The keys that hold lists of such objects.
+const LISTS: [&str; 3] = ["shortcuts", "slash_commands", "suggested_prompts"];
 
 /// Something that an app asks for in vain.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -29,99 +44,90 @@ pub struct Lack {
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Kind {
-    /// Delivery to an address of the app, instead of Socket Mode.
-    HttpDelivery,
     /// An event that is never sent.
     Event,
-    /// An entry in Slack's menus.
+    /// A shortcut that is incomplete, repeated, or one too many.
     Shortcut,
-    /// The app's Home tab.
+    /// A setting of the app's other tabs.
     AppHome,
-    /// The panel of an assistant or an agent.
+    /// A part of an assistant.
     Assistant,
     /// Previews of links.
     Unfurl,
     /// A workflow, or a step of one.
     Workflow,
-    /// Menus that ask the app for their options.
-    ExternalMenu,
     /// A scope or an event for acting as a person.
     UserToken,
     /// Installing the app, or renewing its tokens, with OAuth.
     Oauth,
     /// A scope whose methods do not exist.
     Scope,
-    /// Any other feature.
+    /// How Slack presents the app.
+    Appearance,
+    /// Any other key, also an unknown one.
     Other,
 }
 
-/// Returns each lack once, sorted by kind.
+impl Lack {
+    /// Names an item, or its list if the item has no name.
+    pub(super) fn of_item(kind: Kind, item: &Value, list: &str) -> Self {
+        let mut names = [item, &item["name"], &item["title"], &item["command"], &item["callback_id"]]
+            .into_iter()
+            .map(name);
+        Self { kind, name: names.find(|name| !name.is_empty()).unwrap_or_else(|| list.to_owned()) }
+    }
+}
+
+/// Returns all lacks but those among the commands and the [settings](super::Settings).
 pub(super) fn of(manifest: &Value) -> Vec<Lack> {
-    let at = |path: &str| manifest.pointer(path).unwrap_or(&Value::Null);
     let mut lacks = Vec::new();
-    let mut add = |kind, name: String| lacks.extend((!name.is_empty()).then_some(Lack { kind, name }));
-    for (kind, path, present) in [
-        (Kind::Event, "/settings/event_subscriptions/bot_events", EVENTS),
-        (Kind::Scope, "/oauth_config/scopes/bot", SCOPES),
-        (Kind::UserToken, "/oauth_config/scopes/user", ""),
-        (Kind::UserToken, "/settings/event_subscriptions/user_events", ""),
-        (Kind::Shortcut, "/features/shortcuts", ""),
-        (Kind::Unfurl, "/features/unfurl_domains", ""),
-        (Kind::Workflow, "/features/workflow_steps", ""),
+    add_unread_keys(manifest, "", &mut lacks);
+    for (kind, parent, key) in [
+        (Kind::Scope, &manifest["oauth_config"]["scopes"], "bot"),
+        (Kind::Scope, &manifest["oauth_config"]["scopes"], "bot_optional"),
+        (Kind::UserToken, &manifest["oauth_config"]["scopes"], "user"),
+        (Kind::UserToken, &manifest["oauth_config"]["scopes"], "user_optional"),
+        (Kind::UserToken, &manifest["settings"]["event_subscriptions"], "user_events"),
+        (Kind::Unfurl, &manifest["features"], "unfurl_domains"),
+        (Kind::Workflow, &manifest["features"], "workflow_steps"),
     ] {
-        let names =
-            Slack.items(at(path)).map(|it| name(it.get("name").or(it.get("callback_id")).unwrap_or(it)));
-        names.filter(|name| !present.split(' ').any(|it| it == name)).for_each(|name| add(kind, name));
+        let named = Slack.items(&parent[key]).map(|item| Lack::of_item(kind, item, key));
+        lacks.extend(named.filter(|lack| kind != Kind::Scope || !has_word(SCOPES, &lack.name)));
     }
-    for (kind, path) in [
-        (Kind::AppHome, "/features/app_home/home_tab_enabled"),
-        (Kind::Event, "/settings/event_subscriptions/metadata_subscriptions"),
-        (Kind::ExternalMenu, "/settings/interactivity/message_menu_options_url"),
-        (Kind::Oauth, "/oauth_config/redirect_urls"),
-        (Kind::Oauth, "/settings/token_rotation_enabled"),
-        (Kind::Oauth, "/external_auth_providers"),
-        (Kind::Other, "/settings/allowed_ip_address_ranges"),
-        (Kind::Other, "/datastores"),
-    ] {
-        if is_set(at(path)) {
-            add(kind, path.rsplit('/').next().unwrap_or_default().to_owned());
-        }
+    let workflows = set_keys(&manifest["functions"]).chain(set_keys(&manifest["workflows"]));
+    lacks.extend(workflows.map(|(key, _)| Lack { kind: Kind::Workflow, name: name(&key.into()) }));
+    // People can always write to a bot.
+    if manifest.pointer("/features/app_home/messages_tab_enabled").is_some_and(|value| !is_set(value)) {
+        lacks.push(Lack { kind: Kind::AppHome, name: "messages_tab_enabled".to_owned() });
     }
-    keys(at("/functions")).chain(keys(at("/workflows"))).for_each(|key| add(Kind::Workflow, key));
-    for key in keys(at("/features")) {
-        match key.as_str() {
-            "app_home" | "bot_user" | "shortcuts" | "slash_commands" | "unfurl_domains"
-            | "workflow_steps" => {}
-            "assistant_view" | "agent_view" => add(Kind::Assistant, key),
-            "rich_previews" => add(Kind::Unfurl, key),
-            _ => add(Kind::Other, key),
-        }
-    }
-    // In Socket Mode, Slack ignores these addresses too.
-    if !is_set(at("/settings/socket_mode_enabled")) {
-        for key in ["event_subscriptions", "interactivity"] {
-            if is_set(&manifest["settings"][key]["request_url"]) {
-                add(Kind::HttpDelivery, key.to_owned());
-            }
-        }
-        if Slack.items(at("/features/slash_commands")).any(|it| is_set(&it["url"])) {
-            add(Kind::HttpDelivery, "slash_commands".to_owned());
-        }
-    }
-    lacks.sort();
-    lacks.dedup();
     lacks
 }
 
-fn keys(object: &Value) -> impl Iterator<Item = String> {
-    let entries = object.as_object().into_iter().flatten();
-    entries.filter(|(_, value)| is_set(value)).map(|(key, _)| name(&key.as_str().into()))
+fn add_unread_keys(object: &Value, path: &str, lacks: &mut Vec<Lack>) {
+    let find = |path: &str| OBJECTS.into_iter().find(|(known, ..)| *known == path);
+    let Some((_, kind, read)) = find(path) else { return };
+    for (key, value) in set_keys(object).filter(|(key, _)| !has_word(read, key)) {
+        let path = format!("{path}/{key}");
+        if find(&path).is_some() && (value.is_object() || LISTS.contains(&key)) {
+            Slack.items(value).for_each(|item| add_unread_keys(item, &path, lacks));
+            continue;
+        }
+        let kind = match key {
+            "token_rotation_enabled" | "external_auth_providers" => Kind::Oauth,
+            "rich_previews" => Kind::Unfurl,
+            "function_runtime" => Kind::Workflow,
+            _ => kind,
+        };
+        lacks.push(Lack { kind, name: name(&key.into()) });
+    }
 }
 
-fn is_set(value: &Value) -> bool {
-    match value {
-        Value::Array(items) => !items.is_empty(),
-        Value::Object(fields) => !fields.is_empty(),
-        _ => !["", "false", "no", "off", "0"].contains(&name(value).to_lowercase().as_str()),
-    }
+fn has_word(words: &str, wanted: &str) -> bool {
+    words.split_whitespace().any(|word| word == wanted)
+}
+
+/// A key that is empty or switched off asks for nothing.
+fn set_keys(object: &Value) -> impl Iterator<Item = (&str, &Value)> {
+    let entries = object.as_object().into_iter().flatten();
+    entries.filter(|(_, value)| is_set(value)).map(|(key, value)| (key.as_str(), value))
 }

@@ -1,7 +1,10 @@
-//! The manifest of a Slack app: its name, its commands, and what Papo lacks of it.
+//! The manifest of a Slack app: its name, its commands, its settings, and what Papo lacks of it.
 
 mod lacks;
 mod parse;
+mod relay;
+mod scopes;
+mod settings;
 
 use papo_core::chat::operation::SetCommand;
 use papo_wire::limits::NAME_LETTERS;
@@ -9,7 +12,9 @@ use serde::Serialize;
 use serde_json::Value;
 use thiserror::Error;
 
-pub use self::lacks::{Kind, Lack, SCOPES};
+pub use self::lacks::{Kind, Lack};
+pub use self::scopes::SCOPES;
+pub use self::settings::Settings;
 use crate::fields::Origin::Slack;
 use crate::fields::one_line;
 
@@ -25,6 +30,13 @@ pub struct Manifest {
     pub name: Option<String>,
     /// Each name once. Only the chat knows whether it is allowed and free.
     pub commands: Vec<Command>,
+    /// What `bot_settings` takes.
+    pub settings: Settings,
+    /// Whether the app asks for e-mail addresses. Only an administrator can grant that.
+    pub wants_addresses: bool,
+    /// The command that passes requests on to the app, if that takes them over HTTP.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub relay: Option<String>,
     /// What the app asks for and Papo does not have.
     pub lacks: Vec<Lack>,
 }
@@ -94,15 +106,28 @@ impl Manifest {
         let features = &manifest["features"];
         let names = [&features["bot_user"]["display_name"], &manifest["display_information"]["name"]];
         let mut commands = Vec::<Command>::new();
-        for command in Slack.items(&features["slash_commands"]).map(command) {
+        let mut lacks = lacks::of(manifest);
+        for item in Slack.items(&features["slash_commands"]) {
+            let command = command(item);
             if !command.name.is_empty() && commands.iter().all(|known| known.name != command.name) {
                 commands.push(command);
+            } else {
+                lacks.push(Lack::of_item(Kind::Other, item, "slash_commands"));
             }
         }
+        let settings = Settings::of(manifest, &mut lacks);
+        lacks.sort();
+        lacks.dedup();
+        let mut scopes = ["bot", "bot_optional"]
+            .into_iter()
+            .flat_map(|key| Slack.items(&manifest["oauth_config"]["scopes"][key]));
         Ok(Self {
             name: names.into_iter().map(name).find(|it| !it.is_empty()),
             commands,
-            lacks: lacks::of(manifest),
+            settings,
+            wants_addresses: scopes.any(|scope| scope == "users:read.email"),
+            relay: relay::command_line(manifest),
+            lacks,
         })
     }
 }
@@ -121,5 +146,13 @@ fn command(command: &Value) -> Command {
     Command {
         name: name(command.get("command").unwrap_or(command)).trim_start_matches('/').to_owned(),
         description: one_line(&description, SetCommand::DESCRIPTION_CHARS),
+    }
+}
+
+fn is_set(value: &Value) -> bool {
+    match value {
+        Value::Array(items) => !items.is_empty(),
+        Value::Object(fields) => !fields.is_empty(),
+        _ => !["", "false", "no", "off", "0"].contains(&name(value).to_lowercase().as_str()),
     }
 }

@@ -13,23 +13,29 @@ features:
     home_tab_enabled: true
   agent_view:
     agent_description: Helps
+    suggested_prompts: [{title: Status, message: What is live}]
   shortcuts:
     - name: Roll back
+    - {name: Retry, type: message, callback_id: retry, icon: red}
   slash_commands:
     - command: /deploy
       description: "Publica a versão"
       usage_hint: [service]
-      url: https://a.org/secret
+      url: https://a.org/it's;deploy?key=secret
+      should_escape: yes
     - command: /deploy
 oauth_config:
   scopes:
-    bot: [chat:write, &pins pins:read]
-    user: [*pins]
+    bot: [chat:write, users:read.email, &calls calls:read]
+    user: [*calls]
 settings:
   event_subscriptions:
     bot_events:
       - app_mention
       - team_join
+      - link_shared
+    request_url: ${HOST}/events
+  bot_events: [message.im]
   socket_mode_enabled: true
   token_rotation_enabled: false
 "#;
@@ -41,21 +47,31 @@ fn as_json() -> String {
 #[test]
 fn a_manifest_gives_its_commands_and_what_is_lacking() {
     let lacks = [
-        ("event", "team_join"),
+        ("event", "link_shared"),
         ("shortcut", "Roll back"),
-        ("app_home", "home_tab_enabled"),
-        ("assistant", "agent_view"),
-        ("user_token", "pins:read"),
-        ("scope", "pins:read"),
+        ("user_token", "calls:read"),
+        ("scope", "calls:read"),
+        ("appearance", "long_description"),
+        ("other", "/deploy"),
+        ("other", "bot_events"),
+        ("other", "icon"),
     ];
+    let settings = json!({
+        "events": ["app_mention", "team_join"], "home": true, "escaped_commands": ["deploy"],
+        "shortcuts": [{ "type": "message", "callback_id": "retry", "name": "Retry", "description": null }],
+        "assistant": true, "description": "Helps", "prompts": [{ "title": "Status", "message": "What is live" }],
+    });
     let lacks = lacks.map(|(kind, name)| json!({ "kind": kind, "name": name }));
     let commands = json!([{ "name": "deploy", "description": "Publica a versão · [service]" }]);
     assert_eq!(
         json!(Manifest::read(YAML).unwrap()),
-        json!({ "name": "Deploys", "commands": commands, "lacks": lacks })
+        json!({ "name": "Deploys", "commands": commands, "settings": settings, "wants_addresses": true, "lacks": lacks })
     );
     let other = Manifest::read(&YAML.replace("true", "no").replace("versão", &"é".repeat(300))).unwrap();
-    assert_eq!(json!(other.lacks[0]), json!({ "kind": "http_delivery", "name": "slash_commands" }));
+    assert_eq!(
+        other.relay.unwrap(),
+        "papo relay http://localhost:3000/events --command deploy='/it%27s;deploy'"
+    );
     assert_eq!(other.commands[0].description.chars().count(), 200);
 }
 

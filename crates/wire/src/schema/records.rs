@@ -10,7 +10,7 @@ const OF_MESSAGES: &str = "caption files reply_to mentions mentions_all color bo
 
 /// The operations that conversations show. Each has the keys that are never absent, and those that it may have. Both
 /// lists take their schemas from [`shared_keys`], and leave out what the request describes well.
-const RECORDS: [(&str, &str, &str); 21] = [
+const RECORDS: [(&str, &str, &str); 23] = [
     ("publish", "user message", OF_MESSAGES),
     ("message", "src message", OF_MESSAGES),
     ("edit", "user message mentions", "channel dst thread mentions_all color"),
@@ -21,6 +21,8 @@ const RECORDS: [(&str, &str, &str); 21] = [
     ("controls", "user", "channel dst thread"),
     ("add_preview", "user", "channel dst"),
     ("remove_preview", "", "user channel dst"),
+    ("thread_title", "user", "dst"),
+    ("thread_context", "user", "dst"),
     ("mention", "", "by channel thread"),
     ("subject", "", "user"),
     ("rename", "title", "user name"),
@@ -96,7 +98,7 @@ fn shared_keys() -> Value {
         "url": text("In an event: the address of the message."),
         "emoji": text("One emoji, or the `:name:` of a custom one."),
         "remove": flag("Whether the reaction, the pin or the setting is taken back."),
-        "title": text_or_null("The channel's new name."),
+        "title": text_or_null("The channel's new name, or the thread's title."),
         "name": text_or_null("For servidores. Read `title` instead."),
     })
 }

@@ -187,6 +187,8 @@ fn every_operation_of_the_openapi_document_succeeds() {
         ("withdraw", json!({})),
         ("repliers", json!({ "targets": [target] })),
         ("message_at", json!({ "channel": "geral", "at": "2025-03-01T00:00:00-03:00" })),
+        ("messages_by_time", json!({ "channel": "geral", "oldest": "2025-03-01T00:00:00-03:00" })),
+        ("describe", json!({ "users": ["ana"], "channels": ["geral"] })),
         ("react", json!({ "target": target, "emoji": "👍" })),
         ("handle", json!({ "channel": "geral", "handle": "equipe" })),
         ("free_handle", json!({ "handle": "equipe" })),
@@ -307,8 +309,19 @@ fn use_a_bot(api: &mut Coverage<'_>, owner: &str) {
     let controls = json!([{ "action_id": "ok", "label": "Sim" }]).to_string();
     for (bearer, service, data) in [
         (bot, "bot_socket", json!({ "socket": 7 })),
+        (bot, "answer", json!({ "interaction": command, "claim": true })),
+        (
+            bot,
+            "show_view",
+            json!({ "action": "publish", "to": "ana", "layout": "[]", "source": "x".repeat(250_000) }),
+        ),
+        (owner, "interact", json!({ "kind": "open_home", "bot": "pong" })),
+        (owner, "views", json!({ "with": "pong" })),
         (bot, "acknowledge", json!({ "interaction": command })),
         (bot, "show_ephemeral", json!({ "interaction": command, "message": "Um momento." })),
+        (bot, "join_stream", json!({ "target": target, "writer": 7 })),
+        (bot, "sync_stream", json!({ "target": target })),
+        (bot, "message_sources", json!({ "targets": [target] })),
         (bot, "heard", json!({ "upto": command })),
         (bot, "controls", json!({ "target": target, "controls": controls })),
         (bot, "ids", json!({ "users": ["ana"] })),
@@ -320,6 +333,18 @@ fn use_a_bot(api: &mut Coverage<'_>, owner: &str) {
         (owner, "skip_backlog", json!({ "bot": "pong" })),
         (owner, "read_token", json!({ "name": "assistente" })),
         (owner, "read_tokens", json!({})),
+        (owner, "apply_manifest", json!({ "bot": "pong", "manifest": "features: {assistant_view: {}}" })),
+        (owner, "bot_settings", json!({ "bot": "pong", "assistant": true, "home": true })),
+        (owner, "bot_addresses", json!({ "bot": "pong" })),
+        (owner, "apps", json!({})),
+        (owner, "thread_context", json!({ "target": target })),
+        (bot, "thread_title", json!({ "target": target, "title": "Versão nova" })),
+        (bot, "show_status", json!({ "with": "ana", "thread": target, "text": "pensa…" })),
+        (
+            bot,
+            "show_prompts",
+            json!({ "with": "ana", "prompts": [{ "title": "Sim", "message": "Pode publicar." }] }),
+        ),
         (owner, "slack_manifest", json!({ "manifest": "features: {slash_commands: [{command: /deploy}]}" })),
     ] {
         api.call(bearer, service, &data);

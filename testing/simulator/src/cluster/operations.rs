@@ -81,10 +81,13 @@ impl<'a> Author<'a> {
         (keys["other"], keys["same"]) = (other.into(), keys["earlier"].clone());
         (keys["identity"], keys["admit"]) = ("0".repeat(64).into(), keys["earlier"].clone());
         (keys["state"], keys["guarded"]) = ("active".into(), keys["earlier"].clone());
+        if service == "join_stream" {
+            keys["writer"] = 7.into();
+        }
         if service == "device_copies" {
             keys["off"] = keys["earlier"].clone();
         }
-        if matches!(service, "command" | "run_command" | "skip_backlog") {
+        if matches!(service, "command" | "run_command" | "skip_backlog" | "bot_settings" | "bot_addresses") {
             // The operation `bot` draws its name in the same way.
             keys["bot"] = title.into();
             keys["name"] = "deploy".into();
@@ -129,6 +132,9 @@ impl<'a> Author<'a> {
             || log.scheduled.last_of(log.chat.id_of(NameKind::User, &names::refer(self.name).ok()?)?);
         match service {
             "keywords" => keys["keywords"] = json!(["orçamento", "C++"]),
+            "interact" => *keys = json!({"kind": "open_home", "tab": "home", "bot": keys["title"]}),
+            "show_view" => *keys = json!({"action": "publish", "to": keys["user"], "layout": "[]"}),
+            "answer" => keys["claim"] = true.into(),
             "end_device" => keys["id"] = "older".into(),
             "free_handle" => keys["handle"] = HANDLE.into(),
             "handle" if keys["remove"] == false => keys["handle"] = HANDLE.into(),

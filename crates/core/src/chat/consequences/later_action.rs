@@ -37,6 +37,8 @@ pub enum LaterAction {
     ChangePassword,
     ReinstateAddress,
     ReinstateLogin,
+    ShowAddresses,
+    HideAddresses,
 }
 
 impl LaterAction {

@@ -205,6 +205,18 @@ pub enum Matter {
     /// The words that call somebody.
     #[strum(to_string = "keywords")]
     Keywords,
+    /// The subscriptions of a bot, and what it offers.
+    #[strum(to_string = "settings of the bot")]
+    BotSettings,
+    /// Whether a bot sees e-mail addresses.
+    #[strum(to_string = "access to e-mail addresses")]
+    BotAddresses,
+    /// The title of a chat with an assistant.
+    #[strum(to_string = "title of the thread")]
+    ThreadTitle,
+    /// The channel that such a chat is about.
+    #[strum(to_string = "context of the thread")]
+    ThreadContext,
 }
 
 impl Matter {
@@ -230,6 +242,7 @@ impl Matter {
             | Self::Claims
             | Self::Twin
             | Self::Devices
+            | Self::BotAddresses
             | Self::Placement => true,
             Self::Existence
             | Self::SecondFactorRule
@@ -263,6 +276,9 @@ impl Matter {
             | Self::Pause
             | Self::DefaultLevel
             | Self::Keywords
+            | Self::BotSettings
+            | Self::ThreadTitle
+            | Self::ThreadContext
             | Self::RefusedLogin
             | Self::Notices
             | Self::PasswordGuard

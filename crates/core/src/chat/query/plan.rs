@@ -61,6 +61,23 @@ impl Asker<'_> {
         let other = other.filter(|other| self.user.is_none_or(|user| chat.may_look_back(user, *other)));
         other.map(ConversationId::User).ok_or(Refusal::NoSuchUser)
     }
+
+    /// The same, if the asker may also let it know what they are doing.
+    pub(in crate::chat) fn conversation_to_signal(
+        &self,
+        channel: Option<&NameRef>,
+        with: Option<&NameRef>,
+    ) -> Result<ConversationId, Refusal> {
+        let user = self.user()?;
+        let conversation = self.conversation(channel, with)?;
+        match conversation {
+            ConversationId::Channel(id) if self.chat.is_banned(user, id) => return Err(Refusal::Banned),
+            ConversationId::Channel(id) if self.chat.is_archived(id) => return Err(Refusal::Archived),
+            ConversationId::User(other) => self.chat.require_reach(user, other)?,
+            ConversationId::Channel(_) => {}
+        }
+        Ok(conversation)
+    }
 }
 
 /// The topics to which the devices of a user subscribe.

@@ -86,6 +86,7 @@ fn opening_of_later(action: LaterAction, act: Act) -> Option<Opening> {
         | LaterAction::RelaxPasswords
         | LaterAction::PasswordsOn
         | LaterAction::PasswordsOff
+        | LaterAction::ShowAddresses
         | LaterAction::DeviceCopiesOn => Some(setting(act)),
         LaterAction::ReinstateAddress => Some(Opening::Address),
         LaterAction::ConnectLogin
@@ -103,6 +104,7 @@ fn opening_of_later(action: LaterAction, act: Act) -> Option<Opening> {
         | LaterAction::AcceptClock
         | LaterAction::ChangeAddress
         | LaterAction::ChangePassword
+        | LaterAction::HideAddresses
         | LaterAction::ReinstateLogin => None,
     }
 }

@@ -45,6 +45,29 @@ fn samples() -> impl Iterator<Item = Operation> {
         if wire_name.contains("mail") {
             fields["language"] = json!("en");
         }
+        if wire_name.starts_with("bot_") {
+            fields["bot"] = json!(TEXTS[2]);
+            fields["prompts"] = json!([{"title": TEXTS[3], "message": TEXTS[3]}]);
+            fields["shortcuts"] =
+                json!([{"type": "global", "callback_id": "a", "name": TEXTS[3], "description": TEXTS[3]}]);
+        }
+        if ["interact", "show_view", "answer"].contains(wire_name) {
+            fields["kind"] = json!("submit");
+            fields["action"] = json!("open");
+            for key in [
+                "values",
+                "callback_id",
+                "details",
+                "source",
+                "layout",
+                "submit",
+                "close",
+                "errors",
+                "options",
+            ] {
+                fields[key] = json!(TEXTS[3]);
+            }
+        }
         if *wire_name == "end_device" {
             fields["id"] = json!("older");
         }

@@ -4,6 +4,7 @@ use papo_markup::Emoji;
 
 use super::calls::Message;
 use super::reading::{self, Mark};
+use super::repeats::{note_equal_text, note_repeat};
 use super::{ALL, List, Order, Row, RowKind, RowsMut, TAKEN_BACK};
 use crate::chat::consequences::Act;
 use crate::chat::operation::Color;
@@ -14,6 +15,7 @@ use crate::log::Index;
 /// The rows of [`List::Details`].
 const PREVIEW_ROW: Index = 0;
 const CONTROLS_ROW: Index = 1;
+const TITLE_ROW: Index = 9;
 
 /// What an operation changes in the lists. Users and channels are ids.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -52,6 +54,8 @@ pub enum Change {
         keywords: KeywordMatches,
         called_at: Index,
     },
+    /// The edit that follows brings more of a streamed text, which then has these mentions.
+    Streamed { message: Index, author: Index, thread: Option<Index>, mentions: Vec<Index> },
     /// The mention of a user in a message is to call them, because they have joined its channel since.
     Mentioned { message: Index, author: Index, thread: Option<Index>, user: Index },
     /// An edit also changed or removed the bar beside the message.
@@ -66,10 +70,16 @@ pub enum Change {
     Controls { message: Index },
     /// The same for the preview of its link.
     Preview { message: Index },
+    /// The same for the title of its thread.
+    ThreadTitle { message: Index },
+    /// A chat with an assistant is about another channel.
+    ThreadContext,
     /// A user's scheduled messages have changed. No list has them.
     Scheduled { user: Index },
     /// The command or the press in this entry has begun to wait, or has ceased to. No list has it.
     Interaction { entry: Index },
+    /// A modal or a Home tab was shown, changed or closed, or could not be shown.
+    View { user: Index, bot: Index, view: Option<Index>, trigger: Option<Index>, problem: Option<String> },
     /// A user became a member of a channel.
     Joined { user: Index, channel: Index },
     /// A user joined a channel without an invitation.
@@ -96,8 +106,14 @@ pub enum Change {
     Barred { user: Index },
     /// A custom emoji was added or removed.
     Emoji { removed: Option<FileId> },
-    /// What `team` or `handles` answers has changed.
+    /// What `team`, `handles` or `apps` answers has changed.
     Team,
+    /// The entry has changed nothing.
+    Repeated,
+    /// The entry replaces the text of another one, by the text that was in force at the entry `compared_at`.
+    Restated { replaced: Index, compared_at: Index },
+    /// A bot gets a row in [`List::News`].
+    News { bot: Index, row: Row },
     /// The entry belongs in the audit trail.
     Audited(Act),
     /// An account was deleted.
@@ -125,6 +141,8 @@ impl Change {
             | Self::Reacted { .. }
             | Self::Controls { .. }
             | Self::Preview { .. }
+            | Self::ThreadTitle { .. }
+            | Self::ThreadContext
             | Self::Pinned { .. } => Some(RowKind::Hidden),
             _ => None,
         }
@@ -167,6 +185,11 @@ pub fn index(rows: &mut dyn RowsMut, update: &ViewUpdate) {
                 Conversation { rows, timeline: Timeline::between(user, conversation) }
                     .mark(at, user, message, thread, mark);
             }
+            (Change::Repeated, _) => note_repeat(rows, at),
+            (&Change::Restated { replaced, compared_at }, _) => {
+                note_equal_text(rows, at, replaced, compared_at);
+            }
+            (Change::News { bot, row }, _) => rows.put(List::News(*bot), row.clone()),
             (Change::Audited(act), _) => act.index(rows, at),
             (&Change::AllRead { user }, _) => reading::read_all(rows, user, at),
             (&Change::Forgotten { user }, _) => reading::forget(rows, user, at),
@@ -205,6 +228,7 @@ impl Conversation<'_> {
             | Change::Deleted { message, .. }
             | Change::Reacted { message, .. }
             | Change::Preview { message }
+            | Change::ThreadTitle { message }
             | Change::Controls { message }
             | Change::Pinned { message, .. }
                 if self.has_expired(message) => {}
@@ -245,6 +269,9 @@ impl Conversation<'_> {
             }
             Change::BackfillBegan => self.rows.put(List::Backfills(self.timeline), Row::new(at, 0)),
             Change::Rewound => self.rows.put(List::Rewinds(self.timeline), Row::new(at, 0)),
+            Change::Streamed { message, author, thread, ref mentions } => {
+                self.mention_quietly(Message { index: message, thread, author }, mentions);
+            }
             Change::Mentioned { message, author, thread, user } => {
                 self.mention_newcomer(Message { index: message, thread, author }, user, at);
             }
@@ -267,17 +294,21 @@ impl Conversation<'_> {
                 self.rows.put(List::Colors, Row::new(message, u32::from_be_bytes(bytes).into()));
             }
             Change::Preview { message } => self.rows.put(List::Details(message), Row::new(PREVIEW_ROW, at)),
+            Change::ThreadTitle { message } => self.rows.put(List::Details(message), Row::new(TITLE_ROW, at)),
             Change::Controls { message } => self.rows.put(List::Details(message), Row::new(CONTROLS_ROW, at)),
             Change::Deleted { message, thread } => self.delete(message, thread),
             Change::Reacted { message, user, ref emoji, remove } => {
                 self.react(at, message, user, emoji, remove);
             }
+            Change::Pinned { message, remove }
+                if remove == self.rows.get(List::Pins(self.timeline), message).is_none() =>
+            {
+                note_repeat(self.rows, at);
+            }
             Change::Pinned { message, remove: true } => {
                 self.rows.remove(List::Pins(self.timeline), message..=message);
             }
-            Change::Pinned { message, remove: false }
-                if self.rows.get(List::Pins(self.timeline), message).is_none() =>
-            {
+            Change::Pinned { message, remove: false } => {
                 let kind = RowKind::Message { author: at, is_tracked: false };
                 self.rows.put(List::Pins(self.timeline), Row::new(message, kind.value()));
             }
@@ -303,7 +334,7 @@ impl Conversation<'_> {
                     self.rows.delete(list, own.index);
                 }
             }
-            _ => {}
+            _ => note_repeat(self.rows, at),
         }
     }
 

@@ -1,12 +1,19 @@
 //! Bots that listen: their events, commands and presses.
 
+mod assistants;
 mod commands;
 mod controls;
 mod ephemerals;
 mod events;
 mod full_messages;
+mod layout_values;
+mod long_answers;
 mod loops;
 mod positions;
+mod settings;
+mod streams;
+mod subscriptions;
+mod views;
 
 use std::time::Duration;
 
@@ -74,6 +81,10 @@ fn deploy(chat: &mut MemoryChat, user: &str, channel: &str) -> Result<Index, Ref
 fn pass(chat: &mut MemoryChat, seconds: u64) {
     chat.time = chat.time.plus(Duration::from_secs(seconds));
     chat.now = chat.now + Duration::from_secs(seconds);
+}
+
+fn announce(chat: &mut MemoryChat) {
+    chat.live.announce(&chat.state, chat.accepted.last().expect("something is accepted"));
 }
 
 /// Takes the only signal that there is, which must be for that user alone.

@@ -19,14 +19,15 @@ use axum::body::Body;
 use axum::http::Method;
 use axum::http::request::Parts;
 use axum::response::Response;
-use papo_wire::limits::REQUEST_BYTES;
+use papo_wire::Service;
+use papo_wire::limits::{REQUEST_BYTES, VIEW_REQUEST_BYTES};
 
 pub(super) use self::event_source::EventSource;
 pub(crate) use self::files::Transfers;
 use super::Web;
 use super::language::Language;
 use super::refused::Refused;
-use crate::admission::body;
+use crate::admission::body::{self, Unread};
 use crate::admission::visit::Visitor;
 use crate::memory::Lease;
 
@@ -47,9 +48,14 @@ pub(super) async fn serve(web: &Web, visitor: Visitor, head: &Parts, body: Body)
     if is_transfer(head.uri.path()) {
         return Box::pin(files::serve(web, visitor, head, body)).await;
     }
+    let service = head.uri.path().strip_prefix(PREFIX).and_then(Service::parse);
+    // JSON inside a text has its quotes escaped, which the request for the chat has not.
+    let limit =
+        if service.is_some_and(Service::carries_view) { VIEW_REQUEST_BYTES * 3 / 2 } else { REQUEST_BYTES };
     // Read first even if the request is refused, or its connection could not be used again.
-    let answer = match body::read(body, REQUEST_BYTES, Lease::of(&head.extensions)).await {
+    let answer = match body::read(body, limit, Lease::of(&head.extensions)).await {
         Ok(body) => route(web, visitor, head, &body).await,
+        Err(Unread::TooLarge) => Err(Refused::too_large(limit)),
         Err(unread) => Err(unread.into()),
     };
     answer.unwrap_or_else(|refused| refused.respond(Language::of(&head.headers)))
@@ -64,8 +70,8 @@ async fn route(web: &Web, visitor: Visitor, head: &Parts, body: &[u8]) -> Result
         call_room::NAME if head.method == Method::POST => {
             Box::pin(call_room::answer(web, visitor, head, body)).await
         }
-        manifest::NAME if head.method == Method::POST => {
-            Box::pin(manifest::answer(web, visitor, head, body)).await
+        name @ (manifest::NAME | manifest::APPLY) if head.method == Method::POST => {
+            Box::pin(manifest::answer(web, visitor, head, name, body)).await
         }
         link_preview::NAME if head.method == Method::POST => {
             Box::pin(link_preview::answer(web, visitor, head, body)).await
@@ -74,7 +80,9 @@ async fn route(web: &Web, visitor: Visitor, head: &Parts, body: &[u8]) -> Result
             Box::pin(mail::forgot_password(web, visitor, head, body)).await
         }
         mail::STOP => Box::pin(mail::stop_mail(web, visitor, head, body)).await,
-        call_room::NAME | manifest::NAME | link_preview::NAME | mail::FORGOT => Err(Refused::method("POST")),
+        call_room::NAME | manifest::NAME | manifest::APPLY | link_preview::NAME | mail::FORGOT => {
+            Err(Refused::method("POST"))
+        }
         name => match calls::offered(name) {
             Some(service) if head.method == Method::POST => {
                 calls::answer(web, visitor, service, head, body).await

@@ -84,6 +84,7 @@ fn document() -> Value {
     paths.insert(format!("{PREFIX}events"), json!({ "get": events() }));
     paths.insert(format!("{PREFIX}{}", call_room::NAME), json!({ "post": room() }));
     paths.insert(format!("{PREFIX}{}", manifest::NAME), json!({ "post": slack_manifest() }));
+    paths.insert(format!("{PREFIX}{}", manifest::APPLY), json!({ "post": apply_manifest() }));
     paths.insert(format!("{PREFIX}{}", link_preview::NAME), json!({ "post": draft_preview() }));
     for name in [mail::FORGOT, mail::STOP] {
         paths.insert(format!("{PREFIX}{name}"), json!({ "post": without_session(name) }));
@@ -229,6 +230,11 @@ pub(super) fn request(service: Service) -> Value {
         request["properties"][posting::PREVIEW_KEY] =
             json!({ "type": "boolean", "description": description });
     }
+    if service.as_str() == "message" {
+        let mut chat = schema::of::<papo_core::chat::ChatStart>();
+        chat.as_object_mut().and_then(|chat| chat.remove("required"));
+        request["properties"][posting::CHAT_KEY] = chat;
+    }
     if ["publish", "message"].contains(&service.as_str()) {
         let thread =
             "Like `reply_to`, but without such a message the text is sent outside threads, with a warning.";
@@ -306,8 +312,7 @@ fn slack_manifest() -> Value {
     let text = |description| json!({ "type": "string", "description": description });
     let object =
         |keys, required: &[&str]| json!({ "type": "object", "properties": keys, "required": required });
-    let kinds = "`http_delivery`, `event`, `shortcut`, `app_home`, `assistant`, `unfurl`, `workflow`, `external_menu`, \
-                 `user_token`, `oauth`, `scope` or `other`.";
+    let kinds = "`event`, `shortcut`, `app_home`, `assistant`, `unfurl`, `workflow`, `user_token`, `oauth`, `scope`, `appearance` or `other`.";
     let command = json!({ "name": text("Without the slash."), "description": text("With the usage hint.") });
     let lack = json!({ "kind": text(kinds), "name": text("Its name or its key in the manifest.") });
     let keys = json!({
@@ -315,6 +320,9 @@ fn slack_manifest() -> Value {
         "index": { "type": "integer" },
         "name": text("The name of the app's bot, or else of the app."),
         "commands": { "type": "array", "items": object(command, &["name", "description"]) },
+        "settings": { "type": "object", "additionalProperties": true, "description": "The keys for `bot_settings`." },
+        "wants_addresses": { "type": "boolean", "description": "Whether the app needs `bot_addresses`." },
+        "relay": text("The command to run beside an app that takes HTTP requests."),
         "lacks": { "type": "array", "items": object(lack, &["kind", "name"]) },
     });
     let reply = with_warnings(object(keys, &["status", "index", "commands", "lacks"]));
@@ -323,11 +331,35 @@ fn slack_manifest() -> Value {
     json!({
         "operationId": manifest::NAME,
         "summary": "Reads the manifest of a Slack app",
-        "description": "Returns its commands, and what Papo lacks of it. Nothing is stored: `command` gives a bot a command.",
+        "description": "Returns its commands and settings, and what Papo ignores of it. Nothing is stored: `apply_manifest` does that.",
         "tags": ["reads"],
         "requestBody": { "required": true, "content": content(request) },
         "responses": responses(json!({ "description": "What the manifest says.", "content": content(reply) })),
     })
+}
+
+fn apply_manifest() -> Value {
+    let text = |description| json!({ "type": "string", "description": description });
+    let mut route = slack_manifest();
+    route["operationId"] = manifest::APPLY.into();
+    route["summary"] = "Sets a bot up from the manifest of a Slack app".into();
+    route["description"] =
+        "Creates the bot if need be, replaces its settings, and adds the commands. It can be repeated."
+            .into();
+    route["tags"] = json!(["operations"]);
+    let request = &mut route["requestBody"]["content"]["application/json"]["schema"];
+    request["properties"]["bot"] = text("The bot. The default is the name in the manifest.");
+    request["examples"][0]["bot"] = "deployer".into();
+    let refusal = json!({ "name": text("The command."), "reason": text("As in a failure."), "description": text("The same for people.") });
+    let reply = &mut route["responses"]["200"]["content"]["application/json"]["schema"]["properties"];
+    reply["bot"] = text("The bot.");
+    reply["created"] = json!({ "type": "boolean", "description": "Whether the bot is new." });
+    reply["refused"] = json!({
+        "type": "array",
+        "description": "The commands that the bot has not got.",
+        "items": { "type": "object", "properties": refusal },
+    });
+    route
 }
 
 fn draft_preview() -> Value {

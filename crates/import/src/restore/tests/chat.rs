@@ -236,6 +236,7 @@ impl MemoryChat {
             "second_factor",
             "custom_emoji",
             "commands",
+            "apps",
             "read_tokens",
             "handles",
             "scheduled",
@@ -304,7 +305,9 @@ impl MemoryChat {
         for service in Operation::WIRE_NAMES.iter().filter(|service| **service != "login") {
             let mut operation = sample(service, "geral", "ana");
             // These need the rights of `publish`, `edit` and `delete`, and trying each on every message is slow.
-            let repeats_a_right = ["schedule", "add_preview", "remove_preview"].contains(service);
+            let repeats_a_right =
+                ["schedule", "add_preview", "remove_preview", "thread_title", "thread_context"]
+                    .contains(service);
             if repeats_a_right || operation.handler().requester() == Requester::Servidor {
                 continue;
             }

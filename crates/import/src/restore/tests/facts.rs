@@ -72,6 +72,10 @@ impl Facts {
         for id in list(chat, "", "read_tokens", "ids") {
             self.set("credentials", &format!("only_reads {id}"), json!(true));
         }
+        for app in list(chat, "", "apps", "apps") {
+            let bot = format!("@{}", app["bot"].as_str().expect("a name"));
+            self.copy(&bot, &app, "description addresses");
+        }
         for command in list(chat, "", "commands", "commands") {
             let bot = format!("@{}", command["bot"].as_str().expect("a name"));
             self.set(&bot, &format!("command {}", command["name"]), command["description"].clone());
@@ -163,6 +167,8 @@ impl Facts {
         let controls =
             chat.ask(&record.from, "message_controls", json!({"targets": [index]})).unwrap_or_default();
         self.set(subject, "controls", controls["messages"][0]["message"].clone());
+        let found = chat.ask(&record.from, "full_lookup", json!({"targets": [index]})).unwrap_or_default();
+        self.set(subject, "thread_title", found["messages"][0]["thread_title"].clone());
         let previews = chat.ask(&record.from, "previews", json!({"targets": [index]})).unwrap_or_default();
         self.set(subject, "preview", previews["previews"][0]["title"].clone());
         for file in record.files() {

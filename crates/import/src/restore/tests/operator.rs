@@ -45,7 +45,7 @@ fn operated_team() -> MemoryChat {
     for first in [&made[0], &made[1]] {
         operate(&mut chat, "revoke_token", json!({"id": first["id"]}));
     }
-    for service in ["read_token", "command", "skip_backlog"] {
+    for service in ["read_token", "command", "skip_backlog", "bot_settings", "bot_addresses"] {
         operate(&mut chat, service, json!({"name": "deploy", "bot": "robo"}));
     }
     for service in ["mail_invitation", "test_mail"] {

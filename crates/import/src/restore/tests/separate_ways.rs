@@ -233,7 +233,8 @@ fn follows_another_thing(subject: &str, property: &str, before: &Facts, after: &
         "status" | "time_zone" => has_changed(subject, "removed"),
         // Deleted channels come back, and nobody can describe an empty private one.
         _ if subject.starts_with('#') && appears_or_goes(subject) => true,
-        "pinned" | "reaction" | "file" | "controls" | "preview" | "command" => appears_or_goes(subject),
+        "pinned" | "reaction" | "file" | "controls" | "preview" | "command" | "description" | "addresses"
+        | "thread_title" => appears_or_goes(subject),
         // These are shown only while their conversation is.
         "level" | "favourite" | "sorted" => {
             appears_or_goes(rest)

@@ -72,7 +72,7 @@ pub struct Person {
     /// When that guest is deactivated. Only they and administrators get this key and the next two.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub guest_until: Option<String>,
-    /// Their e-mail address.
+    /// Their e-mail address. A bot gets it too after `bot_addresses`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
     /// Whether they have a second factor.
@@ -83,6 +83,7 @@ pub struct Person {
 impl Person {
     pub(in crate::chat) fn seen_by(asker: &Asker<'_>, user: Index) -> Self {
         let (chat, knows_all) = (asker.chat, asker.user == Some(user) || asker.administrator().is_ok());
+        let knows_address = knows_all || asker.user.is_some_and(|bot| chat.sees_addresses(bot));
         Self {
             user: chat.accounts.names.display(user).to_owned(),
             display_name: chat.display_name(user).map(str::to_owned),
@@ -103,7 +104,7 @@ impl Person {
             guest: chat.is_guest(user),
             unclaimed: chat.is_unused(user),
             guest_until: chat.guest_until(user).filter(|_| knows_all).map(timestamp::format),
-            email: chat.email(user).filter(|_| knows_all).map(str::to_owned),
+            email: chat.email(user).filter(|_| knows_address).map(str::to_owned),
             second_factor: chat.has_second_factor(user) && knows_all,
             sso: chat.has_identity(user),
             sso_only: chat.has_identity(user) && chat.is_without_password(user),

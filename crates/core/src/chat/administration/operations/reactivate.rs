@@ -41,6 +41,7 @@ impl OperationHandler for Reactivate {
             chat.accounts.set_state(user, AccountState::Passwordless, context.index);
             chat.welcome_back(user, chat.wall_time_of(context));
             chat.note(Change::Person { user });
+            chat.announce_app(user);
         }
         Ok(())
     }

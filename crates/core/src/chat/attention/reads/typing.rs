@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 use crate::chat::query::{
     Asker, Audience, BadKey, Plan, QueryHandler, QueryReply, conversation_names, require_conversation,
 };
-use crate::chat::{ConversationId, Refusal, Signal};
+use crate::chat::{Refusal, Signal};
 use crate::log::{Index, NameKind, NameRef};
 
 /// Lets a conversation know that the asker is typing.
@@ -36,13 +36,7 @@ impl QueryHandler for Typing {
 
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, user) = (asker.chat, asker.user()?);
-        let conversation = asker.conversation(self.channel.as_ref(), self.with.as_ref())?;
-        match conversation {
-            ConversationId::Channel(id) if chat.is_banned(user, id) => return Err(Refusal::Banned),
-            ConversationId::Channel(id) if chat.is_archived(id) => return Err(Refusal::Archived),
-            ConversationId::User(other) => chat.require_reach(user, other)?,
-            ConversationId::Channel(_) => {}
-        }
+        let conversation = asker.conversation_to_signal(self.channel.as_ref(), self.with.as_ref())?;
         let (user, (channel, _)) =
             (chat.user_names().display(user).to_owned(), chat.conversation_keys(conversation));
         let signal = Signal::Typing { user, channel, thread: self.thread };

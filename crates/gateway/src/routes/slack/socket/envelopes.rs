@@ -1,18 +1,16 @@
 //! The events of a bot as Slack's payloads.
 
-use papo_client::query::{BotEvent, BotEventKind, PresentMessage};
-use papo_core::chat::Control;
+use papo_client::query::{BotEvent, BotEventKind as Kind, PresentMessage};
+use papo_core::chat::FileId;
 use serde_json::{Value, json};
 
+use super::pages::Context;
 use crate::routes::slack::ids::{Conversation, Timestamp};
 use crate::routes::slack::names::Names;
-use crate::routes::slack::shapes;
-use crate::routes::slack::users::DOMAIN;
+use crate::routes::slack::{shapes, sources};
 
 /// The `type` of an envelope.
 pub(super) const EVENT: &str = "events_api";
-pub(super) const COMMAND: &str = "slash_commands";
-pub(super) const PRESS: &str = "interactive";
 
 /// Translates one event.
 pub(super) struct Translation<'a> {
@@ -23,39 +21,91 @@ pub(super) struct Translation<'a> {
 }
 
 impl Translation<'_> {
-    /// Returns the type and the payload of each envelope. Those of commands and presses still lack their `response_url`.
-    pub(super) fn envelopes(&self) -> Vec<(&'static str, Value)> {
-        let events = match (self.event.service, &self.event.about) {
-            (BotEventKind::RunCommand, _) => return vec![(COMMAND, self.command())],
-            (BotEventKind::Press, _) => return vec![(PRESS, self.press())],
-            (BotEventKind::Join, _) => vec![self.join()],
-            // Hubot and Errbot answer only `message`, so a mention needs both events.
-            (BotEventKind::Message, Some(about)) => {
-                [self.posted(about)].into_iter().chain(self.mention(about)).collect()
-            }
-            (BotEventKind::Mention, Some(about)) => self.mention(about).into_iter().collect(),
-            (BotEventKind::Edit, Some(about)) => vec![self.edited(about)],
-            (BotEventKind::Delete, Some(about)) => vec![self.deleted(about)],
-            (BotEventKind::ReactionAdded, Some(about)) => vec![self.reaction("reaction_added", about)],
-            (BotEventKind::ReactionRemoved, Some(about)) => vec![self.reaction("reaction_removed", about)],
-            // The core's list is open to other crates.
-            _ => Vec::new(),
+    /// Returns the payload of each envelope, and the part by which its retries know it.
+    pub(super) fn payloads(&self, context: &Context) -> Vec<(u32, Value)> {
+        let events = self.subscriptions().into_iter().flat_map(|name| self.events(name, context));
+        let with_part = |event| {
+            let [a, b, c, d, ..] = *self.id_of(&event).as_bytes();
+            (u32::from_be_bytes([a, b, c, d]), self.callback(event))
         };
-        events.into_iter().map(|event| (EVENT, self.callback(event))).collect()
+        events.map(with_part).collect()
     }
 
-    fn callback(&self, mut event: Value) -> Value {
+    /// A servidor of 0.4.0 names none.
+    fn subscriptions(&self) -> Vec<&str> {
+        let BotEvent { service, subscriptions, channel, about, .. } = self.event;
+        if !subscriptions.is_empty() {
+            return subscriptions.iter().map(String::as_str).collect();
+        }
+        let own = self.names.own();
+        let calls =
+            |about: &PresentMessage| about.user != own && about.mentions.iter().any(|user| user == own);
+        let is_mentioned = channel.is_some() && about.as_ref().is_some_and(calls);
+        match service {
+            Kind::Message if is_mentioned => vec!["message", "app_mention"],
+            Kind::Mention if is_mentioned => vec!["app_mention"],
+            Kind::Message | Kind::Edit | Kind::Delete => vec!["message"],
+            Kind::ReactionAdded => vec!["reaction_added"],
+            Kind::ReactionRemoved => vec!["reaction_removed"],
+            Kind::Join => vec!["member_joined_channel"],
+            _ => Vec::new(),
+        }
+    }
+
+    /// Returns the events for one subscription.
+    fn events(&self, subscription: &str, context: &Context) -> Vec<Value> {
+        let name = subscription.split_once('.').map_or(subscription, |(name, _)| name);
+        let user = self.names.user(&self.event.user);
+        let mut events = match (name, self.event.service, &self.event.about) {
+            ("message", Kind::Edit, Some(about)) => vec![self.edited(about)],
+            ("message", Kind::Delete, Some(about)) => vec![self.deleted(about)],
+            ("message" | "app_mention", _, Some(about)) => vec![self.posted(about, context.is_subscribed)],
+            ("message", Kind::Join, _) => vec![self.notice("channel_join", "has joined the channel")],
+            ("message", Kind::Leave, _) => vec![self.notice("channel_leave", "has left the channel")],
+            ("message", Kind::Subject, _) => vec![self.topic()],
+            ("file_shared", _, Some(about)) => {
+                about.files.iter().map(|file| self.shared(file.id, &user)).collect()
+            }
+            ("assistant_thread_started" | "assistant_thread_context_changed", ..) => vec![self.chat(&user)],
+            ("im_created", ..) => vec![self.private_conversation()],
+            (_, Kind::ReactionAdded | Kind::ReactionRemoved, Some(about)) => vec![self.reaction(about)],
+            (_, Kind::PinAdded | Kind::PinRemoved, Some(about)) => vec![self.pin(about, &user)],
+            (_, Kind::Join | Kind::Leave, _) => vec![self.membership()],
+            _ => self.about_directory(&context.directory).into_iter().collect(),
+        };
+        for event in &mut events {
+            event["type"] = name.into();
+        }
+        events
+    }
+
+    fn chat(&self, user: &str) -> Value {
+        let context = self.event.context.as_ref().map(|channel| {
+            let id = self.names.conversation(Conversation::Channel(channel));
+            json!({ "channel_id": id, "team_id": self.names.team(), "enterprise_id": null })
+        });
+        json!({ "assistant_thread": {
+            "user_id": user,
+            "channel_id": self.channel_id(),
+            "thread_ts": self.event.thread.as_ref().map(|root| Timestamp::text_of_link(&root.link)),
+            "context": context.unwrap_or_else(|| json!({})),
+        }})
+    }
+
+    /// The id must be the same in each delivery, and differ for the bots that share a program.
+    fn id_of(&self, event: &Value) -> blake3::Hash {
+        let subject = [&event["file_id"], &event["user"]["id"], &event["channel"]["id"]]
+            .into_iter()
+            .find(|id| id.is_string());
+        let subject = subject.unwrap_or(&event["channel"]);
+        let own = self.names.user(self.names.own());
+        blake3::hash(format!("{} {} {subject} {own}", self.event.timestamp, event["type"]).as_bytes())
+    }
+
+    pub(super) fn callback(&self, mut event: Value) -> Value {
         let names = self.names;
         event["event_ts"] = self.ts().into();
-        // The id must be the same in each delivery, and differ for the bots that share a program.
-        let source = format!(
-            "{} {} {} {}",
-            self.event.timestamp,
-            event["type"],
-            event["channel"],
-            names.user(names.own())
-        );
-        let id = blake3::hash(source.as_bytes()).to_hex()[..20].to_ascii_uppercase();
+        let id = self.id_of(&event).to_hex()[..20].to_ascii_uppercase();
         let mut payload = json!({
             "type": "event_callback",
             "token": "",
@@ -63,25 +113,30 @@ impl Translation<'_> {
             "api_app_id": names.app(names.own()),
             "event_id": format!("Ev{id}"),
             "event_time": Timestamp::of_time(&self.event.timestamp).seconds(),
-            "authorizations": [{ "team_id": names.team(), "user_id": names.user(names.own()), "is_bot": true, "is_enterprise_install": false }],
+            "event_context": format!("EC{id}"),
+            "context_team_id": names.team(),
+            "context_enterprise_id": null,
+            "is_ext_shared_channel": false,
+            "authorizations": [{
+                "enterprise_id": null,
+                "team_id": names.team(),
+                "user_id": names.user(names.own()),
+                "is_bot": true,
+                "is_enterprise_install": false,
+            }],
         });
         payload["event"] = event;
         payload
     }
 
-    fn ts(&self) -> String {
+    pub(super) fn ts(&self) -> String {
         Timestamp::of_time(&self.event.timestamp).to_string()
     }
 
     /// A conversation that the bot may not read appears as its private one with that person, where it can answer.
-    fn channel_id(&self) -> String {
+    pub(super) fn channel_id(&self) -> String {
         self.names
             .conversation(Conversation::of(self.event).unwrap_or(Conversation::Person(&self.event.user)))
-    }
-
-    fn channel_name(&self) -> &str {
-        let channel = self.event.channel.as_ref().and_then(|name| self.names.channel(name));
-        channel.map_or("directmessage", |channel| &channel.title)
     }
 
     fn channel_type(&self) -> &'static str {
@@ -93,7 +148,7 @@ impl Translation<'_> {
         }
     }
 
-    fn message(&self, about: &PresentMessage) -> Value {
+    pub(super) fn message(&self, about: &PresentMessage) -> Value {
         let thread = self.event.thread.as_ref();
         let mut message =
             shapes::message(about, thread.map(|root| root.link.as_str()), self.names, self.root);
@@ -109,19 +164,71 @@ impl Translation<'_> {
         event
     }
 
-    fn posted(&self, about: &PresentMessage) -> Value {
-        self.in_conversation(self.message(about))
+    /// The message with the blocks and the metadata that a bot has stored.
+    fn whole_message(&self, about: &PresentMessage) -> Value {
+        let mut message = self.message(about);
+        if let Some(source) = self.event.blocks.as_deref().filter(|_| self.names.has_slack_ids) {
+            sources::add(&mut message, source);
+        }
+        message
     }
 
-    fn mention(&self, about: &PresentMessage) -> Option<Value> {
-        let own = self.names.own();
-        if self.event.channel.is_none() || about.user == own || about.mentions.iter().all(|user| user != own)
-        {
-            return None;
+    fn posted(&self, about: &PresentMessage, is_subscribed: bool) -> Value {
+        let mut event = self.in_conversation(self.whole_message(about));
+        if let Some(root) = self.event.thread.as_ref().and_then(|root| root.message.as_ref()) {
+            event["root"] = shapes::message(root, None, self.names, self.root);
         }
-        let mut event = self.posted(about);
-        event["type"] = "app_mention".into();
-        Some(event)
+        if !is_subscribed {
+            return event;
+        }
+        if self.event.hook {
+            event["subtype"] = "bot_message".into();
+            event["username"] = about.user.as_str().into();
+        }
+        // Many apps skip what is `edited`, and would miss a question whose typo was corrected while they were away.
+        if let (Kind::Message, Some(keys)) = (self.event.service, event.as_object_mut()) {
+            keys.remove("edited");
+        }
+        event
+    }
+
+    /// A line that Slack itself writes into a channel.
+    fn notice(&self, subtype: &str, words: &str) -> Value {
+        let user = self.names.user(&self.event.user);
+        let notice = json!({ "subtype": subtype, "ts": self.ts(), "text": format!("<@{user}> {words}"), "user": user });
+        self.with_inviter(self.in_conversation(notice))
+    }
+
+    fn topic(&self) -> Value {
+        let topic = self.event.text.as_deref().unwrap_or_default();
+        let escaped = topic.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;");
+        let words = if topic.is_empty() { "cleared the channel topic" } else { "set the channel topic: " };
+        let mut event = self.notice("channel_topic", &format!("{words}{escaped}"));
+        event["topic"] = topic.into();
+        event
+    }
+
+    fn shared(&self, file: FileId, user: &str) -> Value {
+        json!({ "file_id": file, "file": { "id": file }, "user_id": user, "channel_id": self.channel_id() })
+    }
+
+    fn private_conversation(&self) -> Value {
+        let user = self.event.with.as_ref().map(|other| self.names.user(other));
+        json!({ "user": user, "channel": { "id": self.channel_id(), "user": user, "is_im": true } })
+    }
+
+    fn pin(&self, about: &PresentMessage, user: &str) -> Value {
+        let channel = self.channel_id();
+        let time = Timestamp::of_time(&self.event.timestamp).seconds();
+        let mut message = self.whole_message(about);
+        message["permalink"] = format!("{}#/m/{}", self.root, about.link).into();
+        json!({
+            "user": user,
+            "channel_id": channel,
+            "item": { "type": "message", "channel": channel, "created": time, "created_by": user, "message": message },
+            "item_user": self.names.user(&about.user),
+            "pinned_info": { "channel": channel, "pinned_by": user, "pinned_ts": time },
+        })
     }
 
     /// The earlier text is erased, so `previous_message` has an empty one.
@@ -133,7 +240,6 @@ impl Translation<'_> {
             ..PresentMessage::default()
         };
         self.in_conversation(json!({
-            "type": "message",
             "subtype": subtype,
             "hidden": true,
             "ts": self.ts(),
@@ -143,7 +249,7 @@ impl Translation<'_> {
 
     fn edited(&self, about: &PresentMessage) -> Value {
         let mut event = self.change("message_changed", about);
-        event["message"] = self.message(about);
+        event["message"] = self.whole_message(about);
         event
     }
 
@@ -153,9 +259,8 @@ impl Translation<'_> {
         event
     }
 
-    fn reaction(&self, kind: &str, about: &PresentMessage) -> Value {
+    fn reaction(&self, about: &PresentMessage) -> Value {
         json!({
-            "type": kind,
             "user": self.names.user(&self.event.user),
             "reaction": self.event.emoji.as_deref().map(shapes::emoji_name),
             "item_user": self.names.user(&about.user),
@@ -163,115 +268,19 @@ impl Translation<'_> {
         })
     }
 
-    fn join(&self) -> Value {
-        let mut event = json!({
-            "type": "member_joined_channel",
+    fn membership(&self) -> Value {
+        self.with_inviter(json!({
             "user": self.names.user(&self.event.user),
             "channel": self.channel_id(),
             "channel_type": if self.channel_type() == "channel" { "C" } else { "G" },
             "team": self.names.team(),
-        });
+        }))
+    }
+
+    fn with_inviter(&self, mut event: Value) -> Value {
         if let Some(inviter) = &self.event.by {
             event["inviter"] = self.names.user(inviter).into();
         }
         event
-    }
-
-    /// It begins with the index, by which a refused modal finds its person.
-    fn trigger_id(&self) -> String {
-        format!("{}.{}", self.event.index, self.ts())
-    }
-
-    fn command(&self) -> Value {
-        json!({
-            "token": "",
-            "team_id": self.names.team(),
-            "team_domain": DOMAIN,
-            "channel_id": self.channel_id(),
-            "channel_name": self.channel_name(),
-            "user_id": self.names.user(&self.event.user),
-            "user_name": self.event.user,
-            "command": format!("/{}", self.event.name.as_deref().unwrap_or_default()),
-            "text": self.event.text,
-            "api_app_id": self.names.app(self.names.own()),
-            "is_enterprise_install": "false",
-            "trigger_id": self.trigger_id(),
-        })
-    }
-
-    fn press(&self) -> Value {
-        let BotEvent { user, about, control, ephemeral, .. } = self.event;
-        let team = self.names.team();
-        let ts = about
-            .as_ref()
-            .and_then(|about| Timestamp::of_link(&about.link))
-            .or(ephemeral.map(Timestamp::from_micros));
-        let mut payload = json!({
-            "type": "block_actions",
-            "token": "",
-            "api_app_id": self.names.app(self.names.own()),
-            "trigger_id": self.trigger_id(),
-            "team": { "id": team, "domain": DOMAIN },
-            "is_enterprise_install": false,
-            "user": { "id": self.names.user(user), "username": user, "name": user, "team_id": team },
-            "channel": { "id": self.channel_id(), "name": self.channel_name() },
-            "container": {
-                "type": "message",
-                "message_ts": ts.map(|ts| ts.to_string()),
-                "channel_id": self.channel_id(),
-                "is_ephemeral": ephemeral.is_some(),
-            },
-            "state": { "values": {} },
-        });
-        if let Some(control) = control {
-            let action = self.action(control);
-            if action["type"] == "static_select" {
-                let block = action["block_id"].as_str().unwrap_or_default();
-                payload["state"]["values"][block][&control.action_id] =
-                    json!({ "type": action["type"], "selected_option": action["selected_option"] });
-            }
-            payload["actions"] = json!([action]);
-        }
-        if let Some(root) = &self.event.thread {
-            payload["container"]["thread_ts"] = Timestamp::text_of_link(&root.link).into();
-        }
-        if let Some(about) = about {
-            payload["message"] = self.with_blocks(self.message(about));
-        }
-        payload
-    }
-
-    /// Bots often change the blocks that come with a press, and send them back.
-    fn with_blocks(&self, mut message: Value) -> Value {
-        let stored: Value =
-            self.event.blocks.as_deref().and_then(|json| serde_json::from_str(json).ok()).unwrap_or_default();
-        for key in ["text", "blocks", "attachments"] {
-            if let Some(value) = stored.get(key) {
-                message[key] = value.clone();
-            }
-        }
-        message
-    }
-
-    fn action(&self, control: &Control) -> Value {
-        // slack-go cannot parse an action without a block's id.
-        let block_id = if control.block_id.is_empty() { "block" } else { &control.block_id };
-        let mut action =
-            json!({ "action_id": control.action_id, "block_id": block_id, "action_ts": self.ts() });
-        if let Some(option) = control.options.first() {
-            let is_overflow = control.style.as_deref() == Some("overflow");
-            action["type"] = if is_overflow { "overflow" } else { "static_select" }.into();
-            action["selected_option"] =
-                json!({ "text": shapes::plain_text(&option.label), "value": option.value });
-            return action;
-        }
-        action["type"] = "button".into();
-        action["text"] = shapes::plain_text(&control.label);
-        for (key, value) in [("value", &control.value), ("style", &control.style)] {
-            if let Some(value) = value {
-                action[key] = value.as_str().into();
-            }
-        }
-        action
     }
 }

@@ -4,8 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::BotEventKind as Kind;
 use crate::chat::apps::interactions::Interaction;
-use crate::chat::messages::reads::messages::find::{Stored, conversation_of};
-use crate::chat::views::{List, Order, Tables, timeline_of, was_accepted};
+use crate::chat::apps::news::News;
+use crate::chat::apps::subscriptions::{ConversationKind, Subscriptions};
+use crate::chat::messages::reads::messages::find::Stored;
+use crate::chat::views::{CallRow, List, Order, Tables, changed_by, timeline_of, was_accepted};
 use crate::chat::{ChatState, ConversationId, Operation, Timeline};
 use crate::clock::WallTime;
 use crate::log::{Entry, Index};
@@ -15,17 +17,37 @@ const LOOKS: usize = 1000;
 
 /// Where a bot's events may be, according to the state at `until`.
 pub(in crate::chat::apps) struct Search {
-    bot: Index,
+    pub(super) bot: Index,
+    pub(super) now: WallTime,
     since: Index,
     until: Index,
-    timelines: Vec<Timeline>,
-    /// Each with the entry that holds the controls of its message.
+    scope: Scope,
+    pub(super) has_chats: bool,
+    pub(super) subscriptions: Subscriptions,
+    pub(super) channels: BTreeMap<Index, Channel>,
+    /// Each with the entry that holds the controls of its message, or its Home tab.
     interactions: BTreeMap<Index, (Interaction, Option<Index>)>,
+}
+
+#[derive(PartialEq)]
+enum Scope {
+    Interactions,
+    Everything,
+    Entries(BTreeSet<Index>),
+}
+
+/// A channel that the bot is in.
+pub(super) struct Channel {
+    pub(super) place: ConversationKind,
+    /// The last entry that set its subject.
+    pub(super) subject: Index,
 }
 
 pub(in crate::chat::apps) struct Found {
     pub(in crate::chat::apps) events: Vec<Event>,
     pub(super) upto: Index,
+    /// The last entry that was looked at.
+    pub(super) passed: Option<Index>,
     pub(in crate::chat::apps) more: bool,
 }
 
@@ -33,37 +55,99 @@ pub(in crate::chat::apps) struct Found {
 pub(in crate::chat::apps) struct Event {
     pub(in crate::chat::apps) entry: Entry,
     pub(super) kind: Kind,
+    pub(super) subscriptions: Vec<&'static str>,
     pub(super) user: Index,
     /// As the bot sees it; `None` for a private conversation of others.
     pub(super) conversation: Option<ConversationId>,
     pub(super) message: Option<Stored>,
     pub(super) root: Option<Entry>,
+    pub(super) whole_root: Option<Stored>,
     pub(super) controls: Option<Entry>,
 }
 
 impl Event {
-    fn new(entry: Entry, kind: Kind, conversation: Option<ConversationId>) -> Self {
+    pub(super) fn new(entry: Entry, kind: Kind, conversation: Option<ConversationId>) -> Self {
         let user = entry.author.id(entry.index);
-        Self { entry, kind, user, conversation, message: None, root: None, controls: None }
+        Self {
+            entry,
+            kind,
+            user,
+            conversation,
+            message: None,
+            root: None,
+            whole_root: None,
+            subscriptions: Vec::new(),
+            controls: None,
+        }
+    }
+
+    /// Whether the bot may still learn of it.
+    pub(in crate::chat::apps) fn is_for(&self, chat: &ChatState, bot: Index) -> bool {
+        match (self.kind, self.conversation) {
+            // What a person asks of the bot comes without a conversation that the bot may not read.
+            _ if self.subscriptions.is_empty() => true,
+            (Kind::ChannelDeleted | Kind::ChannelLost, _) => true,
+            (_, Some(channel @ ConversationId::Channel(_))) => chat.may_open(bot, channel),
+            (Kind::PersonJoined | Kind::StatusChanged, _) if chat.user_names().is_deleted(self.user) => false,
+            (Kind::PersonJoined | Kind::PersonChanged | Kind::StatusChanged, _) => {
+                chat.may_see(bot, self.user)
+            }
+            _ => true,
+        }
     }
 }
 
 /// Why an entry may be an event.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Source {
+    News(u64),
     Timeline,
-    Arrival { channel: Index, user: Index },
+    Arrival {
+        channel: Index,
+        user: Index,
+    },
     Interaction,
+    /// It is none, but the bot's position should pass it.
+    Unwanted,
+}
+
+/// About `most` entries, and the index up to which there are no others.
+struct Candidates {
+    found: BTreeSet<(Index, Source)>,
+    upto: Index,
+    most: usize,
+}
+
+impl Candidates {
+    fn add(&mut self, entries: impl IntoIterator<Item = (Index, Source)>) {
+        self.found.extend(entries);
+        if self.found.len() > self.most
+            && let Some((last, _)) = self.found.iter().nth(self.most - 1)
+        {
+            self.upto = self.upto.min(*last);
+        }
+        while self.found.last().is_some_and(|(index, _)| *index > self.upto) {
+            self.found.pop_last();
+        }
+    }
 }
 
 impl Search {
     pub(super) fn of_interactions(chat: &ChatState, bot: Index, since: Index, now: WallTime) -> Self {
         let due = chat.waiting_for(bot).filter(|(entry, it)| *entry > since && now < it.delivered_until());
-        let with_controls = |(entry, it): (Index, &Interaction)| {
-            (entry, (it.clone(), it.message.and_then(|message| chat.controls_of(message))))
-        };
+        let with_controls = |(entry, it): (Index, &Interaction)| (entry, (it.clone(), chat.content_for(it)));
         let interactions = due.map(with_controls).collect();
-        Self { bot, since, until: chat.last_applied(), timelines: Vec::new(), interactions }
+        Self {
+            bot,
+            since,
+            until: chat.last_applied(),
+            now,
+            scope: Scope::Interactions,
+            has_chats: chat.has_chats(bot),
+            subscriptions: Subscriptions::default(),
+            channels: BTreeMap::new(),
+            interactions,
+        }
     }
 
     pub(in crate::chat::apps) fn of_everything(
@@ -72,99 +156,125 @@ impl Search {
         since: Index,
         now: WallTime,
     ) -> Self {
-        let timelines = chat.channels_of(bot).map(Timeline::Channel).chain([Timeline::Inbox(bot)]).collect();
-        Self { timelines, ..Self::of_interactions(chat, bot, since, now) }
+        let describe =
+            |id| (id, Channel { place: chat.kind_of_channel(id), subject: chat.subject_changed_at(id) });
+        Self {
+            scope: Scope::Everything,
+            subscriptions: Subscriptions::of(chat, bot),
+            channels: chat.channels_of(bot).map(describe).collect(),
+            ..Self::of_interactions(chat, bot, since, now)
+        }
+    }
+
+    pub(super) fn of_entries(chat: &ChatState, bot: Index, entries: BTreeSet<Index>, now: WallTime) -> Self {
+        let since = entries.first().map_or(0, |first| first.saturating_sub(1)).max(chat.skipped_upto(bot));
+        let until = entries.last().map_or(0, |last| chat.last_applied().min(*last));
+        Self { until, scope: Scope::Entries(entries), ..Self::of_everything(chat, bot, since, now) }
     }
 
     /// Returns about `limit` events. Those of one entry stay together, because a position is an index.
     pub(in crate::chat::apps) fn run(&self, tables: &dyn Tables, limit: usize) -> Found {
-        let (candidates, mut upto) = self.candidates(tables, limit.saturating_mul(4).min(LOOKS));
+        let Candidates { mut found, mut upto, .. } =
+            self.candidates(tables, limit.saturating_mul(4).min(LOOKS));
+        if let Scope::Entries(wanted) = &self.scope {
+            found.retain(|(index, _)| wanted.contains(index));
+        }
         let mut events: Vec<Event> = Vec::new();
-        for (index, source) in candidates {
+        let mut passed = None;
+        for (index, source) in found {
             if events.len() >= limit && events.last().is_some_and(|last| last.entry.index < index) {
                 upto = index - 1;
                 break;
             }
             let entry = tables.entry(index).filter(|entry| !entry.payload.is_imported());
-            events.extend(entry.and_then(|entry| self.event(tables, entry, source)));
+            let event = entry.and_then(|entry| self.event(tables, entry, source));
+            if event.as_ref().is_some_and(|event| self.awaits_blocks(event)) {
+                upto = index - 1;
+                break;
+            }
+            events.extend(event);
+            passed = Some(index);
         }
-        Found { events, upto: upto.max(self.since), more: upto < self.until }
+        Found { events, passed, upto: upto.max(self.since), more: upto < self.until }
     }
 
-    /// Returns about `most` entries, and the index up to which there are no others.
-    fn candidates(&self, tables: &dyn Tables, most: usize) -> (BTreeSet<(Index, Source)>, Index) {
-        let mut upto = self.until.min(tables.applied());
-        let mut found: BTreeSet<_> =
-            self.interactions.keys().map(|entry| (*entry, Source::Interaction)).collect();
-        for timeline in self.timelines.iter().filter(|_| self.since < self.until) {
-            let mut first = self.since + 1;
-            if let Timeline::Channel(channel) = *timeline {
-                first = first.max(tables.get(List::Joined(self.bot), channel).unwrap_or(Index::MAX));
-                if first > upto {
-                    continue;
+    fn candidates(&self, tables: &dyn Tables, most: usize) -> Candidates {
+        let mut all = Candidates { found: BTreeSet::new(), upto: self.until.min(tables.applied()), most };
+        all.add(self.interactions.keys().map(|entry| (*entry, Source::Interaction)));
+        if self.scope == Scope::Interactions || self.since >= all.upto {
+            return all;
+        }
+        let take = |list, range| tables.take(list, range, Order::Ascending, most + 1).into_iter();
+        let first = self.since + 1;
+        let inbox = take(List::Timeline(Timeline::Inbox(self.bot)), first..=all.upto);
+        all.add(inbox.map(|row| (row.index, Source::Timeline)));
+        let rows = first * News::PER_ENTRY..=(all.upto + 1) * News::PER_ENTRY - 1;
+        let news = tables.take(List::News(self.bot), rows, Order::Ascending, most + News::PER_ENTRY as usize);
+        all.add(news.iter().map(|row| (row.index / News::PER_ENTRY, Source::News(row.value))));
+        let followed = ConversationKind::ALL.map(|place| self.subscriptions.follows(place));
+        if followed.contains(&false) {
+            let calls = take(List::Calls(self.bot), first..=all.upto);
+            all.add(calls.map(|row| match CallRow::of(row.value).conversation {
+                ConversationId::Channel(channel) if !self.was_in(tables, channel, row.index) => {
+                    (row.index, Source::Unwanted)
                 }
-                let arrivals = tables.take(List::Arrivals(channel), first..=upto, Order::Ascending, most + 1);
-                found.extend(
-                    arrivals.iter().map(|row| (row.index, Source::Arrival { channel, user: row.value })),
+                _ => (row.index, Source::Timeline),
+            }));
+        }
+        for (&channel, Channel { place, .. }) in &self.channels {
+            let range =
+                first.max(tables.get(List::Joined(self.bot), channel).unwrap_or(Index::MAX))..=all.upto;
+            if range.is_empty() {
+                continue;
+            }
+            let timeline = List::Timeline(Timeline::Channel(channel));
+            if followed[*place as usize] {
+                let arrivals = take(List::Arrivals(channel), range.clone());
+                all.add(arrivals.map(|row| (row.index, Source::Arrival { channel, user: row.value })));
+                all.add(take(timeline, range).map(|row| (row.index, Source::Timeline)));
+            } else {
+                all.add(
+                    tables.first(timeline, range, Order::Descending).map(|row| (row.index, Source::Unwanted)),
                 );
             }
-            let rows = tables.take(List::Timeline(*timeline), first..=upto, Order::Ascending, most + 1);
-            found.extend(rows.iter().map(|row| (row.index, Source::Timeline)));
-            if found.len() > most {
-                upto = found.iter().nth(most - 1).map_or(upto, |(last, _)| upto.min(*last));
-            }
         }
-        found.retain(|(index, _)| *index <= upto);
-        (found, upto)
+        all
+    }
+
+    /// Whether the bot has been in a channel ever since that entry.
+    fn was_in(&self, tables: &dyn Tables, channel: Index, entry: Index) -> bool {
+        self.channels.contains_key(&channel)
+            && tables.get(List::Joined(self.bot), channel).is_some_and(|joined| joined <= entry)
     }
 
     fn event(&self, tables: &dyn Tables, entry: Entry, source: Source) -> Option<Event> {
-        match source {
-            Source::Timeline => self.record(tables, entry),
+        let event = match source {
+            Source::News(value) => self.news(tables, entry, News::of(value))?,
+            Source::Timeline => self.record(tables, entry)?,
             Source::Arrival { channel, user } => {
-                Some(Event { user, ..Event::new(entry, Kind::Join, Some(ConversationId::Channel(channel))) })
+                Event { user, ..self.subscribed(entry, Kind::Join, ConversationId::Channel(channel)) }
             }
-            Source::Interaction => self.interaction(tables, entry),
-        }
+            Source::Interaction => return self.interaction(tables, entry),
+            Source::Unwanted => return None,
+        };
+        (!event.subscriptions.is_empty()).then_some(event)
     }
 
-    fn record(&self, tables: &dyn Tables, entry: Entry) -> Option<Event> {
-        let conversation = conversation_of(&entry, self.bot);
-        let operation = entry.payload.operation()?;
-        if let Operation::InviteToChannel(invite) = operation {
-            let user = invite.user.id(entry.index);
-            let joined = tables.get(List::Joined(user), invite.channel.id(entry.index))?;
-            // Inviting a member changes nothing.
-            return (joined >= entry.index)
-                .then(|| Event { user, ..Event::new(entry, Kind::Join, conversation) });
-        }
-        let kind = self.kind_of(operation)?;
-        let timeline = timeline_of(&entry)?;
-        let message = match kind {
-            Kind::Message => Stored::brief(tables, timeline, entry.clone())?,
-            Kind::Mention => Stored::load(tables, timeline, operation.handler().target_entry()?)?,
-            _ => Stored::brief(tables, timeline, tables.entry(operation.handler().target_entry()?)?)?,
-        };
-        let stays =
-            if kind == Kind::Delete { was_accepted(tables, &message.entry) } else { has_text(&message) };
-        if !stays {
+    fn news(&self, tables: &dyn Tables, entry: Entry, news: News) -> Option<Event> {
+        let News { kind, about, place } = news;
+        if changed_by(tables, entry.index) != entry.index
+            || kind == Kind::Leave && !self.was_in(tables, about, entry.index)
+        {
             return None;
         }
-        let root =
-            message.entry.payload.operation()?.extensions()?.reply_to.and_then(|root| tables.entry(root));
-        Some(Event { message: Some(message), root, ..Event::new(entry, kind, conversation) })
-    }
-
-    /// The kinds are those that Slack's programs know. Event streams bring all other records.
-    fn kind_of(&self, operation: &Operation) -> Option<Kind> {
-        match operation {
-            Operation::EditMessage(edit) => edit.message.as_str().map(|_| Kind::Edit),
-            Operation::DeleteMessage(_) => Some(Kind::Delete),
-            Operation::React(react) if react.remove => Some(Kind::ReactionRemoved),
-            Operation::React(_) => Some(Kind::ReactionAdded),
-            Operation::MentionNewcomer(mention) if mention.user.id(0) == self.bot => Some(Kind::Mention),
-            other => other.text().map(|_| Kind::Message),
-        }
+        let channel = (place != ConversationKind::Direct).then_some(ConversationId::Channel(about));
+        let user = match entry.payload.operation()? {
+            _ if channel.is_none() => about,
+            Operation::Ban(ban) if kind == Kind::Leave => ban.user.id(entry.index),
+            _ => entry.author.id(entry.index),
+        };
+        let subscriptions = self.subscriptions.matching(kind, place);
+        Some(Event { user, subscriptions, ..Event::new(entry, kind, channel) })
     }
 
     fn interaction(&self, tables: &dyn Tables, entry: Entry) -> Option<Event> {
@@ -187,6 +297,6 @@ impl Search {
     }
 }
 
-fn has_text(message: &Stored) -> bool {
+pub(super) fn has_text(message: &Stored) -> bool {
     message.entry.payload.operation().and_then(Operation::text).is_some_and(|text| text.as_str().is_some())
 }

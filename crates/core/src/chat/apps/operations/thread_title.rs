@@ -1,0 +1,119 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::apps::assistants::partner_in_chat;
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
+use crate::chat::messages::operations::target;
+use crate::chat::operation::invalid::{normalize_line, require};
+use crate::chat::operation::{ApplyContext, ConversationRef, Field, InvalidKey, OperationHandler, Requester};
+use crate::chat::views::Change;
+use crate::chat::{ChatState, Record, Refusal};
+use crate::log::{Index, Name, NameKind, NameRef, Text};
+
+/// Gives a title to a thread in a private conversation with a bot. Both may do so. It is erased with the text of the thread's root.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct SetThreadTitle {
+    /// The index of the thread's first message.
+    pub target: Index,
+    /// Up to 200 characters. Without it, the thread loses its title.
+    pub title: Option<Text>,
+    /// The other one in the conversation. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
+    pub dst: Option<NameRef>,
+}
+
+impl SetThreadTitle {
+    /// The most characters of a title.
+    pub const TITLE_CHARS: usize = 200;
+
+    /// The request, without what the servidor sets.
+    pub const fn new(target: Index, title: Option<Text>) -> Self {
+        Self { target, title, dst: None }
+    }
+}
+
+impl OperationHandler for SetThreadTitle {
+    fn since_version(&self) -> u32 {
+        5
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Authenticated
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        let dst = self.dst.as_mut().map(|name| Field::ExistingName(NameKind::User, "dst", name));
+        dst.into_iter().chain(self.title.as_mut().map(|text| Field::Text("title", text))).collect()
+    }
+
+    fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
+        let fits = normalize_line(&mut self.title) <= Some(Self::TITLE_CHARS);
+        self.title.take_if(|text| text.is_empty());
+        require(fits, "title", "um texto de até 200 caracteres", "a text of up to 200 characters")
+    }
+
+    fn conversation(&self) -> Option<ConversationRef<'_>> {
+        self.dst.as_ref().map(ConversationRef::User)
+    }
+
+    fn target_entry(&self) -> Option<Index> {
+        Some(self.target)
+    }
+
+    fn references_mut(&mut self) -> Vec<&mut Index> {
+        vec![&mut self.target]
+    }
+
+    fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
+        self.dst = Some(partner_in_chat(chat, author, entry)?);
+        Ok(())
+    }
+
+    fn is_erased_if_refused(&self) -> bool {
+        true
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        context.require(true)?;
+        target::require_changeable(chat, context, self.target, self.conversation())?;
+        chat.require_revision(context, self.target, None)?;
+        let partner = self.dst.as_ref().map_or(0, |dst| dst.id(context.index));
+        chat.require_bot(context.author).or_else(|_| chat.require_bot(partner))?;
+        chat.remove_thread_title(self.target);
+        if self.title.is_some() {
+            chat.apps.titles.insert(self.target, Some(context.index));
+        }
+        chat.note(Change::ThreadTitle { message: self.target });
+        Ok(())
+    }
+}
+
+impl Consequences for SetThreadTitle {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    }
+
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new()
+            .sets(Matter::ThreadTitle.of_entry(self.target))
+            .yields_to(Matter::Text.of_entry(self.target))
+    }
+
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        scene.chat.thread_title(self.target)?;
+        Some(format!("the title of {} was replaced", scene.message(self.target, None)))
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::unlogged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        true
+    }
+}
