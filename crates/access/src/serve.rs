@@ -150,14 +150,16 @@ impl Received {
         }
         let mut extras = MessageExtras::default();
         extras.no_preview = self.extras.no_preview;
+        extras.writing = self.extras.writing;
+        extras.chat = self.extras.chat;
         if let Body::Write(operation) = &self.body {
             extras.keywords = chat.match_keywords(operation, self.replaced_text.as_deref());
+            let is_repeat = chat.repeats_text(operation, self.authenticated_user.unwrap_or(0));
+            extras.unchanged_at = self.unchanged_at.or(is_repeat.then_some(chat.last_applied()));
         }
         let payload = match (self.body.payload()?, self.extras.expect) {
             (Payload::Chat(operation), Some(expectation)) => Payload::checked(operation, extras, expectation),
-            (Payload::Chat(operation), None) if operation.written_text().is_some() => {
-                Payload::message(operation, extras, chat.cluster_version())
-            }
+            (Payload::Chat(operation), None) => Payload::message(operation, extras, chat.cluster_version()),
             (payload, _) => payload,
         };
         let (author, authenticated_user) = (self.author.clone(), self.authenticated_user);
@@ -191,6 +193,7 @@ impl Received {
     /// Returns why the request is refused.
     pub fn step(&mut self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
         self.limit_read_token(chat)?;
+        self.looked_up_at = chat.last_applied();
         match &self.body {
             Body::Write(Operation::Login(_)) => {
                 let next = self.enter(chat, at)?;
@@ -309,19 +312,23 @@ impl Received {
     /// Returns why the write is refused.
     pub fn authorize(&mut self, chat: &ChatState, entry: Option<&Entry>) -> Result<(), Refusal> {
         let author = self.author();
-        let Self { request: Request { body: Body::Write(operation), .. }, extras, replaced_text } = self
+        let Self { request: Request { body: Body::Write(operation), .. }, extras, replaced_text, .. } = self
         else {
             return Ok(());
         };
         let target = operation.handler().entry_to_authorize(chat);
-        let entry = entry.filter(|entry| Some(entry.index) == target).ok_or(Refusal::NoSuchMessage)?;
+        // A bot may replace a view while that is being looked up.
+        let is_in_view = matches!(operation, Operation::Interact(request) if request.view.is_some());
+        let missing = if is_in_view { Refusal::ViewChanged } else { Refusal::NoSuchMessage };
+        let entry = entry.filter(|entry| Some(entry.index) == target).ok_or(missing)?;
         let record = chat.target(entry).ok_or(Refusal::NoSuchMessage)?;
         if let Some(expectation) = &mut extras.expect {
             expectation.settle_link(&record)?;
         }
         operation.handler_mut().authorize(chat, &author, &record)?;
         extras.no_preview |= chat.keeps_link_without_preview(operation, &record);
-        if matches!(operation, Operation::EditMessage(_)) {
+        if let Operation::EditMessage(edit) = operation {
+            self.unchanged_at = edit.repeats(&record).then_some(self.looked_up_at);
             *replaced_text = record.text().map(str::to_owned);
         }
         crate::mentions::recall_mentions(operation, &record);

@@ -78,6 +78,7 @@ impl Replica {
         fn voter_history() -> &VoterHistory;
         fn rank() -> u64;
         fn coordinates() -> bool;
+        fn has_taken_over() -> bool;
         fn waiting() -> usize;
         fn recent_entry(index: Index) -> Option<&Entry>;
         fn drained() -> bool;

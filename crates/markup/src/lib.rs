@@ -15,6 +15,7 @@ mod mention;
 mod node;
 mod shorten;
 mod silence;
+mod split;
 mod table;
 mod tree;
 mod verbatim;
@@ -27,6 +28,7 @@ pub use mention::{AT_SIGNS, Crowd};
 pub use node::{Align, Node, Token};
 pub use shorten::{OMISSION, shorten};
 pub use silence::silence;
+pub use split::{Piece, split};
 
 /// The most levels of a tree, counting its leaves. Deeper nesting is flattened.
 pub const MAX_DEPTH: usize = 8;

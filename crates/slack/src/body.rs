@@ -18,6 +18,9 @@ const SHORTEN_AFTER: usize = 8000;
 /// The argument that says that a part of the body was left unread.
 const CUT: &str = "cut";
 
+/// An argument that is kept only from forms. In JSON it could crowd out the others, so its methods read it themselves.
+const VIEW: &str = "view";
+
 const CONTENT: &[&str] =
     &["text", "markdown_text", "mrkdwn", "link_names", "blocks", "attachments", "fallback"];
 const OF_MATTERMOST: &[&str] = &["props", "priority"];
@@ -40,6 +43,7 @@ const OF_WEB_API: &[&str] = &[
 ];
 const OF_BOTS: &[&str] = &[
     "response_type",
+    "explicit_ack",
     "replace_original",
     "delete_original",
     "user",
@@ -56,7 +60,30 @@ const OF_BOTS: &[&str] = &[
     "exclude_archived",
     "include_num_members",
     "return_im",
+    "include_all_metadata",
+    "include_users",
+    "usergroup",
+    "email",
+    "presence",
+    "topic",
+    "purpose",
+    "is_private",
+    "force",
+    "query",
+    "count",
+    "page",
+    "sort_dir",
     "trigger_id",
+    "view_id",
+    "external_id",
+    "hash",
+    "user_id",
+    "metadata",
+    "chunks",
+    "post_at",
+    "scheduled_message_id",
+    "status",
+    "prompts",
 ];
 /// The keys of an attachment, which Slack's older hooks also take at the top of a body.
 const OF_ATTACHMENT: &[&str] = &[
@@ -87,7 +114,7 @@ pub fn arguments(body: &[u8], content_type: &str) -> Result<Map<String, Value>, 
         }
         _ => from_json(&decode(&body, content_type))?,
     };
-    for key in ["files", "blocks", "attachments", "props", "priority", "fields"] {
+    for key in ["files", "blocks", "attachments", "chunks", "props", "priority", "fields", "prompts"] {
         if let Some(value) = arguments.get(key).and_then(|it| embedded(it.as_str()?, &arguments)) {
             arguments.insert(key.to_owned(), value);
         }
@@ -112,7 +139,9 @@ fn from_form(body: &[u8], content_type: &str) -> Result<Arguments, PayloadError>
         let is_content = name == "payload" || CONTENT.contains(&&*name) || OF_MATTERMOST.contains(&&*name);
         if is_file && !is_content {
             fields.insert(CUT.to_owned(), true.into());
-        } else if is_content || [OF_WEB_API, OF_ATTACHMENT, OF_BOTS].iter().any(|keys| keys.contains(&&*name))
+        } else if is_content
+            || name == VIEW
+            || [OF_WEB_API, OF_ATTACHMENT, OF_BOTS].iter().any(|keys| keys.contains(&&*name))
         {
             fields.entry(name).or_insert_with(|| value.into());
         }
@@ -182,8 +211,8 @@ fn lower_keys(value: &mut Value) {
         Value::Object(fields) => {
             for (key, mut field) in take(fields) {
                 let lower = key.to_ascii_lowercase();
-                // The value of a field is the sender's data, and is shown as it is.
-                if lower != "value" {
+                // The value of a field is the sender's data, and is shown as it is. Metadata goes back as it came.
+                if lower != "metadata" && lower != "value" {
                     lower_keys(&mut field);
                 }
                 if lower == key || !fields.contains_key(&lower) {

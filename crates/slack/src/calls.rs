@@ -3,11 +3,15 @@
 //! Only the whole message shows what is a mention, but only its parts know where a sign came from. So the parts carry tags, which are
 //! Unicode's noncharacters, until [`finish`] removes them.
 
-use papo_markup::{AT_SIGNS, MAX_MENTIONS, mentions, silence};
+use std::collections::BTreeSet;
+
+use papo_core::chat::layout::Formatted;
+use papo_markup::{AT_SIGNS, MAX_MENTIONS, mentions, shorten, silence, split};
 use papo_wire::limits::{MESSAGE_BYTES, NAME_BYTES};
 use serde_json::Value;
 
 use crate::angle::{Angle, replace_angles};
+use crate::fields::LONG_BYTES;
 use crate::fields::Origin::Hook;
 use crate::rich_text;
 
@@ -105,21 +109,78 @@ fn is_call(inner: &str) -> bool {
 
 /// Returns the text of the message. `unseen` is not shown, but its brackets call too.
 pub(crate) fn finish(markdown: &str, unseen: &str) -> String {
-    let text = untagged(markdown);
+    let text = untagged(markdown, MESSAGE_BYTES);
+    let names = all_called(markdown, unseen);
+    if heard(&text, &names).len() == names.len() {
+        return text;
+    }
+    untagged(&with_calls(&names, markdown), MESSAGE_BYTES)
+}
+
+/// The same as several messages, of which only one calls each name. `done` has the names that earlier messages have called.
+pub(crate) fn finish_in_parts(markdown: &str, unseen: &str, done: &mut BTreeSet<String>) -> Vec<String> {
+    let names = all_called(markdown, unseen);
+    let mut afterwards = done.clone();
+    let parts = in_parts(markdown, &names, &mut afterwards);
+    if names.iter().all(|name| afterwards.contains(*name)) {
+        *done = afterwards;
+        return parts;
+    }
+    let new: Vec<_> = names.iter().copied().filter(|name| !done.contains(*name)).collect();
+    in_parts(&with_calls(&new, markdown), &names, done)
+}
+
+fn in_parts(markdown: &str, names: &[&str], done: &mut BTreeSet<String>) -> Vec<String> {
+    let (text, calls) = find_calls(markdown);
+    let text = shorten(&text, LONG_BYTES);
+    let mut parts = Vec::new();
+    for piece in split(&text, MESSAGE_BYTES) {
+        let is_repeated = |at: usize| name_at(&text, at, names).is_some_and(|name| done.contains(name));
+        let own = calls.iter().filter(|at| piece.range.contains(at) && !is_repeated(**at));
+        let own: Vec<_> = own.map(|at| at - piece.range.start + piece.opening.len()).collect();
+        let part = silence(&piece.of(&text), &own, MESSAGE_BYTES);
+        done.extend(heard(&part, names).into_iter().map(str::to_owned));
+        parts.push(part);
+    }
+    parts
+}
+
+/// The longest of the names that follows the at sign there.
+fn name_at<'a>(text: &str, at: usize, names: &[&'a str]) -> Option<&'a str> {
+    let rest = text.get(at..)?.strip_prefix(AT_SIGNS)?;
+    let is_whole = |after: &str| !after.starts_with(|letter: char| letter.is_ascii_alphanumeric());
+    let matching = names.iter().copied().filter(|name| rest.strip_prefix(name).is_some_and(is_whole));
+    matching.max_by_key(|name| name.len())
+}
+
+fn all_called<'a>(markdown: &'a str, unseen: &'a str) -> Vec<&'a str> {
     let mut names = Vec::new();
     for name in called(unseen).chain(called(markdown)) {
         if names.len() < MAX_MENTIONS && !names.contains(&name) {
             names.push(name);
         }
     }
-    // A call that was cut off, or stands where it has no effect, is repeated at the top.
-    let heard = mentions(&text, |name| names.iter().copied().find(|it| *it == name));
-    if heard.len() == names.len() {
-        return text;
-    }
-    // The new line may push others over the end, so it has them all.
+    names
+}
+
+fn heard<'a>(text: &str, names: &[&'a str]) -> Vec<&'a str> {
+    mentions(text, |typed| names.iter().copied().find(|name| *name == typed))
+}
+
+/// A call that was cut off, or stands where it has no effect, is repeated at the top. That line may push others over the end, so it
+/// has them all.
+fn with_calls(names: &[&str], markdown: &str) -> String {
     let line: Vec<_> = names.iter().map(|name| call(&format!("@{name}"))).collect();
-    untagged(&format!("{}\n\n{markdown}", line.join(" ")))
+    format!("{}\n\n{markdown}", line.join(" "))
+}
+
+/// Returns one text of a layout.
+pub(crate) fn formatted(markdown: &str) -> Formatted {
+    let names: BTreeSet<_> = called(markdown).collect();
+    let mut text = Formatted::default();
+    text.markdown = untagged(markdown, Formatted::MAX_BYTES);
+    text.mentions = names.into_iter().take(MAX_MENTIONS).map(str::to_owned).collect();
+    text
 }
 
 /// A tag may have become code together with the word that it touches.
@@ -129,7 +190,13 @@ fn called(markdown: &str) -> impl Iterator<Item = &str> {
     names.filter(|name| (1..=NAME_BYTES).contains(&name.len()))
 }
 
-fn untagged(markdown: &str) -> String {
+fn untagged(markdown: &str, most: usize) -> String {
+    let (text, calls) = find_calls(markdown);
+    silence(&text, &calls, most)
+}
+
+/// Returns the text without its tags, and the offsets of the at signs that call.
+fn find_calls(markdown: &str) -> (String, Vec<usize>) {
     let (mut text, mut calls) = (String::new(), Vec::new());
     let (mut is_open, mut is_bracketed, mut is_call) = (false, false, false);
     let is_word = |c: char| c.is_ascii_alphanumeric();
@@ -160,5 +227,5 @@ fn untagged(markdown: &str) -> String {
             }
         }
     }
-    silence(&text, &calls, MESSAGE_BYTES)
+    (text, calls)
 }

@@ -1,15 +1,16 @@
 //! Reads the fields of a payload whatever their types, and joins what they become.
 
 use papo_markup::{OMISSION, write};
-use papo_wire::limits::MESSAGE_BYTES;
 use serde_json::Value;
 
 use crate::calls;
 use crate::history::MARKDOWN_BYTES;
 use crate::mrkdwn::Dialect;
 
+/// The most bytes of all parts of a message. The 40,000 characters that Slack takes fit in any script.
+pub(crate) const LONG_BYTES: usize = 128 << 10;
 /// The most bytes that are read of one text. It may shrink when entities are decoded.
-const TEXT_BYTES: usize = 4 * MESSAGE_BYTES;
+const TEXT_BYTES: usize = LONG_BYTES + LONG_BYTES / 4;
 /// The most items that are read of one list. Slack allows a hundred.
 pub(crate) const ITEMS: usize = 2048;
 
@@ -84,13 +85,13 @@ impl Origin {
         }
     }
 
-    /// Collects parts until they are longer than a message.
+    /// Collects parts until they are longer than any message.
     pub(crate) fn until_full(self, parts: impl Iterator<Item = String>) -> Vec<String> {
         let mut length = 0;
         let has_room = |part: &String| {
             let before = length;
             length += if self == Self::Hook { calls::length(part) } else { part.len() };
-            before <= self.limit(MESSAGE_BYTES)
+            before <= self.limit(LONG_BYTES)
         };
         parts.take_while(has_room).collect()
     }
@@ -125,7 +126,7 @@ pub(crate) fn printable(text: &str, most: usize) -> String {
 }
 
 /// Returns a text as one printable line of at most so many characters.
-pub(crate) fn one_line(text: &str, most: usize) -> String {
+pub fn one_line(text: &str, most: usize) -> String {
     let line = printable(text, usize::MAX).split_whitespace().collect::<Vec<_>>().join(" ");
     if line.chars().count() <= most { line } else { line.chars().take(most - 1).chain(['…']).collect() }
 }

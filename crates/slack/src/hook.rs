@@ -16,8 +16,22 @@ const AROUND_TEXT: [&[&str]; 4] = [
     &["image_url", "thumb_url", "footer"],
 ];
 
+/// A message of any length, whose texts still have the tags of [`calls`].
+pub(crate) struct Draft {
+    pub(crate) markdown: String,
+    /// What is not shown, but calls too.
+    pub(crate) unseen: String,
+    pub(crate) color: Option<String>,
+}
+
 /// Returns `None` if the payload has no content.
 pub(crate) fn message(arguments: &Map<String, Value>) -> Option<Message> {
+    let Draft { markdown, unseen, color } = draft(arguments, MESSAGE_BYTES)?;
+    Some(Message { text: calls::finish(&markdown, &unseen), color })
+}
+
+/// The same before it is shortened to `most` bytes.
+pub(crate) fn draft(arguments: &Map<String, Value>, most: usize) -> Option<Draft> {
     let get = |key: &str| arguments.get(key).unwrap_or(&Value::Null);
     let is_off = |key| matches!(Hook.text(get(key)).trim().to_ascii_lowercase().as_str(), "false" | "0");
     let has_items = |list: &Value| Hook.items(list).any(Value::is_object);
@@ -66,17 +80,14 @@ pub(crate) fn message(arguments: &Map<String, Value>) -> Option<Message> {
         [priority.map(|it| elements::mark("priority", it)), Some(main), is_cut.then(|| OMISSION.to_owned())];
     let markdown = Hook.paragraphs(parts.into_iter().flatten());
     let mut unseen = text;
-    if calls::length(&markdown) > MESSAGE_BYTES {
+    if calls::length(&markdown) > most {
         let formatted =
             [get("markdown_text"), get("blocks"), attachments, get("pretext"), get("fields"), get("footer")]
                 .into_iter()
                 .chain((!is_off("mrkdwn")).then(|| get("text")));
         formatted.for_each(|part| calls::collect(part, &mut unseen));
     }
-    Some(Message {
-        text: calls::finish(&markdown, &unseen),
-        color: color::worst(get("color"), attachments, get("blocks")),
-    })
+    Some(Draft { markdown, unseen, color: color::worst(get("color"), attachments, get("blocks")) })
 }
 
 /// Whether the message's link is to get a preview. By default Slack unfurls the links of a text, but no web pages in a layout.

@@ -4,7 +4,7 @@
 //! and what is cut or cannot be shown leaves a mark. `channel`, `username` and icons are ignored: the hook decides those.
 //!
 //! The messages in an export have the same layout, and are read by [`history`]. Bots also need [`to_mrkdwn`], [`replace_ids`]
-//! and [`Interactive`].
+//! and [`LongMessage`].
 
 mod angle;
 mod attachment;
@@ -14,6 +14,7 @@ mod calls;
 mod code;
 mod color;
 mod elements;
+pub mod emoji;
 mod encoding;
 mod fields;
 mod form;
@@ -22,12 +23,17 @@ mod hook;
 mod ids;
 mod inline;
 mod interactive;
+pub mod journal;
+pub mod layout;
 pub mod manifest;
 mod mrkdwn;
 mod outgoing;
+mod outgoing_blocks;
+mod parts;
 mod quick;
 mod repair;
 mod rich_text;
+mod source;
 
 use serde_json::{Map, Value};
 use thiserror::Error;
@@ -36,10 +42,14 @@ pub use crate::angle::encode;
 use crate::body::VALUES;
 pub use crate::body::arguments;
 pub use crate::encoding::decompress;
+pub use crate::fields::one_line;
 pub use crate::hook::unfurls_links;
 pub use crate::ids::{mentioned_ids, replace_ids};
-pub use crate::interactive::{Interactive, stored_blocks};
-pub use crate::outgoing::{channel_names, to_exported_mrkdwn, to_mrkdwn};
+pub use crate::interactive::Interactive;
+pub use crate::outgoing::{Ids, channel_names, to_app_mrkdwn, to_exported_mrkdwn, to_mrkdwn};
+pub use crate::outgoing_blocks::to_rich_text;
+pub use crate::parts::{LongMessage, Part};
+pub use crate::source::{BadMetadata, Source, metadata};
 
 /// What a hook publishes.
 #[derive(Clone, Debug, PartialEq, Eq)]

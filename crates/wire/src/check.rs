@@ -13,6 +13,9 @@ use crate::limits::{EMOJI_BYTES, FILE_NAME_CHARS, HASH_BYTES, NAME_LETTERS, SUBS
 use crate::names::{self, NameError};
 use crate::text::{self, TextError};
 
+/// The texts of layouts and forms that are JSON. Their operations check them.
+const LAYOUT_KEYS: [&str; 5] = ["layout", "source", "values", "errors", "options"];
+
 /// A name, text or password hash that is not valid.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum BadPart {
@@ -209,7 +212,7 @@ pub fn operation(operation: &mut Operation, origin: Origin) -> Result<(), BadPar
             }
             Field::NewName(kind, _, name) => *name = NameRef::ByName(takes(kind, name.display())?),
             Field::Text(_, Text::Erased(_)) | Field::InvitationGrant(_) if origin == Origin::Backup => {}
-            Field::Text(key, _) if SetControls::JSON_KEYS.contains(&key) => {}
+            Field::Text(key, _) if LAYOUT_KEYS.contains(&key) || SetControls::JSON_KEYS.contains(&key) => {}
             Field::Text(_, text) => {
                 let said = text.as_str().unwrap_or_default();
                 *text = match origin {

@@ -95,6 +95,7 @@ impl ChatState {
         let erases = operation.map(|operation| operation.handler().erases(self, context)).unwrap_or_default();
         let (act, newcomer) = (self.act_of(entry, context), self.newcomer(entry));
         let watched = operation.and_then(|operation| self.watch_account(operation, context, act));
+        let before = self.watch_in_apps(entry, context);
         let result = match self.carry_out(entry, context) {
             Ok(()) => {
                 self.audit(entry, act);
@@ -102,7 +103,7 @@ impl ChatState {
                     self.add_to_directory(user, entry);
                 }
                 self.note_history(context.author);
-                self.note_in_apps(entry, context);
+                self.note_in_apps(entry, context, before);
                 self.note_in_mail(entry, context);
                 if let Some((operation, before)) = operation.zip(watched) {
                     self.note_in_recovery(operation, context, act, before);
@@ -121,6 +122,7 @@ impl ChatState {
                     || entry.extras().scheduled.is_some();
                 // Deleting an archived channel would not find what it has refused.
                 let is_discarded = is_erased
+                    || entry.extras().writing.after.is_some()
                     || entry.payload.expectation().is_some()
                     || matches!(
                         refusal,
@@ -220,11 +222,14 @@ impl ChatState {
                     expected.require_before(entry.index)?;
                     self.require_expected(context.author, operation, expected)?;
                 }
-                self.require_allowance(operation, context)?;
-                let MessageExtras { scheduled, no_preview, keywords } = entry.extras();
+                let MessageExtras { writing, scheduled, unchanged_at: _, no_preview, chat: _, keywords } =
+                    entry.extras();
+                if writing.after.is_none() {
+                    self.require_allowance(operation, context)?;
+                }
                 match scheduled {
                     Some(scheduled) => self.send_scheduled(scheduled, operation, context)?,
-                    None => operation.handler().apply(self, context)?,
+                    None => self.apply_writing(operation, context, writing)?,
                 }
                 if !keywords.is_empty()
                     && let Some(conversation) = operation.handler().conversation()

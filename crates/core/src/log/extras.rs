@@ -1,7 +1,8 @@
 use serde::{Deserialize, Serialize};
 
 use super::Index;
-use crate::chat::KeywordMatches;
+use crate::chat::Writing;
+use crate::chat::{ChatStart, KeywordMatches, Operation};
 
 /// What the log knows of a message or an edit besides its released keys. Clients get the record without it.
 ///
@@ -14,6 +15,12 @@ pub struct MessageExtras {
     pub scheduled: Option<Index>,
     /// Whether this text is to get no preview of a link.
     pub no_preview: bool,
+    /// How it belongs to other entries.
+    pub writing: Writing,
+    /// What its author says about the chat with an assistant that the message starts.
+    pub chat: Option<ChatStart>,
+    /// An entry at which this very text was in force already. A subject, a name, a status and a time zone can have this extra too.
+    pub unchanged_at: Option<Index>,
     /// Whom this text calls by their keywords.
     #[serde(skip_serializing_if = "KeywordMatches::is_empty")]
     pub keywords: KeywordMatches,
@@ -22,4 +29,12 @@ pub struct MessageExtras {
 impl MessageExtras {
     /// The cluster version from which the log can hold extras.
     pub const SINCE_VERSION: u32 = 5;
+
+    /// Leaves out what the operation cannot have.
+    pub(super) fn of(self, operation: &Operation) -> Self {
+        match operation.written_text() {
+            Some(_) => self,
+            None => Self { unchanged_at: self.unchanged_at, ..Self::default() },
+        }
+    }
 }

@@ -105,3 +105,17 @@ fn is_stored(chat: &MemoryChat, text: &str) -> bool {
     let mut plaintexts = chat.tables.log.iter().flat_map(|entry| entry.clone().take_plaintexts()).flatten();
     plaintexts.any(|plaintext| plaintext.text.contains(text))
 }
+
+/// Posts or edits a message that belongs to other entries as the key `writing` says.
+fn write_as_part(
+    chat: &mut MemoryChat,
+    user: &str,
+    service: &str,
+    keys: &Value,
+) -> Result<Index, papo_core::chat::Refusal> {
+    let operation = papo_core::chat::Operation::read(service, keys).expect("its keys").expect("an operation");
+    let operation = chat.authorize(user, operation)?.operation().expect("it is one").clone();
+    let extras = serde_json::from_value(json!({"writing": keys["writing"]})).expect("its keys");
+    let payload = papo_core::log::Payload::message(operation, extras, 5);
+    chat.append(Some(&papo_fuzz::samples::name(user)), true, None, payload)
+}

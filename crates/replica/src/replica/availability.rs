@@ -69,6 +69,12 @@ impl<S: StateMachine> Replica<S> {
         }
     }
 
+    /// Whether this servidor is the coordinator, and has applied all that its predecessors committed.
+    #[must_use]
+    pub fn has_taken_over(&self) -> bool {
+        self.coordinates() && self.has_applied_all_committed()
+    }
+
     fn serves(&self, now: Instant) -> bool {
         let shared = &self.shared;
         let limit = shared.settings.timing.election_timeout;

@@ -81,8 +81,13 @@ impl<B> ClientRequests<B> {
         verdict: Verdict,
     ) {
         let Some(due) = self.sending.writes.remove(&token) else { return };
-        if let (Verdict::Written { outcome: Outcome::Refused(refusal), .. }, Some(due)) = (verdict, due) {
-            self.return_message(now, replica, &due, refusal);
+        if let (Verdict::Written { outcome, index }, Some(due)) = (verdict, due) {
+            if let Outcome::Refused(refusal) = outcome {
+                self.return_message(now, replica, &due, refusal);
+            } else if let Some(controls) = due.controls(replica.chat(), index) {
+                let token = self.submit(now, replica, Some(due.author()), controls.into());
+                self.sending.writes.insert(token, None);
+            }
         }
         self.sending.has_failed |= !matches!(verdict, Verdict::Written { .. });
         if self.sending.writes.is_empty() {

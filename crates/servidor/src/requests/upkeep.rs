@@ -71,6 +71,7 @@ impl<B> ClientRequests<B> {
         self.keep_up_schedule(now, replica);
         self.keep_up_mail(now, replica);
         self.keep_up_devices(now, replica);
+        self.live.keep_up_streams(replica.has_taken_over(), now.instant);
         answers.extend(self.finish_markers(now, replica));
         answers.extend(self.give_up_on_mender(now, replica));
         answers.extend(self.give_up_on_bucket(now, replica));

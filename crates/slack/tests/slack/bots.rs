@@ -1,7 +1,7 @@
 use std::collections::BTreeSet;
 
 use papo_core::chat::Control;
-use papo_slack::{Interactive, Message, mentioned_ids, replace_ids, stored_blocks};
+use papo_slack::{Interactive, LongMessage, Message, mentioned_ids, replace_ids};
 use papo_wire::Service;
 use proptest::prelude::*;
 use proptest::sample::select;
@@ -11,6 +11,13 @@ use crate::fuzz::{config, value};
 
 fn arguments(payload: &Value) -> Map<String, Value> {
     papo_slack::arguments(payload.to_string().as_bytes(), "").unwrap()
+}
+
+fn stored_blocks(arguments: &Map<String, Value>) -> Option<String> {
+    let mut identified = arguments.clone();
+    papo_slack::layout::identify(&mut identified);
+    let message = LongMessage::read(&identified, &[].into())?;
+    message.beside_without_layout(&message.parts[0]).source().map(str::to_owned)
 }
 
 /// Also checks that a servidor takes the result, and that a press can name each control.

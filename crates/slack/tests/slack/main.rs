@@ -1,10 +1,13 @@
 //! Tests of the payloads of webhooks.
 
+mod block_kit;
 mod bodies;
 mod bots;
 mod calls;
+mod emoji;
 mod fuzz;
 mod layout;
+mod long_messages;
 mod manifests;
 mod memory;
 mod outgoing;

@@ -1,5 +1,5 @@
 use papo_core::chat::operation::InvalidKey;
-use papo_core::chat::{DeviceLabel, Expectation};
+use papo_core::chat::{ChatStart, DeviceLabel, Expectation, Writing};
 use serde::{Deserialize, Serialize};
 
 use super::{Body, Flaw};
@@ -14,6 +14,12 @@ pub struct RequestExtras {
     /// Whether the text of this message or edit is to get no preview of a link.
     #[serde(skip_serializing_if = "is_default")]
     pub no_preview: bool,
+    /// How this message or edit belongs to other entries.
+    #[serde(skip_serializing_if = "is_default")]
+    pub writing: Writing,
+    /// What the author says about the chat with an assistant that this message starts.
+    #[serde(skip_serializing_if = "is_default")]
+    pub chat: Option<ChatStart>,
     /// Whether a person has sent this login on the page. That makes the rules for passwords stricter, so any client may claim it.
     #[serde(skip_serializing_if = "is_default")]
     pub from_page: bool,

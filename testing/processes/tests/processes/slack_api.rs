@@ -1,5 +1,7 @@
 //! The part of Slack's Web API that Papo has. `testing/interop/python/slack_sdks.py` tries Slack's own SDKs.
 
+mod long_answers;
+
 use std::thread;
 
 use papo_kit::cluster::{ApiAnswer, Cluster, Gateway};
@@ -229,4 +231,20 @@ fn an_upload_needs_only_its_address_and_is_shared_by_a_channel_or_a_link() {
     assert_eq!(chat.gateway.send(&request, &[], b"log").status, 401);
     let log = std::fs::read_to_string(chat.cluster.folder().join("gateway.log")).expect("it has one");
     assert!(!log.contains(&chat.bot) && !log.contains("/api/upload/") && !request.contains(&chat.bot));
+}
+
+#[test]
+fn a_file_tells_where_it_is_shared_until_it_is_deleted() {
+    let chat = Chat::start();
+    let (file, upload) = chat.announce(2);
+    assert_eq!(chat.gateway.send(&upload, &[], b"oi").status, 200);
+    let sent =
+        chat.done("files.completeUploadExternal", &json!({ "files": [{ "id": file }], "channel_id": "ops" }));
+    let named = json!({ "file": file });
+    let info = chat.done("files.info", &named)["file"].take();
+    assert_eq!(info["mimetype"], "text/plain");
+    assert_eq!(info["shares"]["public"]["ops"][0]["ts"], sent["ts"]);
+    assert_eq!(chat.slack(&chat.gateway.session("bia"), "files.delete", &named)["error"], "cant_delete_file");
+    chat.done("files.delete", &named);
+    assert_eq!(chat.slack(&chat.bot, "files.info", &named)["error"], "file_not_found");
 }

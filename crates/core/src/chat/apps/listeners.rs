@@ -42,6 +42,7 @@ impl ChatState {
 
     pub(super) fn skip_backlog(&mut self, bot: Index, upto: Index) {
         self.advance_position(bot, upto);
+        self.skip_retries(bot, upto);
         self.expire_interactions(|interaction| interaction.bot == bot);
     }
 
@@ -80,7 +81,7 @@ impl ChatState {
         let Some(conversation) = operation.handler().conversation() else { return };
         let conversation = conversation.id(context.index);
         let author = self.apps.listeners.get(&context.author).copied();
-        let is_message = operation.text().is_some();
+        let is_message = operation.text().is_some() && self.first_part_of(context.index).is_none();
         if is_message && author == Some(Listener::Stream) {
             self.assume_answer(context.author, conversation);
         } else if is_message && let Some(allowance) = self.allowance_of(context.author, context) {

@@ -11,11 +11,13 @@ use serde::{Deserialize, Serialize};
 
 use super::recent_marks::RecentMarks;
 use crate::chat::apps::sockets::Sockets;
+use crate::chat::apps::streams::Streams;
 use crate::chat::mail::health::MailHealth;
 use crate::chat::operation::{Marker, SaveMarkers};
 use crate::chat::views::Change;
 use crate::chat::{
-    ChatState, Control, ConversationId, ConversationTopic, InteractionState, Timeline, ViewUpdate,
+    ChatState, Control, ConversationId, ConversationTopic, InteractionKind, InteractionState, Prompt,
+    Timeline, ViewUpdate,
 };
 use crate::clock::{Instant, WallTime, timestamp};
 use crate::log::{Index, NameRef};
@@ -100,7 +102,7 @@ pub enum Signal {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         removed: Option<String>,
     },
-    /// The team has another name, picture or rule for copies on devices, or other handles. Only users who have sent `presence` get it.
+    /// The team has another name, picture or rule for copies on devices, other handles, or other `apps`. Only users who have sent `presence` get it.
     TeamChanged,
     /// A bot has answered a command or a press of the receiver, or has let it expire. A bot gets this while one waits for it.
     #[non_exhaustive]
@@ -114,6 +116,9 @@ pub enum Signal {
         /// The name of the command, if it is one.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         command: Option<String>,
+        /// Its kind, if it is an `interact`.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        kind: Option<InteractionKind>,
         /// The channel, if it was in one.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         channel: Option<String>,
@@ -146,17 +151,71 @@ pub enum Signal {
         /// Its buttons and menus.
         #[serde(default, skip_serializing_if = "Vec::is_empty")]
         controls: Vec<Control>,
-        /// What `press` needs instead of a `target`.
+        /// The blocks to draw instead of the text and the controls. They are a JSON text, because released clients limit nesting.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        layout: Option<String>,
+        /// The `id` of the first part, if this is a later part of a long message.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        continues: Option<u64>,
+        /// What `press` and `interact` need instead of a `target`.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         proof: Option<String>,
     },
     /// A scheduled message of the receiver was added, changed, withdrawn, sent or returned.
     ScheduledChanged,
+    /// A modal or a Home tab of the receiver was shown, changed or closed. `views` has it as it is now.
+    #[non_exhaustive]
+    View {
+        /// The bot.
+        bot: String,
+        /// The view, unless it could not be opened.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        view: Option<Index>,
+        /// The interaction that has asked for the modal.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        trigger: Option<Index>,
+        /// Why the bot's view cannot be shown: `view_too_large`, `invalid_view`, or the name of what Papo lacks.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        problem: Option<String>,
+    },
+    /// The receiver, a bot, has an event about people, channels or emoji in `bot_events`.
+    #[non_exhaustive]
+    BotEvent {
+        /// The index of that event.
+        at: Index,
+    },
+    /// A bot is at work in a thread. Clients show that for two minutes, or until it writes there.
+    #[non_exhaustive]
+    AssistantStatus {
+        /// The bot.
+        user: String,
+        /// The channel; `None` in a private conversation with the receiver.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        channel: Option<String>,
+        /// The root of the thread.
+        thread: Index,
+        /// What follows the bot's name. An empty text removes the status.
+        text: String,
+    },
+    /// A bot suggests questions in its private conversation with the receiver. They replace its earlier ones there.
+    #[non_exhaustive]
+    AssistantPrompts {
+        /// The bot.
+        user: String,
+        /// The root of the thread, if they are for one.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        thread: Option<Index>,
+        /// Their heading.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        title: Option<String>,
+        /// The questions.
+        prompts: Vec<Prompt>,
+    },
 }
 
 impl Signal {
     /// The values of `service` that signals have.
-    pub const WIRE_NAMES: [&str; 13] = [
+    pub const WIRE_NAMES: [&str; 17] = [
         "read",
         "typing",
         "member_joined",
@@ -170,6 +229,10 @@ impl Signal {
         "interaction",
         "ephemeral",
         "scheduled_changed",
+        "view",
+        "bot_event",
+        "assistant_status",
+        "assistant_prompts",
     ];
 }
 
@@ -187,6 +250,7 @@ pub struct Live {
     recent_marks: BTreeMap<Index, RecentMarks>,
     online_until: BTreeMap<Index, Instant>,
     pub(in crate::chat) sockets: Sockets,
+    pub(in crate::chat) streams: Streams,
     pub(in crate::chat) mail: MailHealth,
     signals: Vec<(ConversationTopic, Signal)>,
     notices: Vec<(ConversationTopic, Index)>,
@@ -381,6 +445,9 @@ impl Live {
                         self.signal(chat, ConversationId::User(*user), Signal::MarksChanged);
                     }
                 }
+                Change::News { bot, .. } => {
+                    self.signal(chat, ConversationId::User(bot), Signal::BotEvent { at: update.index });
+                }
                 Change::Scheduled { user } => {
                     self.signal(chat, ConversationId::User(user), Signal::ScheduledChanged);
                 }
@@ -389,6 +456,13 @@ impl Live {
                     self.signal_everybody(chat, &signal);
                 }
                 Change::Team => self.signal_everybody(chat, &Signal::TeamChanged),
+                Change::View { user, bot, view, trigger, ref problem }
+                    if chat.user_names().is_listed(user) =>
+                {
+                    let bot = chat.user_names().display(bot).to_owned();
+                    let signal = Signal::View { bot, view, trigger, problem: problem.clone() };
+                    self.signal(chat, ConversationId::User(user), signal);
+                }
                 Change::Interaction { entry } => {
                     if let Some((user, signal)) = chat.interaction_signal(entry) {
                         self.signal(chat, ConversationId::User(user), signal);

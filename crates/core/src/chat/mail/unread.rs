@@ -33,6 +33,7 @@ pub(super) struct UnreadCall {
     thread: Option<Index>,
     /// The entry that calls: the message, or a later one about it.
     at: Index,
+    is_mention: bool,
     author: Index,
     link: String,
 }
@@ -74,7 +75,13 @@ impl Absentee {
                 // Somebody who has marked a message as unread knows of it.
                 let is_known = at < thread.map_or(counts.marked, |it| it.marked);
                 if (message.mention || is_private) && entries.contains(&at) && !is_known {
-                    calls.extend(UnreadCall::load(tables, (conversation, message.thread), message.index, at));
+                    calls.extend(UnreadCall::load(
+                        tables,
+                        (conversation, message.thread),
+                        message.index,
+                        at,
+                        message.mention,
+                    ));
                 }
             }
         }
@@ -85,7 +92,13 @@ impl Absentee {
 
 impl UnreadCall {
     /// `None` for a call that an import has brought.
-    fn load(tables: &dyn Tables, (conversation, thread): Place, message: Index, at: Index) -> Option<Self> {
+    fn load(
+        tables: &dyn Tables,
+        (conversation, thread): Place,
+        message: Index,
+        at: Index,
+        is_mention: bool,
+    ) -> Option<Self> {
         let call = tables.entry(at).filter(|entry| entry.payload.native_operation().is_some())?;
         let entry = if at == message { call } else { tables.entry(message)? };
         let (time, clock) = entry.first_written();
@@ -93,6 +106,7 @@ impl UnreadCall {
             conversation,
             thread,
             at,
+            is_mention,
             author: entry.author.id(message),
             link: Record::link_at(time, clock),
         })
@@ -125,6 +139,7 @@ impl ChatState {
         let markers = live.markers_of(user);
         calls.retain(|call| {
             self.may_open(user, call.conversation)
+                && (call.is_mention || self.first_part_of(call.at).is_none())
                 && self.notify_level(user, call.conversation) != NotifyLevel::None
                 && markers.get(&(call.conversation, call.thread)) < Some(&call.at)
         });

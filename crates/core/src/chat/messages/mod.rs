@@ -1,21 +1,25 @@
 //! Messages: sending, editing, deleting, reacting, pinning, and reading them.
 //!
-//! **Keeps** which messages are edited, deleted, have controls or have just expired. Texts are in the log, and all else is in the [views](super::views).
+//! **Keeps** which messages are edited, deleted, have controls, continue another or have just expired. Texts are in the log, and all else is in the [views](super::views).
 //!
 //! **Uses** `accounts`, `channels`, `handles` and `files`. Against the order, it asks `attention` who follows all threads of a conversation, and for
 //! the status of a recipient.
 
 pub(super) mod authored;
 pub(super) mod control;
+pub mod layout;
 pub(super) mod operations;
+mod parts;
 pub(super) mod reactions;
 pub(super) mod reads;
 pub(super) mod revisions;
+pub(super) mod writing;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use serde::{Deserialize, Serialize};
 
+use self::parts::Parts;
 use self::revisions::Revisions;
 use super::ending::Ending;
 use super::operation::ApplyContext;
@@ -34,8 +38,9 @@ pub(super) struct Messages {
     revisions: Revisions,
     /// The messages that a restore brought without their text.
     textless: Revisions,
-    /// For each message with buttons or menus, the entry that holds them.
+    /// For each message with controls or a layout, the entry that holds them.
     controls: Revisions,
+    parts: Parts,
     /// The conversations whose last message cannot be unread.
     backfilling: BTreeSet<Timeline>,
     /// The conversations whose last message is imported, each with the time of that message.
@@ -64,10 +69,12 @@ impl ChatState {
         self.messages.controls.get(message).flatten()
     }
 
-    /// Call it whenever the text of a message is erased, because its controls and its preview repeat parts of that text.
+    /// Call it when a message is gone. Its controls and its preview repeat parts of its text.
     fn remove_extras(&mut self, message: Index) {
         self.remove_controls(message);
         self.remove_preview(message);
+        self.messages.parts.remove(message);
+        self.remove_thread_title(message);
     }
 
     /// Refuses controls or a preview that were made for the text in the entry `revision`, if the message has lost that text.

@@ -159,11 +159,22 @@ operations! {
     "notify_default" attention::notify_default::SetDefaultLevel,
     "export_note" administration::export_note::NoteExport,
     "file_text" files::file_text::NoteFileText,
+    "join_stream" apps::join_stream::JoinStream,
+    "bot_settings" apps::bot_settings::SetBotSettings,
+    "bot_addresses" apps::bot_addresses::SetBotAddresses,
+    "thread_title" apps::thread_title::SetThreadTitle,
+    "thread_context" apps::thread_context::SetThreadContext,
+    "interact" apps::interact::Interact,
+    "show_view" apps::show_view::ShowView,
+    "answer" apps::answer::AnswerInteraction,
 }
 pub use self::invalid::InvalidKey;
 pub use self::reply::{OperationReply, Uncalled};
 pub use super::accounts::listings::DirectoryStatus;
+pub use super::apps::operations::bot_settings::{BotSettingsFields, Shortcut, ShortcutKind};
+pub use super::apps::operations::interact::{BotTab, InteractFields};
 pub use super::apps::operations::press::PressFields;
+pub use super::apps::operations::show_view::{ShowViewFields, ViewAction};
 pub use super::attention::operations::markers::Marker;
 pub use super::attention::operations::notify::LevelChoice;
 pub use super::attention::operations::subscribe::SubscribeFields;
@@ -174,7 +185,7 @@ pub use super::messages::operations::color::{Color, ColorChange};
 pub use super::messages::operations::controls::SetControlsFields;
 pub use super::messages::operations::extensions::{Extensions, Mentions, MentionsAll};
 pub use super::previews::operations::add_preview::AddPreviewFields;
-pub use super::schedule::operations::schedule::ScheduleFields;
+pub use super::schedule::operations::schedule::{ScheduleFields, ScheduledAdditions};
 
 /// The operations that each earlier cluster version introduced. All others are of [`CLUSTER_VERSION`].
 const EARLIER_OPERATIONS: [&[&str]; CLUSTER_VERSION as usize - 1] = [

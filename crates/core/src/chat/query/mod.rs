@@ -33,12 +33,18 @@ pub use super::administration::reads::takeout::lists::{TakeoutChannel, TakeoutPe
 pub use super::administration::reads::takeout::messages::TakeoutMessage;
 pub use super::administration::reads::takeout::{TakeoutFormat, TakeoutPage, TakeoutPart};
 pub use super::administration::reads::team::TeamInfo;
+pub use super::apps::named::NamedId;
+pub use super::apps::reads::apps::{AppInfo, AppList};
 pub use super::apps::reads::bot_events::{BotEvent, BotEventKind, BotEventPage, ThreadRoot};
 pub use super::apps::reads::bot_socket::SocketLease;
 pub use super::apps::reads::bot_status::BotStatus;
 pub use super::apps::reads::commands::{CommandInfo, CommandList};
+pub use super::apps::reads::describe::{Authorship, ChannelDescription, Descriptions, PersonDescription};
 pub use super::apps::reads::ids::{ChannelId, FoundIds, LastingIds, UserId};
-pub use super::apps::reads::interaction_state::InteractionInfo;
+pub use super::apps::reads::interaction_details::InteractionDetails;
+pub use super::apps::reads::interaction_state::{InteractionInfo, Suggestion};
+pub use super::apps::reads::sync_stream::{StreamProgress, StreamState};
+pub use super::apps::reads::views::{ViewInfo, ViewList};
 pub use super::attention::personal::PersonStatus;
 pub use super::attention::reads::full_presence::{FullOnline, ReadMarker};
 pub use super::attention::reads::list::{
@@ -72,12 +78,14 @@ pub use super::mail::health::MailAttempt;
 pub use super::mail::invitations::MailDelivery;
 pub use super::mail::reads::mail_status::MailStatus;
 pub use super::mail::reads::own_mail::OwnMail;
+pub use super::messages::reads::by_time::PeriodPage;
 pub use super::messages::reads::full_message::{FullMessage, MessageDetails};
 pub use super::messages::reads::lookup::{
     FullLookupReply, LookedUp, LookedUpOf, LookupReply, LookupReplyOf, RemovedMessage,
 };
 pub use super::messages::reads::message_at::FoundMessage;
 pub use super::messages::reads::message_controls::{ControlList, ControlledMessage};
+pub use super::messages::reads::message_sources::{MessageSource, SourceList};
 pub use super::messages::reads::messages::{
     ChannelEvent, FullMessagePage, LastReply, MessagePage, MessagePageOf, PresentMessage,
 };
@@ -175,6 +183,14 @@ queries! {
     "full_presence" 5 attention::full_presence::FullPresence => FullOnline,
     "ranked_search" 5 search::ranked_search::RankedSearch => RankedPage,
     "takeout" 5 administration::takeout::Takeout => TakeoutPage,
+    "message_sources" 5 messages::message_sources::MessageSources => SourceList,
+    "sync_stream" 5 apps::sync_stream::SyncStream => StreamProgress,
+    "messages_by_time" 5 messages::by_time::MessagesByTime => PeriodPage,
+    "describe" 5 apps::describe::Describe => Descriptions,
+    "apps" 5 apps::apps::ListApps => AppList,
+    "show_status" 5 apps::show_status::ShowStatus => Done,
+    "show_prompts" 5 apps::show_prompts::ShowPrompts => Done,
+    "views" 5 apps::views::ListViews => ViewList,
 }
 
 /// Handles one kind of query.
@@ -253,7 +269,8 @@ impl Query {
 
     /// Whether the query with this name uses the [state outside the log](super::Live). That is kept by the coordinator, and
     /// only once an upgrade is finished. SCIM's reads count too: it writes what differs from them, so they must not lag.
-    /// Nor must the list of devices, which would lack a login of a moment ago.
+    /// Nor must the list of devices, which would lack a login of a moment ago, or the sources from which a message is rewritten.
+    /// Nor must views and the answers of bots, which a client reads as soon as their signal arrives.
     pub fn is_live(wire_name: &str) -> bool {
         matches!(
             wire_name,
@@ -268,10 +285,16 @@ impl Query {
                 | "accounts"
                 | "directory_match"
                 | "show_ephemeral"
+                | "show_status"
+                | "show_prompts"
                 | "bot_socket"
+                | "message_sources"
+                | "sync_stream"
                 | "bot_status"
                 | "mail_status"
                 | "devices"
+                | "views"
+                | "interaction_state"
         )
     }
 
@@ -284,7 +307,10 @@ impl Query {
             | Self::FullPresence(_)
             | Self::SaveMarkersNow(_)
             | Self::ShowEphemeral(_)
+            | Self::ShowStatus(_)
+            | Self::ShowPrompts(_)
             | Self::LeaseSocket(_)
+            | Self::SyncStream(_)
             | Self::Invitations(_)
             | Self::SecondFactor(_)
             | Self::ForgotPassword(_)
@@ -341,12 +367,17 @@ impl Query {
             | Self::ClusterHealth(_)
             | Self::Repliers(_)
             | Self::MessageAt(_)
+            | Self::MessagesByTime(_)
+            | Self::Describe(_)
             | Self::LocalTime(_)
             | Self::Receipt(_)
+            | Self::ListApps(_)
             | Self::ReadTokens(_)
             | Self::MessageControls(_)
+            | Self::MessageSources(_)
             | Self::Commands(_)
             | Self::DescribeInteraction(_)
+            | Self::ListViews(_)
             | Self::FindIds(_)
             | Self::BotEvents(_)
             | Self::ListDevices(_)

@@ -38,6 +38,8 @@ struct Scheduled {
     at: WallTime,
     conversation: ConversationId,
     files: Vec<FileId>,
+    /// The first part of its text: a scheduled message, and then the message which that has become.
+    continues: Option<Index>,
     /// Why it was returned to its author, who can change or withdraw it.
     refusal: Option<Refusal>,
 }
@@ -45,6 +47,11 @@ struct Scheduled {
 impl Schedule {
     fn of(&self, author: Index) -> impl Iterator<Item = (Index, &Scheduled)> {
         self.all.range((author, 0)..=(author, Index::MAX)).map(|((_, entry), it)| (*entry, it))
+    }
+
+    fn later_parts(&mut self, author: Index, first: Index) -> impl Iterator<Item = (Index, &mut Scheduled)> {
+        let later = self.all.range_mut((author, first)..=(author, Index::MAX));
+        later.filter(move |(_, part)| part.continues == Some(first)).map(|((_, entry), part)| (*entry, part))
     }
 }
 
@@ -97,6 +104,7 @@ impl ChatState {
     ) {
         let waits = self.schedule.all.contains_key(&(author, entry));
         scheduled.0.message.take_if(|_| !waits);
+        scheduled.0.additions.take_if(|_| !waits);
         scheduled.0.files.retain(|file| waits && self.is_held_upload(*file));
     }
 

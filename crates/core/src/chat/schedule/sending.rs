@@ -86,6 +86,7 @@ impl DueMessage {
             also_to_channel: keys.also_to_channel,
             files: waiting.files.iter().map(|file| (*file).into()).collect(),
             bot: chat.is_bot(self.author),
+            color: keys.additions.as_ref().and_then(|additions| additions.color),
             ..Extensions::default()
         };
         match waiting.conversation {
@@ -98,6 +99,20 @@ impl DueMessage {
             }
             ConversationId::User(_) => Err(Refusal::NoSuchRecipient),
         }
+    }
+
+    /// The write that follows once it has become the message at `index`.
+    pub fn controls(&self, chat: &ChatState, index: Index) -> Option<Operation> {
+        chat.owner_of_bot(self.author)?;
+        let keys = &self.scheduled.0;
+        let mut controls = keys.additions.as_ref()?.controls.clone()?;
+        controls.target = index;
+        controls.revision = Some(index);
+        controls.continues = chat.first_part_of(index);
+        controls.channel.clone_from(&keys.channel);
+        controls.dst.clone_from(&keys.dst);
+        controls.thread = keys.reply_to;
+        Some(controls.into())
     }
 
     /// The write that gives it back to its author.
@@ -152,7 +167,14 @@ impl ChatState {
         if self.is_removed(author) || self.has_guest_ended(author, self.certain_time()) {
             return Err(Refusal::AccountDeactivated);
         }
+        let first = waiting.and_then(|waiting| waiting.continues);
         message.handler().apply(self, context)?;
+        if let Some(first) = first {
+            self.add_part(author, first, context.index);
+        }
+        for (_, part) in self.schedule.later_parts(author, scheduled) {
+            part.continues = Some(context.index);
+        }
         self.end_scheduled(author, scheduled, &[]);
         Ok(())
     }

@@ -158,6 +158,22 @@ impl Conversation<'_> {
         }
     }
 
+    /// Mentions those of the users whom the message has called already, as if it had done so from its beginning.
+    pub(super) fn mention_quietly(&mut self, message: Message, users: &[Index]) {
+        for &user in users {
+            let call = Call::find(self.rows, message.index, user);
+            if !call.is_addressed || call.mentioned_at.is_some() {
+                continue;
+            }
+            let replies = List::Replies(user, self.timeline.seen_by(user));
+            let was_read = self.rows.get(replies, message.index).is_none();
+            self.mark_as_mentioned(message, user, message.index);
+            if was_read {
+                self.rows.delete(replies, message.index);
+            }
+        }
+    }
+
     /// Applies an edit. Only the mentions that it adds call anew, so correcting a word calls nobody twice.
     pub(super) fn replace_mentions(
         &mut self,

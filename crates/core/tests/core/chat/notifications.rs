@@ -134,6 +134,21 @@ fn a_keyword_is_pushed_unless_its_channel_is_muted() {
 }
 
 #[test]
+fn a_streamed_answer_is_pushed_once_to_each_person() {
+    let mut scene = Scene::new();
+    let root = say(&mut scene.chat, "bia", "geral", "pergunta");
+    let first =
+        scene.chat.must("ana", "publish", json!({"channel": "geral", "message": "um", "reply_to": root}));
+    assert_eq!(scene.pushes(), ["bia: um"]);
+    let edit = json!({"target": first, "message": "@bia @caio", "mentions": ["bia", "caio"], "writing": {"is_streamed": true}});
+    write_as_part(&mut scene.chat, "ana", "edit", &edit).unwrap();
+    assert_eq!(scene.pushes(), ["caio: @bia @caio"]);
+    let more = json!({"channel": "geral", "message": "dois", "reply_to": root, "writing": {"after": first}});
+    write_as_part(&mut scene.chat, "ana", "publish", &more).unwrap();
+    assert!(scene.pushes().is_empty());
+}
+
+#[test]
 fn the_default_level_holds_in_channels_without_a_choice_of_their_own() {
     let mut scene = Scene::new();
     scene.chat.must("dora", "notify_default", json!({"level": "all"}));

@@ -65,7 +65,7 @@ fn render(event: &Event, found: &Found, style: Style) -> Utf8Bytes {
     let mut object = json::event(event);
     if let (true, Event::Message(shown), Some(keys)) = (style.has_changes, event, object.as_object_mut()) {
         // The whole message has them.
-        keys.retain(|key, _| !["text", "message", "files"].contains(&key.as_str()));
+        keys.retain(|key, _| !["text", "message", "files", "blocks", "layout"].contains(&key.as_str()));
         found.changes(&shown.record).add_to(&mut object);
     }
     if !style.has_files {

@@ -3,34 +3,40 @@
 use std::collections::{BTreeSet, HashMap};
 use std::str::FromStr;
 
-use papo_core::chat::{FileId, MAX_FILES};
-use papo_slack::{Interactive, Message, PayloadError};
+use axum::body::Bytes;
+use papo_core::chat::{FileId, MAX_FILES, Prompt};
+use papo_slack::{BadMetadata, LongMessage, PayloadError};
 use serde_json::Value;
 
 use super::error::Error;
 use super::ids;
 
 pub(super) const FORM: &str = "application/x-www-form-urlencoded";
+pub(super) const JSON: &str = "application/json";
 
 /// The most items of a page, as in Slack.
 const MAX_LIMIT: usize = 1000;
+
+/// The arguments that make the content of a message.
+const CONTENT: [&str; 6] = ["text", "markdown_text", "blocks", "attachments", "metadata", "chunks"];
 
 /// What the methods need of the arguments. The parsed JSON is not kept, because it may be far larger than the body.
 pub(super) struct Arguments {
     scalars: HashMap<String, String>,
     /// The text, blocks and attachments, or the comment of an upload.
-    pub(super) message: Option<Message>,
+    pub(super) message: Option<LongMessage>,
     pub(super) has_attachments: bool,
     pub(super) unfurls_links: bool,
-    pub(super) interactive: Option<Interactive>,
-    /// What the bot gets back with a press.
-    pub(super) blocks: Option<String>,
+    pub(super) bad_metadata: Option<BadMetadata>,
+    /// All of them as JSON, if they say anything about the content of a message.
+    pub(super) content: Option<Bytes>,
     /// The ids of the people and channels that the message names.
     pub(super) mentioned: BTreeSet<String>,
     /// The ids in `files`.
     pub(super) files: Vec<String>,
     /// The files that the message names by their addresses or ids.
     pub(super) linked: Vec<FileId>,
+    pub(super) prompts: Option<Vec<Prompt>>,
 }
 
 impl Arguments {
@@ -48,16 +54,13 @@ impl Arguments {
             all.remove("blocks");
             all.entry("text").or_insert(comment);
         }
-        let blocks = papo_slack::stored_blocks(&all);
-        let mentioned = papo_slack::mentioned_ids(&all);
-        if !names.is_empty() {
-            papo_slack::replace_ids(&mut all, &|id| names.get(id).cloned());
-        }
-        let interactive = Interactive::from_arguments(&all);
-        let message = match Message::from_arguments(&all) {
-            Err(PayloadError::NoText) => None,
-            message => Some(message?),
-        };
+        let has_content = CONTENT.iter().any(|key| all.contains_key(*key));
+        let given = has_content.then(|| serde_json::to_vec(&all)).transpose()?.map(Bytes::from);
+        papo_slack::layout::identify(&mut all);
+        let mut mentioned = papo_slack::mentioned_ids(&all);
+        mentioned.extend(papo_slack::layout::picked_ids(&all));
+        let message = LongMessage::read(&all, names);
+        let bad_metadata = papo_slack::metadata(&all).err();
         let has_attachments = all.get("attachments").is_some_and(|it| !it.is_null());
         let unfurls_links = papo_slack::unfurls_links(&all);
         let content = ["text", "markdown_text", "blocks", "attachments"].map(|key| all.remove(key));
@@ -65,23 +68,30 @@ impl Arguments {
         // One more than fits, so that the chat refuses them.
         let files = all.get("files").and_then(Value::as_array).into_iter().flatten().take(MAX_FILES + 1);
         let files = files.map(|file| file["id"].as_str().unwrap_or_default().to_owned()).collect();
+        let prompts = all.remove("prompts").and_then(|list| serde_json::from_value(list).ok());
         let scalars = all.into_iter().filter_map(|(key, value)| Some((key, scalar(value)?))).collect();
         Ok(Self {
             scalars,
             message,
             has_attachments,
             unfurls_links,
-            interactive,
-            blocks,
+            bad_metadata,
+            content: given,
             mentioned,
             files,
             linked,
+            prompts,
         })
     }
 
     /// Go's clients send an empty text for what is absent.
     pub(super) fn get(&self, key: &str) -> Option<&str> {
         self.scalars.get(key).map(|it| it.trim()).filter(|it| !it.is_empty())
+    }
+
+    /// Whether the argument was sent, even if it is empty.
+    pub(super) fn has(&self, key: &str) -> bool {
+        self.scalars.contains_key(key)
     }
 
     pub(super) fn require(&self, key: &str) -> Result<&str, Error> {

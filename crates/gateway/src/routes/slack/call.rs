@@ -1,22 +1,23 @@
 //! One request: its token and arguments, and the way to the chat in its sender's name.
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::HashMap;
 use std::ops::Deref;
 
 use axum::body::Bytes;
 use axum::http::HeaderMap;
 use axum::http::header::{AUTHORIZATION, CONTENT_TYPE};
 use axum::http::request::Parts;
-use papo_client::query::{FoundIds, PAGE_ITEMS};
+use papo_client::query::{Descriptions, FoundIds};
 use papo_client::{Failure, Reason};
 use papo_wire::limits::REQUEST_BYTES;
 use percent_encoding::percent_decode;
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value, json};
 
-use super::arguments::{Arguments, FORM, scalar};
+use super::arguments::{Arguments, FORM, JSON, scalar};
 use super::error::Error;
-use super::names::{Names, Place, split_id};
+use super::mentions;
+use super::names::{Names, Place, in_requests};
 use crate::admission::body;
 use crate::admission::visit::{Visit, Visitor};
 use crate::routes::Web;
@@ -40,6 +41,8 @@ pub(super) struct Call<'a> {
     pub(super) caller: Caller,
     headers: &'a HeaderMap,
     pub(super) arguments: Arguments,
+    /// The conversation or the person that gets its message.
+    readers: Option<String>,
 }
 
 impl Deref for Call<'_> {
@@ -83,12 +86,24 @@ impl<'a> Call<'a> {
             },
         };
         let token = as_bearer(Some(&sent))?;
-        web.limits.admit_call(visitor.home, token)?;
+        // The pieces of a stream cost no entries, and must not use up what messages need.
+        if super::method_in(head.uri.path()) == Some("chat.appendStream") {
+            web.limits.admit_transfer(visitor.home, token)?;
+        } else {
+            web.limits.admit_call(visitor.home, token)?;
+        }
         // First, because strangers must not keep the parser from the hooks.
         prove(&web.people, token, None).await?;
         let caller = Caller::new(web, head, token.to_owned(), after_slack_prefix(&sent).is_some());
         let query = head.uri.query().filter(|it| it.contains('=')).unwrap_or_default();
-        Self::parse(caller, &head.headers, query, body, media_type).await
+        let keys: &[_] = match super::method_in(head.uri.path()) {
+            Some("chat.postEphemeral") => &["user"],
+            Some("files.completeUploadExternal") => &["channel_id", "channels", "channel"],
+            _ => &["channel"],
+        };
+        let readers =
+            |arguments: &Arguments| keys.iter().find_map(|key| arguments.get(key)).map(str::to_owned);
+        Self::parse(caller, &head.headers, query, body, media_type, readers).await
     }
 
     /// A message with ids is parsed a second time, because its JSON must not wait in memory for their names.
@@ -98,6 +113,7 @@ impl<'a> Call<'a> {
         query: &str,
         body: Bytes,
         media_type: &str,
+        readers: impl FnOnce(&Arguments) -> Option<String>,
     ) -> Result<Self, Error> {
         let parse = |names: HashMap<String, String>| {
             let (query, body, media_type) = (query.to_owned(), body.clone(), media_type.to_owned());
@@ -106,11 +122,17 @@ impl<'a> Call<'a> {
             })
         };
         let mut arguments = parse(HashMap::new()).await??;
-        let names = caller.names_of(&arguments.mentioned).await?;
+        let readers = readers(&arguments);
+        let names = mentions::names_of(&caller, &arguments.mentioned, readers.as_deref()).await?;
         if !names.is_empty() {
             arguments = parse(names).await??;
         }
-        Ok(Self { caller, headers, arguments })
+        Ok(Self { caller, headers, arguments, readers })
+    }
+
+    /// The same call with the arguments in this JSON.
+    pub(super) async fn with_arguments(&self, json: Bytes) -> Result<Self, Error> {
+        Self::parse(self.caller.clone(), self.headers, "", json, JSON, |_| self.readers.clone()).await
     }
 
     /// The conversation in the argument `channel`.
@@ -190,17 +212,27 @@ impl Caller {
         self.ask_for("ids", keys).await
     }
 
-    /// Returns the name for each id that means an account or a channel.
-    async fn names_of(&self, ids: &BTreeSet<String>) -> Result<HashMap<String, String>, Refused> {
-        let ids: Vec<_> = ids.iter().filter_map(|id| Some(split_id(id)?.1)).take(PAGE_ITEMS).collect();
-        if !self.has_slack_ids || ids.is_empty() {
-            return Ok(HashMap::new());
+    /// Whether the chat has this service. It lacks the newest ones until an upgrade is finished.
+    pub(super) async fn is_offered(&self, service: &str) -> Result<bool, Refused> {
+        let service = calls::offered(service).ok_or_else(Refused::unknown_service)?;
+        Ok(self.web.people.has_version(service.since_version(), Some(&self.token)).await?)
+    }
+
+    /// `key` is `users` or `channels`. Nothing is found until the upgrade from 0.4.0 is finished.
+    pub(super) async fn describe(&self, key: &str, names: &[String]) -> Result<Descriptions, Refused> {
+        let mut all = Descriptions::default();
+        if self.is_offered("describe").await? {
+            for some in in_requests(names) {
+                let found: Descriptions = self.ask_for("describe", json!({ key: some })).await?;
+                all.people.extend(found.people);
+                all.channels.extend(found.channels);
+            }
         }
-        let found = self.find_ids(json!({ "ids": ids })).await?.ids;
-        let users = found.users.into_iter().map(|user| (format!("U{}", user.id), user.user));
-        // Slack hides the name of a private channel from the readers who are not in it, and a text here is the same for all.
-        let public = found.channels.into_iter().filter(|channel| !channel.private);
-        Ok(users.chain(public.map(|channel| (format!("C{}", channel.id), channel.title))).collect())
+        Ok(all)
+    }
+
+    pub(super) async fn own_name(&self) -> Result<String, Refused> {
+        Ok(self.log_in().await?["user"].as_str().unwrap_or_default().to_owned())
     }
 
     /// Asks who the token belongs to. The coordinator answers that, so later reads see all that was confirmed at other gateways.

@@ -1,9 +1,8 @@
-//! `chat.postMessage`, `chat.update`, `chat.delete`, `chat.getPermalink`, `reactions.add` and `reactions.remove`.
+//! `chat.postMessage`, `chat.update`, `chat.delete` and `chat.getPermalink`.
 
-use papo_client::operation::SetControls;
 use papo_client::{Failure, Reason, Refusal};
 use papo_markup::OMISSION;
-use papo_slack::PayloadError;
+use papo_slack::{LongMessage, PayloadError};
 use papo_wire::names;
 use serde_json::{Value, json};
 
@@ -11,8 +10,9 @@ use super::call::Call;
 use super::error::Error;
 use super::ids::{Conversation, Timestamp};
 use super::names::Place;
-use super::{shapes, uploads};
-use crate::routes::posting::{Additions, Controls};
+use super::parts::{ATTEMPTS, Purpose, StoredParts, Writer, index_of, is};
+use super::{shapes, sources, uploads};
+use crate::admission::body;
 use crate::routes::refused::Refused;
 
 pub(super) async fn post(call: &Call<'_>) -> Result<Value, Error> {
@@ -21,29 +21,36 @@ pub(super) async fn post(call: &Call<'_>) -> Result<Value, Error> {
     send(call, &place, &[]).await
 }
 
+/// The keys that say where the call's message goes.
+pub(super) async fn destination(
+    call: &Call<'_>,
+    place: &Place,
+    writer: &mut Writer<'_>,
+) -> Result<Value, Refused> {
+    let mut keys = match place.conversation() {
+        Conversation::Channel(name) => json!({ "channel": name }),
+        Conversation::Person(name) => json!({ "dst": name }),
+    };
+    keys["also_to_channel"] = call.arguments.is_set("reply_broadcast").into();
+    if let Some(ts) = call.arguments.get("thread_ts") {
+        if let Some(root) = find(call, place.conversation(), ts).await? {
+            keys["reply_to"] = root["index"].clone();
+        } else {
+            writer.warn("thread_not_found");
+            writer.attempt += 1;
+        }
+    }
+    Ok(keys)
+}
+
 /// Sends the call's message with these files, or else with those that it links. A message is worth more than its place in a thread
 /// or a linked file, so it goes without what the chat refuses, and the answer warns of that.
 pub(super) async fn send(call: &Call<'_>, place: &Place, files: &[String]) -> Result<Value, Error> {
-    let (arguments, mut warnings) = (&call.arguments, Vec::new());
-    let conversation = place.conversation();
-    let (service, mut data) = match conversation {
-        Conversation::Channel(name) => ("publish", json!({ "channel": name })),
-        Conversation::Person(name) => ("message", json!({ "dst": name })),
-    };
-    if let Some(message) = &arguments.message {
-        (data["message"], data["color"]) = (json!(message.text), json!(message.color));
-    }
-    data["files"] = if files.is_empty() { json!(uploads::linked(call).await?) } else { json!(files) };
-    data["also_to_channel"] = arguments.is_set("reply_broadcast").into();
-    if let Some(ts) = arguments.get("thread_ts") {
-        match find(call, conversation, ts).await? {
-            Some(root) => data["reply_to"] = root["index"].clone(),
-            None => warnings.push("thread_not_found"),
-        }
-    }
-    let (sent, warning) = loop {
-        let written = write_text(call, service, data.clone(), warnings.len(), arguments.unfurls_links);
-        let refused = match written.await {
+    let mut writer = Writer::new(call, Purpose::Post).await?;
+    let mut keys = destination(call, place, &mut writer).await?;
+    keys["files"] = if files.is_empty() { json!(uploads::linked(call).await?) } else { json!(files) };
+    let sent = loop {
+        let refused = match writer.post(keys.clone(), 0, None).await {
             Ok(sent) => break sent,
             Err(refused) => refused,
         };
@@ -53,72 +60,80 @@ pub(super) async fn send(call: &Call<'_>, place: &Place, files: &[String]) -> Re
             Reason::UpgradeUnfinished => ("also_to_channel", "reply_not_broadcast"),
             _ => return Err(refused.into()),
         };
-        if data[key].take().is_null() {
+        if keys[key].take().is_null() {
             return Err(refused.into());
         }
-        warnings.push(warning);
+        writer.warn(warning);
+        writer.attempt += 1;
     };
-    warnings.extend(warning);
-    let mut answer = describe(place, &sent, data["message"].as_str().unwrap_or_default());
-    if !data["reply_to"].is_null() {
-        answer["message"]["thread_ts"] = arguments.get("thread_ts").into();
+    keys["files"].take();
+    writer.first = Some((index_of(&sent), ts_of(&sent)));
+    writer.post_from(&keys, 1, index_of(&sent)).await?;
+    let mut answer = describe(call, place, &ts_of(&sent));
+    if !keys["reply_to"].is_null() {
+        answer["message"]["thread_ts"] = call.arguments.get("thread_ts").into();
     }
-    Ok(with_warnings(answer, &warnings))
+    Ok(writer.with_warnings(answer))
 }
 
-fn with_warnings(mut answer: Value, warnings: &[&str]) -> Value {
-    if !warnings.is_empty() {
-        answer["warning"] = warnings.join(",").into();
-        answer["response_metadata"] = json!({ "warnings": warnings });
-    }
-    answer
-}
-
-/// Posts or edits a message, with the call's buttons and menus. Returns the chat's answer, and any warning about those.
-async fn write_text(
-    call: &Call<'_>,
-    service: &str,
-    mut data: Value,
-    variant: usize,
-    unfurls_links: bool,
-) -> Result<(Value, Option<&'static str>), Refused> {
-    let interactive = call.arguments.interactive.as_ref();
-    let request_id = call.request_id("controls", 0)?;
-    let controls = interactive.map(|interactive| {
-        let mut operation = SetControls::new(0, &[]);
-        operation.controls = Some(json!(interactive.controls).to_string().into());
-        operation.caption = Some(interactive.caption.as_str().into());
-        operation.blocks = call.arguments.blocks.as_deref().map(Into::into);
-        Controls { operation, request_id }
-    });
-    data["request_id"] = call.request_id(service, variant)?.into();
-    let sent =
-        call.send(service, data, Additions { no_preview: !unfurls_links, controls, expect: None }).await?;
-    // After an error, Slack's clients would post the message again. A plain token gets no warning either, as from earlier releases.
-    let lacks_controls = interactive.is_some_and(|interactive| interactive.is_cut || !sent.has_controls);
-    let warning = (call.has_slack_ids && lacks_controls).then_some("controls_left_out");
-    Ok((papo_wire::json::reply(&sent.reply), warning))
+/// What remains of a message if the call leaves it out.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Kept {
+    Nothing,
+    Metadata,
+    Everything,
 }
 
 pub(super) async fn update(call: &Call<'_>) -> Result<Value, Error> {
-    call.arguments.message.as_ref().ok_or(PayloadError::NoText)?;
-    update_at(call, &call.place().await?, call.arguments.require("ts")?).await
+    let kept = if call.has_slack_ids { Kept::Everything } else { Kept::Nothing };
+    update_at(call, &call.place().await?, call.arguments.require("ts")?, kept).await
 }
 
-pub(super) async fn update_at(call: &Call<'_>, place: &Place, ts: &str) -> Result<Value, Error> {
-    let message = call.arguments.message.as_ref().ok_or(PayloadError::NoText)?;
+pub(super) async fn update_at(call: &Call<'_>, place: &Place, ts: &str, kept: Kept) -> Result<Value, Error> {
+    if kept != Kept::Everything || call.arguments.content.is_none() {
+        call.arguments.message.as_ref().ok_or(PayloadError::NoText)?;
+    }
     let target = target(call, place, ts).await?;
-    // An empty colour removes the bar, and none keeps it.
-    let color = message.color.as_deref().or_else(|| call.arguments.has_attachments.then_some(""));
-    // Attachments with nothing but a colour leave the text as it is.
-    let text = target["message"].as_str().filter(|_| message.text == OMISSION).unwrap_or(&message.text);
-    let edit = json!({ "target": target["index"], "message": text, "color": color });
-    // Slack's updates have no `unfurl_links`, so a bot that has declined previews in its post does not repeat that.
-    let edited = write_text(call, "edit", edit, 0, call.arguments.is_set("unfurl_links")).await;
-    let (_, warning) = edited.map_err(Error::naming(Refusal::Denied, "cant_update_message"))?;
-    let mut answer = describe(place, &target, text);
-    answer["text"] = text.into();
-    Ok(with_warnings(answer, warning.as_slice()))
+    let mut stored = StoredParts::read(call, index_of(&target)).await?;
+    let completed = complete(call, &stored, kept).await?;
+    let call = completed.as_ref().unwrap_or(call);
+    call.arguments.message.as_ref().ok_or(PayloadError::NoText)?;
+    let mut writer = Writer::new(call, Purpose::Update).await?;
+    while let Err(refused) = writer.rewrite(&stored).await {
+        writer.attempt += 1;
+        if !is(&refused, Refusal::TextChanged) || writer.attempt == ATTEMPTS {
+            return Err(Error::naming(Refusal::Denied, "cant_update_message")(refused));
+        }
+        stored = StoredParts::read(call, index_of(&target)).await?;
+    }
+    let mut answer = describe(call, place, &Timestamp::text_of_link(&stored.first().message.link));
+    if answer["message"]["text"] == OMISSION {
+        answer["message"]["text"] = stored.text().into();
+    }
+    answer["text"] = answer["message"]["text"].clone();
+    Ok(writer.with_warnings(answer))
+}
+
+/// Returns the call with what it keeps of the stored message, unless that is nothing.
+async fn complete<'a>(call: &Call<'a>, stored: &StoredParts, kept: Kept) -> Result<Option<Call<'a>>, Error> {
+    let Some(content) = call.arguments.content.clone() else { return Ok(None) };
+    let source = match kept {
+        Kept::Nothing => return Ok(None),
+        Kept::Metadata => stored.source().only_metadata(),
+        Kept::Everything => stored.source(),
+    };
+    // Where no source was stored, the text includes the old attachments.
+    let first = &stored.first().message;
+    let is_own_text = first.bot && first.color.is_none() && sources::are_stored(call).await?;
+    let shown = (kept == Kept::Everything && is_own_text).then(|| stored.text());
+    let completed = body::parse_in_turn(&call.web.memory, move || {
+        let mut arguments = serde_json::from_slice(&content).ok()?;
+        source.complete(&mut arguments, shown.as_deref()).then(|| Value::Object(arguments).to_string())
+    });
+    match completed.await? {
+        Some(json) => Ok(Some(call.with_arguments(json.into()).await?)),
+        None => Ok(None),
+    }
 }
 
 pub(super) async fn delete(call: &Call<'_>) -> Result<Value, Error> {
@@ -127,19 +142,9 @@ pub(super) async fn delete(call: &Call<'_>) -> Result<Value, Error> {
 
 pub(super) async fn delete_at(call: &Call<'_>, place: &Place, ts: &str) -> Result<Value, Error> {
     let target = target(call, place, ts).await?;
-    let delete = json!({ "target": target["index"] });
-    call.write("delete", delete, 0).await.map_err(Error::naming(Refusal::Denied, "cant_delete_message"))?;
+    let stored = StoredParts::read(call, index_of(&target)).await?;
+    stored.delete_from(call, 0).await.map_err(Error::naming(Refusal::Denied, "cant_delete_message"))?;
     Ok(json!({ "channel": place.id(), "ts": ts_of(&target) }))
-}
-
-pub(super) async fn react(call: &Call<'_>, remove: bool) -> Result<Value, Error> {
-    let emoji = format!(":{}:", call.arguments.require("name")?.trim_matches(':'));
-    let target = target(call, &call.place().await?, call.arguments.require("timestamp")?).await?;
-    let react = json!({ "target": target["index"], "emoji": emoji, "remove": remove });
-    call.write("react", react, usize::from(remove))
-        .await
-        .map_err(Error::naming(Reason::BadRequest, "invalid_name"))?;
-    Ok(json!({}))
 }
 
 pub(super) async fn permalink(call: &Call<'_>) -> Result<Value, Error> {
@@ -149,12 +154,17 @@ pub(super) async fn permalink(call: &Call<'_>) -> Result<Value, Error> {
     Ok(json!({ "channel": place.id(), "permalink": call.address(&format!("#/m/{link}")) }))
 }
 
-fn describe(place: &Place, message: &Value, text: &str) -> Value {
-    let ts = ts_of(message);
+/// The answer to a call whose message has this `ts`.
+pub(super) fn describe(call: &Call<'_>, place: &Place, ts: &str) -> Value {
+    let message = call.arguments.message.as_ref();
+    let text = message.map(LongMessage::text).unwrap_or_default();
     let mut answer =
         json!({ "channel": place.id(), "ts": ts, "message": { "type": "message", "ts": ts, "text": text } });
     if place.names.has_slack_ids {
         shapes::add_author(&mut answer["message"], place.names.own(), true, &place.names);
+        if let Some(message) = message {
+            message.source.add_to(&mut answer["message"]);
+        }
     }
     answer
 }
@@ -164,7 +174,7 @@ fn ts_of(message: &Value) -> String {
     Timestamp::of(message).map(|ts| ts.to_string()).unwrap_or_default()
 }
 
-async fn target(call: &Call<'_>, place: &Place, ts: &str) -> Result<Value, Error> {
+pub(super) async fn target(call: &Call<'_>, place: &Place, ts: &str) -> Result<Value, Error> {
     let found = find(call, place.conversation(), ts).await?;
     Ok(found.ok_or_else(|| Failure::new(None, Refusal::NoSuchMessage.into()))?)
 }

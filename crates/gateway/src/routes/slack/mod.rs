@@ -3,18 +3,32 @@
 //! Each method becomes requests of Papo's own API under the sender's token, so it has no rights or limits of its own.
 
 mod arguments;
+mod assistant;
 mod call;
+mod channels;
 mod conversations;
 mod error;
+mod files;
 mod history;
 mod ids;
+mod items;
+mod mentions;
 mod messages;
 mod names;
+mod parts;
+mod reactions;
+mod reading;
 mod responses;
+mod scheduled;
+mod search;
 mod shapes;
 mod socket;
+mod sources;
+mod streams;
 mod uploads;
+mod usergroups;
 mod users;
+mod views;
 
 use std::time::SystemTime;
 
@@ -23,18 +37,20 @@ use axum::body::Body;
 use axum::http::Method as Verb;
 use axum::http::request::Parts;
 use axum::response::{IntoResponse, Response};
+use papo_core::chat::operation::ViewAction;
 use papo_slack::manifest::SCOPES;
 use serde::de::DeserializeOwned;
-use serde_json::Value;
+use serde_json::{Value, json};
 use strum::{EnumString, VariantNames};
 
 use self::call::Call;
 use self::error::Error;
 pub(super) use self::responses::ResponseTicket;
+pub(super) use self::streams::Journals;
 use super::Web;
 use super::language::Language;
 use super::refused::Refused;
-use crate::admission::body;
+use crate::admission::body::{self, Unread};
 use crate::admission::visit::Visitor;
 use crate::memory::Lease;
 
@@ -87,6 +103,84 @@ enum Method {
     DescribeBot,
     #[strum(serialize = "team.info")]
     DescribeTeam,
+    #[strum(serialize = "assistant.threads.setStatus")]
+    SetThreadStatus,
+    #[strum(serialize = "assistant.threads.setSuggestedPrompts")]
+    SuggestPrompts,
+    #[strum(serialize = "assistant.threads.setTitle")]
+    SetThreadTitle,
+    #[strum(serialize = "views.open")]
+    OpenView,
+    #[strum(serialize = "views.push")]
+    PushView,
+    #[strum(serialize = "views.update")]
+    UpdateView,
+    #[strum(serialize = "views.publish")]
+    PublishView,
+    #[strum(serialize = "chat.meMessage")]
+    PostAction,
+    #[strum(serialize = "chat.scheduleMessage")]
+    Schedule,
+    #[strum(serialize = "chat.deleteScheduledMessage")]
+    DeleteScheduled,
+    #[strum(serialize = "chat.scheduledMessages.list")]
+    ListScheduled,
+    #[strum(serialize = "chat.startStream")]
+    StartStream,
+    #[strum(serialize = "chat.appendStream")]
+    AppendStream,
+    #[strum(serialize = "chat.stopStream")]
+    StopStream,
+    #[strum(serialize = "conversations.create")]
+    CreateChannel,
+    #[strum(serialize = "conversations.rename")]
+    Rename,
+    #[strum(serialize = "conversations.setTopic")]
+    SetTopic,
+    #[strum(serialize = "conversations.setPurpose")]
+    SetPurpose,
+    #[strum(serialize = "conversations.archive")]
+    Archive,
+    #[strum(serialize = "conversations.unarchive")]
+    Unarchive,
+    #[strum(serialize = "conversations.invite")]
+    Invite,
+    #[strum(serialize = "conversations.kick")]
+    Kick,
+    #[strum(serialize = "conversations.leave")]
+    Leave,
+    #[strum(serialize = "conversations.mark")]
+    MarkRead,
+    #[strum(serialize = "users.conversations")]
+    ListJoined,
+    #[strum(serialize = "users.profile.get")]
+    Profile,
+    #[strum(serialize = "users.lookupByEmail")]
+    FindByAddress,
+    #[strum(serialize = "users.getPresence")]
+    Presence,
+    #[strum(serialize = "users.setPresence")]
+    SetPresence,
+    #[strum(serialize = "usergroups.list")]
+    ListHandles,
+    #[strum(serialize = "usergroups.users.list")]
+    ListHandleMembers,
+    #[strum(serialize = "pins.add")]
+    Pin,
+    #[strum(serialize = "pins.remove")]
+    Unpin,
+    #[strum(serialize = "pins.list")]
+    ListPins,
+    #[strum(serialize = "reactions.get")]
+    ListReactions,
+    #[strum(serialize = "files.info")]
+    DescribeFile,
+    #[strum(serialize = "files.delete")]
+    DeleteFile,
+    #[strum(serialize = "emoji.list")]
+    ListEmoji,
+    #[strum(serialize = "search.messages")]
+    Search,
 }
 
 /// Returns the name in a path that has the form of Slack's, such as `/api/chat.postMessage`.
@@ -115,27 +209,42 @@ pub(super) async fn serve(web: &Web, visitor: Visitor, head: &Parts, name: &str,
 }
 
 async fn answer(web: &Web, visitor: Visitor, head: &Parts, name: &str, body: Body) -> Result<Value, Error> {
-    let body = body::read(body, BODY, Lease::of(&head.extensions)).await?;
+    let body = match body::read(body, BODY, Lease::of(&head.extensions)).await {
+        Err(Unread::TooLarge) if name.starts_with("views.") => {
+            return Err(Error::from(Unread::TooLarge).named("view_too_large"));
+        }
+        read => read?,
+    };
     if name == responses::METHOD && head.method == Verb::POST {
         return responses::serve(web, visitor, head, body).await;
     }
-    if name.starts_with("views.") || name == "dialog.open" {
-        return Err(responses::refuse_modal(&Call::read(web, visitor, head, body).await?).await);
+    if name == "dialog.open" {
+        return Err(views::refuse_dialog(&Call::read(web, visitor, head, body).await?).await);
+    }
+    // It only shows that the API is reached, and needs no token.
+    if name == "api.test" {
+        return Ok(json!({}));
     }
     let method = name.parse().map_err(|_| Error::unknown_method(Method::VARIANTS))?;
     if ![Verb::GET, Verb::POST].contains(&head.method) {
         return Err(Refused::method("GET, POST").into());
     }
-    let call = Call::read(web, visitor, head, body).await?;
+    let call = Call::read(web, visitor, head, body.clone()).await?;
     match method {
         Method::TestAuth => users::test_auth(&call).await,
-        Method::Post => messages::post(&call).await,
+        Method::Post | Method::PostAction => messages::post(&call).await,
         Method::Update => messages::update(&call).await,
         Method::Delete => messages::delete(&call).await,
-        Method::React => messages::react(&call, false).await,
+        Method::React => reactions::react(&call, false).await,
         Method::StartUpload => uploads::start(&call).await,
         Method::CompleteUpload => uploads::complete(&call).await,
-        Method::Unreact => messages::react(&call, true).await,
+        Method::Unreact => reactions::react(&call, true).await,
+        Method::Schedule => Box::pin(scheduled::schedule(&call)).await,
+        Method::DeleteScheduled => Box::pin(scheduled::delete(&call)).await,
+        Method::ListScheduled => Box::pin(scheduled::list(&call)).await,
+        Method::StartStream => Box::pin(streams::start(&call)).await,
+        Method::AppendStream => Box::pin(streams::append(&call)).await,
+        Method::StopStream => Box::pin(streams::stop(&call)).await,
         Method::Permalink => messages::permalink(&call).await,
         Method::PostEphemeral => responses::post_ephemeral(&call).await,
         Method::OpenSocket => socket::open(&call).await,
@@ -143,13 +252,45 @@ async fn answer(web: &Web, visitor: Visitor, head: &Parts, name: &str, body: Bod
         Method::DescribeConversation => conversations::info(&call).await,
         Method::ListMembers => conversations::members(&call).await,
         Method::OpenConversation => conversations::open(&call).await,
-        Method::Join => conversations::join(&call).await,
+        Method::Join => channels::join(&call).await,
         Method::History => history::history(&call).await,
         Method::Replies => history::replies(&call).await,
         Method::ListUsers => users::list(&call).await,
         Method::DescribeUser => users::info(&call).await,
         Method::DescribeBot => users::bot(&call).await,
+        Method::OpenView => views::show(&call, ViewAction::Open, &body).await,
+        Method::PushView => views::show(&call, ViewAction::Push, &body).await,
+        Method::UpdateView => views::show(&call, ViewAction::Update, &body).await,
+        Method::PublishView => views::show(&call, ViewAction::Publish, &body).await,
         Method::DescribeTeam => users::team(&call).await,
+        Method::SetThreadStatus => assistant::set_status(&call).await,
+        Method::SuggestPrompts => assistant::set_prompts(&call).await,
+        Method::SetThreadTitle => assistant::set_title(&call).await,
+        Method::CreateChannel => channels::create(&call).await,
+        Method::Rename => channels::rename(&call).await,
+        Method::SetTopic => channels::set_subject(&call, "topic").await,
+        Method::SetPurpose => channels::set_subject(&call, "purpose").await,
+        Method::Archive => channels::archive(&call).await,
+        Method::Unarchive => channels::unarchive(&call).await,
+        Method::Invite => channels::invite(&call).await,
+        Method::Kick => channels::kick(&call).await,
+        Method::Leave => channels::leave(&call).await,
+        Method::MarkRead => conversations::mark(&call).await,
+        Method::ListJoined => conversations::of_user(&call).await,
+        Method::Profile => users::profile(&call).await,
+        Method::FindByAddress => users::by_address(&call).await,
+        Method::Presence => users::presence(&call).await,
+        Method::SetPresence => users::set_presence(&call).await,
+        Method::ListHandles => usergroups::list(&call).await,
+        Method::ListHandleMembers => usergroups::users(&call).await,
+        Method::Pin => items::pin(&call, false).await,
+        Method::Unpin => items::pin(&call, true).await,
+        Method::ListPins => items::pins(&call).await,
+        Method::ListReactions => items::reactions(&call).await,
+        Method::DescribeFile => files::info(&call).await,
+        Method::DeleteFile => files::delete(&call).await,
+        Method::ListEmoji => files::emoji(&call).await,
+        Method::Search => search::messages(&call).await,
     }
 }
 

@@ -6,18 +6,21 @@ use axum::body::Bytes;
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, StatusCode};
 use papo_client::Refusal;
-use papo_core::chat::ANSWER_TIME;
+use papo_core::chat::{ANSWER_TIME, InteractionKind};
 use papo_core::log::Index;
 use papo_slack::PayloadError;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use tokio::time::{Instant, sleep};
 
+use super::arguments::Arguments;
 use super::call::{Call, Caller, media_type};
 use super::error::Error;
 use super::ids::{Conversation, Timestamp};
+use super::messages::Kept;
 use super::names::{Names, Place, find_person};
-use super::{messages, ticket_in};
+use super::parts::{Purpose, Writer};
+use super::{messages, sources, ticket_in};
 use crate::admission::visit::Visitor;
 use crate::feed::BotItem;
 use crate::routes::Web;
@@ -43,19 +46,30 @@ pub(in crate::routes) struct ResponseTicket {
     ts: Option<String>,
     /// The id of the ephemeral message that `replace_original` means.
     original: u64,
+    /// Acknowledging a submission would close its form, so a message at its address must not do that.
+    #[serde(default)]
+    is_submission: bool,
+    /// The id of the person who gets ephemeral answers.
+    #[serde(default)]
+    person: Option<String>,
 }
 
 impl ResponseTicket {
     pub(in crate::routes) fn new(token: &str, has_slack_ids: bool, item: &BotItem) -> Self {
         let event = &item.event;
         let names = Names { has_slack_ids: true, known: (*item.ids).clone() };
+        let kind = event.interaction.as_ref().map(|details| details.kind);
+        // The message of a shortcut is not the bot's to replace.
+        let pressed = event.about.as_ref().filter(|_| kind != Some(InteractionKind::Shortcut));
         Self {
             token: token.to_owned(),
             has_slack_ids,
             interaction: event.index,
+            person: Some(names.user(&event.user)),
+            is_submission: kind == Some(InteractionKind::Submit),
             conversation: Conversation::of(event).map(|conversation| names.conversation(conversation)),
             thread_ts: event.thread.as_ref().map(|root| Timestamp::text_of_link(&root.link)),
-            ts: event.about.as_ref().map(|message| Timestamp::text_of_link(&message.link)),
+            ts: pressed.map(|message| Timestamp::text_of_link(&message.link)),
             original: event.ephemeral.unwrap_or_else(|| Timestamp::of_time(&event.timestamp).micros()),
         }
     }
@@ -69,16 +83,12 @@ impl ResponseTicket {
     /// Handles the acknowledgement of an envelope. That of a command may hold the answer.
     pub(super) async fn acknowledged(self, caller: Caller, answer: Option<Bytes>) {
         let result = async {
-            let deadline = Instant::now() + PATIENCE;
-            while let Err(error) = self.acknowledge(&caller).await.map_err(Error::from) {
-                if !error.may_pass() || deadline < Instant::now() {
-                    return Err(error);
-                }
-                sleep(AGAIN).await;
-            }
+            persist(|| self.acknowledge(&caller)).await?;
             let Some(body) = answer else { return Ok(()) };
             let headers = HeaderMap::new();
-            let call = Call::parse(caller, &headers, "", body, "application/json").await?;
+            let call =
+                Call::parse(caller, &headers, "", body, "application/json", |answer| self.readers(answer))
+                    .await?;
             // A bare `response_type` only asks Slack to show the command.
             if call.arguments.message.is_none() {
                 return Ok(());
@@ -100,6 +110,13 @@ impl ResponseTicket {
         caller.ask("acknowledge", json!({ "interaction": self.interaction, "request_id": request_id })).await
     }
 
+    /// Who gets an answer.
+    fn readers(&self, answer: &Arguments) -> Option<String> {
+        let replaces_stored = self.ts.is_some() && answer.is_set("replace_original");
+        let is_stored = replaces_stored || answer.get("response_type") == Some("in_channel");
+        self.conversation.clone().filter(|_| is_stored).or_else(|| self.person.clone())
+    }
+
     /// A new ephemeral message gets the id `new_id`.
     async fn respond(&self, mut call: Call<'_>, new_id: u64) -> Result<(), Error> {
         // The ticket names the conversation by its id, whatever the token's form is.
@@ -114,7 +131,7 @@ impl ResponseTicket {
         if let Some((conversation, ts)) = stored {
             let place = Place::find(&call, conversation).await?;
             if !deletes {
-                return messages::update_at(&call, &place, ts).await.map(drop);
+                return messages::update_at(&call, &place, ts, Kept::Metadata).await.map(drop);
             }
             messages::delete_at(&call, &place, ts).await?;
         } else if deletes || replaces && is_public {
@@ -152,11 +169,16 @@ pub(super) async fn serve(web: &Web, visitor: Visitor, head: &Parts, body: Bytes
     let answered = async {
         web.limits.admit_call(visitor.home, &ticket.token)?;
         let caller = Caller::new(web, head, ticket.token.clone(), ticket.has_slack_ids);
-        ticket
-            .acknowledge(&caller)
-            .await
-            .map_err(Error::naming(Refusal::NoSuchInteraction, "expired_url"))?;
-        let call = Call::parse(caller, &head.headers, "", body, media_type(&head.headers)).await?;
+        if !ticket.is_submission {
+            ticket
+                .acknowledge(&caller)
+                .await
+                .map_err(Error::naming(Refusal::NoSuchInteraction, "expired_url"))?;
+        }
+        let call = Call::parse(caller, &head.headers, "", body, media_type(&head.headers), |answer| {
+            ticket.readers(answer)
+        })
+        .await?;
         ticket.respond(call, Timestamp::now().micros()).await
     };
     answered.await.map(|()| json!({})).map_err(|error| error.with_status(StatusCode::BAD_REQUEST))
@@ -174,33 +196,41 @@ pub(super) async fn post_ephemeral(call: &Call<'_>) -> Result<Value, Error> {
         keys["thread"] = message.get("reply_to").unwrap_or(&message["index"]).clone();
     }
     show(call, keys).await.map_err(Error::naming(Refusal::NoSuchRecipient, "user_not_in_channel"))?;
-    Ok(json!({ "message_ts": ts.to_string() }))
+    Ok(Writer::new(call, Purpose::Post).await?.with_warnings(json!({ "message_ts": ts.to_string() })))
 }
 
 /// Shows the call's message where `keys` say.
-async fn show(call: &Call<'_>, mut keys: Value) -> Result<(), Refused> {
-    if let Some(interactive) = &call.arguments.interactive {
-        keys["message"] = interactive.caption.as_str().into();
-        keys["controls"] = json!(interactive.controls).to_string().into();
-    } else {
-        keys["message"] = call.arguments.message.as_ref().map(|message| message.text.as_str()).into();
+async fn show(call: &Call<'_>, keys: Value) -> Result<(), Refused> {
+    let first = keys["id"].as_u64().unwrap_or_default();
+    let parts = call.arguments.message.as_ref().map_or(&[][..], |message| &message.parts);
+    for (number, part) in (0..).zip(parts) {
+        let mut keys = keys.clone();
+        keys["id"] = first.wrapping_add(number).into();
+        keys["continues"] = (number > 0).then_some(first).into();
+        keys["message"] = part.text.as_str().into();
+        if let Some(interactive) = &part.interactive {
+            keys["message"] = interactive.caption.as_str().into();
+            keys["controls"] = json!(interactive.controls).to_string().into();
+        }
+        if !part.layout.is_empty() && sources::are_stored(call).await? {
+            keys["layout"] = part.layout.to_json().into();
+            keys["source"] = part.has_elements().then(|| part.source.to_json(None)).into();
+        }
+        call.ask("show_ephemeral", keys).await?;
     }
-    call.ask("show_ephemeral", keys).await.map(drop)
+    Ok(())
 }
 
-/// Refuses a modal. The bot has acknowledged the command by then, so nothing else would tell the person why no form opens.
-pub(super) async fn refuse_modal(call: &Call<'_>) -> Error {
-    let interaction =
-        call.arguments.get("trigger_id").and_then(|id| id.split('.').next()?.parse::<Index>().ok());
-    if interaction.is_some() {
-        let message = "Este bot quis abrir um formulário, mas o Papo não tem formulários.\n\
-                       This bot wanted to open a form, but Papo has no forms.";
-        let _unseen =
-            call.ask("show_ephemeral", json!({ "interaction": interaction, "message": message })).await;
+/// Repeats the write of an acknowledgement during an outage.
+pub(super) async fn persist<T, E: Into<Error>, F: Future<Output = Result<T, E>>>(
+    attempt: impl Fn() -> F,
+) -> Result<T, Error> {
+    let deadline = Instant::now() + PATIENCE;
+    loop {
+        match attempt().await.map_err(Into::into) {
+            Err(error) if error.may_pass() && Instant::now() < deadline => {}
+            result => return result,
+        }
+        sleep(AGAIN).await;
     }
-    Error::new(
-        if call.has_slack_ids { "modals_not_supported" } else { "unknown_method" },
-        "Papo has no modals and no App Home. Use a command's text, buttons or a static menu instead.",
-        "O Papo não tem modais nem App Home. Use o texto de um comando, botões ou um menu estático.",
-    )
 }

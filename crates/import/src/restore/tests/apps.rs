@@ -35,6 +35,33 @@ fn give_controls(chat: &mut MemoryChat, target: u64, caption: &str) {
 }
 
 #[test]
+fn layouts_sources_and_the_parts_of_a_long_text_outlast_a_restore() {
+    let mut chat = team_with_bot();
+    let [first, second] =
+        ["um", "dois"].map(|text| chat.must("robo", "publish", json!({"channel": "geral", "message": text})));
+    let layout = json!([{"type": "divider"}]);
+    chat.must("robo", "controls", json!({"target": first, "layout": layout.to_string(), "blocks": "fonte"}));
+    chat.must(
+        "robo",
+        "controls",
+        json!({"target": second, "layout": "[]", "blocks": "velha", "continues": first}),
+    );
+    chat.must("robo", "edit", json!({"target": second, "message": "três"}));
+
+    let mut restored = restore(&mut chat);
+    let messages = restored.messages();
+    let parts = &messages[messages.len() - 2..];
+    let mut ask = |service| {
+        restored.ask("robo", service, json!({"targets": parts})).expect("it is there")["messages"].take()
+    };
+    assert_eq!(ask("full_lookup")[0]["layout"], layout);
+    assert_eq!(
+        ask("message_sources"),
+        json!([{"index": parts[0], "source": "fonte", "parts": parts}, {"index": parts[1], "parts": parts}])
+    );
+}
+
+#[test]
 fn ids_outlast_restores_although_imported_channels_share_their_time_and_one_is_deleted() {
     let mut chat = team_with_bot();
     for name in ["um", "dois", "tres"] {

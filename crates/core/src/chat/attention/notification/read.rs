@@ -125,16 +125,18 @@ fn message(tables: &dyn Tables, entry: &Entry) -> Option<Message> {
         return None;
     }
     let (mut called, mut marked) = (Vec::new(), Vec::new());
+    let mut mentioned = Vec::new();
     for row in tables.all(List::Notified(index)) {
         let (user, call) = (row.index, Call::of(row.value));
         if call.at(index) == at {
             let is_follower = || thread.and_then(|root| follows(tables, root, user)) == Some(true);
             called.extend((call.mentioned_at.is_some() || is_follower()).then_some(user));
             marked.push(user);
+            mentioned.extend(call.mentioned_at.map(|_| user));
         }
     }
     let timeline = Timeline::between(author, operation.handler().conversation()?.id(at));
-    Some(Message { index, at, author, timeline, thread, called, marked })
+    Some(Message { index, at, author, timeline, thread, called, marked, mentioned })
 }
 
 fn is_unread(

@@ -23,6 +23,8 @@ pub(super) struct Message {
     pub(super) called: Vec<Index>,
     /// The same with those who follow all threads of the conversation.
     pub(super) marked: Vec<Index>,
+    /// Only those whom it mentions.
+    pub(super) mentioned: Vec<Index>,
 }
 
 /// A message that a user is notified of, unless they have read it.
@@ -56,6 +58,10 @@ pub(super) fn candidates(
                 continue;
             }
             let concerns = |it: &Message| {
+                if chat.first_part_of(it.index).is_some() {
+                    return it.author != user
+                        && [EVERYBODY, user].iter().any(|user| it.mentioned.contains(user));
+                }
                 let is_called = [EVERYBODY, user].iter().any(|user| it.called.binary_search(user).is_ok());
                 let is_marked = it.thread.is_none()
                     || chat.cluster_version() < 3

@@ -8,7 +8,7 @@ use crate::chat::operation::{
     ApplyContext, ColorChange, ConversationRef, Field, Mentions, MentionsAll, OperationHandler, Requester,
 };
 use crate::chat::views::Change;
-use crate::chat::{ChatState, KeywordMatches, Record, Refusal};
+use crate::chat::{ChatState, KeywordMatches, Record, Refusal, Writing};
 use crate::log::{ErasableData, Index, Name, NameRef, Text};
 
 /// Replaces the text of the author's own message. The earlier text is erased from every disk.
@@ -70,6 +70,50 @@ impl EditMessage {
         let (mentions, mentions_all, color) = Default::default();
         Self { target, message, channel: None, dst: None, thread: None, mentions, mentions_all, color }
     }
+
+    pub(in crate::chat::messages) fn apply_as(
+        &self,
+        chat: &mut ChatState,
+        context: ApplyContext,
+        writing: Writing,
+    ) -> Result<(), Refusal> {
+        target::require_changeable(chat, context, self.target, self.conversation())?;
+        if !context.is_restored && chat.has_just_expired(self.target) {
+            return Err(Refusal::NoSuchMessage);
+        }
+        if !writing.layout_follows {
+            chat.remove_controls(self.target);
+        }
+        chat.remove_preview(self.target);
+        chat.messages.revisions.insert(self.target, Some(context.index));
+        let (message, thread, mentions) = (self.target, self.thread, self.mentions.ids(self.mentions_all));
+        // An upgrade must not make old edits unread.
+        let called_at = if chat.cluster_version() >= 3 { context.index } else { message };
+        let handles = self
+            .conversation()
+            .map_or_else(Vec::new, |it| chat.handle_calls(&self.mentions, it.id(context.index)));
+        if writing.is_streamed {
+            chat.note(Change::Streamed {
+                message,
+                author: context.author,
+                thread,
+                mentions: mentions.clone(),
+            });
+        }
+        chat.note(Change::Edited {
+            message,
+            author: context.author,
+            thread,
+            mentions,
+            handles,
+            keywords: KeywordMatches::default(),
+            called_at,
+        });
+        if let ColorChange::To(color) = self.color {
+            chat.note(Change::Recolored { message, color });
+        }
+        Ok(())
+    }
 }
 
 impl OperationHandler for EditMessage {
@@ -130,31 +174,7 @@ impl OperationHandler for EditMessage {
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        target::require_changeable(chat, context, self.target, self.conversation())?;
-        if !context.is_restored && chat.has_just_expired(self.target) {
-            return Err(Refusal::NoSuchMessage);
-        }
-        chat.remove_extras(self.target);
-        chat.messages.revisions.insert(self.target, Some(context.index));
-        let (message, thread, mentions) = (self.target, self.thread, self.mentions.ids(self.mentions_all));
-        // An upgrade must not make old edits unread.
-        let called_at = if chat.cluster_version() >= 3 { context.index } else { message };
-        let handles = self
-            .conversation()
-            .map_or_else(Vec::new, |it| chat.handle_calls(&self.mentions, it.id(context.index)));
-        chat.note(Change::Edited {
-            message,
-            author: context.author,
-            thread,
-            mentions,
-            handles,
-            keywords: KeywordMatches::default(),
-            called_at,
-        });
-        if let ColorChange::To(color) = self.color {
-            chat.note(Change::Recolored { message, color });
-        }
-        Ok(())
+        self.apply_as(chat, context, Writing::default())
     }
 }
 

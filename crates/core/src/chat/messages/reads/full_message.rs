@@ -8,7 +8,7 @@ use super::messages::show;
 use crate::chat::operation::SetControls;
 use crate::chat::query::{LinkPreview, PresentMessage};
 use crate::chat::search::Excerpt;
-use crate::chat::{ChatState, Control, FileId, Operation, Record};
+use crate::chat::{ChatState, Control, FileId, Layout, Operation, Record};
 use crate::log::{Index, Text};
 
 /// A message as it is now, with everything that is shown beside it.
@@ -36,6 +36,12 @@ pub struct MessageDetails {
     /// What a client that draws the controls shows instead of the message's text.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub caption: Option<String>,
+    /// The blocks that a client can draw instead of the text and the controls.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub layout: Option<Layout>,
+    /// The first part of the long text that it continues.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub continues: Option<Index>,
     /// Up to three different authors of its last 1000 replies, the latest first. A gateway may leave this key out while an upgrade
     /// is unfinished. The preview and the controls are then unknown too.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -49,6 +55,9 @@ pub struct MessageDetails {
     /// In the reply to a search, the pieces of its text files that match.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub excerpts: Vec<Excerpt>,
+    /// The title of its thread, in a private conversation with a bot.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub thread_title: Option<String>,
 }
 
 impl FullMessage {
@@ -111,14 +120,13 @@ impl MessageForm for FullMessage {
     fn show(chat: &ChatState, stored: &Stored, find_mentions: &dyn Fn(&mut Record)) -> Option<Self> {
         let present = show::message(chat, stored, find_mentions)?;
         let repliers = stored.repliers.iter().map(|user| chat.user_names().display(*user).to_owned());
-        let controls = stored.details.iter().find_map(|entry| {
-            let Operation::SetControls(controls) = entry.payload.operation()? else { return None };
-            Some(controls)
-        });
+        let controls = stored.controls();
         let details = MessageDetails {
             preview: stored.details.iter().find_map(LinkPreview::of),
             controls: controls.map(SetControls::parsed).unwrap_or_default(),
             caption: controls.and_then(|set| set.caption.as_ref()).and_then(Text::as_str).map(str::to_owned),
+            layout: controls.and_then(SetControls::parsed_layout),
+            continues: chat.first_part_of(present.index),
             repliers: Some(repliers.collect()),
             // Only the servidor knows them.
             lost_files: Vec::new(),
@@ -127,6 +135,10 @@ impl MessageForm for FullMessage {
                 .map(|logged| chat.former_handles_in(logged))
                 .unwrap_or_default(),
             excerpts: Vec::new(),
+            thread_title: stored.details.iter().find_map(|entry| {
+                let Operation::SetThreadTitle(set) = entry.payload.operation()? else { return None };
+                set.title.as_ref()?.as_str().map(str::to_owned)
+            }),
         };
         Some(Self { present, details })
     }

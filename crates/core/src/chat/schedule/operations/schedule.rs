@@ -8,7 +8,8 @@ use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter
 use crate::chat::messages::operations::target;
 use crate::chat::operation::invalid::{normalize_time, require};
 use crate::chat::operation::{
-    ApplyContext, ConversationRef, Extensions, Field, InvalidKey, OperationHandler, Requester,
+    ApplyContext, Color, ConversationRef, Extensions, Field, InvalidKey, OperationHandler, Requester,
+    SetControls,
 };
 use crate::chat::schedule::{MAX_SCHEDULED, Scheduled};
 use crate::chat::views::Change;
@@ -48,6 +49,22 @@ pub struct ScheduleFields {
     pub target: Option<Index>,
     /// Whether it is sent at once. Then it needs no `at`.
     pub now: bool,
+    /// What a program sends with the text.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub additions: Option<ScheduledAdditions>,
+}
+
+/// What goes with a scheduled message, from cluster version 5 on.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[serde(default)]
+#[non_exhaustive]
+pub struct ScheduledAdditions {
+    /// The scheduled first part of the long text that it continues. Withdrawing that part withdraws this one too.
+    pub continues: Option<Index>,
+    /// The colour of a bar beside it.
+    pub color: Option<Color>,
+    /// The `controls` that follow the message of a bot. Their `target` is ignored.
+    pub controls: Option<SetControls>,
 }
 
 impl ScheduleMessage {
@@ -101,7 +118,14 @@ impl ScheduleMessage {
 
 impl OperationHandler for ScheduleMessage {
     fn since_version(&self) -> u32 {
-        4
+        if self.0.additions.is_some() { 5 } else { 4 }
+    }
+
+    fn use_state(&mut self, chat: &ChatState) {
+        // Release 0.4.0 ignored the key, so it must not make the request fail during an upgrade.
+        if chat.cluster_version() < self.since_version() {
+            self.0.additions = None;
+        }
     }
 
     fn requester(&self) -> Requester {
@@ -112,6 +136,8 @@ impl OperationHandler for ScheduleMessage {
         let keys = &mut *self.0;
         let mut fields = target::fields(&mut keys.channel, &mut keys.dst);
         fields.extend(keys.message.as_mut().map(|text| Field::Text("message", text)));
+        let controls = keys.additions.as_mut().and_then(|additions| additions.controls.as_mut());
+        fields.extend(controls.into_iter().flat_map(SetControls::fields_mut));
         fields
     }
 
@@ -129,6 +155,12 @@ impl OperationHandler for ScheduleMessage {
             "uma lista de até 20 arquivos",
             "a list of up to 20 files",
         )?;
+        if let Some(controls) = keys.additions.as_mut().and_then(|additions| additions.controls.as_mut()) {
+            controls.channel = None;
+            controls.dst = None;
+            controls.caption.take_if(|caption| caption.is_empty());
+            controls.check(is_restored)?;
+        }
         let mut seen = BTreeSet::new();
         keys.files.retain(|file| seen.insert(*file));
         keys.also_to_channel &= keys.reply_to.is_some();
@@ -148,7 +180,8 @@ impl OperationHandler for ScheduleMessage {
 
     fn references_mut(&mut self) -> Vec<&mut Index> {
         let keys = &mut *self.0;
-        keys.reply_to.iter_mut().chain(&mut keys.target).collect()
+        let first = keys.additions.as_mut().and_then(|additions| additions.continues.as_mut());
+        keys.reply_to.iter_mut().chain(&mut keys.target).chain(first).collect()
     }
 
     fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
@@ -170,6 +203,7 @@ impl OperationHandler for ScheduleMessage {
             at: self.0.at.as_deref().and_then(timestamp::parse).unwrap_or(chat.wall_time_of(context)),
             conversation: self.destination()?.id(index),
             files: self.0.files.clone(),
+            continues: self.0.additions.as_ref().and_then(|additions| additions.continues),
             // Since the backup was made, the message may have been sent or withdrawn.
             refusal: context.is_restored.then_some(Refusal::Restored),
         };

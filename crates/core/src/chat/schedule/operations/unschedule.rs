@@ -38,7 +38,10 @@ impl OperationHandler for Unschedule {
         if !context.is_restored && !chat.schedule.all.contains_key(&(context.author, self.target)) {
             return Err(Refusal::NotScheduled);
         }
-        chat.end_scheduled(context.author, self.target, &[]);
+        let later = chat.schedule.later_parts(context.author, self.target).map(|(entry, _)| entry);
+        for entry in later.chain([self.target]).collect::<Vec<_>>() {
+            chat.end_scheduled(context.author, entry, &[]);
+        }
         Ok(())
     }
 }

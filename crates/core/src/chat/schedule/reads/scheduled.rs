@@ -61,6 +61,12 @@ pub struct ScheduledMessage {
     /// Why it is not sent unless it is scheduled again: the `reason` of a refusal, `restored` or `sessions_ended`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub refused: Option<String>,
+    /// When it was scheduled.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub created: Option<String>,
+    /// The first part of the long text that it continues.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub continues: Option<Index>,
 }
 
 impl ScheduledMessage {
@@ -79,6 +85,8 @@ impl ScheduledMessage {
             reply_to: logged.0.reply_to,
             also_to_channel: logged.0.also_to_channel,
             files: files.filter_map(|file| chat.file_info(*file)).collect(),
+            created: Some(timestamp::format(entry.first_written().0)),
+            continues: waiting.continues,
             refused: waiting.refusal.map(|refusal| refusal.as_str().to_owned()),
         })
     }

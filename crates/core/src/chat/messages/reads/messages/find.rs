@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 use super::Messages;
 use crate::chat::message_link::MessageLink;
 use crate::chat::messages::reads::repliers::last_repliers;
-use crate::chat::operation::{ConversationRef, Mentions, Operation};
+use crate::chat::operation::{ConversationRef, Mentions, Operation, SetControls};
 use crate::chat::views::{ALL, Call, EVERYBODY, List, Order, Row, RowKind, Tables, follows, present};
 use crate::chat::{ConversationId, Timeline};
 use crate::log::{Entry, Index};
@@ -25,7 +25,7 @@ pub(in crate::chat) struct Stored {
     /// The users whom a `mention` has called since the text was written, each with that entry.
     pub(super) newcomers: Vec<(Index, Index)>,
     /// The entries of its [`List::Details`].
-    pub(in crate::chat::messages) details: Vec<Entry>,
+    pub(in crate::chat) details: Vec<Entry>,
     pub(in crate::chat::messages) repliers: Vec<Index>,
 }
 
@@ -52,8 +52,20 @@ impl Stored {
         })
     }
 
+    pub(in crate::chat) fn controls(&self) -> Option<&SetControls> {
+        self.details.iter().find_map(|entry| {
+            let Operation::SetControls(controls) = entry.payload.operation()? else { return None };
+            Some(controls)
+        })
+    }
+
+    /// What its author has stored for bots.
+    pub(in crate::chat) fn source(&self) -> Option<&str> {
+        self.controls()?.source()
+    }
+
     /// The mentions of its present text, with ids; `None` if it has lost its text.
-    pub(in crate::chat::messages) fn mentions(&self) -> Option<&Mentions> {
+    pub(in crate::chat) fn mentions(&self) -> Option<&Mentions> {
         let message = self.entry.payload.operation()?;
         message.text()?.as_str()?;
         match self.last_edit.as_ref().and_then(|edit| edit.payload.operation()) {

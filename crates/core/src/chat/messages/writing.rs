@@ -1,0 +1,39 @@
+//! Messages that a program writes with several entries.
+
+use serde::{Deserialize, Serialize};
+
+use crate::chat::operation::ApplyContext;
+use crate::chat::{ChatState, Operation, Refusal};
+use crate::log::Index;
+
+/// How a message or an edit belongs to other entries.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[serde(default)]
+#[non_exhaustive]
+pub struct Writing {
+    /// The message whose text this one continues. It then notifies only the people whom it mentions.
+    pub after: Option<Index>,
+    /// Whether a `controls` follows. An edit leaves the old layout until then, so that readers never see the message without one.
+    pub layout_follows: bool,
+    /// Whether an edit brings more of a streamed text. Its mentions do not call anybody again whom the message has called.
+    pub is_streamed: bool,
+}
+
+impl ChatState {
+    pub(in crate::chat) fn apply_writing(
+        &mut self,
+        operation: &Operation,
+        context: ApplyContext,
+        writing: Writing,
+    ) -> Result<(), Refusal> {
+        if let Operation::EditMessage(edit) = operation {
+            return edit.apply_as(self, context, writing);
+        }
+        let first = writing.after.map(|last| self.require_last_part(context.author, last)).transpose()?;
+        operation.handler().apply(self, context)?;
+        if let Some(first) = first {
+            self.add_part(context.author, first, context.index);
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,162 @@
+//! `chat.scheduleMessage`, `chat.deleteScheduledMessage` and `chat.scheduledMessages.list`.
+
+use std::time::Duration;
+
+use papo_client::query::{PAGE_ITEMS, ScheduledMessage, ScheduledPage};
+use papo_client::{Failure, Refusal};
+use papo_core::log::Index;
+use papo_slack::PayloadError;
+use papo_wire::names;
+use serde_json::{Value, json};
+
+use super::call::Call;
+use super::error::Error;
+use super::ids::{Conversation, Timestamp};
+use super::names::Names;
+use super::parts::{Purpose, Writer, index_of};
+use super::{messages, shapes};
+
+/// How far ahead Slack schedules.
+const HORIZON: Duration = Duration::from_hours(120 * 24);
+
+pub(super) async fn schedule(call: &Call<'_>) -> Result<Value, Error> {
+    let place = call.place().await?;
+    call.arguments.message.as_ref().ok_or(PayloadError::NoText)?;
+    let at = time_in(call, "post_at")?.ok_or_else(|| Error::bad_argument("post_at"))?;
+    if at.seconds() > Timestamp::now().seconds() + HORIZON.as_secs() {
+        return Err(Error::new(
+            "time_too_far",
+            "`post_at` is in seconds since 1970, and may be 120 days ahead.",
+            "`post_at` é em segundos desde 1970, e pode estar até 120 dias à frente.",
+        ));
+    }
+    let mut writer = Writer::new(call, Purpose::Post).await?;
+    let mut keys = messages::destination(call, &place, &mut writer).await?;
+    keys["at"] = at.time().into();
+    if writer.parts().len() > 1 && !writer.has_layouts {
+        return Err(Error::new(
+            "msg_too_long",
+            "Until the upgrade is finished, a scheduled message may have 8 KiB.",
+            "Até a atualização terminar, uma mensagem agendada pode ter 8 KiB.",
+        ));
+    }
+    let first = schedule_part(call, &mut writer, keys.clone(), 0).await?;
+    writer.first = Some((first, String::new()));
+    for number in 1..writer.parts().len() {
+        if let Err(error) = schedule_part(call, &mut writer, keys.clone(), number).await {
+            // A retry under the same key adds what is missing. Otherwise half a text would be sent.
+            if !error.may_pass() || writer.request_id("schedule", 0)?.is_none() {
+                call.ask("unschedule", json!({ "target": first })).await?;
+            }
+            return Err(error);
+        }
+    }
+    let mut message = messages::describe(call, &place, "")["message"].take();
+    message.as_object_mut().and_then(|keys| keys.remove("ts"));
+    Ok(writer.with_warnings(json!({
+        "channel": place.id(),
+        "scheduled_message_id": id_of(first, at),
+        "post_at": at.seconds(),
+        "message": message,
+    })))
+}
+
+async fn schedule_part(
+    call: &Call<'_>,
+    writer: &mut Writer<'_>,
+    mut keys: Value,
+    number: usize,
+) -> Result<Index, Error> {
+    let controls = writer.beside(number);
+    if writer.has_layouts {
+        let first = writer.first.as_ref().map(|(index, _)| index);
+        keys["additions"] = json!({ "continues": first, "color": writer.color(), "controls": controls });
+    } else if controls.is_some() {
+        writer.warn_of_loss(true);
+    }
+    keys["message"] = writer.parts()[number].text.as_str().into();
+    keys["request_id"] = writer.request_id("schedule", number)?.into();
+    Ok(index_of(&call.ask("schedule", keys).await?))
+}
+
+/// A restore gives the index to another message, so the id has the time too.
+fn id_of(index: Index, at: Timestamp) -> String {
+    format!("Q{index:X}T{:X}", at.seconds())
+}
+
+fn index_in(id: &str) -> Option<Index> {
+    Index::from_str_radix(id.strip_prefix('Q')?.split_once('T')?.0, 16).ok()
+}
+
+fn time_in(call: &Call<'_>, key: &str) -> Result<Option<Timestamp>, Error> {
+    let parse =
+        |time| Timestamp::parse_rounded(time).ok_or_else(|| Error::bad_argument(key).named("invalid_time"));
+    call.arguments.get(key).map(parse).transpose()
+}
+
+pub(super) async fn delete(call: &Call<'_>) -> Result<Value, Error> {
+    call.place().await?;
+    let id = call.arguments.require("scheduled_message_id")?;
+    let target = index_in(id).unwrap_or_default();
+    let withdrawn = async {
+        let page: ScheduledPage =
+            call.ask_for("scheduled", json!({ "after": target.saturating_sub(1), "limit": 1 })).await?;
+        if !page.messages.iter().any(|message| id_of(message.index, Timestamp::of_time(&message.at)) == id) {
+            return Err(Failure::new(None, Refusal::NotScheduled.into()).into());
+        }
+        call.write("unschedule", json!({ "target": target }), 0).await
+    };
+    call.log_in().await?;
+    withdrawn.await.map_err(Error::naming(Refusal::NotScheduled, "invalid_scheduled_message_id"))?;
+    Ok(json!({}))
+}
+
+pub(super) async fn list(call: &Call<'_>) -> Result<Value, Error> {
+    let place = if call.arguments.get("channel").is_some() { Some(call.place().await?) } else { None };
+    let key_of = |conversation: Conversation<'_>| names::key(&conversation.to_string());
+    let oldest = time_in(call, "oldest")?.map_or(0, Timestamp::seconds);
+    let latest = time_in(call, "latest")?.map_or(u64::MAX, Timestamp::seconds);
+    let is_wanted = |message: &ScheduledMessage| {
+        message.refused.is_none()
+            && message.continues.is_none()
+            && (oldest..=latest).contains(&Timestamp::of_time(&message.at).seconds())
+            && place
+                .as_ref()
+                .is_none_or(|place| key_of(place.conversation()) == key_of(conversation_of(message)))
+    };
+    let limit = call.arguments.limit(100)?.min(PAGE_ITEMS);
+    let mut after: Option<Index> = call.arguments.cursor()?;
+    let mut found = Vec::new();
+    call.log_in().await?;
+    while found.len() < limit {
+        let page: ScheduledPage =
+            call.ask_for("scheduled", json!({ "after": after, "limit": limit - found.len() })).await?;
+        found.extend(page.messages.into_iter().filter(is_wanted));
+        after = page.next;
+        if after.is_none() {
+            break;
+        }
+    }
+    let channels: Vec<_> = found.iter().filter_map(|message| message.channel.as_ref()).collect();
+    let users: Vec<_> = found.iter().filter_map(|message| message.dst.as_ref()).collect();
+    let known = call.find_ids(json!({ "channels": channels, "users": users })).await?.ids;
+    let names = Names { known, ..call.names() };
+    let listed: Vec<_> = found.iter().map(|message| describe(message, &names)).collect();
+    Ok(shapes::with_cursor(json!({ "scheduled_messages": listed }), after))
+}
+
+fn conversation_of(message: &ScheduledMessage) -> Conversation<'_> {
+    let person = Conversation::Person(message.dst.as_deref().unwrap_or_default());
+    message.channel.as_deref().map_or(person, Conversation::Channel)
+}
+
+fn describe(message: &ScheduledMessage, names: &Names) -> Value {
+    let at = Timestamp::of_time(&message.at);
+    json!({
+        "id": id_of(message.index, at),
+        "channel_id": names.conversation(conversation_of(message)),
+        "post_at": at.seconds(),
+        "date_created": message.created.as_deref().map_or(at, Timestamp::of_time).seconds(),
+        "text": shapes::mrkdwn(&message.message, &[], names),
+    })
+}

@@ -1,0 +1,43 @@
+//! What bots have stored beside their messages.
+
+use std::collections::HashMap;
+
+use papo_client::query::{Lookup, MessageSource, SourceList};
+use papo_core::log::{Index, MessageExtras};
+use papo_slack::Source;
+use serde_json::{Value, json};
+
+use super::call::Caller;
+use crate::routes::refused::Refused;
+
+/// Whether the chat stores layouts, and which messages are the parts of one text.
+pub(super) async fn are_stored(caller: &Caller) -> Result<bool, Refused> {
+    Ok(caller.web.people.has_version(MessageExtras::SINCE_VERSION, Some(&caller.token)).await?)
+}
+
+/// The sources of those of the messages that have one. A plain token gets none.
+pub(super) async fn of(caller: &Caller, messages: Vec<Index>) -> Result<HashMap<Index, String>, Refused> {
+    let found = if caller.has_slack_ids { read(caller, messages).await? } else { Vec::new() };
+    Ok(found.into_iter().filter_map(|message| Some((message.index, message.source?))).collect())
+}
+
+/// The coordinator answers this, so later reads see all that was confirmed at other gateways.
+pub(super) async fn read(caller: &Caller, mut messages: Vec<Index>) -> Result<Vec<MessageSource>, Refused> {
+    let mut found = Vec::new();
+    while !messages.is_empty() && are_stored(caller).await? {
+        let targets = messages.split_off(messages.len().saturating_sub(Lookup::MAX_TARGETS));
+        let list: SourceList = caller.ask_for("message_sources", json!({ "targets": targets })).await?;
+        found.extend(list.messages);
+        messages.extend(list.rest);
+    }
+    Ok(found)
+}
+
+pub(super) fn add(message: &mut Value, source: &str) {
+    Source::parse(source).add_to(message);
+}
+
+/// The same for a message in which something was pressed. A later part gets the `ts` and the blocks of the whole.
+pub(super) fn add_pressed(message: &mut Value, source: &str) {
+    Source::parse(source).add_to_pressed(message);
+}
