@@ -26,6 +26,7 @@ pub use serve::{Checked, Moment, Step};
 
 use std::ops::{Deref, DerefMut};
 
+use papo_core::log::Index;
 use papo_wire::request::{Request, RequestExtras};
 
 /// A request that a servidor has received, and has not answered yet.
@@ -36,12 +37,16 @@ pub struct Received {
     pub extras: RequestExtras,
     /// The text that an edit replaces, once the edit is authorized.
     replaced_text: Option<String>,
+    /// The last entry that was applied before the target was looked up.
+    looked_up_at: Index,
+    /// The same, if the request is an edit that would leave its target as it was then.
+    unchanged_at: Option<Index>,
 }
 
 impl Received {
     /// A request that has just arrived.
     pub const fn new(request: Request, extras: RequestExtras) -> Self {
-        Self { request, extras, replaced_text: None }
+        Self { request, extras, replaced_text: None, looked_up_at: 0, unchanged_at: None }
     }
 }
 

@@ -60,7 +60,7 @@ pub enum Payload {
     Fork(ForkStep),
     /// See [`Control::ReplaceVoters`].
     ReplaceVoters(Vec<Voter>),
-    /// A message or an edit that has extras. Without any, it is a [`Payload::Chat`].
+    /// A write that has extras, usually a message or an edit. Without any, it is a [`Payload::Chat`].
     Message {
         /// The message or the edit, as it is published.
         operation: Operation,
@@ -81,8 +81,9 @@ pub enum Payload {
 }
 
 impl Payload {
-    /// The payload of a message or an edit. It lacks the extras while the cluster could not read them.
+    /// The payload of a write that may have extras. It lacks the extras while the cluster could not read them.
     pub fn message(operation: Operation, extras: MessageExtras, cluster_version: u32) -> Self {
+        let extras = extras.of(&operation);
         if extras == MessageExtras::default() || cluster_version < MessageExtras::SINCE_VERSION {
             Self::Chat(operation)
         } else {
@@ -92,7 +93,7 @@ impl Payload {
 
     /// The payload of a write that has an expectation.
     pub fn checked(operation: Operation, extras: MessageExtras, expectation: Expectation) -> Self {
-        let extras = if operation.written_text().is_some() { extras } else { MessageExtras::default() };
+        let extras = extras.of(&operation);
         Self::Checked { operation, extras, expectation: Box::new(expectation) }
     }
 

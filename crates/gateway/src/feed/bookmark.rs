@@ -1,13 +1,14 @@
 //! Keeps the position of a bot in the log, because Slack's programs keep none, and reserves its events for one connection.
 
+use std::collections::BTreeMap;
 use std::hash::{BuildHasher, RandomState};
-use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use papo_client::Answer;
 use papo_client::operation::Heard;
 use papo_client::query::{LeaseSocket, QueryReply};
+use papo_core::chat::EventRetry;
 use papo_core::clock::WallTime;
 use papo_core::log::Index;
 use papo_wire::reply::Reply;
@@ -20,18 +21,58 @@ use super::people::People;
 /// The time between two renewals of the lease, and the shortest between two positions in the log.
 const RENEWAL: Duration = Duration::from_secs(1);
 
+/// The index and the part of an envelope.
+pub(crate) type EventKey = (Index, u32);
+
+/// How far a bot has received its events, and how often each that it has not acknowledged may still be repeated.
+#[derive(Clone, Default)]
+struct Progress {
+    heard: Index,
+    retries: BTreeMap<EventKey, u8>,
+}
+
+impl Progress {
+    fn advance(&mut self, upto: Index, changed: &[EventRetry]) {
+        self.heard = self.heard.max(upto);
+        for retry in changed {
+            match retry.left {
+                0 => self.retries.remove(&(retry.index, retry.part)),
+                left => self.retries.insert((retry.index, retry.part), left),
+            };
+        }
+    }
+
+    /// Returns the write that brings the log up to date. It has all new retries, while ended ones may have to wait for the next.
+    fn since(&self, logged: &Self) -> Option<Heard> {
+        let changed = self.retries.iter().filter(|(key, left)| logged.retries.get(key) != Some(left));
+        let ended = logged.retries.keys().filter(|key| !self.retries.contains_key(key)).map(|key| (key, &0));
+        let retries = changed.chain(ended).take(EventRetry::MAX_KEPT);
+        let mut write = Heard::new(self.heard);
+        write.retries = retries.map(|(&(index, part), &left)| EventRetry::new(index, part, left)).collect();
+        // The ended ones go first, so that they make room.
+        write.retries.reverse();
+        (self.heard > logged.heard || !write.retries.is_empty()).then_some(write)
+    }
+}
+
 /// A time in which one connection delivers the bot's events.
 #[derive(Clone)]
 pub(crate) struct Shift {
     /// The position at which it begins, and the chat's time then.
     pub(crate) start: (Index, WallTime),
-    heard: Arc<AtomicU64>,
+    /// What was unacknowledged then.
+    pub(crate) retries: Vec<EventRetry>,
+    progress: Arc<Mutex<Progress>>,
 }
 
 impl Shift {
-    /// Notes that nothing up to this index must be delivered again.
-    pub(crate) fn advance(&self, upto: Index) {
-        self.heard.fetch_max(upto, Ordering::Relaxed);
+    /// Notes that the bot has received everything up to this index, and how its retries have changed.
+    pub(crate) fn advance(&self, upto: Index, changed: &[EventRetry]) {
+        self.progress().advance(upto, changed);
+    }
+
+    fn progress(&self) -> MutexGuard<'_, Progress> {
+        self.progress.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -40,8 +81,8 @@ pub(crate) struct Bookmark {
     people: People,
     bearer: String,
     socket: u64,
-    /// The position in the log, as last seen.
-    logged: Index,
+    /// What the log has, as last seen.
+    logged: Progress,
     /// `None` while another connection has the events, or the chat does not answer.
     shift: watch::Sender<Option<Shift>>,
 }
@@ -51,7 +92,7 @@ impl Bookmark {
     pub(crate) fn new(people: People, bearer: String) -> (Self, watch::Receiver<Option<Shift>>) {
         let (shift, receiver) = watch::channel(None);
         let socket = RandomState::new().hash_one(()) >> 1;
-        (Self { people, bearer, socket, logged: 0, shift }, receiver)
+        (Self { people, bearer, socket, logged: Progress::default(), shift }, receiver)
     }
 
     /// Runs until the receiver is dropped, and then hands over to the bot's next connection.
@@ -68,29 +109,41 @@ impl Bookmark {
 
     /// Returns false if the bot must connect anew.
     async fn renew(&mut self) -> bool {
-        let reply = self.call(Body::read(LeaseSocket::new(self.socket, false))).await;
-        let position = match reply.answer {
+        let has_shift = self.shift.borrow().is_some();
+        let mut request = LeaseSocket::new(self.socket, false);
+        request.with_retries = !has_shift;
+        let reply = self.call(Body::read(request)).await;
+        let granted = match reply.answer {
             Ok(Answer::Read(QueryReply::LeaseSocket(lease))) => match lease.position {
-                Some(position) if position >= self.logged => lease.granted.then_some(position),
+                Some(position) if position >= self.logged.heard => {
+                    lease.granted.then_some((position, lease.retries))
+                }
                 // The chat was restored.
                 _ => return false,
             },
             Err(failure) if failure.reason.is_worth_a_retry() => None,
             _ => return false,
         };
-        self.logged = position.unwrap_or(self.logged);
-        if position.is_some() != self.shift.borrow().is_some() {
-            let shift =
-                position.map(|position| Shift { start: (position, reply.time), heard: Arc::default() });
-            self.shift.send_replace(shift);
+        match granted {
+            Some((position, _)) if has_shift => self.logged.heard = position,
+            Some((position, retries)) => {
+                self.logged = Progress::default();
+                self.logged.advance(position, &retries);
+                let progress = Arc::new(Mutex::new(self.logged.clone()));
+                self.shift.send_replace(Some(Shift { start: (position, reply.time), retries, progress }));
+            }
+            None if has_shift => drop(self.shift.send_replace(None)),
+            None => {}
         }
         true
     }
 
     async fn save(&mut self) {
-        let heard = self.shift.borrow().as_ref().map_or(0, |shift| shift.heard.load(Ordering::Relaxed));
-        if heard > self.logged && self.call(Body::Write(Heard::new(heard).into())).await.answer.is_ok() {
-            self.logged = heard;
+        let write = self.shift.borrow().as_ref().and_then(|shift| shift.progress().since(&self.logged));
+        if let Some(write) = write
+            && self.call(Body::Write(write.clone().into())).await.answer.is_ok()
+        {
+            self.logged.advance(write.upto, &write.retries);
         }
     }
 

@@ -79,6 +79,8 @@ pub(crate) struct LogReader {
     /// The index at which the account joined each channel, as far as that was needed.
     joined: HashMap<String, Index>,
     items: Vec<(Position, Item)>,
+    /// An entry after the items that a bot's position should pass.
+    passed: Option<Index>,
     /// When the last read ended; `None` before the first.
     read: Option<Instant>,
     /// When the next read is due.
@@ -131,6 +133,7 @@ impl LogReader {
             noticed: 0,
             joined: HashMap::new(),
             items: Vec::new(),
+            passed: None,
             read: None,
             due: Instant::now(),
             is_suspect: false,
@@ -158,9 +161,10 @@ impl LogReader {
         Ok(())
     }
 
-    /// Waits for at least one item. Each has the position from which to continue after it. Returns `None` when the reader has ended.
+    /// Waits for at least one item, or for an entry that a bot has passed. Each item has the position from which to continue after it.
+    /// Returns `None` when the reader has ended.
     pub(crate) async fn next(&mut self) -> Option<Vec<(Position, Item)>> {
-        while self.items.is_empty() {
+        while self.items.is_empty() && self.passed.is_none() {
             if self.has_ended {
                 return None;
             }
@@ -200,10 +204,13 @@ impl LogReader {
             Event::Signal(Signal::Interaction { interaction, state: InteractionState::Waiting, .. }) => {
                 self.noticed = self.noticed.max(interaction);
             }
-            Event::Signal(Signal::MemberJoined { at, .. }) if self.form == Form::BotEvents => {
+            Event::Signal(Signal::MemberJoined { at, .. } | Signal::BotEvent { at, .. })
+                if self.form == Form::BotEvents =>
+            {
                 self.noticed = self.noticed.max(at);
             }
             Event::Signal(_) if self.form == Form::BotEvents => return,
+            Event::Signal(Signal::BotEvent { .. }) => return,
             Event::Signal(signal) => {
                 let is_of_person = matches!(signal, Signal::Person { .. });
                 self.push(Item::Signal(signal));

@@ -24,7 +24,7 @@ pub(crate) mod version;
 
 use self::arrivals::Arrivals;
 pub(crate) use self::arrivals::Turn;
-pub(crate) use self::bookmark::{Bookmark, Shift};
+pub(crate) use self::bookmark::{Bookmark, EventKey, Shift};
 pub(crate) use self::changes::Changes;
 pub(crate) use self::distribution::size_as_json;
 pub(crate) use self::log_reader::{BotItem, Form, Item, LogReader};

@@ -56,6 +56,10 @@ impl ChatState {
         }
     }
 
+    pub(in crate::chat) fn stored_display_name(&self, user: Index) -> Option<&ErasableText> {
+        self.accounts.profiles.by_user.get(&user).map(|(name, _)| name)
+    }
+
     /// The user's display name, if they have chosen one.
     pub fn display_name(&self, user: Index) -> Option<&str> {
         self.accounts.profiles.by_user.get(&user).map(|(name, _)| &*name.text).filter(|name| !name.is_empty())

@@ -78,6 +78,14 @@ impl ChatState {
         is_shown.then(|| PersonStatus { text: text.to_string(), until: until.map(timestamp::format) })
     }
 
+    pub(in crate::chat) fn stored_status(&self, user: Index) -> Option<&(ErasableText, Option<WallTime>)> {
+        self.personal(user).status.as_ref()
+    }
+
+    pub(in crate::chat) fn stored_time_zone(&self, user: Index) -> Option<&ErasableText> {
+        self.personal(user).time_zone.as_ref()
+    }
+
     pub(super) fn erase_personal(&mut self, user: Index) {
         let mut own = self.attention.personal.remove(&user).unwrap_or_default();
         self.erasures.extend(own.texts_mut().map(|(text, _)| ErasableData::Text(text.set)));

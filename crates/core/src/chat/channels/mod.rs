@@ -95,6 +95,12 @@ impl ChatState {
         self.title(channel).unwrap_or_else(|| self.channels.names.display(channel)).to_owned()
     }
 
+    /// The entry that gave a channel its present name.
+    pub(super) fn named_at(&self, channel: Index) -> Index {
+        let title = self.channels.access.get(&channel).and_then(|access| access.title.as_ref());
+        title.map_or(channel, |title| title.set)
+    }
+
     pub(super) fn conversation_title(&self, of: ConversationId) -> Option<String> {
         let ConversationId::Channel(channel) = of else { return None };
         self.title(channel).map(str::to_owned)

@@ -7,6 +7,7 @@
 mod calls;
 mod present;
 mod reading;
+mod repeats;
 mod threads;
 mod update;
 
@@ -17,6 +18,7 @@ pub(super) use present::timeline_of;
 pub use present::{present, present_with_mentions, was_accepted};
 pub use reading::Mark;
 pub(super) use reading::{Progress, is_ticked, reply_called_at};
+pub(super) use repeats::changed_by;
 pub(super) use threads::follows;
 pub use update::{Change, index};
 
@@ -113,6 +115,10 @@ pub enum List {
     OldestInBlock,
     /// The same for the newest.
     NewestInBlock,
+    /// The accepted entries that have changed nothing, each with the entry that first had the same text, or 0.
+    Repeats,
+    /// What has happened to people, channels and emoji while a bot subscribed to that. One entry can have several rows.
+    News(Index),
 }
 
 impl List {
@@ -167,6 +173,8 @@ impl List {
             Self::ImportedInBlock => (65, 0, 0),
             Self::OldestInBlock => (66, 0, 0),
             Self::NewestInBlock => (67, 0, 0),
+            Self::Repeats => (80, 0, 0),
+            Self::News(bot) => (81, bot, 0),
         }
     }
 }

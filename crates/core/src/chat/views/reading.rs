@@ -127,6 +127,7 @@ pub(super) fn forget(rows: &mut dyn RowsMut, user: Index, at: Index) {
         rows.remove(List::Choices(user, of), ALL);
     }
     rows.remove(List::Calls(user), ALL);
+    rows.remove(List::News(user), ALL);
     rows.remove(List::Threads(user), ALL);
 }
 

@@ -28,6 +28,8 @@ pub(super) enum Account {
 pub(crate) struct BotItem {
     pub(crate) event: BotEvent,
     pub(crate) ids: Arc<LastingIds>,
+    /// Whether the bot has named its subscriptions.
+    pub(crate) is_subscribed: bool,
     /// When a command or a press expires.
     pub(crate) deadline: Option<Instant>,
 }
@@ -53,12 +55,17 @@ impl Page {
         let left = move |end: WallTime| Duration::from_nanos(end.nanos_after(time).try_into().unwrap_or(0));
         reply.events.into_iter().map(move |event| {
             let deadline = event.expires.as_deref().and_then(timestamp::parse).map(|end| asked + left(end));
-            Box::new(BotItem { event, ids: Arc::clone(&ids), deadline })
+            Box::new(BotItem { event, ids: Arc::clone(&ids), is_subscribed: reply.subscribed, deadline })
         })
     }
 }
 
 impl LogReader {
+    /// Returns the entry after the last items that was no event for the bot, if there is one.
+    pub(crate) const fn take_passed(&mut self) -> Option<Index> {
+        self.passed.take()
+    }
+
     /// Queues a page of [`Form::BotEvents`]. Returns the time until the next read.
     pub(super) async fn read_bot_events(&mut self) -> Result<Option<Duration>, Failure> {
         let _passed = timeout_at(self.feed.pace.reserve(Instant::now()), self.idle()).await;
@@ -70,6 +77,7 @@ impl LogReader {
         }
         let has_stalled = upto <= self.position.index;
         self.position.at = page.time;
+        self.passed = page.reply.passed;
         for item in page.into_items() {
             self.position.index = item.event.index;
             self.push(Item::Bot(item));

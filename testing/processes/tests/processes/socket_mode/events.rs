@@ -102,6 +102,52 @@ fn a_second_connection_waits_and_takes_over_from_a_gateway_that_stops() {
 }
 
 #[test]
+fn a_bot_with_subscriptions_hears_only_those_and_only_changes() {
+    let chat = Chat::start();
+    let events = ["app_mention", "reaction_added", "message.im", "team_join", "channel_created"];
+    chat.ask("bot_settings", &json!({ "bot": "robo", "events": events }));
+    let mut socket = chat.connect();
+    chat.ask("edit", &json!({ "target": chat.say("who?"), "message": "@robo who?" }));
+    let mention = socket.event();
+    assert_eq!((&mention["type"], mention["edited"].is_object()), (&json!("app_mention"), true));
+
+    let reaction = json!({ "channel": "ops", "timestamp": mention["ts"], "name": "eyes" });
+    let error = |method| super::call(&chat.gateway, &chat.bot, method, &reaction)["error"].take();
+    let errors = ["reactions.remove", "reactions.add", "reactions.add"].map(error);
+    assert_eq!(json!(errors), json!(["no_reaction", null, "already_reacted"]));
+    assert_eq!(socket.event()["type"], "reaction_added");
+
+    let sent = chat.ask("message", &json!({ "dst": "robo", "message": "same" }));
+    assert_eq!(socket.event()["text"], "same");
+    chat.ask("edit", &json!({ "target": sent["index"], "message": "same" }));
+    chat.gateway.session("bia");
+    assert_eq!(socket.event()["user"]["name"], "bia");
+    chat.ask("channel", &json!({ "channel": "obras" }));
+    assert_eq!(socket.event()["channel"]["name"], "obras");
+}
+
+#[test]
+fn an_unacknowledged_event_outlasts_its_gateway_and_comes_with_its_present_text() {
+    let chat = Chat::start();
+    chat.ask("bot_settings", &json!({ "bot": "robo", "events": ["app_mention"] }));
+    let mut dying = Gateway::start(&chat.cluster, "dying", &[]);
+    let mut socket = Socket::open(&dying, &chat.bot);
+    let target = chat.say("@robo secret");
+    let [first, second] = [socket.read(), socket.read()];
+    assert_eq!((&second["retry_attempt"], &second["payload"]), (&json!(1), &first["payload"]));
+    chat.say("@robo later");
+    assert_ne!(socket.payload()["event_id"], first["payload"]["event_id"]);
+    chat.wait_for_status(true, 0);
+    dying.process().kill9();
+
+    chat.ask("edit", &json!({ "target": target, "message": "@robo harmless" }));
+    let third = chat.connect().read();
+    assert_eq!((&third["retry_attempt"], &third["retry_reason"]), (&json!(2), &json!("timeout")));
+    assert_eq!(third["payload"]["event_id"], first["payload"]["event_id"]);
+    assert!(third["payload"]["event"]["text"].as_str().unwrap().ends_with("harmless"));
+}
+
+#[test]
 fn a_restored_chat_delivers_no_backlog_but_all_that_follows() {
     let mut chat = Chat::on(Cluster::start());
     let mut archive = Archive::start(&chat.cluster, None);

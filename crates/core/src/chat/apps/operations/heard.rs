@@ -3,27 +3,37 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Policy, Scene, Senders};
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
-use crate::chat::{ChatState, Refusal};
+use crate::chat::{ChatState, EventRetry, Refusal};
 use crate::log::{Index, NameRef};
 
 /// Advances the position of the author, a bot. A gateway sends this after it has delivered events in Socket Mode.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[non_exhaustive]
 pub struct Heard {
-    /// The index of the last event that needs no further delivery.
+    /// The index of the last event that the bot has received.
     pub upto: Index,
+    /// The unacknowledged envelopes up to there that are new, or have been repeated or acknowledged since the last request.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub retries: Vec<EventRetry>,
 }
 
 impl Heard {
     /// The request.
     pub const fn new(upto: Index) -> Self {
-        Self { upto }
+        Self { upto, retries: Vec::new() }
     }
 }
 
 impl OperationHandler for Heard {
     fn since_version(&self) -> u32 {
-        4
+        if self.retries.is_empty() { 4 } else { 5 }
+    }
+
+    fn use_state(&mut self, chat: &ChatState) {
+        // The position must advance during an upgrade too.
+        if chat.cluster_version() < self.since_version() {
+            self.retries.clear();
+        }
     }
 
     fn requester(&self) -> Requester {
@@ -37,6 +47,7 @@ impl OperationHandler for Heard {
             return Err(Refusal::Denied);
         }
         chat.advance_position(bot, self.upto);
+        chat.note_retries(bot, &self.retries, context.time);
         Ok(())
     }
 }

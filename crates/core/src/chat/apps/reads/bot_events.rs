@@ -1,4 +1,6 @@
+mod chats;
 pub(super) mod find;
+mod records;
 mod show;
 
 use schemars::JsonSchema;
@@ -6,14 +8,15 @@ use serde::{Deserialize, Serialize};
 
 use self::find::Search;
 use crate::chat::query::{
-    Asker, Audience, LastingIds, Limit, Plan, PresentMessage, QueryHandler, QueryReply,
+    Asker, Audience, InteractionDetails, LastingIds, Limit, NamedId, Plan, PresentMessage, QueryHandler,
+    QueryReply,
 };
-use crate::chat::{Control, Refusal};
+use crate::chat::{Control, FileId, Refusal};
 use crate::clock::{WallTime, timestamp};
 use crate::log::Index;
 
 /// Reads what has happened for the asker, a bot: in its conversations since it joined them, and its commands and presses. What is
-/// erased, imported or before the bot's position is left out.
+/// erased, imported, no change, outside the bot's subscriptions or before its position is left out.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[non_exhaustive]
 pub struct BotEvents {
@@ -26,6 +29,9 @@ pub struct BotEvents {
     /// Whether only commands and presses are wanted.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub interactions_only: bool,
+    /// Asks only for the events of these indices, even if they are before the bot's position.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub again: Vec<Index>,
     /// The most events to return.
     #[serde(default)]
     pub limit: Limit,
@@ -46,6 +52,12 @@ pub struct BotEventPage {
     pub restored: bool,
     /// Whether the bot has sent `listen`.
     pub listens: bool,
+    /// Whether it has named its subscriptions.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub subscribed: bool,
+    /// The last entry of the page that has concerned the bot, if that is no event. Its position should pass that entry too.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub passed: Option<Index>,
     /// The ids of the accounts and channels that the events name.
     pub ids: LastingIds,
 }
@@ -58,7 +70,7 @@ pub enum BotEventKind {
     /// A message was written.
     #[default]
     Message,
-    /// An earlier message now calls the bot, which has joined its channel since.
+    /// An earlier message now calls the bot, which has joined its channel since, or was added by an edit.
     Mention,
     /// A message was edited.
     Edit,
@@ -74,6 +86,38 @@ pub enum BotEventKind {
     RunCommand,
     /// Somebody has pressed a button of the bot, or chosen in its menu.
     Press,
+    /// A message was pinned. Only a bot that has subscribed gets this kind and the following ones.
+    PinAdded,
+    /// A message was unpinned.
+    PinRemoved,
+    /// A channel has another subject.
+    Subject,
+    /// Somebody else has left a channel, or was removed.
+    Leave,
+    /// The bot has left a channel, or was removed.
+    ChannelLost,
+    /// A public channel was created.
+    ChannelCreated,
+    /// A channel has another name.
+    ChannelRenamed,
+    /// A channel was archived.
+    ChannelArchived,
+    /// A channel is no longer archived.
+    ChannelUnarchived,
+    /// A channel was deleted.
+    ChannelDeleted,
+    /// An account was created.
+    PersonJoined,
+    /// An account has another display name, picture, time zone, role or access, or was deleted.
+    PersonChanged,
+    /// Somebody has set or removed their status.
+    StatusChanged,
+    /// A custom emoji was added or removed.
+    EmojiChanged,
+    /// Somebody means another channel in a chat with the bot, an assistant.
+    ContextChanged,
+    /// Somebody has used a layout, a modal, a shortcut or a tab of the bot. Only Home needs a subscription.
+    Interact,
 }
 
 /// One event for a bot.
@@ -82,11 +126,14 @@ pub enum BotEventKind {
 pub struct BotEvent {
     /// What has happened.
     pub service: BotEventKind,
+    /// Slack's names of the events that the bot gets for it. What a person asks of the bot has none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub subscriptions: Vec<String>,
     /// The index of its entry. One entry can make somebody join several channels.
     pub index: Index,
     /// When it happened.
     pub timestamp: String,
-    /// Who did it, or who has joined.
+    /// Who did it, or who has joined, left or changed.
     pub user: String,
     /// The first name of the channel. A command or a press lacks this and `with` if the bot may not read its conversation.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -100,21 +147,42 @@ pub struct BotEvent {
     /// The thread in which it happened.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub thread: Option<ThreadRoot>,
+    /// Whether a hook has written that message.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub hook: bool,
+    /// The id of the deleted account, or of the deleted or lost channel, whose name the bot cannot get.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub gone: Option<String>,
+    /// The picture of a new emoji.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub file: Option<FileId>,
+    /// The first name of the channel that the person means in a chat with an assistant.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub context: Option<String>,
     /// The emoji of a reaction.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub emoji: Option<String>,
     /// Who has invited the one who joined.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub by: Option<String>,
-    /// The name of a command.
+    /// The name of a command or of a new emoji, or the new name of a channel.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// What followed the name of a command.
+    /// What followed the name of a command, or the new subject.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub text: Option<String>,
     /// The control that was pressed. A menu has only its chosen option.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub control: Option<Control>,
+    /// The other menus of that message, each with only the option that the person had chosen, or else its initial one.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub menus: Vec<Control>,
+    /// What the person has done with `interact`. That comes as a press if the element is also a control.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub interaction: Option<Box<InteractionDetails>>,
+    /// The people and channels that the text of a command names, if the bot has asked for their ids.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub named: Option<Vec<NamedId>>,
     /// What the bot has stored with the controls of that message.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub blocks: Option<String>,
@@ -136,6 +204,9 @@ pub struct ThreadRoot {
     pub link: String,
     /// Its author.
     pub user: String,
+    /// All of it, if the reply was also sent to the conversation.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub message: Option<PresentMessage>,
 }
 
 impl QueryHandler for BotEvents {
@@ -153,6 +224,8 @@ impl QueryHandler for BotEvents {
         let Self { since, at, limit, .. } = *self;
         let search = if self.interactions_only {
             Search::of_interactions(chat, bot, since, asker.time)
+        } else if !self.again.is_empty() {
+            Search::of_entries(chat, bot, self.again.iter().copied().collect(), asker.time)
         } else {
             Search::of_everything(chat, bot, since.max(chat.position_of(bot).unwrap_or(0)), asker.time)
         };

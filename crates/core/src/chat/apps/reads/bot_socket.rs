@@ -1,8 +1,8 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::Refusal;
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::{EventRetry, Refusal};
 use crate::log::Index;
 
 /// Reserves the events of the asker, a bot, for one connection and five seconds. A gateway sends this in Socket Mode.
@@ -14,12 +14,15 @@ pub struct LeaseSocket {
     /// Whether the connection has ended, so that another one need not wait.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub release: bool,
+    /// Whether the reply is to have `retries`.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub with_retries: bool,
 }
 
 impl LeaseSocket {
     /// The request.
     pub const fn new(socket: u64, release: bool) -> Self {
-        Self { socket, release }
+        Self { socket, release, with_retries: false }
     }
 }
 
@@ -32,11 +35,18 @@ pub struct SocketLease {
     /// The index up to which the bot has heard everything. It is absent before the bot's first `listen`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub position: Option<Index>,
+    /// The envelopes up to there that a new connection must repeat.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub retries: Vec<EventRetry>,
 }
 
 impl QueryHandler for LeaseSocket {
     fn audience(&self) -> Audience<'_> {
         Audience::Authenticated
+    }
+
+    fn compares_timestamps(&self) -> bool {
+        true
     }
 
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
@@ -46,7 +56,9 @@ impl QueryHandler for LeaseSocket {
         }
         let granted =
             !self.release && asker.live.change(|live| live.sockets.lease(bot, self.socket, asker.now));
-        let lease = SocketLease { granted, position: asker.chat.position_of(bot) };
+        let retries =
+            if granted && self.with_retries { asker.chat.retries_of(bot, asker.time) } else { Vec::new() };
+        let lease = SocketLease { granted, retries, position: asker.chat.position_of(bot) };
         Ok(Plan::Reply(QueryReply::LeaseSocket(Box::new(lease))))
     }
 }

@@ -66,13 +66,15 @@ impl QueryHandler for DescribeBot {
         let connected = asker.live.sockets.holder(bot, asker.now).is_some();
         let search = Search::of_everything(chat, bot, position, asker.time);
         Ok(Plan::read(
-            move |tables| {
-                let found = search.run(tables, usize::MAX);
+            move |tables| search.run(tables, usize::MAX),
+            move |mut found, chat, _| {
+                found.events.retain(|event| event.is_for(chat, bot));
                 let behind_since = found.events.first().map(|event| timestamp::format(event.entry.time));
                 let behind = found.events.len() as u64;
-                BotStatus { socket_mode: true, connected, behind, more: found.more, behind_since }
+                let status =
+                    BotStatus { socket_mode: true, connected, behind, more: found.more, behind_since };
+                Ok(QueryReply::DescribeBot(Box::new(status)))
             },
-            |status, _, _| Ok(QueryReply::DescribeBot(Box::new(status))),
         ))
     }
 }

@@ -2,7 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::query::{Asker, Audience, BadKey, Plan, QueryHandler, QueryReply};
-use crate::chat::views::{List, Tables, timeline_of};
+use crate::chat::views::{List, Tables, changed_by, timeline_of};
 use crate::chat::{ChatState, Operation, Outcome, Refusal, RequestKey, Timeline};
 use crate::log::{Entry, Index, RequestId};
 
@@ -32,6 +32,9 @@ pub struct WriteReceipt {
     /// Whether it was refused or withdrawn within the last 24 hours, so that its id is used up.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub spent: bool,
+    /// Whether it was accepted within that time but has changed nothing, such as a reaction that was there already.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub unchanged: bool,
     /// Where the search goes on, if it is unfinished.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub next: Option<Index>,
@@ -54,11 +57,11 @@ impl QueryHandler for Receipt {
         };
         let read = move |tables: &dyn Tables| {
             let is_withdrawn = tables.entry(recorded.index).is_some_and(|entry| is_withdrawal(&entry));
-            recorded.outcome != Outcome::Done || is_withdrawn
+            let spent = recorded.outcome != Outcome::Done || is_withdrawn;
+            let unchanged = changed_by(tables, recorded.index) != recorded.index;
+            WriteReceipt { found: (!spent).then_some(recorded.index), spent, unchanged, next: None }
         };
-        Ok(Plan::read(read, move |spent: bool, _, _| {
-            Ok(reply(WriteReceipt { found: (!spent).then_some(recorded.index), spent, next: None }))
-        }))
+        Ok(Plan::read(read, |receipt, _, _| Ok(reply(receipt))))
     }
 }
 
@@ -87,7 +90,7 @@ fn search(chat: &ChatState, user: Index, id: RequestId, after: Index) -> Plan {
         let found =
             attempts.into_iter().find(|(_, missing)| may_be_accepted(*missing)).map(|(index, _)| index);
         let next = (found.is_none() && stop < end).then(|| stop - 1);
-        Ok(reply(WriteReceipt { found, spent: false, next }))
+        Ok(reply(WriteReceipt { found, next, ..WriteReceipt::default() }))
     })
 }
 

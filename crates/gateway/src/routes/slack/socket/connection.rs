@@ -7,29 +7,29 @@ use std::convert::Infallible;
 use std::pin::pin;
 use std::time::Duration;
 
-use axum::body::Bytes;
-use futures::{StreamExt, stream};
+use futures::future::{Fuse, FusedFuture};
+use futures::{FutureExt, StreamExt, stream};
 use hyper::upgrade::Upgraded;
 use hyper_util::rt::TokioIo;
 use papo_client::RequestId;
 use serde::Deserialize;
-use serde_json::json;
 use serde_json::value::RawValue;
+use serde_json::{Value, json};
 use tokio::sync::watch;
 use tokio::time::{Instant, MissedTickBehavior, interval, timeout};
 use tungstenite::Message;
 use tungstenite::protocol::CloseFrame;
 use tungstenite::protocol::frame::coding::CloseCode;
 
-use super::envelopes::{self, Translation};
+use super::envelopes::{EVENT, Translation};
 use super::in_flight::InFlight;
-use super::pages::{self, Page};
+use super::interactions::Awaited;
+use super::pages::{self, Context, Page, Repeated, WARM_UP};
+use super::retries::Cause;
 use crate::admission::websocket::WebSocket;
-use crate::feed::{BotItem, Shift, size_as_json};
+use crate::feed::{BotItem, EventKey, Shift, size_as_json};
 use crate::memory::{Held, Lease};
-use crate::routes::slack::ResponseTicket;
 use crate::routes::slack::call::Caller;
-use crate::routes::slack::names::Names;
 
 /// How often the need for a ping is checked.
 const TICK: Duration = Duration::from_millis(500);
@@ -43,6 +43,8 @@ const CLOSING: Duration = Duration::from_secs(1);
 const BURST: usize = 256 * 1024;
 /// The most commands and presses whose acknowledgement is awaited. The oldest can still be answered at their `response_url`.
 const MAX_AWAITED: usize = 200;
+/// The most envelopes that are repeated in one tick.
+const MAX_REPEATED: usize = 50;
 
 /// Why a connection ends.
 enum End {
@@ -57,12 +59,15 @@ struct Acknowledgement<'a> {
     envelope_id: &'a str,
     #[serde(borrow)]
     payload: Option<&'a RawValue>,
+    /// Why the program could not deal with the event, if it reports results.
+    failed: Option<Cause>,
 }
 
-/// A command or a press that was sent.
-struct Awaited {
-    ticket: ResponseTicket,
-    is_command: bool,
+/// Reads what follows the prefix of an envelope's id: the number of a first delivery, and the key of an event.
+fn parse_id(id: &str) -> (Option<u64>, Option<EventKey>) {
+    let (number, key) = id.split_once('-').unwrap_or((id, ""));
+    let key = key.split_once('-').and_then(|(index, part)| index.parse().ok().zip(part.parse().ok()));
+    (number.parse().ok(), key)
 }
 
 /// Events that wait for a fresh pong, which proves that the bot is awake and has read everything.
@@ -92,7 +97,12 @@ pub(super) struct Connection {
 }
 
 impl Connection {
-    pub(super) fn new(socket: WebSocket<TokioIo<Upgraded>>, caller: Caller, lease: Lease) -> Self {
+    pub(super) fn new(
+        socket: WebSocket<TokioIo<Upgraded>>,
+        caller: Caller,
+        lease: Lease,
+        explicit_ack: bool,
+    ) -> Self {
         Self {
             socket,
             caller,
@@ -101,7 +111,7 @@ impl Connection {
             began: Instant::now(),
             last_ping: Duration::ZERO,
             last_heard: Duration::ZERO,
-            in_flight: InFlight::default(),
+            in_flight: InFlight::new(explicit_ack),
             burst: 0,
             awaited: BTreeMap::new(),
             interactions: VecDeque::new(),
@@ -116,7 +126,7 @@ impl Connection {
             End::Gone => None,
             End::Refresh => {
                 let _gone = timeout(CLOSING, self.take_leave()).await;
-                shift.iter().for_each(|shift| shift.advance(self.in_flight.heard()));
+                self.report_to(shift.as_ref());
                 Some(CloseFrame { code: CloseCode::Away, reason: "come back".into() })
             }
         };
@@ -130,7 +140,10 @@ impl Connection {
         shift: &mut Option<Shift>,
         app_id: &str,
     ) -> Result<Infallible, End> {
-        let hello = json!({ "type": "hello", "num_connections": 1, "connection_info": { "app_id": app_id }, "debug_info": {} });
+        let mut hello = json!({ "type": "hello", "num_connections": 1, "connection_info": { "app_id": app_id }, "debug_info": {} });
+        if self.in_flight.is_explicit {
+            hello["explicit_ack"] = true.into();
+        }
         self.send(&[hello.to_string()]).await?;
         let mut stopping = self.caller.web.stopping.clone();
         let mut stopping = pin!(async move { drop(stopping.wait_for(|stopping| *stopping).await) });
@@ -138,6 +151,7 @@ impl Connection {
         ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
         let room = watch::Sender::new(true);
         let mut pages = stream::pending().boxed();
+        let mut repeated = pin!(Fuse::terminated());
         loop {
             tokio::select! {
                 message = self.socket.receive_with_pongs() => self.hear(message.ok_or(End::Gone)?).await?,
@@ -146,18 +160,36 @@ impl Connection {
                     changed.map_err(|_| End::Refresh)?;
                     shift.clone_from(&shifts.borrow_and_update());
                     self.in_flight.clear();
+                    repeated.set(Fuse::terminated());
+                    if let Some(shift) = shift {
+                        self.in_flight.retries.resume(&shift.retries, WARM_UP);
+                    }
                     self.held_page = None;
                     pages = match shift {
                         Some(shift) => pages::read(self.caller.clone(), self.lease.clone(), shift, room.subscribe()),
                         None => stream::pending().boxed(),
                     };
                 }
-                _ = ticks.tick() => self.tick().await?,
+                page = &mut repeated => self.repeat(page).await?,
+                _ = ticks.tick() => {
+                    self.tick().await?;
+                    let due: Vec<_> = self.in_flight.retries.due(self.began.elapsed()).take(MAX_REPEATED).collect();
+                    if shift.is_some() && repeated.is_terminated() && !due.is_empty() {
+                        repeated.set(pages::read_again(self.caller.clone(), due).boxed().fuse());
+                    }
+                }
                 () = &mut stopping => return Err(End::Refresh),
             }
-            shift.iter().for_each(|shift| shift.advance(self.in_flight.heard()));
+            self.report_to(shift.as_ref());
             let has_room = self.held_page.is_none() && self.in_flight.has_room();
             room.send_if_modified(|known| std::mem::replace(known, has_room) != has_room);
+        }
+    }
+
+    fn report_to(&mut self, shift: Option<&Shift>) {
+        let changed = self.in_flight.retries.take_changes();
+        if let Some(shift) = shift {
+            shift.advance(self.in_flight.heard(), &changed);
         }
     }
 
@@ -213,18 +245,23 @@ impl Connection {
 
     /// Ignores whatever is not the acknowledgement of an envelope, as Slack does.
     fn acknowledge(&mut self, text: &[u8]) {
-        let Ok(Acknowledgement { envelope_id, payload }) = serde_json::from_slice(text) else { return };
-        let Some(number) = envelope_id.strip_prefix(&self.prefix).and_then(|it| it.parse().ok()) else {
+        let Ok(Acknowledgement { envelope_id, payload, failed }) = serde_json::from_slice(text) else {
             return;
         };
+        let Some((number, key)) = envelope_id.strip_prefix(&self.prefix).map(parse_id) else { return };
+        let retries = &mut self.in_flight.retries;
+        match (key, failed) {
+            (Some(key), None) => retries.end(key),
+            (Some(key), Some(cause)) if number.is_some() => retries.add(key, cause, self.last_heard),
+            (Some(key), Some(cause)) => retries.fail(key, cause, self.last_heard),
+            (None, _) => {}
+        }
+        let Some(number) = number else { return };
         self.in_flight.acknowledge(number);
-        let Some(Awaited { ticket, is_command }) = self.awaited.remove(&number) else { return };
-        let answer = payload.filter(|_| is_command).map(|payload| match payload.get() {
-            text if text.starts_with('"') => Bytes::from(format!(r#"{{"text":{text}}}"#)),
-            message => Bytes::from(message.to_owned()),
-        });
+        let Some(awaited) = self.awaited.remove(&number) else { return };
+        let answer = payload.map(|payload| payload.get().to_owned());
         let kept = (self.lease.hold(text.len()), self.caller.web.limits.delay_exit());
-        let answering = ticket.acknowledged(self.caller.clone(), answer);
+        let answering = awaited.acknowledged(self.caller.clone(), answer);
         tokio::spawn(async move {
             answering.await;
             drop(kept);
@@ -254,49 +291,97 @@ impl Connection {
         {
             last = item.event.index;
             if !item.is_late() && !self.interactions.contains(&item.event.timestamp) {
-                let envelopes = self.envelopes(&item, &page.names);
+                let envelopes = self.envelopes(&item, &page.context);
                 self.burst += envelopes.iter().map(String::len).sum::<usize>();
                 texts.extend(envelopes);
             }
         }
         self.send(&texts).await?;
-        if page.items.is_empty() { Ok(()) } else { self.hold(page).await }
+        if !page.items.is_empty() {
+            return self.hold(page).await;
+        }
+        self.in_flight.pass(page.end);
+        Ok(())
     }
 
     /// Returns the envelopes of an event, which are in flight from now on.
-    fn envelopes(&mut self, item: &BotItem, names: &Names) -> Vec<String> {
-        let Caller { web, token, has_slack_ids, root } = &self.caller;
-        let mut texts = Vec::new();
-        let translation = Translation { event: &item.event, names, root };
-        for (kind, mut payload) in translation.envelopes() {
-            let number = self.in_flight.add(item.event.index, self.began.elapsed());
-            let is_command = kind == envelopes::COMMAND;
-            if kind != envelopes::EVENT {
-                let ticket = ResponseTicket::new(token, *has_slack_ids, item);
-                payload["response_url"] = ticket.address(web, root).into();
-                self.awaited.insert(number, Awaited { ticket, is_command });
-                self.interactions.push_front(item.event.timestamp.clone());
-            }
-            // Some programs discard retries, so a backlog must not look like one.
-            let mut envelope = json!({
-                "envelope_id": format!("{}{number}", self.prefix),
-                "type": kind,
-                "accepts_response_payload": is_command,
-                "retry_attempt": 0,
-                "retry_reason": "",
-            });
-            envelope["payload"] = payload;
-            texts.push(envelope.to_string());
+    fn envelopes(&mut self, item: &BotItem, context: &Context) -> Vec<String> {
+        self.in_flight.retries.is_persistent = context.is_subscribed || self.in_flight.is_explicit;
+        let index = item.event.index;
+        let now = self.began.elapsed();
+        let translation = Translation { event: &item.event, names: &context.names, root: &self.caller.root };
+        let Some((kind, payload, awaited)) = translation.interaction(&self.caller, item) else {
+            let wrap = |(part, payload)| {
+                let number = self.in_flight.add(index, Some(part), now);
+                envelope(&format!("{}{number}-{index}-{part}", self.prefix), EVENT, payload).to_string()
+            };
+            return translation.payloads(context).into_iter().map(wrap).collect();
+        };
+        let number = self.in_flight.add(index, None, now);
+        let mut envelope = envelope(&format!("{}{number}", self.prefix), kind, payload);
+        envelope["accepts_response_payload"] = awaited.takes_answer().into();
+        if self.in_flight.is_explicit {
+            let left = item.deadline.map(|deadline| deadline.saturating_duration_since(Instant::now()));
+            envelope["interaction"] = index.into();
+            envelope["expires_in_ms"] = json!(left.map(|left| left.as_millis()));
         }
+        self.awaited.insert(number, awaited);
+        self.interactions.push_front(item.event.timestamp.clone());
         self.interactions.truncate(MAX_AWAITED);
-        while self.awaited.len() > MAX_AWAITED {
+        if self.awaited.len() > MAX_AWAITED {
             self.awaited.pop_first();
         }
-        texts
+        vec![envelope.to_string()]
+    }
+
+    /// What could not be read or does not fit into a burst stays due.
+    async fn repeat(&mut self, page: Option<Repeated>) -> Result<(), End> {
+        let Some(Repeated { keys, events, context }) = page else { return Ok(()) };
+        let mut payloads = BTreeMap::new();
+        for event in &events {
+            let parts =
+                Translation { event, names: &context.names, root: &self.caller.root }.payloads(&context);
+            payloads.extend(parts.into_iter().map(|(part, payload)| ((event.index, part), payload)));
+        }
+        let retries = &mut self.in_flight.retries;
+        retries.is_persistent = context.is_subscribed || self.in_flight.is_explicit;
+        let mut texts = Vec::new();
+        for key @ (index, part) in keys {
+            let Some((payload, (attempt, cause))) = payloads.remove(&key).zip(retries.attempt(key)) else {
+                retries.end(key);
+                continue;
+            };
+            if !self.in_flight.is_explicit {
+                retries.fail(key, Cause::Timeout, self.began.elapsed());
+            }
+            let mut envelope =
+                envelope(&format!("{}retry{attempt}-{index}-{part}", self.prefix), EVENT, payload);
+            envelope["retry_attempt"] = attempt.into();
+            envelope["retry_reason"] = json!(cause);
+            texts.push(envelope.to_string());
+            if texts.iter().map(String::len).sum::<usize>() > BURST {
+                break;
+            }
+        }
+        drop((payloads, events));
+        self.send(&texts).await
     }
 
     async fn send(&mut self, texts: &[String]) -> Result<(), End> {
         let _held = self.lease.hold(texts.iter().map(String::len).sum());
         timeout(SILENCE, self.socket.send_all(texts)).await.ok().and_then(Result::ok).ok_or(End::Gone)
     }
+}
+
+/// Some programs discard retries, so a backlog must not look like one.
+fn envelope(id: &str, kind: &str, payload: Value) -> Value {
+    let mut envelope = json!({
+        "envelope_id": id,
+        "type": kind,
+        "accepts_response_payload": false,
+        "retry_attempt": 0,
+        "retry_reason": "",
+    });
+    envelope["payload"] = payload;
+    envelope
 }

@@ -1,9 +1,13 @@
 //! Socket Mode: `apps.connections.open`, and the WebSocket at the address that it returns.
 
 mod connection;
+mod directory;
 mod envelopes;
+mod escaping;
 mod in_flight;
+mod interactions;
 mod pages;
+mod retries;
 
 use std::sync::Arc;
 use std::time::{Duration, SystemTime};
@@ -45,6 +49,9 @@ struct Ticket {
     has_slack_ids: bool,
     /// Proxies may tell the scheme and the prefix differently for a WebSocket.
     root: String,
+    /// Whether the program reports the result of each event, as `papo relay` does.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    explicit_ack: bool,
 }
 
 pub(super) async fn open(call: &Call<'_>) -> Result<Value, Error> {
@@ -52,20 +59,25 @@ pub(super) async fn open(call: &Call<'_>) -> Result<Value, Error> {
     if lease.map_err(Error::naming(Refusal::NotABot, "not_allowed_token_type"))?["position"].is_null() {
         call.ask("listen", json!({ "keep_position": true })).await?;
     }
-    let ticket =
-        Ticket { token: call.token.clone(), has_slack_ids: call.has_slack_ids, root: call.root.clone() };
+    let ticket = Ticket {
+        token: call.token.clone(),
+        has_slack_ids: call.has_slack_ids,
+        root: call.root.clone(),
+        explicit_ack: call.arguments.is_set("explicit_ack"),
+    };
     let sealed = call.web.transfers.ticket_key.seal_for(METHOD, &ticket, SystemTime::now() + TICKET_LIFETIME);
     Ok(json!({ "url": call.address(&format!("api/{METHOD}?ticket={sealed}")).replacen("http", "ws", 1) }))
 }
 
 /// The ticket is the only proof, so any `Origin` will do. slack-go sends Slack's.
 pub(super) async fn connect(web: &Web, visitor: Visitor, head: &Parts) -> Result<Response, Error> {
-    let Ticket { token, has_slack_ids, root } = ticket_in(web, head, METHOD).ok_or_else(|| {
-        let english = "This address is wrong, or older than a minute. Call apps.connections.open again.";
-        let portuguese =
-            "Este endereço está errado, ou tem mais de um minuto. Chame apps.connections.open de novo.";
-        Error::new("expired_url", english, portuguese).with_status(StatusCode::UNAUTHORIZED)
-    })?;
+    let Ticket { token, has_slack_ids, root, explicit_ack } =
+        ticket_in(web, head, METHOD).ok_or_else(|| {
+            let english = "This address is wrong, or older than a minute. Call apps.connections.open again.";
+            let portuguese =
+                "Este endereço está errado, ou tem mais de um minuto. Chame apps.connections.open de novo.";
+            Error::new("expired_url", english, portuguese).with_status(StatusCode::UNAUTHORIZED)
+        })?;
     let response = create_response_with_body(&Request::from_parts(head.clone(), ()), Body::empty);
     let (Some(upgrade), Ok(response)) = (head.extensions.get::<OnUpgrade>().cloned(), response) else {
         web.problems.report(Problem::WebsocketRequired, &head.headers);
@@ -94,7 +106,7 @@ pub(super) async fn connect(web: &Web, visitor: Visitor, head: &Parts) -> Result
         meter.iter().for_each(|meter| meter.start_for_bot());
         let socket = WebSocket::new(TokioIo::new(stream), &lease);
         let (bookmark, shifts) = Bookmark::new(caller.web.people.clone(), caller.token.clone());
-        let connection = Connection::new(socket, caller, lease.clone());
+        let connection = Connection::new(socket, caller, lease.clone(), explicit_ack);
         let serving = async {
             tokio::select! {
                 () = connection.serve(shifts, names.app(names.own())) => {}

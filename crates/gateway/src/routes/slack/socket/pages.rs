@@ -5,24 +5,76 @@ use std::time::Duration;
 
 use futures::StreamExt;
 use futures::stream::{self, BoxStream};
-use papo_client::query::PAGE_ITEMS;
+use papo_client::query::{BotEvent, BotEventPage, LastingIds, PAGE_ITEMS};
 use papo_core::clock::{WallTime, timestamp};
+use papo_core::log::Index;
+use serde_json::json;
 use tokio::sync::watch;
 use tokio::time::timeout;
 
-use crate::feed::{BotItem, Form, Item, LogReader, Shift};
+use super::directory::Directory;
+use crate::feed::{BotItem, EventKey, Form, Item, LogReader, Shift};
 use crate::memory::Lease;
 use crate::routes::slack::call::Caller;
 use crate::routes::slack::names::Names;
 use crate::routes::slack::shapes;
 
 /// How long a backlog waits. Hubot and Errbot load their listeners only after `hello`, and acknowledge what comes meanwhile.
-const WARM_UP: Duration = Duration::from_secs(2);
+pub(super) const WARM_UP: Duration = Duration::from_secs(2);
 
-/// Events, with the ids that they need.
+/// Events that are delivered for the first time.
 pub(super) struct Page {
     pub(super) items: VecDeque<BotItem>,
+    pub(super) context: Context,
+    /// The position after them.
+    pub(super) end: Index,
+}
+
+/// Events that were read again, so that no retry has a text which was erased since.
+pub(super) struct Repeated {
+    /// What was asked for, as far as the page has come.
+    pub(super) keys: Vec<EventKey>,
+    pub(super) events: Vec<BotEvent>,
+    pub(super) context: Context,
+}
+
+/// What the translation of some events needs.
+#[derive(Default)]
+pub(super) struct Context {
     pub(super) names: Names,
+    pub(super) directory: Directory,
+    /// Whether the bot has named its subscriptions.
+    pub(super) is_subscribed: bool,
+}
+
+impl Context {
+    async fn fetch(
+        caller: &Caller,
+        events: Vec<&BotEvent>,
+        known: LastingIds,
+        is_subscribed: bool,
+    ) -> Option<Self> {
+        let mut names = Names { known, ..caller.names() };
+        let linked = events.iter().filter_map(|event| event.about.as_ref()).flat_map(shapes::channels_in);
+        let linked = linked.take(PAGE_ITEMS).collect();
+        // Without its id, a channel in a text stays `#name`, which is no reason to hold back the event.
+        let _unlinked = names.add(caller, "channels", linked).await;
+        let mut directory = Directory::default();
+        for event in events {
+            directory.add(caller, event, &names).await.ok()?;
+        }
+        Some(Self { names, directory, is_subscribed })
+    }
+}
+
+/// Returns `None` if the chat does not answer.
+pub(super) async fn read_again(caller: Caller, mut keys: Vec<EventKey>) -> Option<Repeated> {
+    let again: Vec<_> = keys.iter().map(|(index, _)| *index).collect();
+    let page: BotEventPage =
+        caller.ask_for("bot_events", json!({ "since": 0, "again": again })).await.ok()?;
+    keys.retain(|(index, _)| *index <= page.upto);
+    let context = Context::fetch(&caller, page.events.iter().collect(), page.ids, page.subscribed).await?;
+    Some(Repeated { keys, events: page.events, context })
 }
 
 /// The stream ends if the bot must connect anew. Unlike the reader, it loses nothing when a wait for it is cancelled.
@@ -62,14 +114,15 @@ impl Pages {
             Item::Record(..) | Item::Signal(_) | Item::Restored | Item::Closed => None,
         });
         let items: VecDeque<_> = items.collect();
-        if self.began.take() > timestamp::parse(&items.front()?.event.timestamp) {
+        let end = self.reader.take_passed().or(items.back().map(|last| last.event.index))?;
+        let Some(first) = items.front() else {
+            return Some(Page { items, context: Context::default(), end });
+        };
+        if self.began.take() > timestamp::parse(&first.event.timestamp) {
             let _passed = timeout(WARM_UP, self.reader.idle()).await;
         }
-        let mut names = Names { known: (*items.front()?.ids).clone(), ..self.caller.names() };
-        let linked = items.iter().filter_map(|item| item.event.about.as_ref()).flat_map(shapes::channels_in);
-        let linked = linked.take(PAGE_ITEMS).collect();
-        // Without its id, a channel in a text stays `#name`, which is no reason to hold back the event.
-        let _unlinked = names.add(&self.caller, "channels", linked).await;
-        Some(Page { items, names })
+        let events = items.iter().map(|item| &item.event).collect();
+        let context = Context::fetch(&self.caller, events, (*first.ids).clone(), first.is_subscribed).await?;
+        Some(Page { items, context, end })
     }
 }
