@@ -56,6 +56,8 @@ export class Notifier {
   #isSweeping = false;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #laterTimer;
+  /** The last message of a bot that has notified, by route. @type {Map<string, ChatEvent>} */
+  #lastOfBots = new Map();
   #lateCalls;
   #client;
   #tray;
@@ -149,14 +151,31 @@ export class Notifier {
   /** Shows the newest message that calls the user, of each conversation and thread. @param {ChatEvent[]} messages @returns {void} */
   #notify(messages) {
     const { store, preferences } = this.#client;
-    /** @type {Map<string, Parameters<Tray['show']>>} */
+    /** @type {Map<string, ChatEvent>} */
     const newest = new Map();
     for (const message of messages) {
       const [conversation, subject] = [store.get(store.idOf(message) ?? ''), this.#subjectOf(message)];
       if (!preferences.calls(conversation, message) || this.#isObsolete(subject)) continue;
-      newest.set(subject.route, [this.#titleOf(conversation, message), bodyOf(message, this.#tray), subject, this.#callOf(conversation, message, subject)]);
+      newest.set(subject.route, message);
     }
-    for (const notification of newest.values()) this.#tray.show(...notification);
+    for (const message of newest.values()) this.#show(message);
+  }
+
+  /** A bot's long answer notifies once, although it is several messages. @param {ChatEvent} message @returns {Promise<void>} */
+  async #show(message) {
+    const { store, features } = this.#client;
+    const subject = this.#subjectOf(message);
+    const earlier = this.#lastOfBots.get(subject.route);
+    if (message.bot && features.offers('message_sources')) this.#lastOfBots.set(subject.route, message);
+    if (earlier?.from === message.from && (await this.#areOneText(earlier, message))) return;
+    const conversation = store.get(store.idOf(message) ?? '');
+    this.#tray.show(this.#titleOf(conversation, message), bodyOf(message, this.#tray), subject, this.#callOf(conversation, message, subject));
+  }
+
+  /** The event of a message does not say what it continues. @param {ChatEvent} earlier @param {ChatEvent} later @returns {Promise<boolean>} */
+  async #areOneText(earlier, later) {
+    const found = await this.#client.connection.ask('message_sources', { targets: [later.index] }).catch(() => undefined);
+    return !!found?.messages[0]?.parts.includes(earlier.index);
   }
 
   /** Fetches and shows the reminders and late mentions of these messages. @param {number[]} indices @returns {Promise<void>} */

@@ -4,6 +4,7 @@ import { labelOf } from '../store.js';
 /**
  * @typedef {object} Ephemeral
  * @property {string} key
+ * @property {string} first  The key of the first part of its text, which is mostly its own.
  * @property {string} bot
  * @property {Conversation} conversation
  * @property {(number | undefined)[]} threads  Where it is shown. `undefined` stands for the conversation itself.
@@ -48,16 +49,24 @@ export class Ephemerals {
     if (event.event === 'ephemeral') this.#show(event);
   }
 
+  /** A long text is replaced as a whole. @param {string} key of any part */
+  #removeOtherParts(key) {
+    const first = this.#all.find((one) => one.key === key)?.first ?? key;
+    this.#all = this.#all.filter((one) => one.key === key || one.first !== first);
+  }
+
   /** @param {import('../connection.js').ChatEvent} signal */
   #show(signal) {
     const { store, connection, interactions, people } = this.#client;
-    const { id, user: bot, thread, message, tree = [], controls = [], layout, proof } = signal;
+    const { id, user: bot, thread, message, tree = [], controls = [], layout, proof, continues } = signal;
     const key = `ephemeral ${id} ${bot}`;
+    const first = `ephemeral ${continues ?? id} ${bot}`;
+    if (first === key) this.#removeOtherParts(key);
     if (!message && !controls.length && !layout?.length) return this.dismiss(key);
     const conversation = store.get(store.idOf(signal) ?? `@${bot}`);
     const earlier = this.in(conversation, thread).find((one) => one.key === key);
     if (earlier) {
-      this.#all[this.#all.indexOf(earlier)] = { ...earlier, tree, controls, layout, proof };
+      this.#all[this.#all.indexOf(earlier)] = { ...earlier, first, tree, controls, layout, proof };
       return;
     }
     // A press on a thread's first message is answered in the conversation, which the thread covers on a phone.
@@ -65,8 +74,9 @@ export class Ephemerals {
     const threads = press ? [thread, press.thread] : [thread];
     const others = this.#all.filter((one) => one.key !== key);
     const surplus = others.filter((one) => one.bot === bot).at(-MOST_OF_BOT);
-    const added = { key, bot, conversation, threads, after: connection.index, time: Date.now(), tree, controls, layout, proof };
+    const added = { key, first, bot, conversation, threads, after: connection.index, time: Date.now(), tree, controls, layout, proof };
     this.#all = [...others.filter((one) => one !== surplus), added].slice(-MOST);
+    if (first !== key) return;
     if (conversation.id === store.shown && !this.#client.homes.shown && threads.includes(store.panel?.thread)) return;
     if (!this.#client.isMuted(conversation)) this.#client.notice((t) => t.bots.elsewhere(people.inSentence(bot), labelOf(conversation), !!thread));
   }
