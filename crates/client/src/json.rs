@@ -135,6 +135,10 @@ pub const fn signal_name(signal: &Signal) -> &'static str {
         Signal::Interaction { .. } => "interaction",
         Signal::Ephemeral { .. } => "ephemeral",
         Signal::ScheduledChanged => "scheduled_changed",
+        Signal::View { .. } => "view",
+        Signal::BotEvent { .. } => "bot_event",
+        Signal::AssistantStatus { .. } => "assistant_status",
+        Signal::AssistantPrompts { .. } => "assistant_prompts",
     }
 }
 

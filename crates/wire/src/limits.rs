@@ -9,6 +9,8 @@ use crate::msgpack::{Malformed, Reader, Token};
 pub const REQUEST_BYTES: usize = 64 * 1024;
 /// Longest request that carries a chunk of a file, in bytes.
 pub const CHUNK_REQUEST_BYTES: usize = papo_core::chat::CHUNK_BYTES + 4096;
+/// Longest request that carries a view, or what was typed into one, in bytes.
+pub const VIEW_REQUEST_BYTES: usize = 600 * 1024;
 /// Longest name of a file, in characters.
 pub const FILE_NAME_CHARS: usize = 255;
 /// Longest frame that services read, in bytes, if only to answer that it is too long. The socket disconnects a peer
@@ -36,6 +38,8 @@ pub const SESSION_BYTES: usize = 1024;
 
 /// How deep arrays and maps may be nested. A request needs three.
 pub const DEPTH: usize = 8;
+/// The same for replies, which may hold layouts.
+const REPLY_DEPTH: usize = 16;
 
 /// Bounds on one MessagePack value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -44,7 +48,7 @@ pub struct Limits {
     pub bytes: usize,
     /// Total values, including keys and containers.
     pub items: usize,
-    /// Levels of nested containers, at most [`DEPTH`].
+    /// Levels of nested containers, at most as many as a reply may have.
     pub depth: usize,
 }
 
@@ -53,10 +57,12 @@ impl Limits {
     pub const REQUEST: Self = Self { bytes: REQUEST_BYTES, items: 1024, depth: DEPTH };
     /// For requests that carry a chunk of a file.
     pub const CHUNK: Self = Self { bytes: CHUNK_REQUEST_BYTES, ..Self::REQUEST };
+    /// For requests that carry a view. No others are longer.
+    pub const VIEW: Self = Self { bytes: VIEW_REQUEST_BYTES, ..Self::REQUEST };
     /// For publications, and the small maps between servidores and the referencia.
     pub const SMALL: Self = Self { bytes: REQUEST_BYTES, items: 16 * 1024, depth: DEPTH };
     /// For replies to clients. Lists of all users may be long.
-    pub const REPLY: Self = Self { bytes: 64 * 1024 * 1024, items: 4 * 1024 * 1024, depth: DEPTH };
+    pub const REPLY: Self = Self { bytes: 64 * 1024 * 1024, items: 4 * 1024 * 1024, depth: REPLY_DEPTH };
 }
 
 /// Why a message is refused before it is decoded.
@@ -86,7 +92,7 @@ pub fn check(bytes: &[u8], limits: &Limits) -> Result<(), Exceeded> {
     }
     let mut reader = Reader::new(bytes);
     // How many values are still missing in each open container. The first entry is the document itself.
-    let mut open = [0_u64; DEPTH + 1];
+    let mut open = [0_u64; REPLY_DEPTH + 1];
     open[0] = 1;
     let mut depth = 0;
     let mut items = 0;
@@ -107,7 +113,7 @@ pub fn check(bytes: &[u8], limits: &Limits) -> Result<(), Exceeded> {
             Token::Map(count) => 2 * u64::from(count),
             _ => continue,
         };
-        if depth == limits.depth.min(DEPTH) {
+        if depth == limits.depth.min(REPLY_DEPTH) {
             return Err(Exceeded::Depth);
         }
         depth += 1;

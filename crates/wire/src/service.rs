@@ -115,6 +115,11 @@ impl Service {
             && !Query::is_for_tools(self.0)
     }
 
+    /// Whether its request may be [longer than others](crate::limits::VIEW_REQUEST_BYTES), because it carries a view or its values.
+    pub fn carries_view(self) -> bool {
+        matches!(self.0, "show_view" | "show_ephemeral" | "interact")
+    }
+
     /// Whether it needs what only the coordinator knows outside the log.
     pub fn is_live(self) -> bool {
         Query::is_live(self.0)

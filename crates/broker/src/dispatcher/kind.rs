@@ -10,6 +10,10 @@ pub(super) fn service_of(payload: &[u8]) -> Option<Result<Service, BadRequest>> 
     Activity::Job("decode").contain_panic(|| request::service_of(payload))
 }
 
+pub(super) fn carries_view(payload: &[u8]) -> bool {
+    matches!(service_of(payload), Some(Ok(service)) if service.carries_view())
+}
+
 fn is_report(payload: &[u8]) -> bool {
     Activity::Job("decode").contain_panic(|| GatewayReport::decode(payload)).flatten().is_some()
 }

@@ -6,6 +6,7 @@ use papo_wire::envelope::{Dispatch, ToServidor, Trust};
 use tracing::debug;
 
 use super::kind::Kind;
+use super::kind::carries_view;
 use super::links::{LinkId, Room};
 use super::refusal::Refusal;
 use super::reply_path::ReplyPath;
@@ -35,7 +36,7 @@ impl Dispatcher {
         if self.requests.downloads() >= MOST_DOWNLOADS && kind == Kind::Download {
             return Err(Refusal::Overloaded);
         }
-        if is_large && !is_chunk {
+        if is_large && !is_chunk && !carries_view(payload) {
             return Err(Refusal::TooLarge);
         }
         if self.stopping {

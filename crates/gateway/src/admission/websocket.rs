@@ -19,8 +19,8 @@ use tungstenite::{Error, Message, Utf8Bytes};
 use crate::memory::figures::{COPIES, FREE_INPUT, UNSENT};
 use crate::memory::{Held, Lease};
 
-/// The maximum size of a page's request in bytes: a message of 8 KiB, with escapes and keys.
-const REQUEST: usize = 64 * 1024;
+/// The maximum size of a message in bytes: a bot's view of 250 kB, or as much that was typed into one, with escapes.
+const REQUEST: usize = 512 * 1024;
 /// The most bytes of one read.
 const READ: usize = 2 * 1024;
 

@@ -29,6 +29,15 @@ pub(super) struct Refused {
 }
 
 impl Refused {
+    pub(super) fn too_large(limit: usize) -> Self {
+        Self::new(
+            Reason::BadRequest,
+            format!("The body is too large: the limit is {limit} bytes."),
+            format!("O corpo é grande demais: o máximo é {limit} bytes."),
+        )
+        .with_status(StatusCode::PAYLOAD_TOO_LARGE)
+    }
+
     pub(super) fn new(
         reason: Reason,
         english: impl Into<Cow<'static, str>>,
@@ -124,12 +133,7 @@ impl From<BadRequest> for Refused {
 impl From<Unread> for Refused {
     fn from(unread: Unread) -> Self {
         match unread {
-            Unread::TooLarge => Self::new(
-                Reason::BadRequest,
-                format!("The body is too large: the limit is {REQUEST_BYTES} bytes."),
-                format!("O corpo é grande demais: o máximo é {REQUEST_BYTES} bytes."),
-            )
-            .with_status(StatusCode::PAYLOAD_TOO_LARGE),
+            Unread::TooLarge => Self::too_large(REQUEST_BYTES),
             Unread::Broken => Self::new(
                 Reason::BadRequest,
                 "The body did not arrive completely.",

@@ -16,7 +16,8 @@ pub(super) fn of(reason: Reason) -> StatusCode {
             | Refusal::BadEmojiPicture
             | Refusal::WeakPassword
             | Refusal::TimeHasPassed
-            | Refusal::AmbiguousControl,
+            | Refusal::AmbiguousControl
+            | Refusal::InvalidValues,
         ) => StatusCode::BAD_REQUEST,
         Reason::InvalidSession
         | Reason::WrongPassword
@@ -37,6 +38,7 @@ pub(super) fn of(reason: Reason) -> StatusCode {
             | Refusal::AskAdministrator
             | Refusal::ReadOnlyToken
             | Refusal::BadMailLink
+            | Refusal::BotCannotRead
             | Refusal::NotABot,
         ) => StatusCode::FORBIDDEN,
         Reason::UnknownService => StatusCode::NOT_FOUND,

@@ -46,10 +46,14 @@ pub fn service_of(payload: &[u8]) -> Result<Service, BadRequest> {
 fn open(payload: &[u8]) -> Result<(Service, Opened<'_>), BadRequest> {
     let nameless = |error: BadMessage| BadRequest { service: None, flaw: error.into() };
     if payload.len() > Limits::REQUEST.bytes
-        && let Ok(opened) = Opened::open(payload, &Limits::CHUNK)
-        && let Some(service @ (Service::CHUNK | Service::RESTORE)) = Service::parse(opened.service)
+        && let Ok(opened) = Opened::open(payload, &Limits::VIEW)
+        && let Some(service) = Service::parse(opened.service)
     {
-        return Ok((service, opened));
+        let is_chunk =
+            matches!(service, Service::CHUNK | Service::RESTORE) && payload.len() <= Limits::CHUNK.bytes;
+        if is_chunk || service.carries_view() {
+            return Ok((service, opened));
+        }
     }
     let opened = Opened::open(payload, &Limits::REQUEST).map_err(nameless)?;
     match Service::parse(opened.service) {

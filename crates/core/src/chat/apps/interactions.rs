@@ -1,4 +1,4 @@
-//! Commands that people have run, and buttons that they have pressed. Each is an entry of the log for one bot alone.
+//! Commands that people have run, buttons that they have pressed, and forms that they have sent. Each is an entry of the log for one bot alone.
 //!
 //! Its texts are erased as soon as the bot acknowledges it, or it expires.
 
@@ -8,14 +8,14 @@ use std::time::Duration;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::operation::{ApplyContext, ConversationRef, ExpireInteractions};
+use crate::chat::operation::{ApplyContext, BotTab, ConversationRef, ExpireInteractions};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, ConversationId, Refusal, Signal};
 use crate::clock::WallTime;
 use crate::log::{ErasableData, Index};
 
 /// After this time, the person is told that the bot has not answered.
-const LIFETIME: Duration = Duration::from_mins(2);
+pub(super) const LIFETIME: Duration = Duration::from_mins(2);
 /// Delivery ends a little earlier, so that the bot has time to acknowledge the last one.
 const DELIVERY: Duration = Duration::from_secs(115);
 /// For how long a bot can answer an interaction.
@@ -40,6 +40,26 @@ pub enum InteractionState {
     Expired,
 }
 
+/// What a person does with `interact`.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum InteractionKind {
+    /// Uses an element of a layout.
+    #[default]
+    Action,
+    /// Submits a modal.
+    Submit,
+    /// Closes a modal.
+    Close,
+    /// Asks for the options of an external menu.
+    Suggest,
+    /// Runs a shortcut.
+    Shortcut,
+    /// Opens a tab of the conversation with a bot.
+    OpenHome,
+}
+
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Interaction {
     pub(super) bot: Index,
@@ -50,11 +70,44 @@ pub(super) struct Interaction {
     /// The message whose control was pressed.
     pub(super) message: Option<Index>,
     pub(super) command: Option<String>,
+    /// A command and a press have none.
+    pub(super) kind: Option<InteractionKind>,
+    /// The view in which it was made.
+    pub(super) view: Option<Index>,
+    /// The fingerprint of the menu that needs suggestions.
+    pub(super) menu: Option<u64>,
+    pub(super) tab: Option<BotTab>,
+    pub(super) has_opened_view: bool,
+    pub(super) is_claimed: bool,
     pub(super) time: WallTime,
     pub(super) state: InteractionState,
 }
 
 impl Interaction {
+    /// Whether the person has asked the bot for something, so that it may open a modal.
+    pub(super) const fn is_trigger(&self) -> bool {
+        match self.kind {
+            None | Some(InteractionKind::Action | InteractionKind::Submit | InteractionKind::Shortcut) => {
+                true
+            }
+            Some(InteractionKind::Close | InteractionKind::Suggest | InteractionKind::OpenHome) => false,
+        }
+    }
+
+    /// Whether only an acknowledgement can answer it.
+    const fn needs_acknowledgement(&self) -> bool {
+        matches!(self.kind, Some(InteractionKind::Submit | InteractionKind::Suggest))
+    }
+
+    /// Whether anybody waits to learn of its present state.
+    const fn is_signalled(&self) -> bool {
+        match self.state {
+            InteractionState::Waiting => true,
+            InteractionState::Answered => self.is_trigger() || self.needs_acknowledgement(),
+            InteractionState::Expired => self.is_trigger(),
+        }
+    }
+
     pub(super) fn delivered_until(&self) -> WallTime {
         self.time.plus(DELIVERY)
     }
@@ -101,6 +154,12 @@ impl ChatState {
             thread: None,
             message: None,
             command: None,
+            kind: None,
+            view: None,
+            menu: None,
+            tab: None,
+            has_opened_view: false,
+            is_claimed: false,
             time: context.time,
             state: InteractionState::Waiting,
         })
@@ -121,6 +180,51 @@ impl ChatState {
     pub(super) fn interaction(&self, entry: Index) -> Option<&Interaction> {
         let Interactions { waiting, ended } = &self.apps.interactions;
         waiting.get(&entry).or_else(|| ended.get(&entry))
+    }
+
+    pub(super) fn interaction_for(&self, bot: Index, entry: Index) -> Result<&Interaction, Refusal> {
+        self.interaction(entry).filter(|interaction| interaction.bot == bot).ok_or(Refusal::NoSuchInteraction)
+    }
+
+    pub(super) fn is_waiting(&self, entry: Index) -> bool {
+        self.apps.interactions.waiting.contains_key(&entry)
+    }
+
+    /// The entry with the controls of an interaction's message, or with the Home tab that it has opened.
+    pub(super) fn content_for(&self, interaction: &Interaction) -> Option<Index> {
+        if interaction.kind == Some(InteractionKind::OpenHome) {
+            return self.apps.views.home(interaction.bot, interaction.user).map(|home| home.content.entry);
+        }
+        self.controls_of(interaction.message?)
+    }
+
+    /// Succeeds once, and only while the interaction may be carried out.
+    pub(super) fn claim_interaction(&mut self, entry: Index, now: WallTime) -> Result<(), Refusal> {
+        let waiting = self.apps.interactions.waiting.get_mut(&entry);
+        let free =
+            waiting.filter(|interaction| !interaction.is_claimed && now < interaction.delivered_until());
+        free.ok_or(Refusal::NoSuchInteraction)?.is_claimed = true;
+        Ok(())
+    }
+
+    /// A modal shows that the bot has got the interaction. Only a submission needs a further answer.
+    pub(super) fn use_trigger(&mut self, entry: Index) {
+        let Interactions { waiting, ended } = &mut self.apps.interactions;
+        let Some(trigger) = waiting.get_mut(&entry).or_else(|| ended.get_mut(&entry)) else { return };
+        trigger.has_opened_view = true;
+        if !trigger.needs_acknowledgement() {
+            self.end_interaction(entry, InteractionState::Answered);
+        }
+    }
+
+    /// Ends an interaction as answered. Returns the view whose submission that has settled.
+    pub(super) fn answer_interaction(&mut self, entry: Index) -> Option<Index> {
+        self.end_interaction(entry, InteractionState::Answered);
+        let id = self.submitted_view(entry)?.id;
+        let view = self.apps.views.get_mut(id)?;
+        view.submission = None;
+        self.changes.push(view.change());
+        Some(id)
     }
 
     /// What the bot has not acknowledged, the oldest first.
@@ -153,17 +257,22 @@ impl ChatState {
                 ConversationId::Channel(_) => interaction.conversation == written_in,
                 ConversationId::User(user) => interaction.user == user,
             };
-            if is_there && interaction.bot == bot && interaction.state == InteractionState::Waiting {
+            let is_open =
+                interaction.state == InteractionState::Waiting && !interaction.needs_acknowledgement();
+            if is_there && interaction.bot == bot && is_open {
                 interaction.state = InteractionState::Answered;
                 self.changes.push(Change::Interaction { entry: *entry });
             }
         }
     }
 
-    /// The write that ends the commands and presses whose time is over, if there are any.
+    /// The write that ends the interactions, answers and modals whose time is over, if there are any.
     pub fn overdue_interactions(&self, now: WallTime) -> Option<ExpireInteractions> {
         let overdue = self.apps.interactions.waiting.iter().take_while(|(_, it)| it.is_overdue(now));
-        overdue.last().map(|(entry, _)| ExpireInteractions { upto: *entry })
+        let has_others = self.apps.answers.values().any(|answer| answer.until <= now)
+            || self.apps.views.modals().any(|view| view.is_overdue(now));
+        let upto = overdue.last().map(|(entry, _)| *entry).or(has_others.then_some(0))?;
+        Some(ExpireInteractions { upto })
     }
 
     pub(super) fn expire_interactions_upto(&mut self, upto: Index) {
@@ -174,8 +283,8 @@ impl ChatState {
 
     /// Wakes the bot for a new interaction, or tells the person what has become of it. Returns the receiver too.
     pub(in crate::chat) fn interaction_signal(&self, entry: Index) -> Option<(Index, Signal)> {
-        let &Interaction { bot, user, conversation, thread, state, ref command, .. } =
-            self.interaction(entry)?;
+        let &Interaction { bot, user, conversation, thread, state, kind, ref command, .. } =
+            self.interaction(entry).filter(|interaction| interaction.is_signalled())?;
         let receiver = if state == InteractionState::Waiting { bot } else { user };
         let shows_place = receiver == user && self.may_open(user, conversation);
         let (channel, with) = if shows_place { self.conversation_keys(conversation) } else { (None, None) };
@@ -184,6 +293,7 @@ impl ChatState {
             state,
             bot: self.user_names().display(bot).to_owned(),
             command: command.clone(),
+            kind,
             channel,
             with,
             thread: thread.filter(|_| shows_place),

@@ -1,8 +1,11 @@
-//! The controls of an ephemeral message. No servidor stores those, so its reader gets them signed, and returns them with a press.
+//! The controls of an ephemeral message, and the suggestions for a menu. No servidor keeps those, so their reader gets them signed, and
+//! returns them with an interaction.
 
 use serde::{Deserialize, Serialize};
 
-use crate::chat::{ChatState, Control, ConversationId};
+use crate::chat::layout::Choice;
+use crate::chat::query::Suggestion;
+use crate::chat::{ChatState, Control, ConversationId, Layout};
 use crate::log::Index;
 
 /// What a bot has offered to one person.
@@ -15,6 +18,21 @@ pub(super) struct Offer {
     pub(super) conversation: ConversationId,
     pub(super) thread: Option<Index>,
     pub(super) controls: Vec<Control>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) layout: Option<Layout>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) source: Option<String>,
+}
+
+/// A number by which the state knows texts that may be erased.
+pub(super) fn fingerprint(texts: &impl Serialize) -> u64 {
+    let json = serde_json::to_vec(texts).expect("texts and numbers are plain data");
+    (u128::from_le_bytes(crate::hash::hash(&json)) >> 64) as u64
+}
+
+/// Stands for an external menu that a bot shows to a person.
+pub(super) fn menu_fingerprint(bot: Index, user: Index, block_id: &str, action_id: &str) -> u64 {
+    fingerprint(&(bot, user, block_id, action_id))
 }
 
 impl ChatState {
@@ -27,6 +45,19 @@ impl ChatState {
         let (signature, json) = proof.split_once('.')?;
         let is_signed = blake3::Hash::from_hex(signature).ok()? == self.offer_signature(json)?;
         is_signed.then(|| serde_json::from_str(json).ok())?
+    }
+
+    pub(super) fn sign_suggestion(&self, menu: u64, choice: Choice) -> Option<Suggestion> {
+        Some(Suggestion { proof: self.choice_signature(menu, &choice)?.to_string(), choice })
+    }
+
+    pub(super) fn was_suggested(&self, menu: u64, chosen: &Suggestion) -> bool {
+        blake3::Hash::from_hex(&chosen.proof)
+            .is_ok_and(|proof| Some(proof) == self.choice_signature(menu, &chosen.choice))
+    }
+
+    fn choice_signature(&self, menu: u64, choice: &Choice) -> Option<blake3::Hash> {
+        self.offer_signature(&serde_json::to_string(&(menu, &choice.label, &choice.value)).ok()?)
     }
 
     /// The signature covers the history, because a restored chat gives the indices in an offer to others.

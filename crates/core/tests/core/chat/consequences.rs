@@ -32,8 +32,8 @@ fn every_operation_that_erases_something_says_so() {
     let harmless = ["cancel_upload", "subscribe"];
     // These replace hashes and refused logins, which nobody has asked to erase, and the next login replaces them again.
     let upkeep = ["keep_traces", "login_refused", "sso_claims", "sso_login"];
-    // These end commands and presses, and a restore ends all of those itself.
-    for service in ["acknowledge", "expire_interactions", "skip_backlog"] {
+    // These end interactions and modals, and a restore ends all of those itself.
+    for service in ["acknowledge", "answer", "interact", "show_view", "expire_interactions", "skip_backlog"] {
         silent.remove(service);
     }
     // These erase the waiting copy of what they have sent: a scheduled message, or the address of a letter.

@@ -29,7 +29,7 @@ pub(super) fn all() -> Map<String, Value> {
         let service = signal["properties"]["service"]["const"].as_str().expect("signals are tagged");
         add(service, "Signal", signal.clone());
     }
-    for service in ["run_command", "press"] {
+    for service in ["run_command", "press", "interact"] {
         add(service, "Event", interaction());
     }
     for (service, description, keys) in of_the_stream() {

@@ -19,7 +19,7 @@ pub(super) fn answer(request: &Value) -> String {
 
 /// Returns the answer to a request whose deadline has passed.
 pub(super) fn refusal(id: &RequestId, ask: &Ask, request: &str) -> Option<String> {
-    if !matches!(ask, Ask::Do(Operation::RunCommand(_) | Operation::Press(_))) {
+    if !matches!(ask, Ask::Do(Operation::RunCommand(_) | Operation::Press(_) | Operation::Interact(_))) {
         return None;
     }
     let keys = Bounds { keys: Some(&[NAME]), ..Bounds::REQUEST }.parse(request.as_bytes()).ok()?;

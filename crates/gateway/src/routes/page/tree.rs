@@ -54,8 +54,13 @@ impl Serialize for WithTrees<'_> {
                 }
                 "layout" | "options" => {
                     // The signal of an ephemeral message has it as a JSON text.
-                    let parsed: Option<Value> = value.as_str().and_then(|json| serde_json::from_str(json).ok());
-                    let layout = InLayout { part: parsed.as_ref().unwrap_or(value), message: object, highlighter: self.1 };
+                    let parsed: Option<Value> =
+                        value.as_str().and_then(|json| serde_json::from_str(json).ok());
+                    let layout = InLayout {
+                        part: parsed.as_ref().unwrap_or(value),
+                        message: object,
+                        highlighter: self.1,
+                    };
                     map.serialize_entry(key, &layout)?;
                 }
                 _ => map.serialize_entry(key, value)?,

@@ -3,10 +3,10 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Policy, Scene, Senders};
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
-use crate::chat::{ChatState, InteractionState, Refusal};
+use crate::chat::{ChatState, Refusal};
 use crate::log::{Index, NameRef};
 
-/// Confirms that the author, a bot, has received a command or a press. That is then erased, and not delivered again.
+/// Confirms that the author, a bot, has received an interaction. That is then erased, and not delivered again. A submitted modal closes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[non_exhaustive]
 pub struct Acknowledge {
@@ -35,7 +35,9 @@ impl OperationHandler for Acknowledge {
         if !is_own || context.is_imported {
             return Err(Refusal::NoSuchInteraction);
         }
-        chat.end_interaction(self.interaction, InteractionState::Answered);
+        if let Some(submitted) = chat.answer_interaction(self.interaction) {
+            chat.close_modal(submitted);
+        }
         Ok(())
     }
 }

@@ -33,6 +33,8 @@ impl OperationHandler for ExpireInteractions {
             return Err(Refusal::Denied);
         }
         chat.expire_interactions_upto(self.upto);
+        chat.erase_answers(|answer| answer.until <= context.time);
+        chat.close_modals(|view| view.is_overdue(context.time));
         Ok(())
     }
 }

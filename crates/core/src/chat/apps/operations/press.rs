@@ -4,6 +4,7 @@ use std::ops::{Deref, DerefMut};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use crate::chat::apps::choices::MenuChoice;
 use crate::chat::apps::interactions::Interaction;
 use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Policy, Scene, Senders};
 use crate::chat::messages::operations::target;
@@ -49,6 +50,14 @@ pub struct PressFields {
     /// The id of the message, if it is ephemeral. Set by the servidor; a client's value is ignored.
     #[schemars(skip)]
     pub ephemeral: Option<u64>,
+    /// The other menus of the message as the person had left them, in JSON. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub menus: Option<Text>,
+    /// The choice to remember. The log stores fields by position, so it is set only together with `menus`.
+    #[schemars(skip)]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    choice: Option<MenuChoice>,
 }
 
 /// Leaves out what the servidor copies from the message. The bot may change that between a press and its retry.
@@ -87,15 +96,35 @@ impl Press {
             dst: None,
             thread: None,
             ephemeral: None,
+            menus: None,
+            choice: None,
         }))
+    }
+
+    fn names(&self, control: &Control) -> bool {
+        self.action_id.as_str() == Some(&control.action_id)
+            && self.block_id.as_ref().is_none_or(|id| id.as_str() == Some(&control.block_id))
+    }
+
+    /// `message` is an index, or the id of an ephemeral message.
+    fn note_menus(&mut self, chat: &ChatState, user: Index, message: u64, controls: &[Control]) {
+        let is_menu =
+            |control: &&Control| !control.options.is_empty() && control.style.as_deref() != Some("overflow");
+        let (pressed, others): (Vec<_>, Vec<_>) =
+            controls.iter().filter(is_menu).partition(|menu| self.names(menu));
+        if chat.cluster_version() < 5 || pressed.is_empty() && others.is_empty() {
+            return;
+        }
+        let value = self.option.as_ref().and_then(Text::as_str).unwrap_or_default();
+        self.choice = pressed.first().and_then(|menu| MenuChoice::new(message, menu, value));
+        let menus: Vec<_> =
+            others.iter().map(|menu| chat.apps.choices.as_chosen(user, message, menu)).collect();
+        self.menus = Some(serde_json::json!(menus).to_string().into());
     }
 
     /// Returns the one control that the request names.
     fn choose(&self, controls: Vec<Control>) -> Result<Text, Refusal> {
-        let mut named = controls.into_iter().filter(|control| {
-            self.action_id.as_str() == Some(&control.action_id)
-                && self.block_id.as_ref().is_none_or(|id| id.as_str() == Some(&control.block_id))
-        });
+        let mut named = controls.into_iter().filter(|control| self.names(control));
         let mut control = named.next().ok_or(Refusal::NoSuchControl)?;
         if named.next().is_some() {
             return Err(Refusal::AmbiguousControl);
@@ -111,7 +140,7 @@ impl Press {
 
 impl OperationHandler for Press {
     fn since_version(&self) -> u32 {
-        4
+        if self.menus.is_some() { 5 } else { 4 }
     }
 
     fn requester(&self) -> Requester {
@@ -123,9 +152,12 @@ impl OperationHandler for Press {
         let mut fields = target::fields(&mut keys.channel, &mut keys.dst);
         fields.extend(keys.bot.as_mut().map(|bot| Field::ExistingName(NameKind::User, "bot", bot)));
         fields.push(Field::Text("action_id", &mut keys.action_id));
-        for (key, text) in
-            [("block_id", &mut keys.block_id), ("option", &mut keys.option), ("control", &mut keys.control)]
-        {
+        for (key, text) in [
+            ("block_id", &mut keys.block_id),
+            ("option", &mut keys.option),
+            ("control", &mut keys.control),
+            ("menus", &mut keys.menus),
+        ] {
             fields.extend(text.as_mut().map(|text| Field::Text(key, text)));
         }
         fields
@@ -172,6 +204,7 @@ impl OperationHandler for Press {
         self.bot = Some(chat.user_names().name(offer.bot).into());
         self.thread = offer.thread;
         self.ephemeral = Some(offer.id);
+        self.note_menus(chat, offer.user, offer.id, &offer.controls);
         self.control = self.choose(offer.controls).ok();
     }
 
@@ -192,7 +225,10 @@ impl OperationHandler for Press {
         (self.channel, self.dst) = target::locate_record(chat, author, entry)?;
         match &entry.operation {
             Operation::SetControls(set) if Some(set.target) == self.target => {
-                self.control = Some(self.choose(set.parsed())?);
+                let user = chat.user_names().find(author).ok_or(Refusal::NotAuthenticated)?;
+                let controls = set.parsed();
+                self.note_menus(chat, user, set.target, &controls);
+                self.control = Some(self.choose(controls)?);
                 self.bot = Some(entry.from.as_str().into());
                 self.thread = set.thread;
                 Ok(())
@@ -222,6 +258,9 @@ impl OperationHandler for Press {
         let has_lost_message = self.target.is_some() && !chat.may_open(bot, interaction.conversation);
         if has_lost_message || !chat.may_use_bot(context.author, bot) {
             return Err(Refusal::BotGone);
+        }
+        if let Some(choice) = self.choice {
+            chat.apps.choices.remember(context.author, context.index, choice);
         }
         chat.add_interaction(context, interaction);
         Ok(())

@@ -4,11 +4,13 @@ use serde::{Deserialize, Serialize};
 use crate::chat::apps::interactions::ANSWER_TIME;
 use crate::chat::apps::proof::Offer;
 use crate::chat::query::{Asker, Audience, BadKey, Plan, QueryHandler, QueryReply};
-use crate::chat::{Control, ConversationId, Refusal, Signal};
+use crate::chat::{ChatState, Control, ConversationId, Layout, Refusal, Signal};
 use crate::log::{Index, NameKind, NameRef};
 
 /// The most bytes of the text, as for any message.
 const MESSAGE_BYTES: usize = 8192;
+/// A signal with a layout must fit into a publication.
+const SIGNAL_BYTES: usize = 60_000;
 
 /// Shows a message of the asker, a bot, to one person on the devices that they have open. Nothing of it is stored.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -35,9 +37,35 @@ pub struct ShowEphemeral {
     /// Its buttons and menus, as in `controls`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub controls: Option<String>,
+    /// The blocks that clients draw instead of the text and the controls, as a JSON text. They are left out if they are too large.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub layout: Option<String>,
+    /// A text that the bot gets back when the layout is used. The person can read it, but not change it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub source: Option<String>,
+    /// The `id` of the first part, if this is a later part of a long message.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub continues: Option<u64>,
 }
 
 impl ShowEphemeral {
+    fn signal(&self, chat: &ChatState, offer: &Offer) -> Signal {
+        let (channel, with) = chat.conversation_keys(offer.conversation);
+        let has_elements = offer.layout.as_ref().is_some_and(|layout| layout.elements().next().is_some());
+        Signal::Ephemeral {
+            id: offer.id,
+            user: chat.user_names().display(offer.bot).to_owned(),
+            channel,
+            with,
+            thread: offer.thread,
+            message: self.message.clone(),
+            proof: if has_elements || self.controls.is_some() { chat.sign_offer(offer) } else { None },
+            controls: offer.controls.clone(),
+            layout: offer.layout.as_ref().map(Layout::to_json),
+            continues: self.continues,
+        }
+    }
+
     /// Returns the person, their conversation and its thread.
     fn place(
         &self,
@@ -87,6 +115,10 @@ impl QueryHandler for ShowEphemeral {
         if self.message.as_ref().is_some_and(|text| text.len() > MESSAGE_BYTES) {
             return Err(BadKey::Range("message"));
         }
+        if let Some(layout) = &self.layout {
+            Layout::parse(layout).map_err(|_| BadKey::Range("layout"))?;
+            self.message.as_ref().or(self.controls.as_ref()).ok_or(BadKey::Missing("message"))?;
+        }
         self.controls.as_deref().map_or(Ok(()), Control::check_all).map_err(|_| BadKey::Range("controls"))
     }
 
@@ -100,18 +132,15 @@ impl QueryHandler for ShowEphemeral {
         let (user, conversation, thread) = self.place(&asker, bot)?;
         let id = self.id.unwrap_or_else(|| asker.time.as_micros());
         let controls = self.controls.as_deref().map(Control::parse_all).unwrap_or_default();
-        let offer = Offer { id, bot, user, conversation, thread, controls };
-        let (channel, with) = chat.conversation_keys(conversation);
-        let signal = Signal::Ephemeral {
-            id,
-            user: chat.user_names().display(bot).to_owned(),
-            channel,
-            with,
-            thread,
-            message: self.message.clone(),
-            proof: self.controls.as_ref().and_then(|_| chat.sign_offer(&offer)),
-            controls: offer.controls,
-        };
+        // Nobody could use a layout before the upgrade that brings `interact` is finished.
+        let layout = self.layout.as_deref().filter(|_| chat.cluster_version() >= 5);
+        let layout = layout.and_then(|json| Layout::parse(json).ok());
+        let source = layout.as_ref().and_then(|_| self.source.clone());
+        let offer = Offer { id, bot, user, conversation, thread, controls, layout, source };
+        let mut signal = self.signal(chat, &offer);
+        if rmp_serde::to_vec_named(&signal).is_ok_and(|bytes| bytes.len() > SIGNAL_BYTES) {
+            signal = self.signal(chat, &Offer { layout: None, source: None, ..offer });
+        }
         asker.live.change(|live| live.signal(chat, ConversationId::User(user), signal));
         Ok(Plan::Reply(QueryReply::ShowEphemeral(Box::default())))
     }

@@ -2,10 +2,6 @@
 
 use super::*;
 
-fn announce(chat: &mut MemoryChat) {
-    chat.live.announce(&chat.state, chat.accepted.last().expect("something is accepted"));
-}
-
 #[test]
 fn a_name_must_not_be_built_in_or_of_another_bot() {
     let chat = &mut team_with_bot();

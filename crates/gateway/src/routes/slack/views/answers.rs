@@ -1,0 +1,92 @@
+//! What a bot's acknowledgement says about a submission, or about a request for suggestions.
+//!
+//! One entry both acknowledges and answers, so no failure in between can close a form that has errors.
+
+use std::collections::BTreeMap;
+
+use papo_core::chat::Control;
+use papo_core::log::Index;
+use serde::Deserialize;
+use serde_json::value::RawValue;
+use serde_json::{Value, json};
+
+use super::content::{BOUNDS, Content, INVALID};
+use crate::admission::body::parse_in_turn;
+use crate::routes::slack::call::Caller;
+use crate::routes::slack::error::Error;
+use crate::routes::slack::responses::persist;
+
+#[derive(Default, Deserialize)]
+struct Response<'a> {
+    #[serde(rename = "response_action")]
+    action: Option<String>,
+    errors: Option<BTreeMap<String, Option<String>>>,
+    #[serde(borrow)]
+    view: Option<&'a RawValue>,
+}
+
+pub(in crate::routes::slack) async fn submission(
+    caller: &Caller,
+    interaction: Index,
+    person: &str,
+    payload: &str,
+) -> Result<(), Error> {
+    let answered = persist(|| respond(caller, interaction, person, payload)).await;
+    if answered.as_ref().is_err_and(|error| !error.may_pass()) {
+        persist(|| keep_open(caller, interaction, INVALID)).await?;
+    }
+    answered
+}
+
+/// The chat takes only the first answer to a submission, so this can be repeated.
+async fn respond(caller: &Caller, interaction: Index, person: &str, payload: &str) -> Result<(), Error> {
+    let response =
+        if payload.starts_with('{') { serde_json::from_str(payload) } else { Ok(Response::default()) };
+    let response = response.map_err(|_| Error::bad_argument("payload"))?;
+    let (service, mut keys) = match response.action.as_deref().unwrap_or_default() {
+        "" => ("acknowledge", json!({})),
+        "clear" => ("answer", json!({ "clear": true })),
+        "errors" => {
+            let mut errors = response.errors.unwrap_or_default();
+            errors.retain(|_, sentence| sentence.is_some());
+            ("answer", json!({ "errors": json!(errors).to_string() }))
+        }
+        action @ ("update" | "push") => {
+            match Content::read(caller, response.view.map_or("", RawValue::get), false, person).await? {
+                Ok(content) => {
+                    ("show_view", content.request(json!({ "action": action, "acknowledge": true })))
+                }
+                Err(fault) => return keep_open(caller, interaction, fault.problem()).await,
+            }
+        }
+        _ => return Err(Error::bad_argument("response_action")),
+    };
+    keys["interaction"] = interaction.into();
+    write(caller, service, keys).await
+}
+
+/// Ends a submission whose answer cannot be shown, and tells the person why.
+async fn keep_open(caller: &Caller, interaction: Index, problem: &str) -> Result<(), Error> {
+    let keys =
+        json!({ "action": "update", "acknowledge": true, "interaction": interaction, "problem": problem });
+    write(caller, "show_view", keys).await
+}
+
+pub(in crate::routes::slack) async fn suggestions(
+    caller: &Caller,
+    interaction: Index,
+    payload: String,
+) -> Result<(), Error> {
+    let convert = move || {
+        let mut options = papo_slack::layout::choices(&BOUNDS.parse(payload.as_bytes()).unwrap_or_default());
+        options.truncate(Control::MAX_COUNT);
+        json!(options).to_string()
+    };
+    let options = parse_in_turn(&caller.web.memory, convert).await?;
+    persist(|| write(caller, "answer", json!({ "interaction": interaction, "options": options }))).await
+}
+
+async fn write(caller: &Caller, service: &str, keys: Value) -> Result<(), Error> {
+    caller.ask(service, keys).await?;
+    Ok(())
+}

@@ -1,0 +1,167 @@
+//! `views.open`, `.push`, `.update` and `.publish`.
+
+pub(super) mod answers;
+mod content;
+pub(super) mod shape;
+
+use std::time::Duration;
+
+use axum::body::Bytes;
+use papo_client::query::{ViewInfo, ViewList};
+use papo_client::{Failure, Reason, Refusal};
+use papo_core::chat::ANSWER_TIME;
+use papo_core::chat::operation::ViewAction;
+use papo_core::log::Index;
+use serde::Deserialize;
+use serde_json::value::RawValue;
+use serde_json::{Value, json};
+use tokio::time::sleep;
+
+use self::content::{Content, Fault};
+use super::call::{Call, Caller};
+use super::error::Error;
+use super::ids::Timestamp;
+use super::names::{Names, find_person};
+use crate::routes::refused::Refused;
+
+/// An update waits so often and so long for an acknowledgement that it may have overtaken.
+const WAITS: usize = 20;
+const WAIT: Duration = Duration::from_millis(50);
+
+#[derive(Deserialize)]
+struct JsonBody<'a> {
+    #[serde(borrow)]
+    view: &'a RawValue,
+}
+
+pub(super) async fn show(call: &Call<'_>, action: ViewAction, body: &Bytes) -> Result<Value, Error> {
+    let json = match serde_json::from_slice::<JsonBody<'_>>(body) {
+        Ok(body) => body.view.get(),
+        Err(_) => call.arguments.require("view")?,
+    };
+    let (mut keys, is_home, reader) = match action {
+        ViewAction::Update => {
+            let view = find_updated(call).await?;
+            (
+                json!({ "view": view.view, "revision": expected_revision(call)? }),
+                view.home,
+                format!("@{}", view.user),
+            )
+        }
+        ViewAction::Publish => {
+            let (person, _) = find_person(call, call.arguments.require("user_id")?).await?;
+            (
+                json!({ "to": person.user, "revision": expected_revision(call)? }),
+                true,
+                format!("@{}", person.user),
+            )
+        }
+        _ => {
+            let (keys, person) = trigger(call)?;
+            (keys, false, person)
+        }
+    };
+    keys["action"] = json!(action);
+    let content = match Content::read(call, json, is_home, &reader).await? {
+        Ok(content) => content,
+        Err(fault) => return Err(refuse(call, keys, fault).await),
+    };
+    let written = call.write("show_view", content.request(keys.clone()), 0).await.map_err(in_slacks_words)?;
+    let shown = match action {
+        ViewAction::Update => json!({ "view": keys["view"] }),
+        ViewAction::Publish => json!({ "with": keys["to"] }),
+        _ => json!({ "view": written["index"] }),
+    };
+    let mut view = find(call, shown).await?.ok_or_else(|| refusal(Refusal::NoSuchView))?;
+    // The hash of a later update would let the bot overwrite that unseen.
+    view.revision = written["index"].as_u64().unwrap_or(view.revision);
+    let names = Names { known: call.find_ids(json!({})).await?.ids, ..call.names() };
+    Ok(
+        json!({ "view": shape::view(&view, serde_json::from_str(&content.source).unwrap_or_default(), &names) }),
+    )
+}
+
+/// Refuses `dialog.open`.
+pub(super) async fn refuse_dialog(call: &Call<'_>) -> Error {
+    if let Ok((mut keys, _)) = trigger(call) {
+        keys["action"] = json!(ViewAction::Open);
+        refuse(call, keys, Fault::Unsupported("dialog")).await;
+    }
+    Error::new(
+        if call.has_slack_ids { "modals_not_supported" } else { "unknown_method" },
+        "Papo lacks Slack's older dialogs. Use views.open instead.",
+        "O Papo não tem os diálogos antigos do Slack. Use views.open.",
+    )
+}
+
+/// Tells the person too, who would otherwise wait for a form that never comes.
+async fn refuse(caller: &Caller, mut keys: Value, fault: Fault) -> Error {
+    keys["problem"] = fault.problem().into();
+    let _untold = caller.ask("show_view", keys).await;
+    fault.into()
+}
+
+/// Returns the keys by which the chat knows the argument `trigger_id`, and the id of its person.
+fn trigger(call: &Call<'_>) -> Result<(Value, String), Error> {
+    let given = call.arguments.require("trigger_id")?;
+    let (index, ts, person) =
+        shape::parse_trigger(given).ok_or_else(|| refusal(Refusal::NoSuchInteraction))?;
+    // The chat decides by its own clock, but cannot tell a trigger that it has forgotten from a wrong one.
+    if ts.seconds() + ANSWER_TIME.as_secs() < Timestamp::now().seconds() {
+        return Err(refusal(Refusal::TriggerExpired));
+    }
+    Ok((json!({ "interaction": index, "interaction_time": ts.micros() }), person.to_owned()))
+}
+
+fn expected_revision(call: &Call<'_>) -> Result<Option<Index>, Error> {
+    let revision = |hash| shape::revision_in(hash).ok_or_else(|| refusal(Refusal::ViewChanged));
+    call.arguments.get("hash").map(revision).transpose()
+}
+
+/// Bots acknowledge a submission with "Please wait", and send the result by another connection, which may be faster. So an update
+/// lets that acknowledgement pass first. It waits only briefly, because other bots acknowledge after their update.
+async fn find_updated(call: &Call<'_>) -> Result<ViewInfo, Error> {
+    let missing = || refusal(Refusal::NoSuchView);
+    let id = call.arguments.get("view_id");
+    let keys = match (id, call.arguments.get("external_id")) {
+        (Some(id), _) => json!({ "view": shape::index_in(id).ok_or_else(missing)? }),
+        (None, Some(external_id)) => json!({ "external_id": external_id }),
+        (None, None) => return Err(Error::bad_argument("view_id")),
+    };
+    let mut found = find(call, keys.clone()).await?;
+    for _ in 0..WAITS {
+        let may_be_early = match &found {
+            Some(view) => view.waiting && view.submission > Some(view.revision),
+            // The acknowledgement may bring the view with this `external_id`.
+            None => id.is_none(),
+        };
+        if !may_be_early {
+            break;
+        }
+        sleep(WAIT).await;
+        found = find(call, keys.clone()).await?;
+    }
+    found.filter(|view| id.is_none_or(|id| id == shape::id(view, view.view))).ok_or_else(missing)
+}
+
+async fn find(caller: &Caller, keys: Value) -> Result<Option<ViewInfo>, Refused> {
+    Ok(caller.ask_for::<ViewList>("views", keys).await?.views.pop())
+}
+
+fn refusal(refusal: Refusal) -> Error {
+    in_slacks_words(Failure::new(None, refusal.into()).into())
+}
+
+fn in_slacks_words(refused: Refused) -> Error {
+    let code = match refused.failure.reason {
+        Reason::Refused(Refusal::NoSuchInteraction) => "invalid_trigger_id",
+        Reason::Refused(Refusal::TriggerExpired) => "expired_trigger_id",
+        Reason::Refused(Refusal::TriggerUsed) => "exchanged_trigger_id",
+        Reason::Refused(Refusal::NoSuchView) => "not_found",
+        Reason::Refused(Refusal::ViewChanged) => "hash_conflict",
+        Reason::Refused(Refusal::NoSuchRecipient) => "user_not_found",
+        Reason::Refused(Refusal::NotABot) => "not_allowed_token_type",
+        _ => return refused.into(),
+    };
+    Error::from(refused).named(code)
+}
