@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::time::UNIX_EPOCH;
 
-use papo_slack::history::{self, Shown};
+use papo_slack::history::Shown;
 use serde_json::Value;
 
 use crate::container::Container;
@@ -201,7 +201,8 @@ impl<'a> Builder<'a> {
             return self.notes.left_out.add("reactions without a person or an emoji", place);
         }
         let toneless = format!(":{}:", name.split(':').next().unwrap_or_default());
-        let standard = [&format!(":{name}:"), &toneless, &name].into_iter().find_map(|it| history::emoji(it));
+        let standard =
+            [&format!(":{name}:"), &toneless, &name].into_iter().find_map(|it| papo_slack::emoji::find(it));
         draft.reactions.push((self.person(&user), standard.map_or(toneless, str::to_owned)));
     }
 

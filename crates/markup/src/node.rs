@@ -94,7 +94,7 @@ impl Node {
     }
 
     /// The text of this node, without formatting.
-    pub(crate) fn plain(&self) -> String {
+    pub fn plain(&self) -> String {
         match self {
             Self::Text(text)
             | Self::Code { text }

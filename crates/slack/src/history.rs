@@ -13,9 +13,6 @@ use crate::{attachment, blocks, code, color};
 pub const MARKDOWN_BYTES: usize = 256 << 10;
 /// The keys of a message that are shown. `text` is first, because it has the labels that blocks lack.
 pub const CONTENT: [&str; 3] = ["text", "blocks", "attachments"];
-/// Where Slack and Mattermost name emoji differently from Papo.
-const OWN_NAMES: [(&str, &str); 5] =
-    [("satellite", "🛰️"), ("umbrella", "☂️"), ("snowman", "☃️"), ("email", "✉️"), ("e-mail", "📧")];
 
 /// Returns the name to show after the sign `@` or `#`, for an id and the label that the text gives it, which may be empty.
 pub type Names<'a> = &'a mut dyn FnMut(char, &str, &str) -> String;
@@ -49,19 +46,6 @@ pub fn mattermost(attachments: Value) -> Shown {
 /// Returns mrkdwn as plain text, with each address after its label.
 pub fn plain(text: &str, names: Names<'_>) -> String {
     without_angles(&Resolver::new(names).text(text))
-}
-
-/// Returns the emoji of a `:name:`. A few names mean another one in Slack and Mattermost than here.
-pub fn emoji(name: &str) -> Option<&'static str> {
-    let own = OWN_NAMES.into_iter().find(|(own, _)| Some(*own) == papo_markup::between_colons(name));
-    papo_markup::emoji(own.map_or(name, |(_, emoji)| emoji))
-}
-
-/// Returns the name that an export gives an emoji or a `:custom:` one, without colons around it.
-pub fn emoji_name(emoji: &str) -> String {
-    let own = OWN_NAMES.into_iter().find(|(_, own)| *own == emoji).map(|(name, _)| name.to_owned());
-    own.or_else(|| papo_markup::Emoji::slack_name(emoji))
-        .unwrap_or_else(|| emoji.trim_matches(':').to_owned())
 }
 
 /// Drops control characters and the escape sequences of terminals, and ends every line with `\n`.
@@ -209,8 +193,8 @@ impl<'a> Resolver<'a> {
             "color" => field("value").to_owned(),
             "emoji" => {
                 let name = format!(":{}:", field("name"));
-                let toned = emoji(&format!("{name}:skin-tone-{}:", element["skin_tone"]));
-                toned.or_else(|| emoji(&name)).map_or(name, str::to_owned)
+                let toned = crate::emoji::find(&format!("{name}:skin-tone-{}:", element["skin_tone"]));
+                toned.or_else(|| crate::emoji::find(&name)).map_or(name, str::to_owned)
             }
             _ if !field("url").is_empty() => {
                 element["type"] = "link".into();

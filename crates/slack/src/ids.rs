@@ -1,15 +1,19 @@
-//! The ids by which a bot's message mentions people and channels.
+//! The ids by which a bot's message mentions people, handles and channels. A `:shortcode:` that only Slack would read rightly counts as
+//! the id of its emoji.
 
 use std::collections::BTreeSet;
 
 use serde_json::{Map, Value};
 
 use crate::angle::{encode, replace_angles};
+use crate::emoji;
 
 /// The arguments that are shown.
 const SHOWN: [&str; 6] = ["text", "markdown_text", "blocks", "attachments", "fallback", "initial_comment"];
 /// The keys of rich text that hold a bare id.
-const ID_KEYS: [&str; 2] = ["user_id", "channel_id"];
+const ID_KEYS: [&str; 3] = ["user_id", "usergroup_id", "channel_id"];
+/// The keys whose texts can have emoji.
+const PROSE: [&str; 6] = ["text", "markdown_text", "initial_comment", "pretext", "title", "value"];
 
 /// Returns the ids that [`replace_ids`] looks up.
 pub fn mentioned_ids(arguments: &Map<String, Value>) -> BTreeSet<String> {
@@ -39,9 +43,12 @@ fn replace(key: &str, value: &mut Value, name_of: &mut dyn FnMut(&str) -> Option
                 *id = name;
             }
         }
-        Value::String(text) if text.contains('<') => {
+        Value::String(text) if text.contains(['<', ':']) => {
+            if PROSE.contains(&key) {
+                *text = emoji::replace_misread(text, name_of);
+            }
             *text = replace_angles(text, |_, inner| {
-                let target = inner.split('|').next()?;
+                let target = inner.split('|').next()?.replacen("!subteam^", "@", 1);
                 let name = encode(&name_of(target.strip_prefix(['@', '#']).filter(|id| is_id(id))?)?);
                 // Code and plain text show the brackets, and read better without the id.
                 let needs_id = !name.starts_with(char::is_alphanumeric) || name.contains('|');
@@ -54,12 +61,14 @@ fn replace(key: &str, value: &mut Value, name_of: &mut dyn FnMut(&str) -> Option
         }
         Value::Array(items) => items.iter_mut().for_each(|item| replace(key, item, name_of)),
         Value::Object(fields) => {
+            let is_literal = fields.get("type").is_some_and(|kind| kind == "text")
+                || fields.get("emoji").is_some_and(|emoji| emoji == false);
             for (inner, field) in fields {
                 // Only the `value` of an attachment's field is shown.
-                let is_data =
-                    inner == "action_id" || inner == "block_id" || inner == "value" && key != "fields";
+                let is_data = ["action_id", "block_id", "initial_value"].contains(&inner.as_str())
+                    || inner == "value" && key != "fields";
                 if !is_data {
-                    replace(inner, field, name_of);
+                    replace(if is_literal { "" } else { inner }, field, name_of);
                 }
             }
         }
@@ -69,6 +78,6 @@ fn replace(key: &str, value: &mut Value, name_of: &mut dyn FnMut(&str) -> Option
 
 fn is_id(text: &str) -> bool {
     (2..=32).contains(&text.len())
-        && text.starts_with(['U', 'W', 'B', 'C', 'D', 'G'])
+        && text.starts_with(['U', 'W', 'B', 'C', 'D', 'G', 'S'])
         && text.bytes().all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit())
 }

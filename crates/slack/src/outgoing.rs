@@ -5,8 +5,31 @@ use std::cell::RefCell;
 use papo_markup::{AT_SIGNS, Crowd, MAX_MENTIONS, Node};
 
 use crate::angle::encode;
+use crate::emoji;
 
 const FENCE: &str = "```";
+
+/// Functions that return the whole id for a name as it was typed.
+#[derive(Clone, Copy)]
+pub struct Ids<'a> {
+    /// For accounts.
+    pub user: &'a dyn Fn(&str) -> Option<String>,
+    /// For handles, which Slack calls user groups.
+    pub handle: &'a dyn Fn(&str) -> Option<String>,
+    /// For channels.
+    pub channel: &'a dyn Fn(&str) -> Option<String>,
+}
+
+impl Ids<'_> {
+    /// What stands between the angle brackets for the name after an `@`.
+    pub(crate) fn mention(self, name: &str) -> Option<String> {
+        let user = (self.user)(name).map(|id| format!("@{id}"));
+        let handle = || (self.handle)(name).map(|id| format!("!subteam^{id}|@{}", encode(name)));
+        let crowd =
+            || Crowd::of(name).map(|crowd| if crowd == Crowd::All { "!channel" } else { "!here" }.to_owned());
+        user.or_else(handle).or_else(crowd)
+    }
+}
 
 /// Converts a message. `user_id` and `channel_id` return the whole id for a name as it was typed.
 pub fn to_mrkdwn(
@@ -14,7 +37,12 @@ pub fn to_mrkdwn(
     user_id: &dyn Fn(&str) -> Option<String>,
     channel_id: &dyn Fn(&str) -> Option<String>,
 ) -> String {
-    convert(markdown, "", user_id, channel_id)
+    convert(markdown, "", false, Ids { user: user_id, handle: &|_| None, channel: channel_id })
+}
+
+/// The same for an app, which also gets the ids of handles, and the names of the emoji outside code.
+pub fn to_app_mrkdwn(markdown: &str, ids: Ids<'_>) -> String {
+    convert(markdown, "", true, ids)
 }
 
 /// The same for an export. Importers hand code blocks to Markdown, which needs their fences on lines of their own.
@@ -23,22 +51,14 @@ pub fn to_exported_mrkdwn(
     user_id: &dyn Fn(&str) -> Option<String>,
     channel_id: &dyn Fn(&str) -> Option<String>,
 ) -> String {
-    convert(markdown, "\n", user_id, channel_id)
+    convert(markdown, "\n", false, Ids { user: user_id, handle: &|_| None, channel: channel_id })
 }
 
-fn convert(
-    markdown: &str,
-    fence_gap: &str,
-    user_id: &dyn Fn(&str) -> Option<String>,
-    channel_id: &dyn Fn(&str) -> Option<String>,
-) -> String {
-    if is_plain(markdown) {
+fn convert(markdown: &str, fence_gap: &str, names_emoji: bool, ids: Ids<'_>) -> String {
+    if is_plain(markdown) && (!names_emoji || emoji::with_names(markdown) == markdown) {
         return encode(markdown);
     }
-    let crowd = |name: &str| Crowd::of(name).map(|it| if it == Crowd::All { "!channel" } else { "!here" });
-    let nodes = papo_markup::parse_keeping_shortcodes(markdown, |name| {
-        user_id(name).map(|id| format!("@{id}")).or_else(|| crowd(name).map(str::to_owned))
-    });
+    let nodes = papo_markup::parse_keeping_shortcodes(markdown, |name| ids.mention(name));
     let mut writer = Writer {
         mrkdwn: String::with_capacity(markdown.len()),
         source: markdown,
@@ -46,7 +66,8 @@ fn convert(
         margin: String::new(),
         marks: Vec::new(),
         is_in_link: false,
-        channel_id,
+        names_emoji,
+        channel_id: ids.channel,
         lookups: 0,
     };
     writer.blank_lines();
@@ -70,6 +91,18 @@ pub fn channel_names(markdown: &str) -> Vec<String> {
     names.into_inner()
 }
 
+/// Yields each `#name` that may mean a channel, with the position of its sign.
+pub(crate) fn channel_links(text: &str) -> impl Iterator<Item = (usize, &str)> {
+    let ends_name = |c: char| {
+        c.is_whitespace() || c.is_ascii_punctuation() && !"-_.".contains(c) || "…”’»。、，！？".contains(c)
+    };
+    text.match_indices('#').filter_map(move |(at, _)| {
+        let name = text[at + 1..].split(ends_name).next().unwrap_or_default().trim_end_matches('.');
+        let is_inside_word = text[..at].ends_with(|c: char| c.is_alphanumeric() || "/\\&#<=_".contains(c));
+        (!name.is_empty() && !is_inside_word).then_some((at, name))
+    })
+}
+
 fn is_plain(text: &str) -> bool {
     !(text.contains(['*', '_', '~', '`', '#', AT_SIGNS[0], AT_SIGNS[1]])
         || text.contains("- ")
@@ -77,7 +110,7 @@ fn is_plain(text: &str) -> bool {
         || text.as_bytes().windows(4).any(|bytes| bytes.eq_ignore_ascii_case(b"www.")))
 }
 
-const fn is_block(node: &Node) -> bool {
+pub(crate) const fn is_block(node: &Node) -> bool {
     matches!(
         node,
         Node::Paragraph { .. }
@@ -102,6 +135,7 @@ struct Writer<'a> {
     /// The marks of the open emphases.
     marks: Vec<char>,
     is_in_link: bool,
+    names_emoji: bool,
     channel_id: &'a dyn Fn(&str) -> Option<String>,
     lookups: usize,
 }
@@ -135,6 +169,11 @@ impl<'a> Writer<'a> {
             Node::List { start, children } => self.list(*start, children),
             Node::Table { align, children } if align.is_empty() => self.tabbed(children),
             Node::Table { children, .. } => self.table(children),
+            Node::Verbatim { children } => {
+                let names_emoji = std::mem::take(&mut self.names_emoji);
+                self.nodes(children);
+                self.names_emoji = names_emoji;
+            }
             _ => self.nodes(node.children()),
         }
     }
@@ -185,27 +224,23 @@ impl<'a> Writer<'a> {
         {
             text = rest;
         }
-        let ends_name = |c: char| {
-            c.is_whitespace()
-                || c.is_ascii_punctuation() && !"-_.".contains(c)
-                || "…”’»。、，！？".contains(c)
-        };
         let mut done = 0;
-        for (at, _) in text.match_indices('#') {
-            let name = text[at + 1..].split(ends_name).next().unwrap_or_default().trim_end_matches('.');
-            let is_inside_word =
-                text[..at].ends_with(|c: char| c.is_alphanumeric() || "/\\&#<=_".contains(c));
-            if name.is_empty() || is_inside_word || self.is_in_link || self.lookups == MAX_MENTIONS {
+        for (at, name) in channel_links(text) {
+            if self.is_in_link || self.lookups == MAX_MENTIONS {
                 continue;
             }
             self.lookups += 1;
             if let Some(id) = (self.channel_id)(name) {
-                self.literal(&text[done..at]);
+                self.words(&text[done..at]);
                 self.mrkdwn.extend(["<#", &id, "|", name, ">"]);
                 done = at + 1 + name.len();
             }
         }
-        self.literal(&text[done..]);
+        self.words(&text[done..]);
+    }
+
+    fn words(&mut self, text: &str) {
+        if self.names_emoji { self.literal(&emoji::with_names(text)) } else { self.literal(text) }
     }
 
     fn emphasis(&mut self, mark: char, children: &[Node]) {

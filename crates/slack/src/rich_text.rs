@@ -96,8 +96,8 @@ pub(crate) fn words(origin: Origin, element: &Value) -> String {
     match element["type"].as_str().unwrap_or_default() {
         "emoji" => {
             let shortcode = format!(":{}:", field("name"));
-            let toned = papo_markup::emoji(&format!("{shortcode}:skin-tone-{}:", field("skin_tone")));
-            toned.or_else(|| papo_markup::emoji(&shortcode)).map_or(shortcode, str::to_owned)
+            let toned = crate::emoji::find(&format!("{shortcode}:skin-tone-{}:", field("skin_tone")));
+            toned.or_else(|| crate::emoji::find(&shortcode)).map_or(shortcode, str::to_owned)
         }
         "user" => mention("user_id"),
         "usergroup" => mention("usergroup_id"),

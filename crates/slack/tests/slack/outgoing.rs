@@ -1,5 +1,6 @@
-use papo_slack::{channel_names, to_mrkdwn};
+use papo_slack::{Ids, Message, channel_names, to_mrkdwn, to_rich_text};
 use proptest::prelude::*;
+use serde_json::json;
 
 use crate::fuzz::{MARKS, SYNTAX, config, text};
 
@@ -8,6 +9,21 @@ fn convert(markdown: &str) -> String {
         ["ana", "Ana Lima", "canal"].iter().position(|it| *it == name).map(|at| format!("U{at}"))
     };
     to_mrkdwn(markdown, &user, &|name| (name == "dev-ops").then(|| "C1".to_owned()))
+}
+
+#[test]
+fn rich_text_that_is_sent_back_shows_the_same() {
+    let only = |known: &'static str| move |name: &str| (name == known).then(|| name.to_owned());
+    let ids = Ids { user: &only("ana"), handle: &only("team"), channel: &only("ops") };
+    for markdown in [
+        "@ana **a** _b_ `c` 👍🏽\n@team in #ops\n\n[d](https://a.org/)",
+        "a\n\n- b\n  - c\n- d",
+        "> a\n> b\n\n```\n🌮\n```",
+    ] {
+        let body = json!({ "blocks": [to_rich_text(markdown, ids)] }).to_string();
+        let back = Message::read(body.as_bytes()).unwrap().text;
+        assert_eq!(papo_markup::parse(&back, ids.user), papo_markup::parse(markdown, ids.user));
+    }
 }
 
 #[test]

@@ -4,7 +4,7 @@ use std::panic::AssertUnwindSafe;
 
 use papo_core::clock::WallTime;
 use papo_service::contain_panic;
-use papo_slack::history::emoji_name;
+use papo_slack::emoji;
 use serde_json::{Value, json};
 
 use super::lists::{Directory, seconds, user_id};
@@ -39,7 +39,7 @@ pub(super) fn record(message: &Message, directory: &Directory<'_>) -> Value {
     }
     if !message.reactions.is_empty() {
         let reactions = message.reactions.iter().map(|(emoji, people)| {
-            json!({ "name": emoji_name(emoji), "count": people.len(), "users": directory.user_ids(people) })
+            json!({ "name": emoji::name(emoji), "count": people.len(), "users": directory.user_ids(people) })
         });
         record["reactions"] = reactions.collect();
     }
@@ -68,22 +68,4 @@ fn file(file: &File, sent: WallTime) -> Value {
         "timestamp": seconds(sent),
         "url_private": file_path(file),
     })
-}
-
-#[cfg(test)]
-mod tests {
-    use papo_slack::history;
-
-    #[test]
-    fn every_emoji_is_read_back_from_its_name() {
-        for emoji in papo_markup::all_emoji().flat_map(|emoji| [vec![emoji.emoji], emoji.skin_tones].concat())
-        {
-            let name = history::emoji_name(emoji);
-            assert_eq!(history::emoji(&format!(":{name}:")).unwrap_or(&name), emoji, "{name}");
-        }
-        assert_eq!(
-            ["👍🏽", "🤔", ":festa:"].map(history::emoji_name),
-            ["+1::skin-tone-4", "thinking_face", "festa"]
-        );
-    }
 }

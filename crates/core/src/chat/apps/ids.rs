@@ -169,6 +169,11 @@ impl ChatState {
         self.id_table(kind).by_index.get(&index).copied().map(write)
     }
 
+    /// The id of a channel's handle. It outlasts a rename of the handle, and does not reveal the id of the channel.
+    pub(super) fn handle_id(&self, channel: Index) -> Option<String> {
+        self.apps.ids.channels.by_index.get(&channel).map(|id| write(Seed::default().id(*id)))
+    }
+
     /// All that came after an entry, also the deleted ones.
     pub(in crate::chat) fn lasting_ids_after(
         &self,

@@ -203,6 +203,11 @@ impl ChatState {
         }
     }
 
+    pub(super) fn message_with_file(&self, id: FileId) -> Option<Index> {
+        let Place::Message(message, _) = self.files.by_id.get(&id)?.place else { return None };
+        Some(message)
+    }
+
     /// The user's profile picture.
     pub fn avatar(&self, user: Index) -> Option<FileId> {
         self.files.avatars.get(&user).copied()

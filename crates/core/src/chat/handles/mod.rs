@@ -64,6 +64,12 @@ impl ChatState {
         !self.is_guest(user) || self.is_member(user, channel)
     }
 
+    /// The handles that the user may mention, each with its channel.
+    pub(super) fn usable_handles(&self, user: Index) -> impl Iterator<Item = (Index, Index)> {
+        let all = self.handles.channels.iter().map(|(handle, channel)| (*handle, *channel));
+        all.filter(move |(_, channel)| self.may_use_handle(user, *channel))
+    }
+
     /// The handles that call the user, and the newest of those that their channels had before.
     pub(super) fn handles_of(&self, user: Index) -> impl Iterator<Item = Index> {
         let joined =

@@ -24,7 +24,7 @@ pub(in crate::chat) fn note_imports(rows: &mut dyn RowsMut, update: &ViewUpdate)
 }
 
 /// Whether there is an imported message among these entries or near them.
-pub(super) fn has_imports(rows: &dyn Rows, entries: &RangeInclusive<Index>) -> bool {
+pub(in crate::chat) fn has_imports(rows: &dyn Rows, entries: &RangeInclusive<Index>) -> bool {
     rows.first(List::ImportedInBlock, entries.start() / BLOCK..=entries.end() / BLOCK, Order::Ascending)
         .is_some()
 }

@@ -32,7 +32,7 @@ pub use criteria::{Condition, Criteria, Scope};
 pub use document::Document;
 pub use excerpt::Excerpt;
 pub use facet::Facet;
-pub(in crate::chat) use imports::note_imports;
+pub(in crate::chat) use imports::{has_imports, note_imports};
 pub use index::{Coverage, Damaged, NoIndex, SearchIndex, Segment, terms};
 pub use phrase::{Phrase, PhraseWord, highlighted_spans};
 pub(in crate::chat) use reactions::note_reactions;

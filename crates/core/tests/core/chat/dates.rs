@@ -1,4 +1,4 @@
-//! Finding the message at which a time begins.
+//! Finding the message at which a time begins, and the messages of a period.
 
 use std::time::Duration;
 
@@ -16,6 +16,41 @@ fn import(chat: &mut MemoryChat, time: WallTime) -> Index {
 
 fn message_at(chat: &mut MemoryChat, time: Option<WallTime>) -> Value {
     own(chat, "message_at", json!({"channel": "geral", "at": time.map(timestamp::format)}))
+}
+
+/// Follows `next` in pages of three.
+fn by_time(chat: &mut MemoryChat, mut keys: Value) -> Vec<Index> {
+    keys["channel"] = "geral".into();
+    keys["limit"] = 3.into();
+    let mut all = Vec::new();
+    loop {
+        let mut page = own(chat, "messages_by_time", keys.clone());
+        all.extend(
+            page["messages"].as_array().expect("a list").iter().filter_map(|found| found["index"].as_u64()),
+        );
+        keys["after"] = page["next"].take();
+        if keys["after"].is_null() {
+            return all;
+        }
+    }
+}
+
+#[test]
+fn imported_replies_are_read_by_time_and_only_in_their_conversation() {
+    let mut chat = team();
+    chat.time = chat.time.plus(Duration::from_secs(1));
+    let root = say(&mut chat, "ana", "geral", "raiz");
+    let live = reply(&mut chat, "bia", root);
+    let mut operation = operation_at(1, "publish", "geral", "", "antiga");
+    operation.extensions_mut().expect("a message").reply_to = Some(root);
+    let time = WallTime::from_nanos(1000);
+    let payload = Payload::Imported { operation, time, clock: Lamport::new(1) };
+    let imported = chat.append(Some(&name("caio")), false, None, payload).expect("it is imported");
+    assert_eq!(by_time(&mut chat, json!({"thread": root, "forwards": true})), [imported, live]);
+    for key in ["thread", "after"] {
+        let elsewhere = chat.ask("bia", "messages_by_time", json!({"with": "ana", key: root}));
+        assert_eq!(elsewhere, Err(Refusal::NoSuchMessage));
+    }
 }
 
 #[test]
@@ -46,6 +81,15 @@ fn a_time_leads_to_the_earliest_message_since_then_in_any_order_of_imports() {
         }
         assert_eq!(message_at(&mut chat, None)["found"], shown[0].1);
         shown.sort_unstable();
+        let period = shown[random.usize(..5)].0..=shown[random.usize(5..shown.len())].0;
+        let mut within: Vec<_> =
+            shown.iter().filter(|(time, _)| period.contains(time)).map(|(_, index)| *index).collect();
+        let [oldest, latest] = [*period.start(), *period.end()].map(timestamp::format);
+        for forwards in [true, false] {
+            let keys = json!({"oldest": oldest, "latest": latest, "forwards": forwards});
+            assert_eq!(by_time(&mut chat, keys), within, "seed {seed}");
+            within.reverse();
+        }
         for time in shown.iter().flat_map(|(time, _)| [*time, time.plus(Duration::from_secs(1))]) {
             let (_, expected) =
                 shown.iter().find(|(written, _)| *written >= time).or(shown.last()).expect("one");

@@ -1,19 +1,22 @@
-//! `conversations.list`, `.info`, `.members`, `.open` and `.join`.
+//! `conversations.list`, `.info`, `.members`, `.open` and `.mark`, and `users.conversations`.
 
 use papo_client::ChannelInfo;
-use papo_client::query::{ChannelDirectory, ChannelEntry, UnreadCounts};
+use papo_client::query::{Authorship, ChannelDescription, ChannelDirectory, ChannelEntry, UnreadCounts};
 use papo_core::chat::operation::CreateGroup;
 use papo_core::log::Name;
 use serde_json::{Value, json};
 
-use super::call::Call;
+use super::call::{Call, Caller};
 use super::error::Error;
-use super::ids::Conversation;
+use super::ids::{Conversation, Timestamp};
+use super::messages;
 use super::names::{Names, Place, find_person};
 use super::shapes::with_cursor;
 
 /// The items of a page, unless the program names a limit.
 const PAGE: usize = 100;
+
+const TYPES: [&str; 4] = ["public_channel", "private_channel", "mpim", "im"];
 
 enum Listed {
     Channel(ChannelEntry),
@@ -29,7 +32,41 @@ fn page<T>(call: &Call<'_>, all: Vec<T>) -> Result<(Vec<T>, Option<usize>), Erro
 }
 
 pub(super) async fn list(call: &Call<'_>) -> Result<Value, Error> {
+    let (listed, next) = page(call, all_wanted(call).await?)?;
+    Ok(with_cursor(json!({ "channels": show(call, call.names(), &listed).await? }), next))
+}
+
+/// The pages of another person may be short, because each channel costs a request.
+pub(super) async fn of_user(call: &Call<'_>) -> Result<Value, Error> {
+    let mut other = None;
+    if let Some(given) = call.arguments.get("user") {
+        let (person, names) = find_person(call, given).await?;
+        other = Some(person.user).filter(|user| user != names.own());
+    }
+    let mut all = all_wanted(call).await?;
+    all.retain(|item| match item {
+        Listed::Channel(entry) => entry.joined || other.is_some(),
+        Listed::Person(name) => other.as_ref().is_none_or(|other| other == name),
+    });
+    let (candidates, next) = page(call, all)?;
+    let mut listed = Vec::new();
+    for item in candidates {
+        if let (Listed::Channel(entry), Some(other)) = (&item, &other) {
+            let about: ChannelInfo = call.ask_for("about", json!({ "channel": entry.channel })).await?;
+            if !about.users.contains(other) {
+                continue;
+            }
+        }
+        listed.push(item);
+    }
+    Ok(with_cursor(json!({ "channels": show(call, call.names(), &listed).await? }), next))
+}
+
+async fn all_wanted(call: &Call<'_>) -> Result<Vec<Listed>, Error> {
     let types = call.arguments.get("types").unwrap_or("public_channel");
+    if call.has_slack_ids && types.split_terminator(',').any(|kind| !TYPES.contains(&kind.trim())) {
+        return Err(Error::bad_argument("types").named("invalid_types"));
+    }
     let is_wanted = |kind: &str| types.split(',').any(|wanted| wanted.trim() == kind);
     let mut directory: ChannelDirectory = call.ask_for("directory", json!({})).await?;
     directory.channels.retain(|channel| !channel.archived || !call.arguments.is_set("exclude_archived"));
@@ -44,40 +81,55 @@ pub(super) async fn list(call: &Call<'_>) -> Result<Value, Error> {
         let partners = counts.conversations.into_iter().filter_map(|conversation| conversation.with);
         all.extend(partners.filter(|name| Name::id_in_handle(name).is_none()).map(Listed::Person));
     }
-    let (listed, next) = page(call, all)?;
+    Ok(all)
+}
+
+async fn show(caller: &Caller, mut names: Names, listed: &[Listed]) -> Result<Value, Error> {
     let mut channels = Vec::new();
     let mut users = Vec::new();
-    for item in &listed {
+    for item in listed {
         match item {
             Listed::Channel(entry) => channels.push(entry.channel.clone()),
             Listed::Person(name) => users.push(name.clone()),
         }
     }
-    let mut names = call.names();
-    names.add(call, "channels", channels).await?;
-    names.add(call, "users", users).await?;
-    let described = listed.iter().map(|item| match item {
-        Listed::Channel(entry) => channel(entry, &names),
+    let described = caller.describe("channels", &channels).await?.channels;
+    let acts = described.iter().flat_map(|channel| [&channel.created, &channel.subject_set]);
+    users.extend(acts.filter_map(|act| act.as_ref()?.by.clone()));
+    channels.retain(|name| names.channel(name).is_none());
+    names.add(caller, "channels", channels).await?;
+    names.add(caller, "users", users).await?;
+    let shown = listed.iter().map(|item| match item {
+        Listed::Channel(entry) => {
+            channel(entry, described.iter().find(|more| more.channel == entry.channel), &names)
+        }
         Listed::Person(name) => private_conversation(name, &names),
     });
-    Ok(with_cursor(json!({ "channels": described.collect::<Value>() }), next))
+    Ok(shown.collect())
 }
 
 pub(super) async fn info(call: &Call<'_>) -> Result<Value, Error> {
     describe(call, &call.place().await?).await
 }
 
-pub(super) async fn join(call: &Call<'_>) -> Result<Value, Error> {
+/// Returns the whole conversation with this id or name.
+pub(super) async fn find(caller: &Caller, given: &str) -> Result<Value, Error> {
+    Ok(describe(caller, &Place::find(caller, given).await?).await?["channel"].take())
+}
+
+pub(super) async fn mark(call: &Call<'_>) -> Result<Value, Error> {
     let place = call.place().await?;
-    call.write("join", place.keys(), 0).await?;
-    describe(call, &place).await
+    let mut keys = place.keys();
+    keys["upto"] = messages::target(call, &place, call.arguments.require("ts")?).await?["index"].take();
+    call.ask("read", keys).await?;
+    Ok(json!({}))
 }
 
 /// A private conversation of two needs no opening, so only a group writes anything.
 pub(super) async fn open(call: &Call<'_>) -> Result<Value, Error> {
     let Some(given) = call.arguments.get("users") else { return info(call).await };
     let mut users = Vec::new();
-    let own = own_name(call).await?;
+    let own = call.own_name().await?;
     // One more than fits, so that the chat refuses them.
     for user in given.split(',').take(CreateGroup::SIZE.end() + 1) {
         let (person, _) = find_person(call, user.trim()).await?;
@@ -98,7 +150,7 @@ pub(super) async fn members(call: &Call<'_>) -> Result<Value, Error> {
     let place = call.place().await?;
     let all = match place.conversation() {
         Conversation::Channel(_) => call.ask_for::<ChannelInfo>("about", place.keys()).await?.users,
-        Conversation::Person(name) => vec![own_name(call).await?, name.to_owned()],
+        Conversation::Person(name) => vec![call.own_name().await?, name.to_owned()],
     };
     let (members, next) = page(call, all)?;
     let mut names = place.names;
@@ -107,15 +159,11 @@ pub(super) async fn members(call: &Call<'_>) -> Result<Value, Error> {
     Ok(with_cursor(json!({ "members": members }), next))
 }
 
-async fn own_name(call: &Call<'_>) -> Result<String, Error> {
-    Ok(call.log_in().await?["user"].as_str().unwrap_or_default().to_owned())
-}
-
-async fn describe(call: &Call<'_>, place: &Place) -> Result<Value, Error> {
+pub(super) async fn describe(call: &Caller, place: &Place) -> Result<Value, Error> {
     if let Conversation::Person(name) = place.conversation() {
         return Ok(json!({ "channel": private_conversation(name, &place.names) }));
     }
-    let own = own_name(call).await?;
+    let own = call.own_name().await?;
     let about: ChannelInfo = call.ask_for("about", place.keys()).await?;
     let entry = ChannelEntry {
         joined: about.users.contains(&own),
@@ -129,12 +177,19 @@ async fn describe(call: &Call<'_>, place: &Place) -> Result<Value, Error> {
         default: about.default,
         ..ChannelEntry::default()
     };
-    Ok(json!({ "channel": channel(&entry, &place.names) }))
+    Ok(json!({ "channel": show(call, place.names.clone(), &[Listed::Channel(entry)]).await?[0] }))
 }
 
-fn channel(entry: &ChannelEntry, names: &Names) -> Value {
+fn channel(entry: &ChannelEntry, more: Option<&ChannelDescription>, names: &Names) -> Value {
     let name = entry.title.as_ref().unwrap_or(&entry.channel);
-    let topic = |text: &str| json!({ "value": text, "creator": "", "last_set": 0 });
+    let created = more.and_then(|more| more.created.as_ref());
+    let subject_set = more.and_then(|more| more.subject_set.as_ref());
+    let seconds =
+        |act: Option<&Authorship>| act.map_or(0, |act| Timestamp::of_time(&act.timestamp).seconds());
+    let author =
+        |act: Option<&Authorship>| act.and_then(|act| Some(names.user(act.by.as_ref()?))).unwrap_or_default();
+    let topic = |text: &str, act| json!({ "value": text, "creator": author(act), "last_set": seconds(act) });
+    let subject = topic(entry.subject.as_deref().unwrap_or_default(), subject_set);
     json!({
         "id": names.conversation(Conversation::Channel(&entry.channel)),
         "name": name,
@@ -148,9 +203,15 @@ fn channel(entry: &ChannelEntry, names: &Names) -> Value {
         "is_general": entry.default,
         "is_member": entry.joined,
         "is_shared": false,
+        "is_org_shared": false,
+        "is_ext_shared": false,
+        "is_pending_ext_shared": false,
+        "created": seconds(created),
+        "creator": author(created),
+        "previous_names": Some(&entry.channel).filter(|first| *first != name).as_slice(),
         "num_members": entry.members,
-        "topic": topic(entry.subject.as_deref().unwrap_or_default()),
-        "purpose": topic(""),
+        "topic": subject,
+        "purpose": if names.has_slack_ids { subject } else { topic("", None) },
     })
 }
 
@@ -160,6 +221,9 @@ fn private_conversation(with: &str, names: &Names) -> Value {
         "user": names.user(with),
         "is_im": true,
         "is_open": true,
+        "is_org_shared": false,
+        // A private conversation of two is never created.
+        "created": 0,
         "is_archived": false,
     })
 }

@@ -108,6 +108,9 @@ impl From<Refused> for Error {
                 }
                 Refusal::NoSuchMessage => "message_not_found",
                 Refusal::NoSuchFile => "file_not_found",
+                Refusal::ChannelExists => "name_taken",
+                Refusal::TimeHasPassed => "time_in_past",
+                Refusal::TooManyScheduled => "restricted_too_many",
                 Refusal::NoSuchEmoji => "invalid_name",
                 Refusal::EmptyMessage => "no_text",
                 Refusal::Archived => "is_archived",

@@ -1,9 +1,8 @@
-//! `conversations.history` and `conversations.replies`. A cursor is the index of a message.
+//! `conversations.history` and `conversations.replies`. A cursor is the index of the last message that was read.
 
-use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
-use papo_client::query::{FoundMessage, Lookup, LookupReply, MessagePage, PAGE_ITEMS, PresentMessage};
+use papo_client::query::{FoundMessage, FullMessage, FullMessagePage, PAGE_BYTES, PAGE_ITEMS, PeriodPage};
 use papo_client::{Failure, Refusal};
 use papo_core::log::Index;
 use serde_json::{Value, json};
@@ -12,123 +11,154 @@ use super::call::Call;
 use super::error::Error;
 use super::ids::Timestamp;
 use super::names::Place;
-use super::{messages, shapes};
+use super::{messages, reading, shapes};
 
 /// The messages of a page, unless the program names a limit.
-const PAGE: usize = 100;
+const HISTORY_PAGE: usize = 100;
+const REPLIES_PAGE: usize = 1000;
 
-/// The times between `oldest` and `latest`.
-fn period(call: &Call<'_>) -> Result<RangeInclusive<Timestamp>, Error> {
-    let bound = |key| {
-        let given = call
-            .arguments
-            .get(key)
-            .map(|ts| Timestamp::parse_rounded(ts).ok_or_else(|| Error::bad_argument(key)));
-        given.transpose().map(|ts| ts.filter(|ts| *ts != Timestamp::MIN))
-    };
-    let margin = i64::from(!call.arguments.is_set("inclusive"));
-    let oldest = bound("oldest")?.map_or(Timestamp::MIN, |ts| ts.shifted(margin));
-    let latest = bound("latest")?.map_or(Timestamp::MAX, |ts| ts.shifted(-margin));
-    Ok(oldest..=latest)
-}
+const BY_TIME: &str = "messages_by_time";
 
-fn time_of(message: &PresentMessage) -> Timestamp {
-    Timestamp::of_link(&message.link).unwrap_or(Timestamp::MIN)
-}
-
-/// The newest come first.
+/// The newest of a page come first. With only `oldest`, the pages begin at that end.
 pub(super) async fn history(call: &Call<'_>) -> Result<Value, Error> {
     let place = call.place().await?;
     let period = period(call)?;
-    let mut keys = place.keys();
-    keys["limit"] = call.arguments.limit(PAGE)?.min(PAGE_ITEMS).into();
-    keys["before"] = match call.arguments.cursor::<Index>()? {
-        Some(cursor) => cursor.into(),
-        None => first_after(call, &place, *period.end()).await?.into(),
-    };
-    let page: MessagePage = call.ask_for("messages", keys).await?;
-    let next = page.messages.first().filter(|first| page.older && time_of(first) > *period.start());
-    let next = next.map(|first| first.index);
-    let messages = page.messages.into_iter().rev().filter(|message| period.contains(&time_of(message)));
-    answer(call, place, messages.collect(), next).await
+    let is_forwards = *period.start() != Timestamp::MIN && *period.end() == Timestamp::MAX;
+    let walk = Walk { call, place: &place, thread: None, period, is_forwards };
+    let mut page = walk.read(call.arguments.limit(HISTORY_PAGE)?).await?;
+    if is_forwards {
+        page.messages.reverse();
+    }
+    answer(call, &place, page).await
 }
 
-async fn first_after(call: &Call<'_>, place: &Place, latest: Timestamp) -> Result<Option<Index>, Error> {
-    let Some(time) = latest.shifted(1).time() else { return Ok(None) };
-    let mut keys = place.keys();
-    keys["at"] = time.into();
-    let found: FoundMessage = call.ask_for("message_at", keys).await?;
-    Ok(found.found.filter(|_| found.link.as_deref().and_then(Timestamp::of_link) > Some(latest)))
-}
-
-/// The first message of the thread comes first, and then the oldest replies.
+/// The first page begins with the named message, whatever the period and the limit are. A reply comes alone.
 pub(super) async fn replies(call: &Call<'_>) -> Result<Value, Error> {
     let place = call.place().await?;
     let period = period(call)?;
     let missing = || Error::from(Failure::new(None, Refusal::NoSuchMessage.into())).named("thread_not_found");
-    let named = messages::find(call, place.conversation(), call.arguments.require("ts")?)
-        .await?
-        .ok_or_else(missing)?;
-    let cursor = call.arguments.cursor::<Index>()?;
-    let limit = call.arguments.limit(PAGE_ITEMS)?;
-    let mut keys = place.keys();
-    keys["thread"] = named.get("reply_to").unwrap_or(&named["index"]).clone();
-    keys["after"] = cursor.unwrap_or(0).into();
-    keys["limit"] = PAGE_ITEMS.into();
-    let mut page = loop {
-        let page: MessagePage = call.ask_for("messages", keys.clone()).await?;
-        match page.messages.last() {
-            Some(last) if page.newer && time_of(last) < *period.start() => keys["after"] = last.index.into(),
-            _ => break page,
-        }
+    let named = messages::find(call, place.conversation(), call.arguments.require("ts")?).await?;
+    let named = named.and_then(|message| message["index"].as_u64()).ok_or_else(missing)?;
+    let walk = Walk { call, place: &place, thread: Some(named), period, is_forwards: true };
+    let first = reading::look_up(call, &[named]).await?.pop().ok_or_else(missing)?.message;
+    let mut page = match first.present.replies {
+        0 => PeriodPage::default(),
+        _ => walk.read(call.arguments.limit(REPLIES_PAGE)?).await?,
     };
-    let goes_on = page.newer && page.messages.last().is_some_and(|last| time_of(last) < *period.end());
-    page.messages.retain(|message| period.contains(&time_of(message)));
-    let has_more = goes_on || page.messages.len() > limit;
-    page.messages.truncate(limit);
-    let next = page.messages.last().filter(|_| has_more).map(|last| last.index);
-    let root = page.root.filter(|_| cursor.is_none());
-    answer(call, place, root.into_iter().chain(page.messages).collect(), next).await
-}
-
-async fn answer(
-    call: &Call<'_>,
-    place: Place,
-    messages: Vec<PresentMessage>,
-    next: Option<Index>,
-) -> Result<Value, Error> {
-    let mut names = place.names;
-    names.add(call, "users", messages.iter().flat_map(shapes::users_in).collect()).await?;
-    names
-        .add(call, "channels", messages.iter().flat_map(shapes::channels_in).take(PAGE_ITEMS).collect())
-        .await?;
-    let links = links_of_roots(call, &messages).await?;
-    let shown = messages.iter().map(|message| {
-        let thread = message.reply_to.and_then(|root| links.get(&root)).map(String::as_str);
-        let mut shown = shapes::message(message, thread, &names, &call.root);
-        if message.message.is_none() {
-            shown["subtype"] = "tombstone".into();
-        }
-        shown
-    });
-    Ok(shapes::with_cursor(json!({ "messages": shown.collect::<Value>(), "has_more": next.is_some() }), next))
-}
-
-/// Slack names a thread by the time of its root, which may be on another page.
-async fn links_of_roots(
-    call: &Call<'_>,
-    messages: &[PresentMessage],
-) -> Result<BTreeMap<Index, String>, Error> {
-    let mut links: BTreeMap<_, _> =
-        messages.iter().map(|message| (message.index, message.link.clone())).collect();
-    let mut missing: Vec<_> =
-        messages.iter().filter_map(|it| it.reply_to).filter(|root| !links.contains_key(root)).collect();
-    missing.dedup();
-    while !missing.is_empty() {
-        let targets = missing.split_off(missing.len().saturating_sub(Lookup::MAX_TARGETS));
-        let found: LookupReply = call.ask_for("lookup", json!({ "targets": targets })).await?;
-        links.extend(found.messages.into_iter().map(|root| (root.message.index, root.message.link)));
-        missing.extend(found.rest);
+    if call.arguments.get("cursor").is_none() {
+        page.messages.insert(0, first);
     }
-    Ok(links)
+    answer(call, &place, page).await
+}
+
+async fn answer(call: &Call<'_>, place: &Place, page: PeriodPage) -> Result<Value, Error> {
+    let messages = reading::show_in(call, place, &page.messages).await?;
+    let mut answer = json!({ "has_more": page.next.is_some() });
+    answer["messages"] = messages.into();
+    Ok(shapes::with_cursor(answer, page.next))
+}
+
+/// The times between `oldest` and `latest`.
+fn period(call: &Call<'_>) -> Result<RangeInclusive<Timestamp>, Error> {
+    let bound = |key, word| {
+        let bad =
+            || Error::bad_argument(key).named(if call.has_slack_ids { word } else { "invalid_arguments" });
+        // Slack's manual gives `now` as the default of `latest`.
+        let given = call.arguments.get(key).filter(|ts| (key, *ts) != ("latest", "now"));
+        let given = given.map(|ts| Timestamp::parse_rounded(ts).ok_or_else(bad));
+        given.transpose().map(|ts| ts.filter(|ts| *ts != Timestamp::MIN))
+    };
+    let margin = i64::from(!call.arguments.is_set("inclusive"));
+    let oldest = bound("oldest", "invalid_ts_oldest")?.map_or(Timestamp::MIN, |ts| ts.shifted(margin));
+    let latest = bound("latest", "invalid_ts_latest")?.map_or(Timestamp::MAX, |ts| ts.shifted(-margin));
+    Ok(oldest..=latest)
+}
+
+/// A way through the messages of a period.
+struct Walk<'a> {
+    call: &'a Call<'a>,
+    place: &'a Place,
+    thread: Option<Index>,
+    period: RangeInclusive<Timestamp>,
+    is_forwards: bool,
+}
+
+impl Walk<'_> {
+    /// Slack's pages are longer than Papo's, and many programs read only the first one.
+    async fn read(&self, limit: usize) -> Result<PeriodPage, Error> {
+        let mut all = PeriodPage::default();
+        if self.period.start().time().is_none() {
+            return Ok(all);
+        }
+        all.next = self.call.arguments.cursor()?;
+        let is_by_time = self.call.is_offered(BY_TIME).await?;
+        let mut bytes = 0;
+        loop {
+            let lacking = limit - all.messages.len();
+            let page = if is_by_time {
+                self.by_time(all.next, lacking).await?
+            } else {
+                self.by_index(all.next, lacking).await?
+            };
+            bytes += serde_json::to_vec(&page.messages).map_or(0, |json| json.len());
+            all.messages.extend(page.messages);
+            all.next = page.next;
+            if all.next.is_none() || all.messages.len() >= limit || bytes > PAGE_BYTES {
+                return Ok(all);
+            }
+        }
+    }
+
+    async fn by_time(&self, after: Option<Index>, limit: usize) -> Result<PeriodPage, Error> {
+        let mut keys = self.place.keys();
+        keys["thread"] = self.thread.into();
+        keys["oldest"] = self.period.start().time().into();
+        keys["latest"] = self.period.end().time().into();
+        keys["forwards"] = self.is_forwards.into();
+        keys["after"] = after.into();
+        keys["limit"] = limit.into();
+        self.call
+            .ask_for(BY_TIME, keys)
+            .await
+            .map_err(Error::naming(Refusal::NoSuchMessage, "invalid_cursor"))
+    }
+
+    /// Until the upgrade from 0.4.0 is finished, the order of the log stands in for that of time.
+    async fn by_index(&self, after: Option<Index>, limit: usize) -> Result<PeriodPage, Error> {
+        let mut keys = self.place.keys();
+        keys["thread"] = self.thread.into();
+        keys["limit"] = PAGE_ITEMS.into();
+        let start = if after.is_some() { after } else { self.index_before_period().await? };
+        keys[if self.is_forwards { "after" } else { "before" }] = start.into();
+        let mut found: FullMessagePage = self.call.ask_for("messages", keys).await?;
+        if !self.is_forwards {
+            found.messages.reverse();
+        }
+        let time_of =
+            |message: &FullMessage| Timestamp::of_link(&message.present.link).unwrap_or(Timestamp::MIN);
+        let goes_on =
+            |time| if self.is_forwards { time < *self.period.end() } else { time > *self.period.start() };
+        let mut page = PeriodPage::default();
+        let last = found.messages.last().filter(|last| found.more && goes_on(time_of(last)));
+        page.next = last.map(|last| last.present.index);
+        page.messages = found.messages;
+        page.messages.retain(|message| self.period.contains(&time_of(message)));
+        if page.messages.len() > limit {
+            page.messages.truncate(limit);
+            page.next = page.messages.last().map(|last| last.present.index);
+        }
+        Ok(page)
+    }
+
+    async fn index_before_period(&self) -> Result<Option<Index>, Error> {
+        let edge = if self.is_forwards { *self.period.start() } else { self.period.end().shifted(1) };
+        let Some(time) = edge.time().filter(|_| self.thread.is_none()) else { return Ok(self.thread) };
+        let mut keys = self.place.keys();
+        keys["at"] = time.into();
+        let at: FoundMessage = self.call.ask_for("message_at", keys).await?;
+        if self.is_forwards {
+            return Ok(at.found.map(|index| index - 1));
+        }
+        Ok(at.found.filter(|_| at.link.as_deref().and_then(Timestamp::of_link) >= Some(edge)))
+    }
 }

@@ -15,7 +15,7 @@ pub(super) const NOBODY: &str = "00000000000";
 
 /// Returns the letter and the lasting id, if a text has the shape of the ids that Papo gives.
 pub(super) fn split_id(id: &str) -> Option<(char, &str)> {
-    let rest = id.strip_prefix(['U', 'B', 'C', 'D'])?;
+    let rest = id.strip_prefix(['U', 'B', 'C', 'D', 'S'])?;
     let has_shape = rest.len() == NOBODY.len()
         && rest.starts_with(|first: char| first.is_ascii_digit())
         && rest.bytes().all(|byte| byte.is_ascii_digit() || byte.is_ascii_uppercase());
@@ -37,14 +37,16 @@ impl Names {
         key: &str,
         mut wanted: Vec<String>,
     ) -> Result<(), Refused> {
-        wanted.retain(|name| self.has_slack_ids && names::refer(name).is_ok());
+        if !self.has_slack_ids {
+            return Ok(());
+        }
         wanted.sort_unstable();
         wanted.dedup();
-        // Half of what a request may name, because names can be long.
-        for some in wanted.chunks(PAGE_ITEMS / 2) {
+        for some in in_requests(&wanted) {
             let found = caller.find_ids(json!({ key: some })).await?.ids;
             self.known.team = found.team;
             self.known.users.extend(found.users);
+            self.known.handles.extend(found.handles);
             self.known.channels.extend(found.channels);
         }
         Ok(())
@@ -68,6 +70,12 @@ impl Names {
 
     pub(super) fn app(&self, name: &str) -> String {
         self.of_account('A', name)
+    }
+
+    /// Only a token with a prefix has ids for handles.
+    pub(super) fn handle(&self, name: &str) -> Option<String> {
+        let known = self.known.handles.iter().find(|known| self.has_slack_ids && known.user == name)?;
+        Some(format!("S{}", known.id))
     }
 
     pub(super) fn team(&self) -> String {
@@ -155,6 +163,24 @@ fn account_in<'a>(known: &'a LastingIds, given: &str, has_slack_ids: bool) -> Op
 
 fn without_at(name: &str) -> &str {
     name.strip_prefix('@').unwrap_or(name)
+}
+
+/// Returns the accounts with these names.
+pub(super) async fn find_people(caller: &Caller, users: &[String]) -> Result<(Vec<Person>, Names), Refused> {
+    let mut people = Vec::new();
+    let mut names = caller.names();
+    for some in in_requests(users) {
+        let found = caller.find_ids(json!({ "users": some })).await?;
+        people.extend(found.people.into_iter().filter(|person| some.contains(&&person.user)));
+        names.known.users.extend(found.ids.users);
+    }
+    Ok((people, names))
+}
+
+/// Divides the valid names among requests. Each gets half of what it may name, because names can be long.
+pub(super) fn in_requests(wanted: &[String]) -> Vec<Vec<&String>> {
+    let valid: Vec<_> = wanted.iter().filter(|name| names::refer(name).is_ok()).collect();
+    valid.chunks(PAGE_ITEMS / 2).map(<[_]>::to_vec).collect()
 }
 
 /// Returns the account that a program has named, by its id or its name.

@@ -1,25 +1,17 @@
 //! Messages, files and emoji as Slack describes them.
 
-use std::collections::HashMap;
 use std::panic::AssertUnwindSafe;
-use std::sync::LazyLock;
 
 use papo_client::query::PresentMessage;
-use papo_core::chat::FileInfo;
-use papo_markup::Emoji;
+use papo_core::chat::{FileId, FileInfo};
 use papo_service::contain_panic;
+use papo_slack::Ids;
+pub(super) use papo_slack::emoji::name as emoji_name;
 use serde_json::{Value, json};
 
 use super::ids::{Conversation, Timestamp};
 use super::names::{NOBODY, Names};
 use crate::routes::api::files::PATH;
-
-/// The modifiers of skin tones, which Slack numbers from 2.
-const TONES: [char; 5] = ['🏻', '🏼', '🏽', '🏾', '🏿'];
-
-static SHORTCODES: LazyLock<HashMap<&str, &str>> = LazyLock::new(|| {
-    papo_markup::all_emoji().filter_map(|it| Some((it.emoji, *it.shortcodes.first()?))).collect()
-});
 
 /// The accounts whose ids [`message`] needs.
 pub(super) fn users_in(message: &PresentMessage) -> impl Iterator<Item = String> {
@@ -35,7 +27,15 @@ pub(super) fn channels_in(message: &PresentMessage) -> Vec<String> {
 /// `thread` is the link of the message's root, and `root` the address of the page.
 pub(super) fn message(message: &PresentMessage, thread: Option<&str>, names: &Names, root: &str) -> Value {
     let ts = Timestamp::text_of_link(&message.link);
-    let mut shown = json!({ "type": "message", "ts": ts, "text": text(message, names) });
+    let markdown = message.message.as_deref().unwrap_or_default();
+    let mut shown =
+        json!({ "type": "message", "ts": ts, "text": mrkdwn(markdown, &message.mentions, names) });
+    if names.has_slack_ids
+        && let Some(block) =
+            convert(&message.mentions, names, |ids| papo_slack::to_rich_text(markdown, ids)).flatten()
+    {
+        shown["blocks"] = vec![block].into();
+    }
     add_author(&mut shown, &message.user, message.bot, names);
     if !message.bot {
         shown["client_msg_id"] = message.link.as_str().into();
@@ -54,7 +54,11 @@ pub(super) fn message(message: &PresentMessage, thread: Option<&str>, names: &Na
     }
     if !message.files.is_empty() {
         shown["subtype"] = "file_share".into();
-        shown["files"] = message.files.iter().map(|info| shared_file(info, root)).collect();
+        let mut files: Vec<_> = message.files.iter().map(|info| file(info, root)).collect();
+        for file in &mut files {
+            add_sender(file, message, names);
+        }
+        shown["files"] = files.into();
     }
     if message.also_to_channel {
         shown["subtype"] = "thread_broadcast".into();
@@ -84,60 +88,76 @@ pub(super) fn add_author(message: &mut Value, user: &str, is_bot: bool, names: &
 }
 
 /// A text that makes the parser panic goes as it was typed, or the bot would never get past it.
-fn text(message: &PresentMessage, names: &Names) -> String {
-    let text = message.message.as_deref().unwrap_or_default();
-    let user_id = |typed: &str| {
-        let user = papo_client::mentioned(typed, message.mentions.iter().map(String::as_str))?;
-        // A handle has no id, and stays as it was typed.
-        (!user.is_empty()).then(|| names.user(&user)).filter(|id| !id.ends_with(NOBODY))
+pub(super) fn mrkdwn(markdown: &str, mentions: &[String], names: &Names) -> String {
+    let converted = convert(mentions, names, |ids| {
+        if names.has_slack_ids {
+            papo_slack::to_app_mrkdwn(markdown, ids)
+        } else {
+            papo_slack::to_mrkdwn(markdown, ids.user, &|_| None)
+        }
+    });
+    converted.unwrap_or_else(|| markdown.replace('<', "&lt;"))
+}
+
+/// Runs a conversion with the ids for a text; `None` if it panics.
+fn convert<T>(mentions: &[String], names: &Names, run: impl FnOnce(Ids<'_>) -> T) -> Option<T> {
+    let mentioned = |typed: &str| {
+        papo_client::mentioned(typed, mentions.iter().map(String::as_str)).filter(|name| !name.is_empty())
     };
-    let channel_id = |typed: &str| {
-        let known = names.channel(typed).filter(|_| names.has_slack_ids)?;
-        Some(names.conversation(Conversation::Channel(&known.channel)))
+    let ids = Ids {
+        user: &|typed| Some(names.user(&mentioned(typed)?)).filter(|id| !id.ends_with(NOBODY)),
+        handle: &|typed| names.handle(&mentioned(typed)?),
+        channel: &|typed| Some(names.conversation(Conversation::Channel(&names.channel(typed)?.channel))),
     };
-    let convert = AssertUnwindSafe(|| papo_slack::to_mrkdwn(text, &user_id, &channel_id));
-    contain_panic("markdown", convert).unwrap_or_else(|| text.replace('<', "&lt;"))
+    contain_panic("markdown", AssertUnwindSafe(|| run(ids)))
+}
+
+pub(super) fn file_address(file: FileId, root: &str) -> String {
+    format!("{}{PATH}/{file}", root.trim_end_matches('/'))
 }
 
 pub(super) fn file(file: &FileInfo, root: &str) -> Value {
     // A tool may reach the gateway under a name that browsers do not know, so the servidores' `--page-url` comes first.
     let public = file.url.clone().filter(|url| url.starts_with("http"));
-    let url = public.unwrap_or_else(|| format!("{}{PATH}/{}", root.trim_end_matches('/'), file.id));
-    json!({
-        "id": file.id,
-        "name": file.name,
-        "title": file.name,
-        "size": file.size,
-        "mimetype": file.media_type.as_deref().unwrap_or("application/octet-stream"),
-        "permalink": url,
-        "url_private": url,
-        "url_private_download": url,
-    })
-}
-
-/// Bots choose files by `filetype`, and only pictures, sounds and videos have a telling `mimetype` here.
-fn shared_file(info: &FileInfo, root: &str) -> Value {
-    let extension = info.name.rsplit_once('.').map(|(_, it)| it.to_ascii_lowercase()).unwrap_or_default();
-    let mut shown = file(info, root);
-    shown["filetype"] = match extension.as_str() {
+    let url = public.unwrap_or_else(|| file_address(file.id, root));
+    let extension = file.name.rsplit_once('.').map(|(_, end)| end.to_ascii_lowercase()).unwrap_or_default();
+    let filetype = match extension.as_str() {
         "" => "binary",
         "txt" | "log" => "text",
         "md" => "markdown",
         "jpeg" => "jpg",
         other => other,
+    };
+    // The chat recognises only pictures, sounds and videos by their bytes.
+    let mimetype = file.media_type.as_deref().or_else(|| mime_guess::from_ext(&extension).first_raw());
+    let mut shown = json!({
+        "id": file.id,
+        "name": file.name,
+        "title": file.name,
+        "size": file.size,
+        "mimetype": mimetype.unwrap_or("application/octet-stream"),
+        "filetype": filetype,
+        "pretty_type": filetype.to_uppercase(),
+        "mode": "hosted",
+        "is_external": false,
+        "file_access": "visible",
+        "permalink": url,
+        "url_private": url,
+        "url_private_download": url,
+    });
+    if let Some((width, height)) = file.width.zip(file.height) {
+        shown["original_w"] = width.into();
+        shown["original_h"] = height.into();
     }
-    .into();
     shown
 }
 
-pub(super) fn emoji_name(emoji: &str) -> String {
-    let Some(name) = SHORTCODES.get(Emoji::toneless(emoji)) else {
-        return emoji.trim_matches(':').to_owned();
-    };
-    match TONES.iter().position(|tone| emoji.contains(*tone)) {
-        Some(position) => format!("{name}::skin-tone-{}", position + 2),
-        None => (*name).to_owned(),
-    }
+/// Gives a file the author and the time of its message.
+pub(super) fn add_sender(file: &mut Value, message: &PresentMessage, names: &Names) {
+    let seconds = Timestamp::of_time(&message.timestamp).seconds();
+    file["user"] = names.user(&message.user).into();
+    file["created"] = seconds.into();
+    file["timestamp"] = seconds.into();
 }
 
 pub(super) fn plain_text(text: &str) -> Value {

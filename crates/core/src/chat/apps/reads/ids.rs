@@ -11,13 +11,13 @@ use crate::log::{Index, NameKind, NameRef};
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[non_exhaustive]
 pub struct FindIds {
-    /// Names of accounts. The three lists may have 200 items together.
+    /// Names of accounts or handles. The three lists may have 200 items together.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub users: Vec<NameRef>,
     /// Names of channels.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub channels: Vec<NameRef>,
-    /// Ids of accounts or channels.
+    /// Ids of accounts, handles or channels.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub ids: Vec<String>,
 }
@@ -42,6 +42,9 @@ pub struct LastingIds {
     pub users: Vec<UserId>,
     /// Channels and groups.
     pub channels: Vec<ChannelId>,
+    /// Handles such as `@designers`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub handles: Vec<UserId>,
 }
 
 /// An account and its id.
@@ -78,6 +81,10 @@ impl LastingIds {
         users: &BTreeSet<Index>,
         channels: &BTreeSet<Index>,
     ) -> Self {
+        let handles = chat.usable_handles(asker).filter(|(handle, _)| users.contains(handle));
+        let handles = handles.filter_map(|(handle, channel)| {
+            Some(UserId { id: chat.handle_id(channel)?, user: chat.user_names().display(handle).to_owned() })
+        });
         let others = users.iter().copied().filter(|user| *user != asker && is_known(chat, asker, *user));
         let users = [asker].into_iter().chain(others).filter_map(|user| {
             let id = chat.lasting_id(NameKind::User, user)?;
@@ -94,7 +101,12 @@ impl LastingIds {
                 group: chat.is_group(channel),
             })
         });
-        Self { team: chat.team_id(), users: users.collect(), channels: channels.collect() }
+        Self {
+            team: chat.team_id(),
+            users: users.collect(),
+            channels: channels.collect(),
+            handles: handles.collect(),
+        }
     }
 }
 
@@ -125,9 +137,20 @@ impl QueryHandler for FindIds {
             by_name.chain(self.ids.iter().filter_map(|id| chat.find_lasting_id(kind, id))).collect()
         };
         let mut users = find(NameKind::User, &self.users);
+        let channels = find(NameKind::Channel, &self.channels);
+        // Handles have no table of ids, so they are searched only for an id that means nothing else.
+        let is_unknown = |id: &String| {
+            [NameKind::User, NameKind::Channel].iter().all(|kind| chat.find_lasting_id(*kind, id).is_none())
+        };
+        if self.ids.iter().any(is_unknown) {
+            let is_wanted = |channel| chat.handle_id(channel).is_some_and(|id| self.ids.contains(&id));
+            users.extend(
+                chat.usable_handles(me).filter_map(|(handle, channel)| is_wanted(channel).then_some(handle)),
+            );
+        }
+        let ids = LastingIds::of(chat, me, &users, &channels);
         users.retain(|user| is_known(chat, me, *user) && chat.lasting_id(NameKind::User, *user).is_some());
         users.insert(me);
-        let ids = LastingIds::of(chat, me, &users, &find(NameKind::Channel, &self.channels));
         let people = users.iter().map(|user| Person::seen_by(&asker, *user)).collect();
         Ok(Plan::Reply(QueryReply::FindIds(Box::new(FoundIds { ids, people }))))
     }

@@ -1,10 +1,10 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::Refusal;
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::{ChatState, Refusal};
 use crate::clock::timestamp;
-use crate::log::{NameKind, NameRef};
+use crate::log::{Index, NameKind, NameRef};
 
 /// Tells in which time zone somebody is, and whether they are off work.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -33,6 +33,13 @@ pub struct PersonZone {
     pub off_until: Option<String>,
 }
 
+impl ChatState {
+    pub(in crate::chat) fn shown_time_zone(&self, person: Index) -> Option<String> {
+        let zone = self.personal(person).time_zone.as_ref()?;
+        (!zone.text.is_empty() && !self.is_removed(person)).then(|| zone.text.to_string())
+    }
+}
+
 impl QueryHandler for LocalTime {
     fn audience(&self) -> Audience<'_> {
         Audience::Authenticated
@@ -46,9 +53,7 @@ impl QueryHandler for LocalTime {
         let chat = asker.chat;
         let person = self.person.name().and_then(|name| chat.user_names().find_listed(name));
         let person = person.filter(|person| asker.may_see(*person)).ok_or(Refusal::NoSuchUser)?;
-        let zone = chat.personal(person).time_zone.as_ref();
-        let shown = zone.filter(|zone| !zone.text.is_empty() && !chat.is_removed(person));
-        let time_zone = shown.map(|zone| zone.text.to_string());
+        let time_zone = chat.shown_time_zone(person);
         let (is_off, change) = chat.off_hours(person, asker.time);
         let off_until = change.filter(|_| is_off && !chat.is_removed(person)).map(timestamp::format);
         Ok(Plan::Reply(QueryReply::LocalTime(Box::new(PersonZone { time_zone, off_until }))))

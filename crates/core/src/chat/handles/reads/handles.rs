@@ -49,8 +49,7 @@ impl QueryHandler for ListHandles {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let user = asker.user()?;
         let chat = asker.chat;
-        let usable = chat.handles.channels.iter().filter(|(_, channel)| chat.may_use_handle(user, **channel));
-        let handles = usable.map(|(&handle, &channel)| {
+        let handles = chat.usable_handles(user).map(|(handle, channel)| {
             let is_shown = chat.may_read(Some(user), channel);
             let author = chat.handles.authors.get(&handle).filter(|_| chat.administers(user));
             HandleInfo {

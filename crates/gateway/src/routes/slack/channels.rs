@@ -1,0 +1,161 @@
+//! The methods of `conversations` that make or change a channel.
+
+use papo_client::{ChannelInfo, Reason, Refusal};
+use serde_json::{Value, json};
+
+use super::call::Call;
+use super::conversations::describe;
+use super::error::Error;
+use super::ids::Conversation;
+use super::mentions;
+use super::names::{Place, find_person};
+use super::reactions::write_change;
+
+/// The most people of one invitation, as in Slack.
+const MAX_INVITED: usize = 1000;
+
+/// Refuses a private conversation of two. Without a channel, `remove` would deactivate the account.
+async fn channel(call: &Call<'_>) -> Result<Place, Error> {
+    let place = call.place().await?;
+    match place.conversation() {
+        Conversation::Channel(_) => Ok(place),
+        Conversation::Person(_) => Err(Error::new(
+            if call.has_slack_ids { "method_not_supported_for_channel_type" } else { "invalid_arguments" },
+            "This method needs a channel, not a private conversation.",
+            "Este método pede um canal, não uma conversa privada.",
+        )),
+    }
+}
+
+fn keys_with(place: &Place, key: &str, value: impl Into<Value>) -> Value {
+    let mut keys = place.keys();
+    keys[key] = value.into();
+    keys
+}
+
+fn new_name<'a>(call: &'a Call<'_>) -> Result<&'a str, Error> {
+    let name = call.arguments.require("name").map_err(|error| error.named("invalid_name_required"))?;
+    Ok(name.trim_start_matches('#'))
+}
+
+/// In Slack, whoever makes a channel is in it.
+pub(super) async fn create(call: &Call<'_>) -> Result<Value, Error> {
+    let name = new_name(call)?;
+    let is_private = call.arguments.is_set("is_private");
+    let created = call.write("channel", json!({ "channel": name, "private": is_private }), 0).await;
+    created.map_err(Error::naming(Reason::BadRequest, "invalid_name"))?;
+    if !is_private {
+        call.write("join", json!({ "channel": name }), 0).await?;
+    }
+    describe(call, &Place::find(call, &format!("#{name}")).await?).await
+}
+
+pub(super) async fn rename(call: &Call<'_>) -> Result<Value, Error> {
+    let place = channel(call).await?;
+    let renamed = call.write("rename", keys_with(&place, "title", new_name(call)?), 0).await;
+    renamed.map_err(Error::naming(Reason::BadRequest, "invalid_name"))?;
+    describe(call, &place).await
+}
+
+/// `key` is `topic` or `purpose`. A channel has one subject for both.
+pub(super) async fn set_subject(call: &Call<'_>, key: &str) -> Result<Value, Error> {
+    let place = channel(call).await?;
+    if !call.arguments.has(key) {
+        return Err(Error::bad_argument(key));
+    }
+    let subject = call.arguments.get(key).unwrap_or_default();
+    let subject = mentions::to_plain(call, subject, &place.id()).await?;
+    call.write("subject", keys_with(&place, "subject", Some(subject).filter(|text| !text.is_empty())), 0)
+        .await?;
+    describe(call, &place).await
+}
+
+pub(super) async fn archive(call: &Call<'_>) -> Result<Value, Error> {
+    if write_change(call, "archive", channel(call).await?.keys(), 0).await? {
+        return Ok(json!({}));
+    }
+    Err(Error::new("already_archived", "The channel is already archived.", "O canal já está arquivado."))
+}
+
+pub(super) async fn unarchive(call: &Call<'_>) -> Result<Value, Error> {
+    if write_change(call, "unarchive", channel(call).await?.keys(), 0).await? {
+        return Ok(json!({}));
+    }
+    Err(Error::new("not_archived", "The channel is not archived.", "O canal não está arquivado."))
+}
+
+async fn is_member(call: &Call<'_>, place: &Place, user: &str) -> Result<bool, Error> {
+    let about: ChannelInfo = call.ask_for("about", place.keys()).await?;
+    Ok(about.users.iter().any(|member| member == user))
+}
+
+pub(super) async fn join(call: &Call<'_>) -> Result<Value, Error> {
+    let place = channel(call).await?;
+    let is_repeat = call.has_slack_ids && is_member(call, &place, place.names.own()).await?;
+    call.write("join", place.keys(), 0).await?;
+    let mut answer = describe(call, &place).await?;
+    if is_repeat {
+        answer["warning"] = "already_in_channel".into();
+        answer["response_metadata"] = json!({ "warnings": ["already_in_channel"] });
+    }
+    Ok(answer)
+}
+
+pub(super) async fn leave(call: &Call<'_>) -> Result<Value, Error> {
+    let place = channel(call).await?;
+    let was_member = is_member(call, &place, &call.own_name().await?).await?;
+    call.write("leave", place.keys(), 0)
+        .await
+        .map_err(Error::naming(Refusal::LastInChannel, "last_member"))?;
+    Ok(if was_member { json!({}) } else { json!({ "not_in_channel": true }) })
+}
+
+/// Nobody is invited if one of the people is unknown, unless the call has `force`.
+pub(super) async fn invite(call: &Call<'_>) -> Result<Value, Error> {
+    let place = channel(call).await?;
+    let given = call.arguments.require("users").map_err(|error| error.named("no_user"))?;
+    let given: Vec<_> = given.split(',').map(str::trim).filter(|user| !user.is_empty()).collect();
+    if !(1..=MAX_INVITED).contains(&given.len()) {
+        return Err(Error::bad_argument("users"));
+    }
+    let mut users = Vec::new();
+    let mut unknown = None;
+    for user in given {
+        match find_person(call, user).await {
+            Ok((person, _)) => users.push(person.user),
+            Err(error) if error.may_pass() || !call.arguments.is_set("force") => return Err(error),
+            Err(error) => unknown = Some(error),
+        }
+    }
+    let mut has_added = false;
+    for (number, user) in users.into_iter().enumerate() {
+        has_added |= write_change(call, "invite", keys_with(&place, "user", user), number).await?;
+    }
+    if has_added {
+        return describe(call, &place).await;
+    }
+    Err(unknown.unwrap_or_else(|| {
+        Error::new(
+            "already_in_channel",
+            "They are already in the channel.",
+            "Essas pessoas já estão no canal.",
+        )
+    }))
+}
+
+pub(super) async fn kick(call: &Call<'_>) -> Result<Value, Error> {
+    let place = channel(call).await?;
+    let (person, _) = find_person(call, call.arguments.require("user")?).await?;
+    let denial = if person.user == call.own_name().await? { "cant_kick_self" } else { "restricted_action" };
+    // `remove` would also ban somebody who has never joined.
+    if !is_member(call, &place, &person.user).await? {
+        return Err(Error::new(
+            "not_in_channel",
+            "That person is not in the channel.",
+            "Essa pessoa não está no canal.",
+        ));
+    }
+    let removed = call.write("remove", keys_with(&place, "user", person.user), 0).await;
+    removed.map_err(Error::naming(Refusal::Denied, denial))?;
+    Ok(json!({}))
+}
