@@ -48,7 +48,7 @@ pub use crate::ids::{mentioned_ids, replace_ids};
 pub use crate::interactive::Interactive;
 pub use crate::outgoing::{Ids, channel_names, to_app_mrkdwn, to_exported_mrkdwn, to_mrkdwn};
 pub use crate::outgoing_blocks::to_rich_text;
-pub use crate::parts::{LongMessage, Part};
+pub use crate::parts::{IdNames, LongMessage, Part};
 pub use crate::source::{BadMetadata, Source, metadata};
 
 /// What a hook publishes.

@@ -19,6 +19,16 @@ const GROUP_BYTES: usize = MESSAGE_BYTES - 512;
 /// The most parts. [`LONG_BYTES`] need fewer, unless they are mostly at signs.
 const MAX_PARTS: usize = 40;
 
+/// What the ids in a message stand for.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct IdNames {
+    /// For the [`mentioned_ids`](crate::mentioned_ids).
+    pub in_texts: HashMap<String, String>,
+    /// For the [`picked_ids`](layout::picked_ids).
+    pub in_menus: HashMap<String, String>,
+}
+
 /// What a program posts.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
@@ -50,10 +60,10 @@ pub struct Part {
 }
 
 impl LongMessage {
-    /// Reads [`arguments`](crate::arguments) that are [identified](layout::identify). `names` has the names of their ids.
+    /// Reads [`arguments`](crate::arguments) that are [identified](layout::identify).
     ///
     /// Returns `None` if there is nothing to show.
-    pub fn read(arguments: &Arguments, names: &HashMap<String, String>) -> Option<Self> {
+    pub fn read(arguments: &Arguments, names: &IdNames) -> Option<Self> {
         let named = with_names(arguments, names);
         let whole = hook::draft(&named, LONG_BYTES)?;
         let length = calls::length(&whole.markdown);
@@ -132,10 +142,10 @@ impl Part {
     }
 }
 
-fn with_names(arguments: &Arguments, names: &HashMap<String, String>) -> Arguments {
+fn with_names(arguments: &Arguments, names: &IdNames) -> Arguments {
     let mut named = arguments.clone();
-    if !names.is_empty() {
-        replace_ids(&mut named, &|id| names.get(id).cloned());
+    if !names.in_texts.is_empty() {
+        replace_ids(&mut named, &|id| names.in_texts.get(id).cloned());
     }
     named
 }
@@ -145,7 +155,7 @@ fn parts_of(
     arguments: &Arguments,
     named: &Arguments,
     draft: &hook::Draft,
-    names: &HashMap<String, String>,
+    names: &IdNames,
     called: &mut BTreeSet<String>,
 ) -> Vec<Part> {
     let texts = calls::finish_in_parts(&draft.markdown, &draft.unseen, called);
@@ -153,9 +163,7 @@ fn parts_of(
     let Some((last, earlier)) = parts.split_last_mut() else { return parts };
     last.interactive = Interactive::from_arguments(named);
     last.source = Source::default().with_blocks_of(&Source::of(arguments));
-    let pick_of =
-        |id: &str| Some(format!("{}{}", if id.starts_with('C') { '#' } else { '@' }, names.get(id)?));
-    match layout::convert(named, &pick_of) {
+    match layout::convert(named, &|id| names.in_menus.get(id).cloned()) {
         Ok(layout) if earlier.is_empty() => last.layout = layout,
         Ok(layout) => {
             let controls = last.interactive.as_ref().map_or(0, |interactive| interactive.controls.len());

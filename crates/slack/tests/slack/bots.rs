@@ -1,7 +1,7 @@
 use std::collections::BTreeSet;
 
 use papo_core::chat::Control;
-use papo_slack::{Interactive, LongMessage, Message, mentioned_ids, replace_ids};
+use papo_slack::{IdNames, Interactive, LongMessage, Message, mentioned_ids, replace_ids};
 use papo_wire::Service;
 use proptest::prelude::*;
 use proptest::sample::select;
@@ -16,7 +16,7 @@ fn arguments(payload: &Value) -> Map<String, Value> {
 fn stored_blocks(arguments: &Map<String, Value>) -> Option<String> {
     let mut identified = arguments.clone();
     papo_slack::layout::identify(&mut identified);
-    let message = LongMessage::read(&identified, &[].into())?;
+    let message = LongMessage::read(&identified, &IdNames::default())?;
     message.beside_without_layout(&message.parts[0]).source().map(str::to_owned)
 }
 

@@ -1,7 +1,7 @@
 //! Messages in several parts, their sources, and streams.
 
 use papo_markup::{OMISSION, mentions};
-use papo_slack::{LongMessage, Source, journal};
+use papo_slack::{IdNames, LongMessage, Source, journal};
 use papo_wire::Service;
 use papo_wire::text::check_message;
 use proptest::prelude::*;
@@ -17,7 +17,7 @@ fn arguments(payload: &Value) -> Map<String, Value> {
 fn long(payload: &Value) -> LongMessage {
     let mut arguments = arguments(payload);
     papo_slack::layout::identify(&mut arguments);
-    let message = LongMessage::read(&arguments, &[].into()).unwrap();
+    let message = LongMessage::read(&arguments, &IdNames::default()).unwrap();
     for (number, part) in message.parts.iter().enumerate() {
         check_message(&part.text).unwrap();
         let mut request = json!(message.beside(part, (number > 0).then_some("1.5")).0);

@@ -5,7 +5,7 @@ use std::str::FromStr;
 
 use axum::body::Bytes;
 use papo_core::chat::{FileId, MAX_FILES, Prompt};
-use papo_slack::{BadMetadata, LongMessage, PayloadError};
+use papo_slack::{BadMetadata, IdNames, LongMessage, PayloadError};
 use serde_json::Value;
 
 use super::error::Error;
@@ -32,6 +32,8 @@ pub(super) struct Arguments {
     pub(super) content: Option<Bytes>,
     /// The ids of the people and channels that the message names.
     pub(super) mentioned: BTreeSet<String>,
+    /// The ids with which its menus begin.
+    pub(super) picked: BTreeSet<String>,
     /// The ids in `files`.
     pub(super) files: Vec<String>,
     /// The files that the message names by their addresses or ids.
@@ -45,7 +47,7 @@ impl Arguments {
         query: &str,
         body: &[u8],
         media_type: &str,
-        names: &HashMap<String, String>,
+        names: &IdNames,
     ) -> Result<Self, PayloadError> {
         let mut all = papo_slack::arguments(query.as_bytes(), FORM)?;
         all.extend(papo_slack::arguments(body, media_type)?);
@@ -57,8 +59,8 @@ impl Arguments {
         let has_content = CONTENT.iter().any(|key| all.contains_key(*key));
         let given = has_content.then(|| serde_json::to_vec(&all)).transpose()?.map(Bytes::from);
         papo_slack::layout::identify(&mut all);
-        let mut mentioned = papo_slack::mentioned_ids(&all);
-        mentioned.extend(papo_slack::layout::picked_ids(&all));
+        let mentioned = papo_slack::mentioned_ids(&all);
+        let picked = papo_slack::layout::picked_ids(&all);
         let message = LongMessage::read(&all, names);
         let bad_metadata = papo_slack::metadata(&all).err();
         let has_attachments = all.get("attachments").is_some_and(|it| !it.is_null());
@@ -78,6 +80,7 @@ impl Arguments {
             bad_metadata,
             content: given,
             mentioned,
+            picked,
             files,
             linked,
             prompts,

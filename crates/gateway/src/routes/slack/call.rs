@@ -1,6 +1,5 @@
 //! One request: its token and arguments, and the way to the chat in its sender's name.
 
-use std::collections::HashMap;
 use std::ops::Deref;
 
 use axum::body::Bytes;
@@ -9,6 +8,7 @@ use axum::http::header::{AUTHORIZATION, CONTENT_TYPE};
 use axum::http::request::Parts;
 use papo_client::query::{Descriptions, FoundIds};
 use papo_client::{Failure, Reason};
+use papo_slack::IdNames;
 use papo_wire::limits::REQUEST_BYTES;
 use percent_encoding::percent_decode;
 use serde::de::DeserializeOwned;
@@ -115,16 +115,20 @@ impl<'a> Call<'a> {
         media_type: &str,
         readers: impl FnOnce(&Arguments) -> Option<String>,
     ) -> Result<Self, Error> {
-        let parse = |names: HashMap<String, String>| {
+        let parse = |names: IdNames| {
             let (query, body, media_type) = (query.to_owned(), body.clone(), media_type.to_owned());
             body::parse_in_turn(&caller.web.memory, move || {
                 Arguments::parse(&query, &body, &media_type, &names)
             })
         };
-        let mut arguments = parse(HashMap::new()).await??;
+        let mut arguments = parse(IdNames::default()).await??;
         let readers = readers(&arguments);
-        let names = mentions::names_of(&caller, &arguments.mentioned, readers.as_deref()).await?;
-        if !names.is_empty() {
+        let mut names = IdNames::default();
+        names.in_texts = mentions::names_of(&caller, &arguments.mentioned, readers.as_deref()).await?;
+        if let Some(readers) = &readers {
+            names.in_menus = mentions::picks_of(&caller, &arguments.picked, readers).await?;
+        }
+        if !names.in_texts.is_empty() || !names.in_menus.is_empty() {
             arguments = parse(names).await??;
         }
         Ok(Self { caller, headers, arguments, readers })

@@ -97,11 +97,16 @@ pub(super) async fn update_at(call: &Call<'_>, place: &Place, ts: &str, kept: Ke
     let mut stored = StoredParts::read(call, index_of(&target)).await?;
     let completed = complete(call, &stored, kept).await?;
     let call = completed.as_ref().unwrap_or(call);
-    call.arguments.message.as_ref().ok_or(PayloadError::NoText)?;
+    let message = call.arguments.message.as_ref().ok_or(PayloadError::NoText)?;
     let mut writer = Writer::new(call, Purpose::Update).await?;
+    // Apps post the rest themselves when Slack refuses an update.
+    if kept == Kept::Everything && (message.is_cut || message.parts.len() > 1 && !writer.has_layouts) {
+        return Err(too_long());
+    }
     while let Err(refused) = writer.rewrite(&stored).await {
         writer.attempt += 1;
-        if !is(&refused, Refusal::TextChanged) || writer.attempt == ATTEMPTS {
+        let is_overtaken = is(&refused, Refusal::TextChanged) || is(&refused, Refusal::NoSuchMessage);
+        if !is_overtaken || writer.attempt == ATTEMPTS {
             return Err(Error::naming(Refusal::Denied, "cant_update_message")(refused));
         }
         stored = StoredParts::read(call, index_of(&target)).await?;
@@ -112,6 +117,14 @@ pub(super) async fn update_at(call: &Call<'_>, place: &Place, ts: &str, kept: Ke
     }
     answer["text"] = answer["message"]["text"].clone();
     Ok(writer.with_warnings(answer))
+}
+
+pub(super) fn too_long() -> Error {
+    Error::new(
+        "msg_too_long",
+        "The text may have 128 KiB, or 8 KiB while an upgrade is unfinished.",
+        "O texto pode ter 128 KiB, ou 8 KiB enquanto uma atualização não termina.",
+    )
 }
 
 /// Returns the call with what it keeps of the stored message, unless that is nothing.

@@ -6,8 +6,9 @@ use papo_client::operation::SetControls;
 use papo_client::query::{LookedUp, LookupReply};
 use papo_client::{Expectation, Failure, Reason, Refusal};
 use papo_core::log::Index;
-use papo_markup::OMISSION;
+use papo_markup::{OMISSION, shorten};
 use papo_slack::{BadMetadata, LongMessage, Part, Source};
+use papo_wire::limits::MESSAGE_BYTES;
 use serde_json::{Value, json};
 
 use super::call::{Call, Caller};
@@ -231,7 +232,9 @@ impl<'a> Writer<'a> {
         let text = match (self.parts(), &old.message) {
             // Attachments with nothing but a colour leave the text as it is.
             ([only], Some(old)) if only.text == OMISSION => old.clone(),
-            ([first, _, ..], _) if !self.has_layouts => format!("{}\n\n{OMISSION}", first.text),
+            ([first, _, ..], _) if !self.has_layouts => {
+                shorten(&format!("{}\n\n{OMISSION}", first.text), MESSAGE_BYTES)
+            }
             (parts, _) => parts[number].text.clone(),
         };
         // An empty colour removes the bar, and none keeps it.
@@ -245,13 +248,13 @@ impl<'a> Writer<'a> {
         let has_same_source = stored.sources.get(&old.index).map(String::as_str)
             == beside.as_ref().and_then(SetControls::source);
         let is_last = number + 1 == stored.parts.len();
-        let is_single = number == 0 && is_last;
-        // Some write must check the author's right. Editing the last part also stops a slower writer of a stream.
+        // The last part is always written. That checks the author's right, and stops a slower writer of a stream.
         if is_same && has_same_source && !is_last {
             return Ok(());
         }
-        if let Some(mut write) = beside.clone().filter(|_| is_same && old.bot && self.call.has_slack_ids)
-            && (is_single && self.purpose == Purpose::Update && additions.no_preview || !is_last)
+        // New metadata alone must not mark a message as edited.
+        let needs_edit = !is_same || !additions.no_preview || is_last && self.purpose == Purpose::Stream;
+        if let Some(mut write) = beside.clone().filter(|_| !needs_edit && old.bot && self.call.has_slack_ids)
         {
             write.target = old.index;
             return self.call.ask("controls", json!(write)).await.map(drop);

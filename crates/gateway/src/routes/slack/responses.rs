@@ -221,7 +221,7 @@ async fn show(call: &Call<'_>, keys: Value) -> Result<(), Refused> {
     Ok(())
 }
 
-/// Repeats the write of an acknowledgement during an outage.
+/// Repeats a request during an outage, where its bot cannot.
 pub(super) async fn persist<T, E: Into<Error>, F: Future<Output = Result<T, E>>>(
     attempt: impl Fn() -> F,
 ) -> Result<T, Error> {

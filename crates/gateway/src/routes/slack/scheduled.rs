@@ -34,11 +34,7 @@ pub(super) async fn schedule(call: &Call<'_>) -> Result<Value, Error> {
     let mut keys = messages::destination(call, &place, &mut writer).await?;
     keys["at"] = at.time().into();
     if writer.parts().len() > 1 && !writer.has_layouts {
-        return Err(Error::new(
-            "msg_too_long",
-            "Until the upgrade is finished, a scheduled message may have 8 KiB.",
-            "Até a atualização terminar, uma mensagem agendada pode ter 8 KiB.",
-        ));
+        return Err(messages::too_long());
     }
     let first = schedule_part(call, &mut writer, keys.clone(), 0).await?;
     writer.first = Some((first, String::new()));

@@ -61,7 +61,7 @@ fn a_long_text_is_posted_updated_deleted_and_scheduled_as_a_whole() {
 }
 
 #[test]
-fn a_stream_is_whole_although_its_calls_reach_two_gateways() {
+fn a_stream_is_whole_although_its_calls_reach_two_gateways_and_the_coordinator_is_killed() {
     let mut chat = start_with_prefix();
     let mut other = Gateway::start(&chat.cluster, "other", &[]);
     let ts = chat.done("chat.startStream", &json!({ "channel": "ops" }))["ts"].take();
@@ -70,6 +70,10 @@ fn a_stream_is_whole_although_its_calls_reach_two_gateways() {
         std::mem::swap(&mut chat.gateway, &mut other);
         chat.done("chat.appendStream", &json!({ "channel": "ops", "ts": ts, "markdown_text": piece }));
     }
+    let coordinator = chat.cluster.coordinator();
+    chat.cluster.process(&coordinator).kill9();
+    chat.cluster.process(&coordinator).start();
+    chat.cluster.wait_until_whole();
     until("all of it shows before the stop", PATIENCE, || (shown(&chat) == text).then_some(()));
     let last = json!({ "channel": "ops", "ts": ts, "markdown_text": ".", "blocks": [button()] });
     chat.done("chat.stopStream", &last);

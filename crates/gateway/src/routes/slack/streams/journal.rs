@@ -211,7 +211,7 @@ impl Journal {
             self.append(String::new()).await?;
             let text = self.text.lock().await.clone();
             let length = text.len();
-            let arguments = arguments(&self.caller, text, &self.channel, None).await?;
+            let arguments = arguments(&self.caller, text, None).await?;
             let call = Call::parse(self.caller.clone(), &NO_HEADERS, "", arguments, JSON, |_| {
                 Some(self.channel.clone())
             })
@@ -237,14 +237,11 @@ impl Journal {
 pub(super) async fn arguments(
     caller: &Caller,
     journal: String,
-    channel: &str,
     thread_ts: Option<&str>,
 ) -> Result<Bytes, Error> {
-    let channel = json!(channel);
     let thread_ts = json!(thread_ts);
     let convert = move || {
         let mut arguments = papo_slack::journal::message(&journal);
-        arguments["channel"] = channel;
         arguments["thread_ts"] = thread_ts;
         arguments.to_string()
     };

@@ -34,7 +34,7 @@ pub(super) async fn start(call: &Call<'_>) -> Result<Value, Error> {
     // This refuses people, and an unfinished upgrade, before anything is posted.
     call.ask("sync_stream", json!({})).await?;
     let channel = call.arguments.require("channel")?;
-    let arguments = journal::arguments(call, line.clone(), channel, call.arguments.get("thread_ts")).await?;
+    let arguments = journal::arguments(call, line.clone(), call.arguments.get("thread_ts")).await?;
     let answer = messages::send(&call.with_arguments(arguments).await?, &place, &[]).await?;
     let ts = answer["ts"].as_str().unwrap_or_default();
     let target = index_of(&messages::target(call, &place, ts).await?);
