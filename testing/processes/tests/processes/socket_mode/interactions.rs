@@ -66,7 +66,7 @@ fn a_command_is_answered_in_private_unless_the_bot_may_and_wants_to_post() {
 
     let modal = call(&chat.gateway, &chat.bot, "dialog.open", &json!({ "trigger_id": press["trigger_id"] }));
     assert_eq!(modal["error"], "modals_not_supported");
-    assert_eq!(ana.event("view")["problem"], "dialog");
+    assert!(ana.event("ephemeral")["message"].as_str().unwrap().contains("no forms"));
     chat.slack(
         "chat.postEphemeral",
         &json!({ "channel": press["channel"]["id"], "user": press["user"]["id"], "text": "psst" }),

@@ -10,7 +10,7 @@ use axum::body::Bytes;
 use papo_client::query::{ViewInfo, ViewList};
 use papo_client::{Failure, Reason, Refusal};
 use papo_core::chat::ANSWER_TIME;
-use papo_core::chat::operation::ViewAction;
+use papo_core::chat::operation::{OperationHandler, ShowView, ViewAction};
 use papo_core::log::Index;
 use serde::Deserialize;
 use serde_json::value::RawValue;
@@ -22,6 +22,7 @@ use super::call::{Call, Caller};
 use super::error::Error;
 use super::ids::Timestamp;
 use super::names::{Names, find_person};
+use super::responses::persist;
 use crate::routes::refused::Refused;
 
 /// An update waits so often and so long for an acknowledgement that it may have overtaken.
@@ -39,22 +40,20 @@ pub(super) async fn show(call: &Call<'_>, action: ViewAction, body: &Bytes) -> R
         Ok(body) => body.view.get(),
         Err(_) => call.arguments.require("view")?,
     };
+    if !call.web.people.has_version(ShowView::default().since_version(), Some(&call.token)).await? {
+        let english = "This chat has no forms until its upgrade is finished.";
+        let portuguese = "Este chat não tem formulários enquanto a atualização não terminar.";
+        return Err(refuse_method(call, english, portuguese).await);
+    }
+    let revision = expected_revision(call)?;
     let (mut keys, is_home, reader) = match action {
         ViewAction::Update => {
             let view = find_updated(call).await?;
-            (
-                json!({ "view": view.view, "revision": expected_revision(call)? }),
-                view.home,
-                format!("@{}", view.user),
-            )
+            (json!({ "view": view.view, "revision": revision }), view.home, format!("@{}", view.user))
         }
         ViewAction::Publish => {
             let (person, _) = find_person(call, call.arguments.require("user_id")?).await?;
-            (
-                json!({ "to": person.user, "revision": expected_revision(call)? }),
-                true,
-                format!("@{}", person.user),
-            )
+            (json!({ "to": person.user, "revision": revision }), true, format!("@{}", person.user))
         }
         _ => {
             let (keys, person) = trigger(call)?;
@@ -66,31 +65,44 @@ pub(super) async fn show(call: &Call<'_>, action: ViewAction, body: &Bytes) -> R
         Ok(content) => content,
         Err(fault) => return Err(refuse(call, keys, fault).await),
     };
+    let names = Names { known: call.find_ids(json!({})).await?.ids, ..call.names() };
     let written = call.write("show_view", content.request(keys.clone()), 0).await.map_err(in_slacks_words)?;
     let shown = match action {
         ViewAction::Update => json!({ "view": keys["view"] }),
         ViewAction::Publish => json!({ "with": keys["to"] }),
         _ => json!({ "view": written["index"] }),
     };
-    let mut view = find(call, shown).await?.ok_or_else(|| refusal(Refusal::NoSuchView))?;
+    // The bot could not repeat its call, because the trigger is used up.
+    let mut view =
+        persist(|| find(call, shown.clone())).await?.ok_or_else(|| refusal(Refusal::NoSuchView))?;
     // The hash of a later update would let the bot overwrite that unseen.
     view.revision = written["index"].as_u64().unwrap_or(view.revision);
-    let names = Names { known: call.find_ids(json!({})).await?.ids, ..call.names() };
-    Ok(
-        json!({ "view": shape::view(&view, serde_json::from_str(&content.source).unwrap_or_default(), &names) }),
-    )
+    let source = serde_json::from_str(&content.source).unwrap_or_default();
+    Ok(json!({ "view": shape::view(&view, source, &names) }))
 }
 
 /// Refuses `dialog.open`.
 pub(super) async fn refuse_dialog(call: &Call<'_>) -> Error {
-    if let Ok((mut keys, _)) = trigger(call) {
-        keys["action"] = json!(ViewAction::Open);
-        refuse(call, keys, Fault::Unsupported("dialog")).await;
+    let english = "Papo has no forms of Slack's older kind, the dialogs.";
+    let portuguese = "O Papo não tem formulários do tipo antigo do Slack, os diálogos.";
+    refuse_method(call, english, portuguese).await
+}
+
+/// Tells the person in a way that works during an upgrade. The triggers of every release begin with their index.
+async fn refuse_method(call: &Call<'_>, english: &'static str, portuguese: &'static str) -> Error {
+    let interaction =
+        call.arguments.get("trigger_id").and_then(|id| id.split('.').next()?.parse::<Index>().ok());
+    if interaction.is_some() {
+        let message = format!(
+            "Este bot quis abrir um formulário. {portuguese}\nThis bot wanted to open a form. {english}"
+        );
+        let _unseen =
+            call.ask("show_ephemeral", json!({ "interaction": interaction, "message": message })).await;
     }
     Error::new(
         if call.has_slack_ids { "modals_not_supported" } else { "unknown_method" },
-        "Papo lacks Slack's older dialogs. Use views.open instead.",
-        "O Papo não tem os diálogos antigos do Slack. Use views.open.",
+        english,
+        portuguese,
     )
 }
 
