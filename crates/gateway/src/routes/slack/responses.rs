@@ -69,7 +69,7 @@ impl ResponseTicket {
             is_submission: kind == Some(InteractionKind::Submit),
             conversation: Conversation::of(event).map(|conversation| names.conversation(conversation)),
             thread_ts: event.thread.as_ref().map(|root| Timestamp::text_of_link(&root.link)),
-            ts: pressed.map(|message| Timestamp::text_of_link(&message.link)),
+            ts: pressed.and_then(|message| sources::first_ts(&message.link, event.blocks.as_deref())),
             original: event.ephemeral.unwrap_or_else(|| Timestamp::of_time(&event.timestamp).micros()),
         }
     }
@@ -179,9 +179,10 @@ pub(super) async fn serve(web: &Web, visitor: Visitor, head: &Parts, body: Bytes
             ticket.readers(answer)
         })
         .await?;
-        ticket.respond(call, Timestamp::now().micros()).await
+        let answer = Writer::new(&call, Purpose::Post).await?.with_warnings(json!({}));
+        ticket.respond(call, Timestamp::now().micros()).await.map(|()| answer)
     };
-    answered.await.map(|()| json!({})).map_err(|error| error.with_status(StatusCode::BAD_REQUEST))
+    answered.await.map_err(|error| error.with_status(StatusCode::BAD_REQUEST))
 }
 
 pub(super) async fn post_ephemeral(call: &Call<'_>) -> Result<Value, Error> {

@@ -8,6 +8,7 @@ use papo_slack::Source;
 use serde_json::{Value, json};
 
 use super::call::Caller;
+use super::ids::Timestamp;
 use crate::routes::refused::Refused;
 
 /// Whether the chat stores layouts, and which messages are the parts of one text.
@@ -40,4 +41,11 @@ pub(super) fn add(message: &mut Value, source: &str) {
 /// The same for a message in which something was pressed. A later part gets the `ts` and the blocks of the whole.
 pub(super) fn add_pressed(message: &mut Value, source: &str) {
     Source::parse(source).add_to_pressed(message);
+}
+
+/// The `ts` that stands for a pressed message. A later part would be gone after the first update that is shorter.
+pub(super) fn first_ts(link: &str, source: Option<&str>) -> Option<String> {
+    let mut message = json!({ "ts": Timestamp::text_of_link(link) });
+    add_pressed(&mut message, source.unwrap_or_default());
+    message["ts"].as_str().map(str::to_owned)
 }
