@@ -73,7 +73,7 @@ export class Ephemerals {
     const press = interactions.recentPress(conversation, bot);
     const threads = press ? [thread, press.thread] : [thread];
     const others = this.#all.filter((one) => one.key !== key);
-    const surplus = others.filter((one) => one.bot === bot).at(-MOST_OF_BOT);
+    const surplus = others.filter((one) => one.bot === bot && one.first !== first).at(-MOST_OF_BOT);
     const added = { key, first, bot, conversation, threads, after: connection.index, time: Date.now(), tree, controls, layout, proof };
     this.#all = [...others.filter((one) => one !== surplus), added].slice(-MOST);
     if (first !== key) return;
