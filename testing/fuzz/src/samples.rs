@@ -468,9 +468,9 @@ pub fn signals(
             json!({"service": "view", "bot": "robo", "view": 9, "trigger": 7, "problem": "file_input"}),
         )
         .expect("its keys"),
+        serde_json::from_value(json!({"service": "bot_event", "at": 70_000})).expect("it has one key"),
         status,
         prompts,
-        serde_json::from_value(json!({"service": "bot_event", "at": 70_000})).expect("it has one key"),
     ]
 }
 

@@ -15,7 +15,7 @@ use crate::log::Index;
 /// The rows of [`List::Details`].
 const PREVIEW_ROW: Index = 0;
 const CONTROLS_ROW: Index = 1;
-const TITLE_ROW: Index = 9;
+const TITLE_ROW: Index = 2;
 
 /// What an operation changes in the lists. Users and channels are ids.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -85,6 +85,7 @@ impl EditMessage {
             chat.remove_controls(self.target);
         }
         chat.remove_preview(self.target);
+        chat.remove_thread_title(self.target);
         chat.messages.revisions.insert(self.target, Some(context.index));
         let (message, thread, mentions) = (self.target, self.thread, self.mentions.ids(self.mentions_all));
         // An upgrade must not make old edits unread.

@@ -57,7 +57,7 @@ fn a_context_is_a_channel_that_both_may_read() {
 }
 
 #[test]
-fn a_title_is_erased_when_it_is_replaced_or_its_root_is_deleted() {
+fn a_title_is_erased_when_it_is_replaced_or_its_root_loses_its_text() {
     let chat = &mut team_with_assistant();
     let root = start(chat, Value::Null);
     let titles =
@@ -65,8 +65,11 @@ fn a_title_is_erased_when_it_is_replaced_or_its_root_is_deleted() {
     assert_eq!(chat.tries("ana", "thread_title", json!({"target": root})), Err(Refusal::NoSuchMessage));
     let page = chat.ask("bia", "full_messages", json!({"with": "robo"})).unwrap();
     assert_eq!(page["messages"][0]["thread_title"], "robo");
-    chat.must("bia", "delete", json!({"target": root}));
-    assert_eq!(titles.map(|entry| chat.record(entry).unwrap().operation.text_bytes()), [0, 0]);
+    for service in ["edit", "delete"] {
+        let chat = &mut chat.clone();
+        chat.must("bia", service, json!({"target": root, "message": "olá"}));
+        assert_eq!(titles.map(|entry| chat.record(entry).unwrap().operation.text_bytes()), [0, 0]);
+    }
     let between_people = chat.must("bia", "message", json!({"dst": "ana", "message": "oi"}));
     assert_eq!(chat.tries("ana", "thread_title", json!({"target": between_people})), Err(Refusal::NotABot));
 }
