@@ -118,9 +118,11 @@ impl MemoryChat {
         for (_, named) in operation.fields_mut().into_iter().filter_map(Field::into_name) {
             *named = name(named.display()).into();
         }
+        let is_view = matches!(&operation, Operation::Interact(request) if request.view.is_some());
         let handler = operation.handler_mut();
         if let Some(target) = handler.entry_to_authorize(&self.state) {
-            let entry = self.tables.entry(target).filter(|entry| was_accepted(&self.tables, entry));
+            let entry =
+                self.tables.entry(target).filter(|entry| is_view || was_accepted(&self.tables, entry));
             let record = entry.and_then(|entry| self.state.target(&entry)).ok_or(Refusal::NoSuchMessage)?;
             handler.authorize(&self.state, &name(author), &record)?;
             handler.check_limits(&self.tables, self.user(author).unwrap_or(0))?;

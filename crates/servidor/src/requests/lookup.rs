@@ -199,7 +199,11 @@ impl Lookup {
             Read::Import(earlier) => views.tables(move |tables| Found::Import(earlier.find(tables)), reply),
             Read::Target { index, operation, author } => views.tables(
                 move |tables| {
-                    let mut entry = tables.entry(index).filter(|entry| was_accepted(tables, entry));
+                    // A view is in no conversation. Its entry is named by the state, and not by the client.
+                    let is_view =
+                        matches!(&*operation, Operation::Interact(request) if request.view.is_some());
+                    let mut entry =
+                        tables.entry(index).filter(|entry| is_view || was_accepted(tables, entry));
                     if let (Some(entry), Operation::EditMessage(_) | Operation::MentionNewcomer(_)) =
                         (&mut entry, &*operation)
                     {

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use papo_core::chat::Refusal;
 use papo_core::clock::{Lamport, WallTime, timestamp};
 use papo_core::log::Payload;
 use papo_fuzz::samples::{name, operation_at};
