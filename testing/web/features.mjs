@@ -17,6 +17,7 @@ import './stories/failures.mjs';
 import './stories/login.mjs';
 import './stories/tokens.mjs';
 import './stories/bots.mjs';
+import './stories/blocks.mjs';
 import './stories/second-factor.mjs';
 import './stories/identities.mjs';
 import './stories/safeguards.mjs';
