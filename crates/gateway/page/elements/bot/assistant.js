@@ -10,7 +10,7 @@ const texts = t.bots.chats;
 
 /** What bots say that they are doing there. @param {Destination} destination @returns {string[]} */
 export const statusLines = ({ client, conversation, thread }) =>
-  client.assistants.statusesIn(conversation, thread).map(({ bot, text }) => `${isolate(client.people.label(bot))} ${isolate(text)}`);
+  client.assistants.statusesIn(conversation, thread).map(({ bot, text }) => `${isolate(client.people.label(bot))} ${text === '…' ? texts.working : isolate(text)}`);
 
 /** Offers a new chat and an assistant's prompts above a text field. */
 export class AssistantBar extends View {

@@ -78,13 +78,25 @@ export class BotSettingsView extends View {
   #drawAssistant() {
     const { assistant, description = '', prompts } = this.#settings.shown;
     const toggle = tick('assistant', assistant, (isOn) => this.#change(() => ({ assistant: isOn })));
-    const about = textInput('assistant-description', { required: false, value: description });
-    about.addEventListener('change', () => this.#change(() => ({ description: about.value })));
     const items = prompts.map(({ title, message }) =>
       this.#drawItem(title, message, (before) => ({ prompts: before.prompts.filter((prompt) => prompt.title !== title) })));
-    const details = [keep(`about ${description}`, field(texts.description, about)), drawList(items),
+    const details = [this.#drawDescription(description), drawList(items),
       prompts.length < MOST_PROMPTS && keep('add', this.#drawPromptForm())];
     return section({ title: texts.assistant, level: 'h3' }, checkbox(toggle, texts.isAssistant, texts.assistantHint), ...(assistant ? details : []));
+  }
+
+  /** @param {string} defaultValue @returns {HTMLFormElement} */
+  #drawDescription(defaultValue) {
+    const onchange = (/** @type {Event} */ { target }) => {
+      const input = /** @type {HTMLInputElement} */ (target);
+      const description = input.value;
+      this.#change(() => ({ description }));
+      // After a reset, the field follows the stored text again.
+      input.defaultValue = description;
+      input.form?.reset();
+    };
+    const input = textInput('assistant-description', { required: false, defaultValue, onchange });
+    return h('form', { onsubmit: (/** @type {Event} */ event) => event.preventDefault() }, field(texts.description, input));
   }
 
   /** @returns {HTMLFormElement} */

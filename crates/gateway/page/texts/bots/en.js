@@ -93,6 +93,7 @@ export default {
   },
   chats: {
     new: 'New chat',
+    working: 'is working…',
     prompts: 'Suggestions of the assistant',
   },
   manifest: {

@@ -98,6 +98,7 @@ export default {
   },
   chats: {
     new: 'Novo chat',
+    working: 'está trabalhando…',
     prompts: 'Sugestões do assistente',
   },
   manifest: {
