@@ -144,6 +144,16 @@ test('a form is sent once, and only if it is complete', async () => {
   assert.deepEqual(tab.session.open('deadline'), []);
 });
 
+test('a choice that meets an update is repeated, and a press is not', async () => {
+  for (const [isPress, repeats] of [[false, 1], [true, 0]]) {
+    const { client, session } = await Tab.open();
+    client.interactions.act({ key: 'view', ...FIRST }, { block_id: 'title', action_id: 'text', label: 'Go', values: {}, isPress });
+    await session.answer('deadline', { deadline: 7 });
+    await session.answer('interact', { event: 'answer', reason: 'view_changed' });
+    assert.equal(session.open('deadline').length, repeats);
+  }
+});
+
 test('errors that come during a reload are shown', async () => {
   const tab = await Tab.open((await Tab.withSubmission()).shelf);
   await tab.serve([FIRST], { state: 'answered', errors: { title: 'Taken', other: 'Closed today' } });

@@ -225,11 +225,14 @@ export class Interactions {
     return conversation?.id === shown && (!panel || (!!panel.thread && panel.thread === thread));
   }
 
-  /** Sends an interaction, and waits for its end. @param {Interaction} interaction @param {string} service @param {object} keys @returns {Promise<boolean>} */
+  /** Sends an interaction, and waits for its end. @param {Interaction} interaction @param {string} service @param {Record<string, any>} keys @returns {Promise<boolean>} */
   #complete(interaction, service, keys) {
+    const send = () => this.#send(interaction, service, keys);
+    // The chat also refuses a request without a revision, if an update of its view comes in the same moment.
+    const repeat = (/** @type {RequestError} */ failure) => (failure.reason === 'view_changed' && !keys.revision ? send() : Promise.reject(failure));
     return new Promise((resolve) => {
       interaction.onEnd = () => resolve(interaction.state === 'answered');
-      this.#send(interaction, service, keys).catch((failure) => this.#set(Object.assign(interaction, { failure }), 'refused'));
+      send().catch(repeat).catch((failure) => this.#set(Object.assign(interaction, { failure }), 'refused'));
     });
   }
 
