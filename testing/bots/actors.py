@@ -14,6 +14,7 @@ from collections.abc import Iterable
 from http.client import HTTPException
 from pathlib import Path
 from typing import Self
+from urllib.error import HTTPError
 
 from senders import PATIENCE_S, fetch, until
 
@@ -40,7 +41,15 @@ class Person:
 
     def call(self, service: str, **data: object) -> dict:
         headers = {**self.headers, "Idempotency-Key": secrets.token_hex(8)}
-        return until(f"{service} succeeds", lambda: json.loads(fetch(f"{self.api}/{service}", data, headers)))
+
+        def attempt() -> dict:
+            try:
+                return json.loads(fetch(f"{self.api}/{service}", data, headers))
+            except HTTPError as error:
+                assert error.code in (408, 429) or error.code >= 500, f"{service} is refused: {error.read().decode()}"
+                raise
+
+        return until(f"{service} succeeds", attempt)
 
 
 class Program:

@@ -22,6 +22,8 @@ async function authorize(source, body) {
 
 const app = new App(port ? { authorize, signingSecret } : { authorize, appToken, socketMode: true });
 const identity = await app.client.auth.test({ token });
+// Bolt would acknowledge the event after its own AuthorizationError.
+app.error((error) => Promise.reject(error.original ?? error));
 
 /**
  * @param {string} title
