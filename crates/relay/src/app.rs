@@ -74,9 +74,11 @@ impl App {
         };
         let mut head = Request::post(self.addresses.of(envelope).as_str());
         if envelope.retry_attempt > 0 {
+            let reason =
+                if envelope.retry_reason == "timeout" { "http_timeout" } else { &envelope.retry_reason };
             head = head
                 .header("X-Slack-Retry-Num", envelope.retry_attempt)
-                .header("X-Slack-Retry-Reason", &envelope.retry_reason);
+                .header("X-Slack-Retry-Reason", reason);
         }
         self.send(head, body, patience).await
     }

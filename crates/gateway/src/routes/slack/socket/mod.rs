@@ -63,7 +63,8 @@ pub(super) async fn open(call: &Call<'_>) -> Result<Value, Error> {
         token: call.token.clone(),
         has_slack_ids: call.has_slack_ids,
         root: call.root.clone(),
-        explicit_ack: call.arguments.is_set("explicit_ack"),
+        // The relay claims each command with `answer`, so it must wait until the chat has that.
+        explicit_ack: call.arguments.is_set("explicit_ack") && call.is_offered("answer").await?,
     };
     let sealed = call.web.transfers.ticket_key.seal_for(METHOD, &ticket, SystemTime::now() + TICKET_LIFETIME);
     Ok(json!({ "url": call.address(&format!("api/{METHOD}?ticket={sealed}")).replacen("http", "ws", 1) }))
