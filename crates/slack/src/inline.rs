@@ -102,8 +102,10 @@ fn spans(line: &str, is_markdown: bool) -> Vec<Span> {
 /// Those in `http_*_total`, `count(*)`, `job="*"` and `"api.*"` do neither.
 fn sides(before: &str, after: &str) -> (bool, bool) {
     let (previous, next) = (before.chars().next_back().unwrap_or(' '), after.chars().next().unwrap_or(' '));
+    let ends_quotation =
+        before.strip_suffix(['"', '\'']).is_some_and(|quoted| quoted.ends_with(char::is_alphanumeric));
     let is_wildcard = "\"'([{.".contains(previous) && "\"'".contains(next)
-        || "\"'([{".contains(previous) && ")]},".contains(next);
+        || "\"'([{".contains(previous) && ")]},".contains(next) && !ends_quotation;
     let opens = !next.is_whitespace() && may_open(beyond_marks(before.chars().rev()), next);
     let closes = !previous.is_whitespace() && may_close(previous, beyond_marks(after.chars()));
     (opens && !is_wildcard, closes && !is_wildcard)

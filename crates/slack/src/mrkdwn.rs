@@ -146,6 +146,8 @@ fn code_block(code: &str, margin: &str, dialect: Dialect) -> String {
 fn prose(text: &str, dialect: Dialect) -> String {
     let (is_markdown, mut quotes_rest) = (dialect == Dialect::Markdown, false);
     let mut draft = Draft::default();
+    // Several such lines are a transcript of Python.
+    let has_long_quote = text.lines().filter_map(after_long_quote).count() == 1;
     let mut previous: Option<&str> = None;
     for line in text.split('\n') {
         if let Some(previous) = previous {
@@ -156,12 +158,23 @@ fn prose(text: &str, dialect: Dialect) -> String {
         let tidied = match dialect {
             Dialect::Markdown => line.into(),
             Dialect::Typed => typed(line, &mut quotes_rest),
-            _ => tidy(line),
+            _ if quotes_rest => format!("> {line}").into(),
+            _ => {
+                let quoted = after_long_quote(line).filter(|_| has_long_quote);
+                quotes_rest = quoted.is_some();
+                quoted.map_or_else(|| tidy(line), |quoted| format!("> {quoted}").into())
+            }
         };
         draft.push_line(&tidied, is_markdown);
         previous = Some(line);
     }
     draft.finish()
+}
+
+/// Returns the rest of a line that begins with `>>>`, which quotes all that follows. More signs mark a conflict in Git.
+fn after_long_quote(line: &str) -> Option<&str> {
+    let rest = line.strip_prefix(">>>").or_else(|| line.strip_prefix("&gt;&gt;&gt;"))?;
+    (!rest.starts_with('>') && !rest.starts_with("&gt;")).then(|| rest.trim_start())
 }
 
 /// Slack also shows the label of a link that has no scheme, such as `<photo.png|label>`.
