@@ -1,4 +1,4 @@
-//! `assistant.threads.*`: the status, the suggested prompts and the title of a thread.
+//! `assistant.threads.*` and their successors `agents.sessions.*`: the status, the suggested prompts and the title of a thread.
 
 use papo_client::operation::SetThreadTitle;
 use papo_client::query::ShowStatus;
@@ -13,16 +13,32 @@ use super::messages;
 use super::names::Place;
 
 pub(super) async fn set_status(call: &Call<'_>) -> Result<Value, Error> {
-    let place = Place::find(call, call.arguments.require("channel_id")?).await?;
+    show_status(call, call.arguments.get("status").unwrap_or_default()).await
+}
+
+/// The status of a session has no words of its own.
+pub(super) async fn set_session_status(call: &Call<'_>) -> Result<Value, Error> {
+    match call.arguments.require("status")? {
+        "processing" => show_status(call, "…").await,
+        "active" | "suspended" | "closed" => show_status(call, "").await,
+        _ => Err(Error::bad_argument("status")),
+    }
+}
+
+async fn show_status(call: &Call<'_>, text: &str) -> Result<Value, Error> {
+    let place = place(call).await?;
     let mut keys = place.keys();
     keys["thread"] = root(call, &place).await?;
-    keys["text"] = one_line(call.arguments.get("status").unwrap_or_default(), ShowStatus::TEXT_CHARS).into();
+    keys["text"] = one_line(text, ShowStatus::TEXT_CHARS).into();
     call.ask("show_status", keys).await?;
     Ok(json!({}))
 }
 
 pub(super) async fn set_prompts(call: &Call<'_>) -> Result<Value, Error> {
-    let place = private_place(call).await?;
+    let place = place(call).await?;
+    if matches!(place.conversation(), Conversation::Channel(_)) {
+        return Ok(left_out("prompts_left_out"));
+    }
     let mut keys = place.keys();
     if call.arguments.get("thread_ts").is_some() {
         keys["thread"] = root(call, &place).await?;
@@ -34,7 +50,10 @@ pub(super) async fn set_prompts(call: &Call<'_>) -> Result<Value, Error> {
 }
 
 pub(super) async fn set_title(call: &Call<'_>) -> Result<Value, Error> {
-    let place = private_place(call).await?;
+    let place = place(call).await?;
+    if matches!(place.conversation(), Conversation::Channel(_)) {
+        return Ok(left_out("title_left_out"));
+    }
     // Many apps pass the person's whole question.
     let title = call.arguments.get("title").map(|title| one_line(title, SetThreadTitle::TITLE_CHARS));
     let target = root(call, &place).await?;
@@ -42,16 +61,13 @@ pub(super) async fn set_title(call: &Call<'_>) -> Result<Value, Error> {
     Ok(json!({}))
 }
 
-async fn private_place(call: &Call<'_>) -> Result<Place, Error> {
-    let place = Place::find(call, call.arguments.require("channel_id")?).await?;
-    if matches!(place.conversation(), Conversation::Channel(_)) {
-        return Err(Error::new(
-            "method_not_supported_for_channel_type",
-            "Titles and prompts exist only in a private conversation with the bot.",
-            "Títulos e sugestões só existem em uma conversa privada com o bot.",
-        ));
-    }
-    Ok(place)
+async fn place(call: &Call<'_>) -> Result<Place, Error> {
+    Place::find(call, call.arguments.require("channel_id")?).await
+}
+
+/// Threads in channels have neither titles nor prompts. An error would keep the app from answering there.
+fn left_out(warning: &str) -> Value {
+    json!({ "warning": warning, "response_metadata": { "warnings": [warning] } })
 }
 
 /// The index of the first message of the thread in `thread_ts`.

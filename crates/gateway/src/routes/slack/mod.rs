@@ -109,6 +109,10 @@ enum Method {
     SuggestPrompts,
     #[strum(serialize = "assistant.threads.setTitle")]
     SetThreadTitle,
+    #[strum(serialize = "agents.sessions.setStatus")]
+    SetSessionStatus,
+    #[strum(serialize = "agents.sessions.rename")]
+    RenameSession,
     #[strum(serialize = "views.open")]
     OpenView,
     #[strum(serialize = "views.push")]
@@ -265,7 +269,8 @@ async fn answer(web: &Web, visitor: Visitor, head: &Parts, name: &str, body: Bod
         Method::DescribeTeam => users::team(&call).await,
         Method::SetThreadStatus => assistant::set_status(&call).await,
         Method::SuggestPrompts => assistant::set_prompts(&call).await,
-        Method::SetThreadTitle => assistant::set_title(&call).await,
+        Method::SetThreadTitle | Method::RenameSession => assistant::set_title(&call).await,
+        Method::SetSessionStatus => assistant::set_session_status(&call).await,
         Method::CreateChannel => channels::create(&call).await,
         Method::Rename => channels::rename(&call).await,
         Method::SetTopic => channels::set_subject(&call, "topic").await,
