@@ -69,7 +69,8 @@ impl LongMessage {
         let length = calls::length(&whole.markdown);
         let mut called = BTreeSet::new();
         let mut parts = Vec::new();
-        if length <= MESSAGE_BYTES {
+        let source = Source::of(arguments);
+        if length <= MESSAGE_BYTES || !source.has_lists() {
             parts = parts_of(arguments, &named, &whole, names, &mut called);
         } else {
             for group in groups(arguments, &named) {
@@ -83,7 +84,7 @@ impl LongMessage {
         if !parts.last()?.text.ends_with(OMISSION) && is_cut {
             parts.push(Part { text: OMISSION.to_owned(), ..Part::default() });
         }
-        Some(Self { parts, color: whole.color, source: Source::of(arguments), is_cut })
+        Some(Self { parts, color: whole.color, source, is_cut })
     }
 
     /// The Markdown of all parts.
@@ -189,7 +190,7 @@ fn groups(arguments: &Arguments, named: &Arguments) -> Vec<Arguments> {
     }
     // Beside blocks, `text` is only their summary.
     let is_summary = items.first().is_some_and(|(key, ..)| *key == "blocks");
-    let text = hook::draft(&first, LONG_BYTES).filter(|_| !is_summary);
+    let text = if is_summary { None } else { hook::draft(&first, LONG_BYTES) };
     let mut used = text.map_or(0, |draft| calls::length(&draft.markdown));
     let mut total = used;
     let mut groups = Vec::new();

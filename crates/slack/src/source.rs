@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::value::{RawValue, to_raw_value};
 use serde_json::{Map, Value};
 
+use crate::elements::are_marks;
 use crate::fields::Origin::Hook;
 
 /// The most bytes of a message's metadata.
@@ -97,7 +98,7 @@ impl Source {
         serde_json::to_string(&stored).unwrap_or_default()
     }
 
-    const fn has_lists(&self) -> bool {
+    pub(crate) const fn has_lists(&self) -> bool {
         self.blocks.is_some() || self.attachments.is_some()
     }
 
@@ -122,18 +123,26 @@ impl Source {
     /// Adds its keys to a message for a bot, unless that is a later part.
     pub fn add_to(&self, message: &mut Value) {
         if self.first_ts.is_none() {
-            self.add_to_pressed(message);
+            // Bots that listen for words get those of the blocks, as in Slack.
+            let has_words =
+                self.blocks.is_some() && message["text"].as_str().is_some_and(|text| !are_marks(text));
+            self.add(message, has_words);
         }
     }
 
     /// The same for a message in which something was pressed. A later part then stands for the whole.
     pub fn add_to_pressed(&self, message: &mut Value) {
+        self.add(message, false);
+    }
+
+    /// If the bot has sent no text, `keeps_text` leaves the one that was made of its blocks.
+    fn add(&self, message: &mut Value, keeps_text: bool) {
         let Some(keys) = message.as_object_mut() else { return };
         // Blocks that were made from the stored text would repeat the attachments.
         if self.has_lists() {
             keys.remove("blocks");
         }
-        let is_textless = self.attachments.is_some() && self.blocks.is_none();
+        let is_textless = self.has_lists() && !keeps_text;
         let text = self.text.as_deref().or(self.markdown_text.as_deref()).or(is_textless.then_some(""));
         let ts = self.first_ts.as_deref().filter(|ts| !ts.is_empty());
         let own = [

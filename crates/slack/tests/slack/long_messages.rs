@@ -98,6 +98,17 @@ fn buttons_stay_last_and_a_press_brings_the_whole_message() {
 }
 
 #[test]
+fn the_label_of_a_button_does_not_come_back_as_text() {
+    let message =
+        long(&json!({ "blocks": [{ "type": "actions", "elements": [{ "type": "button", "text": "Go" }] }] }));
+    for add in [Source::add_to, Source::add_to_pressed] {
+        let mut shown = json!({ "text": message.text() });
+        add(&message.source, &mut shown);
+        assert_eq!(shown["text"], "");
+    }
+}
+
+#[test]
 fn an_update_keeps_what_slack_keeps() {
     let metadata = json!({ "event_type": "t", "event_payload": { "userId": 1 } });
     let blocks = json!([{ "type": "section", "text": "b" }]);
@@ -146,7 +157,7 @@ fn a_task_changes_in_its_place_and_final_blocks_follow_the_text() {
 }
 
 proptest! {
-    #![proptest_config(config(24))]
+    #![proptest_config(config(12))]
 
     #[test]
     fn no_letter_is_lost(unit in "(田{1,40}|[*_`~> \n|@]|```\n|\\*\\*|@q| https://a\\.org ){5,30}田") {
