@@ -68,7 +68,7 @@ export function drawTextField(surface, field) {
     if (!sends) surface.host.submit?.();
   };
   const options = { ...inputOptions(surface, field, form.get(field)[0] ?? ''), placeholder: label, autocomplete: 'off', oninput, onkeydown };
-  if (multiline) return h('textarea', { ...options, class: 'lines-input', rows: 3, dir: 'auto' });
+  if (multiline) return h('textarea', { ...options, class: 'lines-input', rows: 4, dir: 'auto' });
   const exact = type !== 'text' && { autocapitalize: 'none', spellcheck: false };
   return h('input', { ...options, ...exact, type: 'text', inputMode: keyboardOf(field.element) });
 }
