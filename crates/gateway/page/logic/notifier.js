@@ -167,7 +167,7 @@ export class Notifier {
     const subject = this.#subjectOf(message);
     const earlier = this.#lastOfBots.get(subject.route);
     if (message.bot && features.offers('message_sources')) this.#lastOfBots.set(subject.route, message);
-    if (earlier?.from === message.from && (await this.#areOneText(earlier, message))) return;
+    if (earlier && earlier.from === message.from && (await this.#areOneText(earlier, message))) return;
     const conversation = store.get(store.idOf(message) ?? '');
     this.#tray.show(this.#titleOf(conversation, message), bodyOf(message, this.#tray), subject, this.#callOf(conversation, message, subject));
   }
