@@ -17,6 +17,7 @@ import './stories/failures.mjs';
 import './stories/login.mjs';
 import './stories/tokens.mjs';
 import './stories/bots.mjs';
+import './stories/forms.mjs';
 import './stories/blocks.mjs';
 import './stories/second-factor.mjs';
 import './stories/identities.mjs';
@@ -62,6 +63,5 @@ import './stories/commands.mjs';
 import './stories/voice.mjs';
 import './stories/previews.mjs';
 import './stories/mail.mjs';
-import './stories/forms.mjs';
 // This story stops all servidores for a moment.
 import './stories/health.mjs';

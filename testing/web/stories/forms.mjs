@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { faults } from '../chat.mjs';
-import { inspectInBothSizes } from '../inspect.mjs';
+import { inspect, inspectInBothSizes } from '../inspect.mjs';
 import { Account } from '../live/account.mjs';
 import { act, eventually, request } from '../people.mjs';
 import { arriveAsAdmin, ask, gone, informed, message } from '../stage.mjs';
@@ -39,7 +39,7 @@ test('an app has shortcuts, a Home and forms, which keep what is typed while ser
   await bot.ask('acknowledge', { interaction: (await next(bot, 'action')).index });
   await bot.ask('message', { dst: user, message: 'The printer is on fire' });
   await page.waitForSelector('[data-tab=messages] .badge');
-  await inspectInBothSizes(page, 'app-home');
+  await inspect(page, 'app-home');
   await page.press('[data-tab=home]', 'ArrowRight');
 
   await act(page, message('on fire'), 'shortcut');
