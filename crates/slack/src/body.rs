@@ -62,6 +62,7 @@ const OF_BOTS: &[&str] = &[
     "return_im",
     "include_all_metadata",
     "include_users",
+    "include_count",
     "usergroup",
     "email",
     "presence",

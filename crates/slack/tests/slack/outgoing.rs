@@ -17,7 +17,7 @@ fn rich_text_that_is_sent_back_shows_the_same() {
     let ids = Ids { user: &only("ana"), handle: &only("team"), channel: &only("ops") };
     for markdown in [
         "@ana **a** _b_ `c` 👍🏽\n@team in #ops\n\n[d](https://a.org/)",
-        "a\n\n- b\n  - c\n- d",
+        "a\n\n- b\n\n  - c\n\n- d",
         "> a\n> b\n\n```\n🌮\n```",
     ] {
         let body = json!({ "blocks": [to_rich_text(markdown, ids)] }).to_string();

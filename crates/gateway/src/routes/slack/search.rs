@@ -27,7 +27,7 @@ pub(super) async fn messages(call: &Call<'_>) -> Result<Value, Error> {
     };
     let count = number("count", 20)?.min(100);
     let page = number("cursor", number("page", 1)?)?;
-    let (mut hits, warning) = find(call, &with_names(call, query).await?).await?;
+    let (mut hits, warning) = find(call, &with_emoji(&with_names(call, query).await?)).await?;
     if call.arguments.get("sort_dir") == Some("asc") {
         hits.reverse();
     }
@@ -67,6 +67,16 @@ async fn with_names(call: &Call<'_>, query: &str) -> Result<String, Error> {
         rest = after;
     }
     Ok(named + rest)
+}
+
+/// A few names, as in `has::email:`, would mean another emoji to Papo.
+fn with_emoji(query: &str) -> String {
+    let words = query.split(' ').map(|word| {
+        let shortcode = word.trim_start_matches('-').trim_start_matches("has:");
+        papo_slack::emoji::find(shortcode)
+            .map_or_else(|| word.to_owned(), |emoji| word.replace(shortcode, emoji))
+    });
+    words.collect::<Vec<_>>().join(" ")
 }
 
 /// Returns the hits, the newest first, and a warning if there may be others.

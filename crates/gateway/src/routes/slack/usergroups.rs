@@ -20,7 +20,7 @@ pub(super) async fn list(call: &Call<'_>) -> Result<Value, Error> {
     let (handles, mut names) = handles(call).await?;
     names.add(call, "channels", handles.iter().filter_map(|handle| handle.channel.clone()).collect()).await?;
     let mut groups = Vec::new();
-    for HandleInfo { handle, channel, members, .. } in &handles {
+    for HandleInfo { handle, channel, .. } in &handles {
         let id = channel.as_ref().map(|name| names.conversation(Conversation::Channel(name)));
         let mut group = json!({
             "id": names.handle(handle).as_ref().unwrap_or(handle),
@@ -31,16 +31,17 @@ pub(super) async fn list(call: &Call<'_>) -> Result<Value, Error> {
             "description": "",
             "date_delete": 0,
             "prefs": { "channels": id.as_slice(), "groups": [] },
-            "user_count": members.unwrap_or(0),
         });
         if call.has_slack_ids {
             group["team_id"] = names.team().into();
         }
-        if call.arguments.is_set("include_users") {
-            group["users"] = match channel {
+        if call.arguments.is_set("include_users") || call.arguments.is_set("include_count") {
+            let users = match channel {
                 Some(channel) => active_members(call, channel).await?,
-                None => json!([]),
+                None => Vec::new(),
             };
+            group["user_count"] = users.len().into();
+            group["users"] = users.into();
         }
         groups.push(group);
     }
@@ -64,7 +65,7 @@ pub(super) async fn users(call: &Call<'_>) -> Result<Value, Error> {
     Ok(json!({ "users": active_members(call, channel).await? }))
 }
 
-async fn active_members(call: &Call<'_>, channel: &str) -> Result<Value, Error> {
+async fn active_members(call: &Call<'_>, channel: &str) -> Result<Vec<String>, Error> {
     let about: ChannelInfo = call.ask_for("about", json!({ "channel": channel })).await?;
     let (people, names) = find_people(call, &about.users).await?;
     // Slack's groups have no bots, and a bot must join a private channel to read its members.
