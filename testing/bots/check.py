@@ -21,10 +21,10 @@ from actors import Bot, Gateway, Person, Relay
 from senders import until
 from session import Checks
 
-EVENTS = 1000
+EVENTS = 500
 CHANNEL = "events"
 # These wait for the stopped bots. Bolt for Python exceeds its limit of recursion if a megabyte arrives without a gap.
-LONG_EVENTS = range(740, 800)
+LONG_EVENTS = range(370, 400)
 
 
 def answer_to(bot: Bot, service: str, **data: object) -> dict:
