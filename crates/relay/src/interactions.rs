@@ -77,7 +77,10 @@ async fn run(
     }
     let cause = loop {
         match app.post(&envelope, deadline.checked_duration_since(Instant::now())?).await {
-            Ok(answer) if answer.status().is_success() => return Some(payload(&envelope, answer.body())),
+            Ok(answer) if answer.status().is_success() => match payload(&envelope, answer.body()) {
+                Some(payload) => return Some(payload),
+                None => break "invalid JSON".to_owned(),
+            },
             Ok(answer) => break format!("HTTP {}", answer.status().as_u16()),
             Err(NoAnswer::NotSent(_)) => sleep(PAUSE).await,
             Err(error) => break error.to_string(),
@@ -93,19 +96,24 @@ async fn run(
             Some(json!({ "text": "O app falhou neste comando.\nThe app has failed on this command." }))
         }
         Kind::EventsApi => Some(Value::Null),
-        // An acknowledgement would close a form, and lose what the person has typed.
-        Kind::Interactive => None,
+        // An empty acknowledgement would close the form, and lose what the person has typed.
+        Kind::Interactive if envelope.payload["type"] == "view_submission" => {
+            Some(json!({ "response_action": "errors", "errors": {} }))
+        }
+        Kind::Interactive => envelope.asks_for_options().then_some(Value::Null),
     }
 }
 
-fn payload(envelope: &Envelope, body: &[u8]) -> Value {
-    if !envelope.accepts_response_payload || body.trim_ascii().is_empty() {
-        return Value::Null;
+/// Returns `None` for broken JSON. Frameworks send texts such as `OK` for an empty answer.
+fn payload(envelope: &Envelope, body: &[u8]) -> Option<Value> {
+    let body = body.trim_ascii();
+    if !envelope.accepts_response_payload || body.is_empty() {
+        return Some(Value::Null);
     }
     match serde_json::from_slice(body) {
-        Ok(value @ (Value::Object(_) | Value::Null)) => value,
-        _ if envelope.kind != Kind::SlashCommands => Value::Null,
-        Ok(Value::String(text)) => json!({ "text": text }),
-        _ => json!({ "text": String::from_utf8_lossy(body) }),
+        Ok(value @ (Value::Object(_) | Value::Null)) => Some(value),
+        _ if envelope.kind != Kind::SlashCommands => (!body.starts_with(b"{")).then_some(Value::Null),
+        Ok(Value::String(text)) => Some(json!({ "text": text })),
+        _ => Some(json!({ "text": String::from_utf8_lossy(body) })),
     }
 }

@@ -9,7 +9,8 @@ use hyper::body::{Bytes, Incoming};
 use papo_https::{Client, Options, Roots};
 use tokio::time::timeout;
 
-const MAX_ANSWER: usize = 512 * 1024;
+/// With its envelope, an answer must fit into the 512 KiB that a gateway takes.
+const MAX_ANSWER: usize = 500 * 1024;
 
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum NoAnswer {
