@@ -13,7 +13,7 @@ use thiserror::Error;
 pub use self::element::choices;
 use self::element::{PickOf, kind_of};
 pub use self::source::{identify, picked_ids};
-pub use self::state::{action, responding, state_values};
+pub use self::state::{action, responding, state_values, with_defaults};
 use crate::fields::Origin::Hook;
 pub use crate::interactive::plain;
 use crate::interactive::scalar;

@@ -110,7 +110,7 @@ fn option(element: &Value, value: &str) -> Option<Value> {
 }
 
 /// Slack fills in the optional key of each text object, and typed libraries rely on that.
-fn with_defaults(value: &Value) -> Value {
+pub fn with_defaults(value: &Value) -> Value {
     let mut filled: Value = match value {
         Value::Object(keys) => keys.iter().map(|(key, inner)| (key.clone(), with_defaults(inner))).collect(),
         Value::Array(items) => items.iter().map(with_defaults).collect(),

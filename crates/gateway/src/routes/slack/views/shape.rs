@@ -2,6 +2,7 @@
 
 use papo_client::query::{BotEvent, ViewInfo};
 use papo_core::log::Index;
+use papo_slack::layout::with_defaults;
 use serde_json::{Map, Value, json};
 
 use super::content::KEYS;
@@ -58,7 +59,7 @@ pub(in crate::routes::slack) fn view(info: &ViewInfo, source: Map<String, Value>
         "notify_on_close": false,
     });
     for (key, value) in source.into_iter().filter(|(key, _)| KEYS.contains(&key.as_str())) {
-        view[key] = value;
+        view[key] = with_defaults(&value);
     }
     view
 }
