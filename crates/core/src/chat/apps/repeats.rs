@@ -37,8 +37,15 @@ impl ChatState {
         if is_repeat {
             return Some(Change::Repeated);
         }
-        let compared_at = entry.extras().unchanged_at?;
+        let extras = entry.extras();
+        let compared_at = extras.unchanged_at?;
         let replaced = match operation {
+            // Such an edit replaces or removes the message's blocks too.
+            Operation::EditMessage(edit)
+                if extras.writing.layout_follows || self.controls_of(edit.target).is_some() =>
+            {
+                return None;
+            }
             Operation::EditMessage(edit) => self.revision(edit.target).unwrap_or(edit.target),
             other => self.compare_text(other, entry.author.id(entry.index))?.0,
         };

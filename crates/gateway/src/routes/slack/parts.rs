@@ -252,16 +252,20 @@ impl<'a> Writer<'a> {
         if is_same && has_same_source && !is_last {
             return Ok(());
         }
-        // New metadata alone must not mark a message as edited.
-        let needs_edit = !is_same || !additions.no_preview || is_last && self.purpose == Purpose::Stream;
-        if let Some(mut write) = beside.clone().filter(|_| !needs_edit && old.bot && self.call.has_slack_ids)
-        {
+        // New metadata alone must not mark a text as edited, but bots must hear of other controls.
+        let has_new_controls = !has_same_source && self.parts()[number].has_elements();
+        let needs_edit = !is_same
+            || has_new_controls
+            || !additions.no_preview
+            || is_last && self.purpose == Purpose::Stream;
+        let mut expectation = Expectation::default();
+        expectation.revision = Some(*revision);
+        if let Some(mut write) = beside.clone().filter(|_| !needs_edit && old.bot) {
             write.target = old.index;
-            return self.call.ask("controls", json!(write)).await.map(drop);
+            additions.expect = self.has_layouts.then(|| Box::new(expectation));
+            return self.call.send("controls", json!(write), additions).await.map(drop);
         }
         if self.purpose == Purpose::Stream {
-            let mut expectation = Expectation::default();
-            expectation.revision = Some(*revision);
             additions.expect = Some(Box::new(expectation));
             additions.writing.is_streamed = true;
         }
