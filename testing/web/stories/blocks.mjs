@@ -40,7 +40,7 @@ async function call(token, method, keys) {
 async function take(bot, answer) {
   let events;
   await eventually(async () => {
-    ({ events } = await bot.ask('bot_events', { since: 0, interactions_only: true }));
+    ({ events } = await bot.ask('bot_events', { since: 0, interactions_only: true, with_interact: true }));
     assert.equal(events.length, 1);
   });
   await bot.ask(answer ? 'answer' : 'acknowledge', { interaction: events[0].index, ...answer });

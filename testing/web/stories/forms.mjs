@@ -18,7 +18,7 @@ const modal = (title, layout) => ({ title, submit: 'Create', layout: JSON.string
 async function next(bot, kind) {
   let found;
   await eventually(async () => {
-    const { events } = await bot.ask('bot_events', { since: 0, interactions_only: true });
+    const { events } = await bot.ask('bot_events', { since: 0, interactions_only: true, with_interact: true });
     found = events.filter(({ interaction }) => interaction.kind === kind);
     assert.equal(found.length, 1);
   });
