@@ -71,7 +71,7 @@ pub fn with_names(text: &str) -> String {
     named
 }
 
-/// Replaces those shortcodes outside code that Papo would misread: it has another meaning for them, or they touch a word.
+/// Replaces those shortcodes outside code that Papo would misread: it has another meaning for them, or they touch other text.
 pub(crate) fn replace_misread(text: &str, replace: &mut dyn FnMut(&str) -> Option<String>) -> String {
     let mut replaced = String::with_capacity(text.len());
     let mut rest = text;
@@ -91,7 +91,7 @@ pub(crate) fn replace_misread(text: &str, replace: &mut dyn FnMut(&str) -> Optio
 /// Addresses, `main.rs:100:` and `job:up:sum` have no emoji.
 fn push_word(replaced: &mut String, word: &str, replace: &mut dyn FnMut(&str) -> Option<String>) {
     let mut rest = word;
-    let mut touches_word = false;
+    let mut touches_text = false;
     while let Some(start) = rest.find(':')
         && let Some(shortcode) = shortcode_at(&rest[start..])
     {
@@ -102,8 +102,8 @@ fn push_word(replaced: &mut String, word: &str, replace: &mut dyn FnMut(&str) ->
         if is_data {
             break;
         }
-        touches_word |= !before.is_empty() || after.starts_with(char::is_alphanumeric);
-        let is_misread = touches_word || find(shortcode) != papo_markup::emoji(shortcode);
+        touches_text |= !before.is_empty() || !after.trim().is_empty();
+        let is_misread = touches_text || find(shortcode) != papo_markup::emoji(shortcode);
         let emoji = if is_misread { replace(shortcode) } else { None };
         replaced.extend([before, emoji.as_deref().unwrap_or(shortcode)]);
         rest = after;

@@ -30,6 +30,7 @@ fn an_app_gets_names_outside_code() {
 fn an_apps_names_have_slacks_meaning_outside_code() {
     for (sent, stored) in [
         (":email: :tada: `:email:`", "✉️ :tada: `:email:`"),
+        ("dreams :sparkles:: text", "dreams ✨: text"),
         ("thanks:taco::taco: ありがとう:pray::skin-tone-2:です", "thanks🌮🌮 ありがとう🙏🏻です"),
         ("main.rs:100: job:up:sum https://a.org/:email:", "main.rs:100: job:up:sum https://a.org/:email:"),
     ] {
