@@ -43,8 +43,9 @@ fn events_in_pages(chat: &mut MemoryChat, limit: usize) -> Vec<Value> {
     let mut all = Vec::new();
     let mut since = json!(0);
     loop {
-        let mut page =
-            chat.ask("robo", "bot_events", json!({"since": since, "limit": limit})).expect("it is a bot");
+        let mut page = chat
+            .ask("robo", "bot_events", json!({"since": since, "limit": limit, "with_interact": true}))
+            .expect("it is a bot");
         all.extend_from_slice(list(&page["events"]));
         if page["more"] == false {
             return all;

@@ -127,6 +127,7 @@ impl LogReader {
     async fn ask_for_bot(&self, since: Index) -> Result<Page, Failure> {
         let mut query = BotEvents::default();
         query.since = since;
+        query.with_interact = true;
         query.interactions_only = self.form != Form::BotEvents;
         query.at = (self.form == Form::BotEvents).then(|| self.known_until());
         query.limit = Limit::new(EVENTS);

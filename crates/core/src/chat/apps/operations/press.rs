@@ -165,6 +165,7 @@ impl OperationHandler for Press {
 
     fn check(&mut self, is_restored: bool) -> Result<(), InvalidKey> {
         if is_restored {
+            self.choice = None;
             return Ok(());
         }
         *self.0 = PressFields {

@@ -29,6 +29,9 @@ pub struct BotEvents {
     /// Whether only commands and presses are wanted.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub interactions_only: bool,
+    /// Whether events of the kind `interact` are wanted too. Clients of release 0.4.0 cannot read those.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub with_interact: bool,
     /// Asks only for the events of these indices, even if they are before the bot's position.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub again: Vec<Index>,
@@ -221,7 +224,7 @@ impl QueryHandler for BotEvents {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let chat = asker.chat;
         let bot = chat.require_bot(asker.user()?)?;
-        let Self { since, at, limit, .. } = *self;
+        let Self { since, at, limit, with_interact, .. } = *self;
         let search = if self.interactions_only {
             Search::of_interactions(chat, bot, since, asker.time)
         } else if !self.again.is_empty() {
@@ -237,10 +240,11 @@ impl QueryHandler for BotEvents {
                 at.is_none_or(was_there).then(|| search.run(tables, limit.get()))
             },
             move |found, chat, find_mentions| {
-                let page = match found {
+                let mut page = match found {
                     Some(found) => show::page(chat, bot, &found, find_mentions),
                     None => BotEventPage { restored: true, ..BotEventPage::default() },
                 };
+                page.events.retain(|event| with_interact || event.service != BotEventKind::Interact);
                 Ok(QueryReply::BotEvents(Box::new(page)))
             },
         ))

@@ -159,7 +159,7 @@ impl From<InvalidValue> for InvalidKey {
 }
 
 impl Layout {
-    /// Checks what a person has entered. Whether the [`picks`](Self::picks) exist is left to the caller.
+    /// Checks what a person has entered. Whether the chosen people and channels exist is left to the caller.
     ///
     /// # Errors
     /// Names a block that is at fault.
@@ -198,17 +198,6 @@ impl Layout {
             completed.set(block_id, &element.action_id, values.of(block_id, element).to_vec());
         }
         completed
-    }
-
-    /// The people and channels that are chosen, each with its block and its menu.
-    pub fn picks<'a>(&'a self, values: &'a Values) -> impl Iterator<Item = (&'a str, &'a Element, Pick<'a>)> {
-        let menus = self.elements().filter(|(_, element)| element.kind == ElementKind::Conversations);
-        menus.flat_map(|(block_id, menu)| {
-            values
-                .of(block_id, menu)
-                .iter()
-                .filter_map(move |value| Some((block_id, menu, Pick::parse(value)?)))
-        })
     }
 }
 

@@ -3,7 +3,7 @@
 use papo_core::chat::layout::Problem::{
     self, Format, Length, Missing, NoElement, NotOffered, Range, TooMany,
 };
-use papo_core::chat::layout::{Block, Layout, Occasion, Pick, Values};
+use papo_core::chat::layout::{Block, Layout, Occasion, Values};
 use serde_json::{Value, json};
 
 const PRESS: Occasion<'_> = Occasion::Action { block_id: "row", action_id: "go" };
@@ -86,7 +86,7 @@ fn an_absent_element_has_its_initial_value_and_an_emptied_one_has_none() {
     let mut values = Values::default();
     assert_eq!(layout.check_values(&values, Occasion::Submit), Ok(()));
     assert_eq!(layout.completed(&values).to_json(), r##"{"question":{"answer":["#ops"]}}"##);
-    assert_eq!(layout.picks(&values).map(|(_, _, pick)| pick).collect::<Vec<_>>(), [Pick::Channel("ops")]);
+
     values.set("question", "answer", Vec::new());
     let invalid = layout.check_values(&values, Occasion::Submit).unwrap_err();
     assert_eq!((invalid.block_id.as_str(), invalid.problem), ("question", Missing));

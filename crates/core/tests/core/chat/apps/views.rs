@@ -134,7 +134,11 @@ fn a_form_stays_between_its_person_and_its_bot_and_is_then_erased() {
         last_event(chat, "service interaction/source interaction/values/text/a interaction/values/stage/a"),
         json!(["interact", METADATA, [TYPED], ["test"]])
     );
-    assert_eq!(chat.ask("outro", "bot_events", json!({"since": view})).unwrap()["events"], json!([]));
+    for (bot, with_interact) in [("outro", true), ("robo", false)] {
+        let page =
+            chat.ask(bot, "bot_events", json!({"since": view, "with_interact": with_interact})).unwrap();
+        assert_eq!(page["events"], json!([]));
+    }
     assert_eq!(submit(chat, view), Err(Refusal::SubmissionWaits));
     assert!(is_stored(chat, TYPED));
 
@@ -260,6 +264,18 @@ fn people_choose_only_what_was_offered_and_what_they_can_see() {
     assert_eq!(submit_with(chat, view, "where", "#praca"), Err(Refusal::InvalidValues));
     submit_with(chat, view, "where", "#geral").unwrap();
     assert_eq!(last_event(chat, "channel interaction/picks/0/name"), json!(["geral", "#geral"]));
+}
+
+#[test]
+fn a_bot_gets_only_the_id_of_a_chosen_channel_that_it_may_not_read() {
+    let chat = &mut team_with_bot();
+    chat.must("bia", "channel", json!({"channel": "diretoria", "private": true}));
+    let id = chat.ask("bia", "ids", json!({"channels": ["diretoria"]})).unwrap()["ids"]["channels"][0]["id"]
+        .take();
+    let view = open(chat, json!({}));
+    submit_with(chat, view, "where", "#diretoria").unwrap();
+    assert!(id.is_string() && !json!(events(chat)).to_string().contains("diretoria"));
+    assert_eq!(last_event(chat, "interaction/picks/0/id"), json!([id]));
 }
 
 #[test]

@@ -1,7 +1,8 @@
 //! Holds an interaction against what its bot has offered. That needs texts, so it happens where the request enters.
 
+use std::collections::BTreeSet;
+
 use super::{Interact, Kind};
-use crate::chat::apps::named::NamedId;
 use crate::chat::apps::open_views::View;
 use crate::chat::apps::proof::{Offer, menu_fingerprint};
 use crate::chat::layout::{Element, ElementKind, Occasion, Pick, Values};
@@ -123,15 +124,18 @@ impl Interact {
             Kind::Submit => check(Occasion::Submit)?,
             Kind::Close | Kind::Shortcut | Kind::OpenHome => {}
         }
-        for (_, menu, pick) in layout.picks(&values) {
-            let Some((picked, named)) = surface.find_pick(menu, pick) else { continue };
-            if menu.responds && self.kind == Kind::Submit && chat.may_open(user, picked) {
+        details.values = layout.completed(&values);
+        for (block_id, menu) in layout.elements().filter(|(_, menu)| menu.kind == ElementKind::Conversations)
+        {
+            let picked = surface.identify_picks(block_id, menu, &mut details);
+            if let Some(picked) = picked.filter(|picked| chat.may_open(user, *picked))
+                && menu.responds
+                && self.kind == Kind::Submit
+            {
                 self.place_in(chat, picked);
             }
-            details.picks.push(named);
         }
         self.bot = Some(chat.user_names().name(bot).into());
-        details.values = layout.completed(&values);
         self.details = serde_json::to_string(&details).ok().map(Text::from);
         Ok(())
     }
@@ -166,9 +170,7 @@ impl Surface<'_> {
         let mut known = Values::default();
         for (block_id, element) in self.layout.elements() {
             let Some(values) = given.get(block_id, &element.action_id) else { continue };
-            if element.check_offered(values).is_ok()
-                && values.iter().all(|value| self.is_offered(block_id, element, value))
-            {
+            if element.check_offered(values).is_ok() && self.are_offered(block_id, element, values) {
                 known.set(block_id, &element.action_id, values.to_vec());
             } else if matches!(kind, Kind::Action | Kind::Submit) {
                 return Err(Refusal::InvalidValues);
@@ -178,29 +180,53 @@ impl Surface<'_> {
     }
 
     /// Checks the values of the menus whose options are not in the layout.
-    fn is_offered(&self, block_id: &str, element: &Element, value: &str) -> bool {
+    fn are_offered(&self, block_id: &str, element: &Element, values: &[String]) -> bool {
+        let chat = self.chat;
         if element.kind == ElementKind::External {
-            let option = |json: &str| serde_json::from_str::<MenuOption>(json).ok();
+            let option = |json: &String| {
+                serde_json::from_str::<MenuOption>(json).ok().map(|option| (option.label, option.value))
+            };
+            let initial: BTreeSet<_> = element.initial.iter().map(option).collect();
             let menu = menu_fingerprint(self.bot, self.user, block_id, &element.action_id);
-            return element.initial.iter().any(|initial| option(initial) == option(value))
-                || serde_json::from_str::<Suggestion>(value)
-                    .is_ok_and(|chosen| self.chat.was_suggested(menu, &chosen));
+            let mut chosen = values.iter().filter(|value| !initial.contains(&option(value)));
+            return chosen.all(|value| {
+                serde_json::from_str::<Suggestion>(value)
+                    .is_ok_and(|choice| chat.was_suggested(menu, &choice))
+            });
         }
-        if element.kind != ElementKind::Conversations
-            || element.initial.iter().any(|initial| initial == value)
-        {
+        if element.kind != ElementKind::Conversations {
             return true;
         }
-        let found = Pick::parse(value).and_then(|pick| self.find_pick(element, pick));
-        found
-            .and_then(|(picked, _)| self.chat.kind_of_pick(picked))
-            .is_some_and(|kind| element.includes(&[kind]))
+        let initial: BTreeSet<_> = element.initial.iter().collect();
+        let kind_of = |value: &str| chat.kind_of_pick(chat.find_pick(self.user, Pick::parse(value)?)?.0);
+        let mut chosen = values.iter().filter(|value| !initial.contains(value));
+        chosen.all(|value| kind_of(value).is_some_and(|kind| element.includes(&[kind])))
     }
 
-    /// An initial value is the bot's own, and must not tell it which hidden channels exist.
-    fn find_pick(&self, menu: &Element, pick: Pick<'_>) -> Option<(ConversationId, NamedId)> {
-        let is_initial = menu.initial.iter().any(|initial| Pick::parse(initial) == Some(pick));
-        self.chat.find_pick(if is_initial { self.bot } else { self.user }, pick)
+    /// Adds the ids of what is chosen in a menu, and returns the last choice. Of a hidden channel, the bot gets only the id.
+    fn identify_picks(
+        &self,
+        block_id: &str,
+        menu: &Element,
+        details: &mut InteractionDetails,
+    ) -> Option<ConversationId> {
+        let initial: BTreeSet<_> = menu.initial.iter().collect();
+        let mut values = details.values.get(block_id, &menu.action_id)?.to_vec();
+        let mut last = None;
+        for value in &mut values {
+            // An initial value is the bot's own, and must not tell it which hidden channels exist.
+            let viewer = if initial.contains(&*value) { self.bot } else { self.user };
+            let found = Pick::parse(value).and_then(|pick| self.chat.find_pick(viewer, pick));
+            let Some((picked, mut named)) = found else { continue };
+            if matches!(picked, ConversationId::Channel(_)) && !self.chat.may_open(self.bot, picked) {
+                named.name = format!("#{}", named.id);
+                value.clone_from(&named.name);
+            }
+            details.picks.push(named);
+            last = Some(picked);
+        }
+        details.values.set(block_id, &menu.action_id, values);
+        last
     }
 }
 
