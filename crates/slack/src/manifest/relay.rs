@@ -26,7 +26,8 @@ pub(super) fn command_line(manifest: &Value) -> Option<String> {
     let main = events.as_ref().or_else(|| others.first().map(|(_, path)| path));
     let main = main.filter(|_| !is_set(&settings["socket_mode_enabled"]))?;
     let mut words = vec![format!("papo relay {}", quote(&format!("{ORIGIN}{main}")))];
-    let differing = others.iter().filter(|(_, path)| path != main);
+    // The default of `--options` is not the main address.
+    let differing = others.iter().filter(|(flag, path)| path != main || flag == "--options ");
     words.extend(differing.map(|(flag, path)| format!("{flag}{}", quote(path))));
     if events.is_none() && !is_set(&subscriptions["bot_events"]) {
         words.push("--no-events".to_owned());
