@@ -68,7 +68,10 @@ pub(super) async fn send(call: &Call<'_>, place: &Place, files: &[String]) -> Re
     };
     keys["files"].take();
     writer.first = Some((index_of(&sent), ts_of(&sent)));
-    writer.post_from(&keys, 1, index_of(&sent)).await?;
+    if let Err(error) = writer.post_from(&keys, 1, index_of(&sent)).await.map_err(Error::from) {
+        // Other words would say that nothing was stored.
+        return Err(if error.may_pass() { error.named("fatal_error") } else { error });
+    }
     let mut answer = describe(call, place, &ts_of(&sent));
     if !keys["reply_to"].is_null() {
         answer["message"]["thread_ts"] = call.arguments.get("thread_ts").into();

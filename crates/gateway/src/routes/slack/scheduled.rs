@@ -18,6 +18,8 @@ use super::{messages, shapes};
 
 /// How far ahead Slack schedules.
 const HORIZON: Duration = Duration::from_hours(120 * 24);
+/// The first part of a long text must wait until the others are scheduled, or they would not belong to it.
+const LEAD_MICROS: i64 = 3_000_000;
 
 pub(super) async fn schedule(call: &Call<'_>) -> Result<Value, Error> {
     let place = call.place().await?;
@@ -32,6 +34,9 @@ pub(super) async fn schedule(call: &Call<'_>) -> Result<Value, Error> {
     }
     let mut writer = Writer::new(call, Purpose::Post).await?;
     let mut keys = messages::destination(call, &place, &mut writer).await?;
+    let now = Timestamp::now();
+    let is_imminent = at.micros().abs_diff(now.micros()) < LEAD_MICROS.unsigned_abs();
+    let at = if is_imminent && writer.parts().len() > 1 { now.shifted(LEAD_MICROS) } else { at };
     keys["at"] = at.time().into();
     if writer.parts().len() > 1 && !writer.has_layouts {
         return Err(messages::too_long());

@@ -57,7 +57,6 @@ fn a_long_text_is_posted_updated_deleted_and_scheduled_as_a_whole() {
         chat.messages().into_iter().find(|message| message["layout"].is_array())
     });
     assert_eq!(shown(&chat), words(1000) + " [button: Go]");
-    assert_eq!(chat.newest()["continues"], chat.messages()[0]["index"]);
 }
 
 #[test]

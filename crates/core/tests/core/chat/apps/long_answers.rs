@@ -1,5 +1,7 @@
 //! The layouts of messages, and texts that go on in later messages.
 
+use papo_core::log::Salt;
+
 use super::*;
 
 fn go_on(chat: &mut MemoryChat, user: &str, after: Index) -> Result<Index, Refusal> {
@@ -65,6 +67,21 @@ fn a_part_is_continued_once_and_only_by_its_author() {
     chat.must("robo", "delete", json!({"target": second}));
     assert_eq!(read(chat, "robo", "message_sources", third)["parts"], json!([first, third]));
     assert_eq!(read(chat, "bia", "full_lookup", third)["continues"], first);
+}
+
+#[test]
+fn scheduled_parts_belong_together_once_they_are_sent() {
+    let chat = &mut team_with_bot();
+    let keys = |first: Option<Index>| json!({"channel": "geral", "message": "um", "now": true, "additions": {"continues": first}});
+    let first = chat.must("robo", "schedule", keys(None));
+    chat.must("robo", "schedule", keys(Some(first)));
+    pass(chat, 1);
+    let mut sent = Vec::new();
+    for due in chat.state.due_messages(chat.time).unwrap().run(&chat.tables) {
+        let (_, payload) = due.attempt(&chat.state, due.message(&chat.state).unwrap(), Salt([0; 16]));
+        sent.push(chat.append(Some(&name("robo")), true, None, payload).unwrap());
+    }
+    assert_eq!(read(chat, "robo", "message_sources", sent[1])["parts"], json!(sent));
 }
 
 #[test]
