@@ -20,6 +20,8 @@ use super::people::People;
 
 /// The time between two renewals of the lease, and the shortest between two positions in the log.
 const RENEWAL: Duration = Duration::from_secs(1);
+/// The most retries in one write. Each takes seven of the 1024 values that a request may have.
+const RETRIES_PER_WRITE: usize = 100;
 
 /// The index and the part of an envelope.
 pub(crate) type EventKey = (Index, u32);
@@ -42,16 +44,24 @@ impl Progress {
         }
     }
 
-    /// Returns the write that brings the log up to date. It has all new retries, while ended ones may have to wait for the next.
-    fn since(&self, logged: &Self) -> Option<Heard> {
-        let changed = self.retries.iter().filter(|(key, left)| logged.retries.get(key) != Some(left));
+    /// Returns the writes that bring the log up to date. Only the last moves the position, which must not pass an unlogged retry.
+    fn since(&self, logged: &Self) -> Vec<Heard> {
         let ended = logged.retries.keys().filter(|key| !self.retries.contains_key(key)).map(|key| (key, &0));
-        let retries = changed.chain(ended).take(EventRetry::MAX_KEPT);
-        let mut write = Heard::new(self.heard);
-        write.retries = retries.map(|(&(index, part), &left)| EventRetry::new(index, part, left)).collect();
-        // The ended ones go first, so that they make room.
-        write.retries.reverse();
-        (self.heard > logged.heard || !write.retries.is_empty()).then_some(write)
+        let changed = self.retries.iter().filter(|(key, left)| logged.retries.get(key) != Some(left));
+        let retries: Vec<_> =
+            ended.chain(changed).map(|(&(index, part), &left)| EventRetry::new(index, part, left)).collect();
+        let mut writes = Vec::new();
+        for some in retries.chunks(RETRIES_PER_WRITE) {
+            let mut write = Heard::new(logged.heard);
+            write.retries = some.to_vec();
+            writes.push(write);
+        }
+        match writes.last_mut() {
+            Some(last) => last.upto = self.heard,
+            None if self.heard > logged.heard => writes.push(Heard::new(self.heard)),
+            None => {}
+        }
+        writes
     }
 }
 
@@ -139,15 +149,37 @@ impl Bookmark {
     }
 
     async fn save(&mut self) {
-        let write = self.shift.borrow().as_ref().and_then(|shift| shift.progress().since(&self.logged));
-        if let Some(write) = write
-            && self.call(Body::Write(write.clone().into())).await.answer.is_ok()
-        {
+        let writes = self.shift.borrow().as_ref().map(|shift| shift.progress().since(&self.logged));
+        for write in writes.unwrap_or_default() {
+            if self.call(Body::Write(write.clone().into())).await.answer.is_err() {
+                return;
+            }
             self.logged.advance(write.upto, &write.retries);
         }
     }
 
     async fn call(&self, body: Body) -> Reply {
         self.people.call(Request { session: Some(self.bearer.clone()), ..Request::new(body) }).await
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use papo_wire::json::Bounds;
+
+    use super::*;
+
+    #[test]
+    fn many_retries_fit_into_requests_and_are_logged_before_the_position() {
+        let [mut logged, mut present] = [Progress::default(), Progress::default()];
+        logged.advance(1, &[EventRetry::new(1, 0, 3)]);
+        present.advance(300, &(2..252).map(|index| EventRetry::new(index, 0, 3)).collect::<Vec<_>>());
+        for write in present.since(&logged) {
+            assert_eq!(logged.heard, 1);
+            assert!(Bounds::REQUEST.parse(&serde_json::to_vec(&write).unwrap()).is_ok());
+            logged.advance(write.upto, &write.retries);
+        }
+        assert_eq!((logged.heard, &logged.retries), (300, &present.retries));
+        assert_eq!(present.since(&logged), []);
     }
 }
