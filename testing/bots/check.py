@@ -185,6 +185,7 @@ def main() -> None:
             for bot in bots:
                 pool.submit(converse, checks, bot)
         if not checks.failed:
+            checks.part("failed submission", views.failed_submission, bots[1])
             checks.part("settings", relaying.wrong_settings, relays[0])
             checks.part("faults", faults, person, bots, relays, gateway)
     if checks.failed:

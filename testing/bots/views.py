@@ -54,6 +54,13 @@ def modal(checks: Checks, bot: Bot) -> None:
         checks.that(f"{bot.name} answers the submission {text!r}", result == (titles, errors), result)
 
 
+def failed_submission(checks: Checks, bot: Bot) -> None:
+    view = open_modal(bot, kind="shortcut", bot=bot.name, callback_id="global")["view"]
+    interact(bot, kind="submit", view=view, values=json.dumps({"version": {"text": ["unforeseen"]}}))
+    forms = [(form["view"], bool(form.get("waiting"))) for form in stack_of(bot)]
+    checks.that(f"a form on which {bot.name} has failed stays open, and can be submitted again", forms == [(view, False)], forms)
+
+
 def shortcuts(checks: Checks, bot: Bot) -> None:
     target = bot.owner.call("publish", channel=bot.channel, message="v7 + 100%")["index"]
     for kind, keys, title in [("global", {}, "Anything"), ("message", {"target": target}, "v7 + 100%")]:

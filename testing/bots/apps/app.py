@@ -94,9 +94,10 @@ def submit(ack: Ack, view: dict) -> None:
         "wrong": {"response_action": "errors", "errors": {"version": "Não existe."}},
         "update": {"response_action": "update", "view": form("Updated")},
         "push": {"response_action": "push", "view": form("Pushed")},
+        "close": {},
         "clear": {"response_action": "clear"},
     }
-    ack(**answers.get(view["state"]["values"]["version"]["text"]["value"], {}))
+    ack(**answers[view["state"]["values"]["version"]["text"]["value"]])
 
 
 @app.options("server")
