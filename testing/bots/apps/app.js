@@ -67,7 +67,7 @@ app.action('approve', async ({ ack, action, body, respond }) => {
 
 app.action('place', async ({ ack, action, respond }) => {
   await ack();
-  await respond({ text: `going to ${action.selected_option.value}`, replace_original: true });
+  await respond({ text: `going to ${action.selected_option.value}` });
 });
 
 app.action('details', async ({ ack, body, client }) => {

@@ -79,7 +79,7 @@ def approve(ack: Ack, action: dict, body: dict, respond: Respond) -> None:
 @app.action("place")
 def choose(ack: Ack, action: dict, respond: Respond) -> None:
     ack()
-    respond(f"going to {action['selected_option']['value']}", replace_original=True)
+    respond(f"going to {action['selected_option']['value']}")
 
 
 @app.action("details")

@@ -50,7 +50,7 @@ impl Serialize for WithTrees<'_> {
         for (key, value) in keys {
             match key.as_str() {
                 "root" | "messages" | "changed" | "views" => {
-                    map.serialize_entry(key, &WithTrees(value, self.1))?
+                    map.serialize_entry(key, &WithTrees(value, self.1))?;
                 }
                 "layout" | "options" => {
                     // The signal of an ephemeral message has it as a JSON text.

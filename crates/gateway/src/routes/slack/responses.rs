@@ -52,6 +52,9 @@ pub(in crate::routes) struct ResponseTicket {
     /// The id of the person who gets ephemeral answers.
     #[serde(default)]
     person: Option<String>,
+    /// In Slack, the answer to a press replaces its message unless it says otherwise. Bots without subscriptions must ask for that.
+    #[serde(default)]
+    replaces_by_default: bool,
 }
 
 impl ResponseTicket {
@@ -61,11 +64,13 @@ impl ResponseTicket {
         let kind = event.interaction.as_ref().map(|details| details.kind);
         // The message of a shortcut is not the bot's to replace.
         let pressed = event.about.as_ref().filter(|_| kind != Some(InteractionKind::Shortcut));
+        let is_press = pressed.is_some() || event.ephemeral.is_some();
         Self {
             token: token.to_owned(),
             has_slack_ids,
             interaction: event.index,
             person: Some(names.user(&event.user)),
+            replaces_by_default: has_slack_ids && item.is_subscribed && is_press,
             is_submission: kind == Some(InteractionKind::Submit),
             conversation: Conversation::of(event).map(|conversation| names.conversation(conversation)),
             thread_ts: event.thread.as_ref().map(|root| Timestamp::text_of_link(&root.link)),
@@ -110,9 +115,18 @@ impl ResponseTicket {
         caller.ask("acknowledge", json!({ "interaction": self.interaction, "request_id": request_id })).await
     }
 
+    fn replaces(&self, answer: &Arguments) -> bool {
+        if answer.get("replace_original").is_some() {
+            return answer.is_set("replace_original");
+        }
+        // An answer that is meant for one person must not take the place of a message that others see.
+        let is_private = self.ts.is_some() && answer.get("response_type") == Some("ephemeral");
+        self.replaces_by_default && !is_private
+    }
+
     /// Who gets an answer.
     fn readers(&self, answer: &Arguments) -> Option<String> {
-        let replaces_stored = self.ts.is_some() && answer.is_set("replace_original");
+        let replaces_stored = self.ts.is_some() && self.replaces(answer);
         let is_stored = replaces_stored || answer.get("response_type") == Some("in_channel");
         self.conversation.clone().filter(|_| is_stored).or_else(|| self.person.clone())
     }
@@ -124,7 +138,7 @@ impl ResponseTicket {
         if let Some(thread_ts) = &self.thread_ts {
             call.arguments.add("thread_ts", thread_ts);
         }
-        let replaces = call.arguments.is_set("replace_original");
+        let replaces = self.replaces(&call.arguments);
         let deletes = call.arguments.is_set("delete_original");
         let stored = self.conversation.as_deref().zip(self.ts.as_deref()).filter(|_| replaces || deletes);
         let is_public = call.arguments.get("response_type") == Some("in_channel");
