@@ -135,6 +135,15 @@ fn the_same_people_have_one_group_which_they_can_only_leave() {
     assert_eq!(groups(&mut chat, "ana")[0]["users"], json!(["ana", "bia"]));
 }
 
+fn has_deleted_root(chat: &MemoryChat, message: &Value) -> bool {
+    let root = chat.record(message.as_u64().expect("an index")).expect("it is shown").thread();
+    root.is_some_and(|root| {
+        chat.records().any(
+            |record| matches!(&record.operation, Operation::DeleteMessage(delete) if delete.target == root),
+        )
+    })
+}
+
 /// Returns how many rights it has compared.
 fn compare_rights(chat: &mut MemoryChat, user: &str, place: &Value) -> usize {
     let Ok(page) = chat.ask(user, "messages", place.clone()) else { return 0 };
@@ -171,6 +180,11 @@ fn compare_rights(chat: &mut MemoryChat, user: &str, place: &Value) -> usize {
         let service = if matches!(*right, "post" | "reply") { post } else { right };
         let outcome =
             chat.would(user, Operation::read(service, keys).expect("its keys").expect("an operation"));
+        // A conversation may still show a reply to a deleted message, but no right reopens that thread.
+        if *right == "reply" && has_deleted_root(chat, target) {
+            assert_eq!(outcome, Err(Refusal::NoSuchMessage), "{user} replies to {target} in {place}");
+            continue;
+        }
         let lists = [*whose].into_iter().chain((*whose == "departed").then_some("others"));
         let may = lists.filter_map(|whose| page["may"][whose].as_array()).flatten().any(|it| it == right);
         assert_eq!(may, outcome.is_ok(), "{user} tries {right} ({whose}) in {place}: {outcome:?}");

@@ -141,6 +141,15 @@ fn an_older_backup_deletes_only_the_accounts_that_nobody_has_used_since() {
 }
 
 #[test]
+fn an_older_backup_deletes_an_account_that_has_only_lost_access_since() {
+    let (mut original, mut chat) = parted(team());
+    original.must("ana", "forget", json!({"user": "caio"}));
+    chat.must("ana", "guest", json!({"user": "caio"}));
+    merge(&mut chat, &mut original);
+    assert_eq!(chat.state.users().collect::<Vec<_>>(), ["ana", "bia", "dora"]);
+}
+
+#[test]
 fn a_public_channel_that_both_have_made_keeps_its_newer_owner() {
     let (mut original, mut chat) = parted(team());
     for (side, owner) in [(&mut original, "bia"), (&mut chat, "caio")] {

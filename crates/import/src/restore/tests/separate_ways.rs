@@ -229,6 +229,8 @@ fn follows_another_thing(subject: &str, property: &str, before: &Facts, after: &
             is_ended || before.differences(after).iter().any(|(_, it)| it == "channel")
         }
         "enabled" => is_ended,
+        // Losing access does not save an account from an older deletion.
+        "guest" | "removed" => before.get(subject, property) == true && after.get(subject, "user").is_null(),
         // A deactivated person shows no status and no time zone.
         "status" | "time_zone" => has_changed(subject, "removed"),
         // Deleted channels come back, and nobody can describe an empty private one.
