@@ -22,7 +22,7 @@ export const isSentBy = (field, trigger) => isTyped(field.element) && sendsActio
 export function showValues(container) {
   for (const input of /** @type {NodeListOf<HTMLInputElement>} */ (container.querySelectorAll('[data-value]'))) {
     const { value = '' } = input.dataset;
-    const isHalfTyped = input === document.activeElement && !input.validity.valid;
+    const isHalfTyped = !input.validity.valid && (!value || input === document.activeElement);
     if (input.value !== value && !isHalfTyped) input.value = value;
   }
 }

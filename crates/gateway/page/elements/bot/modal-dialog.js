@@ -49,11 +49,11 @@ export class ModalDialog {
     this.#back.hidden = !previous || !!clear_on_close;
     redraw(this.#asker, drawAsker(client, bot));
     redraw(this.#heading, title);
-    const handlers = { onInput: () => modal.save(), submit: () => modal.submit() };
+    const handlers = { onInput: () => modal.save(), submit: () => this.#submit() };
     redraw(this.#blocks, drawViewBlocks(client, modal, handlers));
     this.#notes.updateView(client, modal.id, () => this.#blocks.focus());
     redraw(this.#status, drawStatus(client, modal));
-    redraw(this.#buttons, drawButtons(client, modal));
+    redraw(this.#buttons, drawButtons(client, modal, handlers.submit));
     const hasInputs = layout.some(({ type }) => type === 'input');
     // Without inputs, the keyboard needs another way to scroll.
     this.#blocks.tabIndex = hasInputs ? -1 : 0;
@@ -79,7 +79,14 @@ export class ModalDialog {
     if (!submits && !isHeld) return;
     event.preventDefault();
     event.stopPropagation();
-    if (!event.repeat) this.#modal.submit();
+    if (!event.repeat) this.#submit();
+  }
+
+  /** A date or a time that is half typed has no value, so only the browser can tell it from an empty one. */
+  #submit() {
+    const halfTyped = this.#blocks.querySelector('input:invalid');
+    if (halfTyped instanceof HTMLInputElement) halfTyped.reportValidity();
+    else this.#modal.submit();
   }
 }
 
@@ -112,8 +119,8 @@ function drawStatus({ people }, modal) {
   ];
 }
 
-/** @param {Client} client @param {Modal} modal @returns {import('../../dom.js').Child[]} */
-function drawButtons(client, modal) {
+/** @param {Client} client @param {Modal} modal @param {() => void} onSubmit @returns {import('../../dom.js').Child[]} */
+function drawButtons(client, modal, onSubmit) {
   const { submit, close, previous, clear_on_close } = modal.content;
   const ending = submit ? t.cancel : t.close;
   const usual = previous && !clear_on_close ? t.forms.back : ending;
@@ -121,7 +128,7 @@ function drawButtons(client, modal) {
   const options = { name: 'submit', dir: 'auto', 'aria-disabled': modal.isBusy ? 'true' : null };
   return [
     button(close || usual, () => closeModal(client, modal, false), '', { name: 'cancel', dir: 'auto' }),
-    submit && button(modal.isUnanswered ? t.forms.sendAgain : submit, () => modal.submit(), 'primary', options),
+    submit && button(modal.isUnanswered ? t.forms.sendAgain : submit, onSubmit, 'primary', options),
   ];
 }
 
