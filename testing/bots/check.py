@@ -35,7 +35,10 @@ def answer_to(bot: Bot, service: str, **data: object) -> dict:
 
 
 def question_of(bot: Bot) -> int:
-    return answer_to(bot, "publish", channel=bot.channel, message="ask us")["index"]
+    question = answer_to(bot, "publish", channel=bot.channel, message="ask us")["index"]
+    # The controls follow the text in a write of their own.
+    until("the question has its controls", lambda: bot.owner.call("message_controls", targets=[question])["messages"])
+    return question
 
 
 def mention(checks: Checks, bot: Bot) -> None:

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { inviteAdmin } from '../chat.mjs';
 import { inspectInBothSizes } from '../inspect.mjs';
 import { Account } from '../live/account.mjs';
 import { eventually } from '../people.mjs';
@@ -50,7 +51,7 @@ async function take(bot, answer) {
 test('a message shows its blocks in their order, keeps what is typed, and sends all of it with a press', async (context) => {
   const page = await arrive(context, 'Bela Blocos', { locale: 'en' });
   await meet(channel, page);
-  const owner = await Account.register('Dona dos Blocos');
+  const owner = await Account.registerWith({ user: 'Dona dos Blocos', invitation: inviteAdmin() });
   await owner.ask('bot', { name: 'pedreiro' });
   const { token } = await owner.ask('token', { bot: 'pedreiro', name: 'blocks' });
   const bot = Account.ofToken(token);

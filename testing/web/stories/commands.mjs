@@ -1,6 +1,7 @@
 /** Slack's everyday commands, and `+:eyes:`. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { inviteAdmin } from '../chat.mjs';
 import { inspect, inspectInBothSizes } from '../inspect.mjs';
 import { Account } from '../live/account.mjs';
 import { eventually, go, PHONE, say, texts } from '../people.mjs';
@@ -30,7 +31,7 @@ async function dismiss(page, selector) {
 test('the habits of Slack lead to what Papo has, and none is published', async (context) => {
   const desk = await arrive(context, 'Stewart', { locale: 'en' });
   const phone = await arrive(context, 'Hábito Velho', PHONE);
-  const helper = await Account.register('Habituado');
+  const helper = await Account.registerWith({ user: 'Habituado', invitation: inviteAdmin() });
   await meet('old habits', desk, phone);
 
   await desk.fill(FIELD, '/re');

@@ -13,6 +13,7 @@ const section = (markdown) => ({ type: 'section', text: { markdown } });
 const MORE = { type: 'actions', block_id: 'more', elements: [{ type: 'button', action_id: 'more', label: 'Add a device' }] };
 const TICKET = [input('subject', 'Subject'), input('details', 'What has happened?', { multiline: true }), MORE];
 const modal = (title, layout) => ({ title, submit: 'Create', layout: JSON.stringify(layout) });
+const takesWrites = (page) => page.waitForFunction(() => document.querySelector('papo-chat').client.connection.takesWrites);
 
 /** Waits for an interaction of this kind. @param {Account} bot @param {string} kind @returns {Promise<object>} */
 async function next(bot, kind) {
@@ -68,6 +69,7 @@ test('an app has shortcuts, a Home and forms, which keep what is typed while ser
   await page.click('papo-modals [name=resume]');
   await page.reload();
   await informed(page);
+  await takesWrites(page);
 
   await page.press('.modal textarea', 'Control+Enter');
   await page.waitForSelector('.modal-status :is([data-state=waiting], [data-state=slow])');
@@ -78,7 +80,7 @@ test('an app has shortcuts, a Home and forms, which keep what is typed while ser
   await page.waitForSelector('.has-error:has-text("Say which printer.") input:focus');
   await inspectInBothSizes(page, 'app-form');
   await page.fill('.modal input', 'Printer 2');
-  await page.waitForFunction(() => document.querySelector('papo-chat').client.connection.takesWrites);
+  await takesWrites(page);
   await page.click('.modal [name=submit]');
   const second = await next(bot, 'submit');
   assert.deepEqual([second.values.subject, second.values.details], [{ subject: ['Printer 2'] }, { details: ['It is on fire'] }]);
