@@ -42,17 +42,17 @@ fn a_long_text_is_posted_updated_deleted_and_scheduled_as_a_whole() {
     chat.done("chat.delete", &json!({ "channel": "ops", "ts": posted["ts"] }));
     assert!(chat.messages().is_empty());
 
-    let now = UNIX_EPOCH.elapsed().expect("it is later").as_secs();
+    let now = || UNIX_EPOCH.elapsed().expect("it is later").as_secs();
     let blocks = json!([{ "type": "markdown", "text": words(1000) }, button()]);
     let schedule =
         |at| chat.done("chat.scheduleMessage", &json!({ "channel": "ops", "post_at": at, "blocks": blocks }));
-    let id = schedule(now + 3600)["scheduled_message_id"].take();
+    let id = schedule(now() + 3600)["scheduled_message_id"].take();
     let listed =
         chat.done("chat.scheduledMessages.list", &json!({ "channel": "ops" }))["scheduled_messages"].take();
     assert_eq!([&listed[0]["id"], &listed[1]], [&id, &Value::Null]);
     chat.done("chat.deleteScheduledMessage", &json!({ "channel": "ops", "scheduled_message_id": id }));
     assert_eq!(chat.gateway.call(&chat.bot, "scheduled", &json!({})).ok()["messages"], json!([]));
-    schedule(now);
+    schedule(now() + 2);
     until("the button is there", PATIENCE, || {
         chat.messages().into_iter().find(|message| message["layout"].is_array())
     });
