@@ -30,6 +30,7 @@ pub(crate) struct BotItem {
     pub(crate) ids: Arc<LastingIds>,
     /// Whether the bot has named its subscriptions.
     pub(crate) is_subscribed: bool,
+    pub(crate) has_settings: bool,
     /// When a command or a press expires.
     pub(crate) deadline: Option<Instant>,
 }
@@ -55,7 +56,13 @@ impl Page {
         let left = move |end: WallTime| Duration::from_nanos(end.nanos_after(time).try_into().unwrap_or(0));
         reply.events.into_iter().map(move |event| {
             let deadline = event.expires.as_deref().and_then(timestamp::parse).map(|end| asked + left(end));
-            Box::new(BotItem { event, ids: Arc::clone(&ids), is_subscribed: reply.subscribed, deadline })
+            Box::new(BotItem {
+                event,
+                ids: Arc::clone(&ids),
+                is_subscribed: reply.subscribed,
+                has_settings: reply.has_settings,
+                deadline,
+            })
         })
     }
 }

@@ -52,7 +52,7 @@ pub(in crate::routes) struct ResponseTicket {
     /// The id of the person who gets ephemeral answers.
     #[serde(default)]
     person: Option<String>,
-    /// In Slack, the answer to a press replaces its message unless it says otherwise. Bots without subscriptions must ask for that.
+    /// In Slack, the answer to a press replaces its message unless it says otherwise. Bots without settings must ask for that.
     #[serde(default)]
     replaces_by_default: bool,
 }
@@ -70,7 +70,7 @@ impl ResponseTicket {
             has_slack_ids,
             interaction: event.index,
             person: Some(names.user(&event.user)),
-            replaces_by_default: has_slack_ids && item.is_subscribed && is_press,
+            replaces_by_default: has_slack_ids && item.has_settings && is_press,
             is_submission: kind == Some(InteractionKind::Submit),
             conversation: Conversation::of(event).map(|conversation| names.conversation(conversation)),
             thread_ts: event.thread.as_ref().map(|root| Timestamp::text_of_link(&root.link)),

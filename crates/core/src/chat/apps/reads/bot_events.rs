@@ -58,6 +58,9 @@ pub struct BotEventPage {
     /// Whether it has named its subscriptions.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub subscribed: bool,
+    /// Whether it has any settings, such as from a manifest.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub has_settings: bool,
     /// The last entry of the page that has concerned the bot, if that is no event. Its position should pass that entry too.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub passed: Option<Index>,

@@ -37,6 +37,7 @@ pub(super) fn page(
         bytes += size(&event);
         page.events.push(event);
     }
+    page.has_settings = chat.bot_settings(bot).is_some();
     page.subscribed = chat.named_subscriptions(bot).is_some();
     let last = page.events.last().map_or(0, |event| event.index);
     page.passed = found.passed.filter(|passed| last < *passed && *passed <= page.upto);
