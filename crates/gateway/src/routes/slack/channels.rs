@@ -64,7 +64,7 @@ pub(super) async fn set_subject(call: &Call<'_>, key: &str) -> Result<Value, Err
         return Err(Error::bad_argument(key));
     }
     let subject = call.arguments.get(key).unwrap_or_default();
-    let subject = mentions::to_plain(call, subject, &place.id()).await?;
+    let subject = papo_markup::with_emoji(&mentions::to_plain(call, subject, &place.id()).await?);
     call.write("subject", keys_with(&place, "subject", Some(subject).filter(|text| !text.is_empty())), 0)
         .await?;
     describe(call, &place).await

@@ -9,9 +9,9 @@ use serde_json::{Value, json};
 use super::call::{Call, Caller};
 use super::error::Error;
 use super::ids::{Conversation, Timestamp};
-use super::messages;
 use super::names::{Names, Place, find_person};
 use super::shapes::with_cursor;
+use super::{messages, typed};
 
 /// The items of a page, unless the program names a limit.
 const PAGE: usize = 100;
@@ -89,7 +89,10 @@ async fn show(caller: &Caller, mut names: Names, listed: &[Listed]) -> Result<Va
     let mut users = Vec::new();
     for item in listed {
         match item {
-            Listed::Channel(entry) => channels.push(entry.channel.clone()),
+            Listed::Channel(entry) => {
+                channels.push(entry.channel.clone());
+                users.extend(typed::possible_names(entry.subject.as_deref().unwrap_or_default()));
+            }
             Listed::Person(name) => users.push(name.clone()),
         }
     }
@@ -131,7 +134,7 @@ pub(super) async fn open(call: &Call<'_>) -> Result<Value, Error> {
     let mut users = Vec::new();
     let own = call.own_name().await?;
     // One more than fits, so that the chat refuses them.
-    for user in given.split(',').take(CreateGroup::SIZE.end() + 1) {
+    for user in given.split_terminator(',').take(CreateGroup::SIZE.end() + 1) {
         let (person, _) = find_person(call, user.trim()).await?;
         if person.user != own && !users.contains(&person.user) {
             users.push(person.user);
@@ -189,7 +192,7 @@ fn channel(entry: &ChannelEntry, more: Option<&ChannelDescription>, names: &Name
     let author =
         |act: Option<&Authorship>| act.and_then(|act| Some(names.user(act.by.as_ref()?))).unwrap_or_default();
     let topic = |text: &str, act| json!({ "value": text, "creator": author(act), "last_set": seconds(act) });
-    let subject = topic(entry.subject.as_deref().unwrap_or_default(), subject_set);
+    let subject = topic(&typed::subject(entry.subject.as_deref().unwrap_or_default(), names), subject_set);
     json!({
         "id": names.conversation(Conversation::Channel(&entry.channel)),
         "name": name,

@@ -25,6 +25,7 @@ mod shapes;
 mod socket;
 mod sources;
 mod streams;
+mod typed;
 mod uploads;
 mod usergroups;
 mod users;

@@ -126,6 +126,10 @@ pub(super) fn file(file: &FileInfo, root: &str) -> Value {
         "txt" | "log" => "text",
         "md" => "markdown",
         "jpeg" => "jpg",
+        "py" => "python",
+        "js" => "javascript",
+        "sh" => "shell",
+        "yml" => "yaml",
         other => other,
     };
     // The chat recognises only pictures, sounds and videos by their bytes.

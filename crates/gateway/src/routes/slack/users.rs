@@ -19,6 +19,8 @@ const PAGE: usize = 2000;
 
 /// The picture of those who have none.
 const DEFAULT_PICTURE: &str = "icons/192.png";
+/// Slack's default. A person's language is a setting of each browser, which the chat does not know.
+const LOCALE: &str = "en-US";
 
 pub(super) async fn test_auth(call: &Call<'_>) -> Result<Value, Error> {
     let login = call.log_in().await?;
@@ -51,7 +53,15 @@ pub(super) async fn team(call: &Call<'_>) -> Result<Value, Error> {
 }
 
 pub(super) async fn info(call: &Call<'_>) -> Result<Value, Error> {
-    Ok(json!({ "user": find(call, call.arguments.require("user")?).await? }))
+    let user = find(call, call.arguments.require("user")?).await?;
+    Ok(json!({ "user": with_locale(call, user) }))
+}
+
+fn with_locale(call: &Call<'_>, mut user: Value) -> Value {
+    if call.has_slack_ids && call.arguments.is_set("include_locale") {
+        user["locale"] = LOCALE.into();
+    }
+    user
 }
 
 /// Returns the whole user with this id or name.
@@ -125,7 +135,7 @@ pub(super) async fn list(call: &Call<'_>) -> Result<Value, Error> {
         let people: Vec<_> = page.people.iter().skip(skipped).take(limit - members.len()).cloned().collect();
         let mut names = call.names();
         names.add(call, "users", people.iter().map(|person| person.user.clone()).collect()).await?;
-        members.extend(show(call, &people, &names).await?);
+        members.extend(show(call, &people, &names).await?.into_iter().map(|user| with_locale(call, user)));
         next = match skipped.saturating_add(people.len()) {
             returned if returned < page.people.len() => Some((after, returned)),
             _ => page.next.map(|after| (after, 0)),

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use super::pages::Context;
 use crate::routes::slack::ids::{Conversation, Timestamp};
 use crate::routes::slack::names::Names;
-use crate::routes::slack::{shapes, sources};
+use crate::routes::slack::{shapes, sources, typed};
 
 /// The `type` of an envelope.
 pub(super) const EVENT: &str = "events_api";
@@ -59,6 +59,7 @@ impl Translation<'_> {
         let mut events = match (name, self.event.service, &self.event.about) {
             ("message", Kind::Edit, Some(about)) => vec![self.edited(about)],
             ("message", Kind::Delete, Some(about)) => vec![self.deleted(about)],
+            ("app_mention", _, Some(about)) if context.is_subscribed => vec![self.mention(about)],
             ("message" | "app_mention", _, Some(about)) => vec![self.posted(about, context.is_subscribed)],
             ("message", Kind::Join, _) => vec![self.notice("channel_join", "has joined the channel")],
             ("message", Kind::Leave, _) => vec![self.notice("channel_leave", "has left the channel")],
@@ -192,6 +193,17 @@ impl Translation<'_> {
         event
     }
 
+    /// In Slack, files give a mention no subtype, and many apps skip whatever has one.
+    fn mention(&self, about: &PresentMessage) -> Value {
+        let mut event = self.posted(about, true);
+        if event["subtype"] == "file_share"
+            && let Some(keys) = event.as_object_mut()
+        {
+            keys.remove("subtype");
+        }
+        event
+    }
+
     /// A line that Slack itself writes into a channel.
     fn notice(&self, subtype: &str, words: &str) -> Value {
         let user = self.names.user(&self.event.user);
@@ -201,10 +213,10 @@ impl Translation<'_> {
 
     fn topic(&self) -> Value {
         let topic = self.event.text.as_deref().unwrap_or_default();
-        let escaped = topic.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;");
+        let escaped = typed::subject(&papo_slack::encode(topic), self.names);
         let words = if topic.is_empty() { "cleared the channel topic" } else { "set the channel topic: " };
         let mut event = self.notice("channel_topic", &format!("{words}{escaped}"));
-        event["topic"] = topic.into();
+        event["topic"] = typed::subject(topic, self.names).into();
         event
     }
 

@@ -1,15 +1,17 @@
 //! The text of a command that has `should_escape`.
 
-use papo_client::query::NamedId;
+use papo_client::query::{NamedId, UserId};
 use papo_markup::Crowd;
 use papo_slack::encode;
 
-/// Marks people, channels and links as Slack does. Everything else stays as it was typed, so this is no conversion of Markdown.
-pub(super) fn escape(text: &str, named: &[NamedId]) -> String {
+use crate::routes::slack::typed::{is_in_word, mark_handle};
+
+/// Marks people, handles, channels and links as Slack does. Everything else stays as it was typed, so this is no conversion of Markdown.
+pub(super) fn escape(text: &str, named: &[NamedId], handles: &[UserId]) -> String {
     let mut escaped = String::new();
     let mut rest = text;
     while let Some(first) = rest.chars().next() {
-        let marked = if escaped.ends_with(is_in_word) { None } else { mark(rest, named) };
+        let marked = if escaped.ends_with(is_in_word) { None } else { mark(rest, named, handles) };
         let (length, written) = marked.unwrap_or_else(|| (first.len_utf8(), encode(&first.to_string())));
         escaped.push_str(&written);
         rest = &rest[length..];
@@ -18,10 +20,11 @@ pub(super) fn escape(text: &str, named: &[NamedId]) -> String {
 }
 
 /// Returns the length and the marked form of the name or the link with which a text begins.
-fn mark(text: &str, named: &[NamedId]) -> Option<(usize, String)> {
+fn mark(text: &str, named: &[NamedId], handles: &[UserId]) -> Option<(usize, String)> {
     if text.starts_with("https://") || text.starts_with("http://") {
         let link = text.split(|sign: char| sign.is_whitespace() || "<>|\"".contains(sign)).next()?;
-        let link = link.trim_end_matches(['.', ',', '!', '?']);
+        let closing = if link.contains('(') { ".,!?" } else { ".,!?)" };
+        let link = link.trim_end_matches(|sign| closing.contains(sign));
         return Some((link.len(), format!("<{}>", encode(link))));
     }
     let ends_name = |rest: &str| !rest.strip_prefix('-').unwrap_or(rest).starts_with(is_in_word);
@@ -29,6 +32,9 @@ fn mark(text: &str, named: &[NamedId]) -> Option<(usize, String)> {
     if let Some(known) = fitting.max_by_key(|known| known.name.len()) {
         let (sign, name) = known.name.split_at_checked(1)?;
         return Some((known.name.len(), format!("<{sign}{}|{}>", slack_id(known), encode(name))));
+    }
+    if let Some((length, handle)) = mark_handle(text.strip_prefix('@')?, handles) {
+        return Some((length + 1, handle));
     }
     let word = text.strip_prefix('@')?.split(|sign| !is_in_word(sign)).next()?;
     let crowd = if Crowd::of(word)? == Crowd::All { "<!channel>" } else { "<!here>" };
@@ -38,10 +44,6 @@ fn mark(text: &str, named: &[NamedId]) -> Option<(usize, String)> {
 pub(super) fn slack_id(named: &NamedId) -> String {
     let letter = if named.name.starts_with('@') { 'U' } else { 'C' };
     format!("{letter}{}", named.id)
-}
-
-fn is_in_word(sign: char) -> bool {
-    sign.is_alphanumeric() || sign == '_'
 }
 
 #[cfg(test)]
@@ -54,12 +56,16 @@ mod tests {
     fn only_whole_names_and_links_are_marked() {
         let named = json!([{ "name": "@Zé", "id": "1" }, { "name": "@Zé Lima", "id": "2" }, { "name": "#ops", "id": "3" }]);
         let named: Vec<NamedId> = serde_json::from_value(named).expect("names and ids");
+        let handles: Vec<UserId> =
+            serde_json::from_value(json!([{ "user": "on-call", "id": "4" }])).expect("handles");
         for (typed, escaped) in [
+            ("@On-call. @on-call-2", "<!subteam^S4|@on-call>. @on-call-2"),
+            ("(https://a.org) https://a.org/(b)", "(<https://a.org>) <https://a.org/(b)>"),
             ("@Zé-- @Zé Lima, #ops @here", "<@U1|Zé>-- <@U2|Zé Lima>, <#C3|ops> <!here>"),
             ("a@Zé @Zéca #ops-2 **<@U1>**", "a@Zé @Zéca #ops-2 **&lt;@U1&gt;**"),
             ("https://example.org/#ops&a.", "<https://example.org/#ops&amp;a>."),
         ] {
-            assert_eq!(escape(typed, &named), escaped);
+            assert_eq!(escape(typed, &named, &handles), escaped);
         }
     }
 }

@@ -115,7 +115,7 @@ impl Translation<'_> {
             "user_id": self.names.user(&self.event.user),
             "user_name": self.event.user,
             "command": format!("/{}", self.event.name.as_deref().unwrap_or_default()),
-            "text": named.map_or_else(|| typed.to_owned(), |named| escape(typed, named)),
+            "text": named.map_or_else(|| typed.to_owned(), |named| escape(typed, named, &self.names.known.handles)),
             "response_url": response_url,
             "api_app_id": self.names.app(self.names.own()),
             "is_enterprise_install": "false",

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use futures::StreamExt;
 use futures::stream::{self, BoxStream};
-use papo_client::query::{BotEvent, BotEventPage, LastingIds, PAGE_ITEMS};
+use papo_client::query::{BotEvent, BotEventKind, BotEventPage, LastingIds, PAGE_ITEMS};
 use papo_core::clock::{WallTime, timestamp};
 use papo_core::log::Index;
 use serde_json::json;
@@ -17,7 +17,7 @@ use crate::feed::{BotItem, EventKey, Form, Item, LogReader, Shift};
 use crate::memory::Lease;
 use crate::routes::slack::call::Caller;
 use crate::routes::slack::names::Names;
-use crate::routes::slack::shapes;
+use crate::routes::slack::{shapes, typed};
 
 /// How long a backlog waits. Hubot and Errbot load their listeners only after `hello`, and acknowledge what comes meanwhile.
 pub(super) const WARM_UP: Duration = Duration::from_secs(2);
@@ -59,6 +59,11 @@ impl Context {
         let linked = linked.take(PAGE_ITEMS).collect();
         // Without its id, a channel in a text stays `#name`, which is no reason to hold back the event.
         let _unlinked = names.add(caller, "channels", linked).await;
+        let marked =
+            events.iter().filter(|event| event.named.is_some() || event.service == BotEventKind::Subject);
+        let words =
+            marked.filter_map(|event| event.text.as_deref()).flat_map(typed::possible_names).collect();
+        let _unmarked = names.add(caller, "users", words).await;
         let mut directory = Directory::default();
         for event in events {
             directory.add(caller, event, &names).await.ok()?;

@@ -52,7 +52,7 @@ async fn respond(caller: &Caller, interaction: Index, person: &str, payload: &st
             ("answer", json!({ "errors": json!(errors).to_string() }))
         }
         action @ ("update" | "push") => {
-            match Content::read(caller, response.view.map_or("", RawValue::get), false, person).await? {
+            match Content::read(caller, response.view.map_or("", RawValue::get), false, person, None).await? {
                 Ok(content) => {
                     ("show_view", content.request(json!({ "action": action, "acknowledge": true })))
                 }

@@ -56,17 +56,20 @@ pub(super) struct Content {
 
 impl Content {
     /// The JSON is parsed twice, because it must not wait in memory for the names of its ids. `reader` names the person.
+    /// A view without an `external_id` gets `inherited_id`.
     pub(super) async fn read(
         caller: &Caller,
         json: &str,
         is_home: bool,
         reader: &str,
+        inherited_id: Option<&str>,
     ) -> Result<Result<Self, Fault>, Error> {
         // Some clients put the view's JSON into a text.
         let json = serde_json::from_str::<String>(json).unwrap_or_else(|_| json.to_owned());
         let memory = &caller.web.memory;
+        let inherited_id = inherited_id.map(str::to_owned);
         let (source, mentioned, picked) =
-            match parse_in_turn(memory, move || identify(&json, is_home)).await? {
+            match parse_in_turn(memory, move || identify(&json, is_home, inherited_id)).await? {
                 Ok(identified) => identified,
                 Err(fault) => return Ok(Err(fault)),
             };
@@ -117,7 +120,11 @@ impl Content {
 }
 
 /// Checks a view. Returns its source, the ids that its texts mention, and those that its menus begin with.
-fn identify(json: &str, is_home: bool) -> Result<(String, BTreeSet<String>, BTreeSet<String>), Fault> {
+fn identify(
+    json: &str,
+    is_home: bool,
+    inherited_id: Option<String>,
+) -> Result<(String, BTreeSet<String>, BTreeSet<String>), Fault> {
     let mut view = match (Bounds { keys: Some(KEYS), ..BOUNDS }).parse(json.as_bytes()) {
         Ok(view) if view.to_string().len() > MAX_BYTES => return Err(Fault::TooLarge),
         Err(error) if error.is_data() => return Err(Fault::TooLarge),
@@ -125,6 +132,11 @@ fn identify(json: &str, is_home: bool) -> Result<(String, BTreeSet<String>, BTre
         _ => return Err(Fault::Invalid("view", "a JSON object")),
     };
     view.retain(|_, value| !value.is_null());
+    if let Some(id) = inherited_id
+        && view.get("external_id").is_none_or(|given| given == "")
+    {
+        view.insert("external_id".to_owned(), id.into());
+    }
     let kind = if is_home { "home" } else { "modal" };
     if view.get("type").is_none_or(|given| given != kind) {
         return Err(Fault::Invalid("type", kind));

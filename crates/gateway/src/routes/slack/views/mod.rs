@@ -22,6 +22,7 @@ use super::call::{Call, Caller};
 use super::error::Error;
 use super::ids::Timestamp;
 use super::names::{Names, find_person};
+use super::parts::index_of;
 use super::responses::persist;
 use crate::routes::refused::Refused;
 
@@ -46,9 +47,10 @@ pub(super) async fn show(call: &Call<'_>, action: ViewAction, body: &Bytes) -> R
         return Err(refuse_method(call, english, portuguese).await);
     }
     let revision = expected_revision(call)?;
+    let mut updated = None;
     let (mut keys, is_home, reader) = match action {
         ViewAction::Update => {
-            let view = find_updated(call).await?;
+            let view = updated.insert(find_updated(call).await?);
             (json!({ "view": view.view, "revision": revision }), view.home, format!("@{}", view.user))
         }
         ViewAction::Publish => {
@@ -61,24 +63,36 @@ pub(super) async fn show(call: &Call<'_>, action: ViewAction, body: &Bytes) -> R
         }
     };
     keys["action"] = json!(action);
-    let content = match Content::read(call, json, is_home, &reader).await? {
+    let is_by_external_id = updated.is_some() && call.arguments.get("view_id").is_none();
+    let inherited_id = call.arguments.get("external_id").filter(|_| is_by_external_id);
+    let content = match Content::read(call, json, is_home, &reader, inherited_id).await? {
         Ok(content) => content,
         Err(fault) => return Err(refuse(call, keys, fault).await),
     };
     let names = Names { known: call.find_ids(json!({})).await?.ids, ..call.names() };
     let written = call.write("show_view", content.request(keys.clone()), 0).await.map_err(in_slacks_words)?;
     let shown = match action {
-        ViewAction::Update => json!({ "view": keys["view"] }),
         ViewAction::Publish => json!({ "with": keys["to"] }),
         _ => json!({ "view": written["index"] }),
     };
-    // The bot could not repeat its call, because the trigger is used up.
-    let mut view =
-        persist(|| find(call, shown.clone())).await?.ok_or_else(|| refusal(Refusal::NoSuchView))?;
+    let mut view = match updated {
+        Some(view) => view,
+        // The bot could not repeat its call, because the trigger is used up.
+        None => persist(|| find(call, shown.clone())).await?.unwrap_or_else(|| closed_view(&written)),
+    };
     // The hash of a later update would let the bot overwrite that unseen.
     view.revision = written["index"].as_u64().unwrap_or(view.revision);
     let source = serde_json::from_str(&content.source).unwrap_or_default();
     Ok(json!({ "view": shape::view(&view, source, &names) }))
+}
+
+/// What its write tells of a view that was closed before it could be read.
+fn closed_view(written: &Value) -> ViewInfo {
+    let mut view = ViewInfo::default();
+    view.view = index_of(written);
+    view.root = view.view;
+    view.opened = written["timestamp"].as_str().unwrap_or_default().into();
+    view
 }
 
 /// Refuses `dialog.open`.
