@@ -81,6 +81,7 @@ rules:
   - {keys: [show_view.layout], values: ['[{"type": "actions", "elements": [{"type": "button", "action_id": "ok", "label": "Sim"}]}]'], chance: 95}
   - {keys: [show_ephemeral.layout], values: ['[{"type": "divider"}]']}
   - {keys: [show_view.interaction], seen: [run_command.index, interact.index], chance: 95}
+  - {keys: [show_view.view], seen: [show_view.index], chance: 30}
   - {keys: [view], seen: [show_view.index], chance: 80}
   - {keys: [submit, close], values: [Enviar], chance: 80}
   - {keys: [problem], values: [file_input], chance: 5}

@@ -280,7 +280,8 @@ mod tests {
             let since = ["sync", "people_changes", "people_updates", "bot_events", "full_presence"]
                 .contains(service)
                 .then_some(0);
-            let request = json!({ "service": service, "person": "ana", "channel": "geral", "upto": 1, "since": since, "file": file, "offset": 0, "query": "", "targets": [1], "of": "a", "interaction": 1, "socket": 1, "bot": "ana", "message": "oi" });
+            let with = (*service == "show_prompts").then_some("ana");
+            let request = json!({ "service": service, "person": "ana", "channel": "geral", "upto": 1, "since": since, "file": file, "offset": 0, "query": "", "targets": [1], "of": "a", "interaction": 1, "socket": 1, "bot": "ana", "message": "oi", "thread": 1, "with": with });
             let asked = ask(&request.to_string()).ok().map(|(_, ask)| ask.service().as_str());
             let refused = [
                 "sync",

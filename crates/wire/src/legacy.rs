@@ -12,13 +12,19 @@ use crate::value::{FieldError, Map};
 pub(crate) struct WithKind<'a> {
     #[serde(flatten)]
     record: Flat<'a>,
-    kind: &'static str,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    kind: Option<&'static str>,
 }
 
 impl<'a> WithKind<'a> {
     pub(crate) fn new(record: &'a Record) -> Self {
-        let service = record.operation.wire_name();
-        Self { record: Flat::new(record, None), kind: if service == "login" { "user" } else { service } }
+        let kind = match record.operation.wire_name() {
+            "login" => Some("user"),
+            // An interaction has a key of this name itself.
+            "interact" => None,
+            service => Some(service),
+        };
+        Self { record: Flat::new(record, None), kind }
     }
 }
 

@@ -1,8 +1,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::Index;
-use crate::chat::Writing;
-use crate::chat::{ChatStart, KeywordMatches, Operation};
+use crate::chat::{ChatStart, KeywordMatches, Operation, Writing};
 
 /// What the log knows of a message or an edit besides its released keys. Clients get the record without it.
 ///
@@ -15,15 +14,14 @@ pub struct MessageExtras {
     pub scheduled: Option<Index>,
     /// Whether this text is to get no preview of a link.
     pub no_preview: bool,
+    /// Whom this text calls by their keywords.
+    pub keywords: KeywordMatches,
     /// How it belongs to other entries.
     pub writing: Writing,
     /// What its author says about the chat with an assistant that the message starts.
     pub chat: Option<ChatStart>,
     /// An entry at which this very text was in force already. A subject, a name, a status and a time zone can have this extra too.
     pub unchanged_at: Option<Index>,
-    /// Whom this text calls by their keywords.
-    #[serde(skip_serializing_if = "KeywordMatches::is_empty")]
-    pub keywords: KeywordMatches,
 }
 
 impl MessageExtras {

@@ -375,7 +375,7 @@ fn the_newer_decision_wins_nothing_erased_returns_and_a_second_import_changes_no
     // The team has an administrator from the start. `people` restores a chat that was set up.
     covered.insert("setup");
     let mut failed = Vec::new();
-    for seed in 0..number("PAPO_SEEDS").unwrap_or(papo_fuzz::seed_count(SEEDS_WITHOUT_OPERATOR + 3)) {
+    for seed in 0..number("PAPO_SEEDS").unwrap_or(papo_fuzz::seed_count(SEEDS_WITHOUT_OPERATOR + 5)) {
         match std::panic::catch_unwind(|| part_and_merge(seed)) {
             Ok(services) => covered.extend(services),
             Err(_) => failed.push(seed),

@@ -23,7 +23,7 @@ pub struct Layout {
     pub blocks: Vec<Block>,
 }
 
-/// One part of a layout. Its texts are plain, unless they are [`Formatted`].
+/// One part of a layout. Its texts are plain, unless they have the key `markdown`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(tag = "type", rename_all = "snake_case")]
 #[non_exhaustive]
