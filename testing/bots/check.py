@@ -161,7 +161,7 @@ def faults(checks: Checks, person: Person, bots: list[Bot], relays: list[Relay],
 
 
 def converse(checks: Checks, bot: Bot) -> None:
-    for part in (mention, presses, command, subscriptions, views.home, views.modal, views.shortcuts, assistant, retry):
+    for part in (mention, command, subscriptions, presses, views.home, views.modal, views.shortcuts, assistant, retry):
         checks.part(f"{part.__name__} of {bot.name}", part, bot)
         if checks.failed:
             return

@@ -9,6 +9,11 @@ use serde_json::{Map, Value, json};
 use super::openapi::reference;
 use crate::feed::Changes;
 
+/// The signals that a stream carries. The gateway itself takes the one that wakes a bot.
+pub(super) fn signal_names() -> Vec<&'static str> {
+    Signal::WIRE_NAMES.into_iter().filter(|name| *name != "bot_event").collect()
+}
+
 /// One named schema for each `service`, their union `Event`, and what they refer to.
 pub(super) fn all() -> Map<String, Value> {
     let (mut schemas, mut mapping) = (Map::new(), Map::new());
@@ -27,7 +32,9 @@ pub(super) fn all() -> Map<String, Value> {
     }
     for signal in schema::of::<Signal>()["oneOf"].as_array().into_iter().flatten() {
         let service = signal["properties"]["service"]["const"].as_str().expect("signals are tagged");
-        add(service, "Signal", signal.clone());
+        if signal_names().contains(&service) {
+            add(service, "Signal", signal.clone());
+        }
     }
     for service in ["run_command", "press", "interact"] {
         add(service, "Event", interaction());

@@ -4,7 +4,7 @@ use std::sync::LazyLock;
 
 use axum::http::header::CONTENT_TYPE;
 use axum::response::{IntoResponse, Response};
-use papo_client::{Expectation, Service, Signal};
+use papo_client::{Expectation, Service};
 use papo_core::chat::CHUNK_BYTES;
 use papo_wire::limits::REQUEST_BYTES;
 use papo_wire::schema;
@@ -269,7 +269,7 @@ fn events() -> Value {
          * `closed` ends the stream of a bearer that is no longer valid.\n\n\
          With `Accept: text/event-stream`, a stream that ends at once replaces 408, 429 and 503, so that an EventSource tries \
          again. If the request had no `Last-Event-ID`, that stream has the event `waiting`.",
-        Signal::WIRE_NAMES.join("`, `")
+        event_schemas::signal_names().join("`, `")
     );
     // OpenAPI 3.1 cannot describe a stream. Some tools take this for the whole body, and others for each event.
     let body = json!({ "oneOf": [reference("schemas", "Event"), { "type": "string" }] });
