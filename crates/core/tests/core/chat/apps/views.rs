@@ -291,7 +291,7 @@ fn a_modal_ends_with_time_with_its_accounts_with_a_restore_and_among_too_many() 
                 false,
                 None,
                 Payload::Fork(ForkStep::Begin { history: ClusterId(7), until: TIME }),
-            )
+            );
         },
         |chat| (0..10).for_each(|_| _ = open(chat, json!({"source": "outro"}))),
     ];
