@@ -12,6 +12,7 @@
 //! | `brokers`, `requests` | connections to brokers, and the requests that they forward |
 //! | `proxies` | publishing to subscribers |
 //! | `pushes`, `mails` | notifications for closed pages, and e-mail |
+//! | `calls` | polling LiveKit, and removing people from calls |
 //! | `bucket` | files in S3 |
 //! | `replay`, `snapshots` | starting without reading the whole log |
 //! | `rewrites` | taking turns to free the room of erased texts |
@@ -23,6 +24,7 @@
 mod brokers;
 mod bucket;
 mod bugs;
+mod calls;
 mod catch_up;
 mod codec;
 mod cut;

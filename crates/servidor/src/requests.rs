@@ -11,6 +11,7 @@ mod archivers;
 mod audit;
 mod budget;
 mod bulk_deletion;
+mod calls;
 mod devices;
 mod direct;
 mod elections;
@@ -119,6 +120,8 @@ pub struct About {
     pub is_folder_gone: bool,
     /// Whether it started with an empty log, because its data was set aside.
     pub was_set_aside: bool,
+    /// What is wrong with LiveKit, while it coordinates.
+    pub calls_problem: Option<String>,
 }
 
 #[derive(Debug)]
@@ -286,7 +289,10 @@ impl<B> ClientRequests<B> {
             Ok(request.ask(replica.chat(), replica.trusted_time(now), seen, &fallback, salt, is_online))
         });
         let client_request = match checked.map_err(|reason| Failure::new(service, reason)).flatten() {
-            Ok(replica::ClientRequest::Write(_)) if !self.has_files_of(replica.chat(), &request) => {
+            Ok(replica::ClientRequest::Write(_))
+                if !self.has_files_of(replica.chat(), &request)
+                    || self.starts_unavailable_call(replica.chat(), &request) =>
+            {
                 replica::ClientRequest::Read { min_index: seen }
             }
             Ok(client_request) => client_request,

@@ -28,6 +28,7 @@ use self::hasher::Hasher;
 use self::mending::Mending;
 use crate::brokers::Brokers;
 use crate::bucket::Bucket;
+use crate::calls::Calls;
 use crate::codec::Sender;
 use crate::cut::Cut;
 use crate::disk::{Measured, watch_disk};
@@ -76,6 +77,7 @@ pub(crate) struct Server<N> {
     proxies: Proxies,
     pushes: Option<Pushes>,
     mails: Mails,
+    calls: Calls,
     bucket: Option<Bucket>,
     registration: Registration,
     resolver: Resolver,
@@ -174,6 +176,7 @@ impl<N: Net> Server<N> {
             .with_push(settings.push.guard())
             .with_files(settings.files.clone(), bucket.is_some());
         let mails = Mails::start(boot, &mut requests, net.waker())?;
+        let calls = Calls::start(boot, &mut requests, net.waker())?;
         let (time, outcomes) = (replica.agreed_time(clocks.now()), Outcomes::new(&boot.metrics));
         let pushes = Pushes::new(&settings.push, time, outcomes, net.waker());
         let header = Header { of: None, sender: Sender::new(replica.me(), None, None), bytes: Vec::new() };
@@ -196,6 +199,7 @@ impl<N: Net> Server<N> {
             proxies,
             pushes,
             mails,
+            calls,
             bucket,
             registration,
             resolver,
@@ -294,6 +298,7 @@ impl<N: Net> Server<N> {
         if let Some(result) = self.mails.take_result() {
             self.requests.mail_finished(self.clocks.now(), &mut self.replica, result);
         }
+        self.calls.turn(self.clocks.now(), &mut self.replica, &mut self.requests);
         self.keep_up();
         if let Some(mail) = self.requests.take_mail() {
             self.mails.send(mail);

@@ -96,6 +96,8 @@ pub(crate) struct Servidor {
     #[command(flatten)]
     pub(crate) mail: papo_mail::MailSettings,
     #[command(flatten)]
+    pub(crate) livekit: papo_livekit::LiveKitSettings,
+    #[command(flatten)]
     pub(crate) files: crate::requests::FileSettings,
 
     #[command(flatten)]
@@ -117,6 +119,7 @@ impl Settings for Servidor {
     fn mistakes(&self) -> Vec<Mistake> {
         let mut mistakes = self.bucket.mistakes();
         mistakes.extend(self.mail.sender(self.files.page_url()).err());
+        mistakes.extend(self.livekit.server().err());
         match (&self.slots, &self.name, &self.data) {
             (None, name, data) => {
                 if name.is_none() {

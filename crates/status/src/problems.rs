@@ -69,6 +69,8 @@ pub enum Problem {
     ClockAhead { ahead_ms: u64 },
     /// The mail server takes no mails. `reason` is what the last attempt has shown.
     Mail { reason: String },
+    /// The coordinator cannot use LiveKit. `reason` is what the last attempt has shown.
+    Calls { reason: String },
     /// A place of the archive has a flaw. `reason` is what its archiver says.
     Archive { place: String, flaw: Flaw, reason: String, silent_ms: u64, behind_ms: u64 },
 }
@@ -110,6 +112,7 @@ impl Problem {
             | Self::ClockAhead { .. }
             | Self::Rehearsal
             | Self::Mail { .. }
+            | Self::Calls { .. }
             | Self::Archive { .. } => Urgency::Other,
         }
     }
@@ -175,6 +178,8 @@ pub fn judge(servidores: &[Servidor<'_>], missing: &[&str]) -> Vec<Problem> {
     }));
     let mail = servidores.iter().find_map(|it| it.details?.mail_problem.clone());
     problems.extend(mail.map(|reason| Problem::Mail { reason }));
+    let calls = coordinator.and_then(|servidor| servidor.details?.calls_problem.clone());
+    problems.extend(calls.map(|reason| Problem::Calls { reason }));
     problems.sort_by_key(Problem::urgency);
     problems
 }

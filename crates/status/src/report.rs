@@ -114,7 +114,7 @@ fn problem(problem: Problem) -> HealthProblem {
             shown.servidor = Some(servidor);
             shown.other = Some(other);
         }
-        Problem::Mail { reason } => shown.reason = Some(reason),
+        Problem::Mail { reason } | Problem::Calls { reason } => shown.reason = Some(reason),
         Problem::Archive { place, flaw, reason, silent_ms, behind_ms } => {
             shown.place = Some(place);
             shown.flaw = Some(<&str>::from(flaw).to_owned());

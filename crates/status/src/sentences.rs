@@ -114,6 +114,11 @@ pub fn sentence(problem: &Problem) -> String {
         Problem::Mail { reason } => {
             format!("Mails cannot be sent ({}): check the mail server and its settings, then send a test mail.", one_line(reason))
         }
+        Problem::Calls { reason } => format!(
+            "LiveKit fails ({}), so calls may not work, and nobody can be removed from one: check that it runs, with the secret \
+             that Papo has (docs/operating/calls.md).",
+            one_line(reason)
+        ),
         Problem::Archive { place, flaw, reason, silent_ms, behind_ms } => {
             about_place(&place_name(place), *flaw, &one_line(reason), *silent_ms, *behind_ms)
         }

@@ -336,3 +336,13 @@ fn a_survived_bug_and_the_lack_of_an_archive_fail_nothing() {
     assert_eq!(chat.notes(), [Note::Bugs { servidor: "b".into(), count: 2 }, Note::Unprotected]);
     assert_eq!(chat.problems(), []);
 }
+
+#[test]
+fn only_the_coordinator_tells_whether_livekit_fails() {
+    let reason = "http://livekit:7880 does not answer in time".to_owned();
+    let mut chat = Chat::listening();
+    chat.details[1].calls_problem = Some(reason.clone());
+    assert_eq!(chat.problems(), []);
+    chat.details[0].calls_problem = Some(reason.clone());
+    assert_eq!(chat.problems(), [Problem::Calls { reason }]);
+}

@@ -153,6 +153,7 @@ pub(super) fn details(now: Now, replica: &Replica, live: &Live, about: &About) -
     details.reach = Some(about.gateways.reachability(now.instant));
     details.panics = papo_service::contained_panics();
     details.elections = about.elections.recent().to_vec();
+    details.calls_problem.clone_from(&about.calls_problem);
     details.mail_problem = live.mail_problem().map(str::to_owned);
     details
 }

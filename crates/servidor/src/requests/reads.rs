@@ -86,6 +86,7 @@ impl<B> ClientRequests<B> {
         if let Err(reason) = self.check_mail(replica.chat(), &self.pending.get(&token)?.request) {
             return self.answer(now, replica, token, Err(reason));
         }
+        let lacks_calls = self.starts_unavailable_call(replica.chat(), &self.pending.get(&token)?.request);
         let moment = self.moment(now, replica, checked);
         let request = &mut self.pending.get_mut(&token)?.request;
         let service = request.service();
@@ -118,6 +119,7 @@ impl<B> ClientRequests<B> {
         let answer = match step {
             // A write is ordered once, because the log would only repeat its decision.
             Ok(Step::Order) => match outcome {
+                None if lacks_calls => Err(Refusal::NoCalls.into()),
                 None => return self.admit(now, replica, token),
                 Some(Outcome::Refused(refusal)) => Err(refusal.into()),
                 // No password has proven the account as it is now, so the login gets no session.

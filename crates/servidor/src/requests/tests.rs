@@ -1,3 +1,4 @@
+mod calls;
 mod lost_access;
 mod rounds;
 

@@ -29,6 +29,9 @@ pub struct StatusDetails {
     /// Why the mail server takes no mails, if this servidor coordinates and has found that.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub mail_problem: Option<String>,
+    /// What is wrong with LiveKit, if this servidor coordinates and has found that.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub calls_problem: Option<String>,
     /// Whether the path of its data folder no longer leads to its log.
     pub folder_gone: bool,
     /// Whether its log is empty because its data was set aside.

@@ -32,6 +32,7 @@ export default {
     disk_fills_up: ({ servidor }) => `The disk of ${servidor} is nearly full: make room or enlarge it.`,
     rehearsal: () => 'This chat is the rehearsal of a restore, and sends no notifications: if it replaces the original, run `papo promote`.',
     mail: ({ reason }) => `Mails are not getting out (“${reason}”): check the mail server, and send a test mail under E-mail.`,
+    calls: ({ reason }) => `LiveKit fails (“${reason}”), so calls may not work, and nobody can be removed from one: check that it runs, with the secret that Papo has.`,
     no_key: () => 'Without an operator’s key, the archive cannot be seen: run `papo status` with `--keys`.',
     wrong_key: () => 'The key is refused: run `papo status` with the `--keys` of this chat.',
     folder_gone: ({ servidor }) => `The folder of ${servidor} is gone, so it refuses writes: put it back, or save the chat with \`papo export - > backup.jsonl\` before you stop anything.`,

@@ -26,6 +26,7 @@ const problems = {
   disk_fills_up: ({ servidor }) => `O disco de ${servidor} está quase cheio: libere espaço ou aumente-o.`,
   rehearsal: () => 'Este chat é um ensaio de restauração e não envia notificações: se ele substitui o original, rode `papo promote`.',
   mail: ({ reason }) => `Os e-mails não estão saindo (“${reason}”): verifique o servidor de e-mail e envie um teste em E-mail.`,
+  calls: ({ reason }) => `O LiveKit está falhando (“${reason}”), então as chamadas podem não funcionar e ninguém pode ser removido delas: verifique se ele está rodando, com o mesmo segredo do Papo.`,
   no_key: () => 'Sem a chave de operador, o arquivamento não pode ser visto: rode `papo status` com `--keys`.',
   wrong_key: () => 'A chave é recusada: rode `papo status` com as `--keys` deste chat.',
   folder_gone: ({ servidor }) => `A pasta de ${servidor} sumiu, e ele não grava mais nada: devolva-a ao lugar, ou salve o chat com \`papo export - > backup.jsonl\` antes de parar qualquer coisa.`,
