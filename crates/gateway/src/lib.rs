@@ -2,7 +2,7 @@
 //!
 //! | layer | job | uses |
 //! |---|---|---|
-//! | `routes` | answers each path: the page, logins, the API, Slack's API, hooks and SCIM | all below |
+//! | `routes` | answers each path: the page, logins, calls, the API, Slack's API, hooks and SCIM | all below |
 //! | `feed` | brings what happens in the chat to pages and bots. Its [`people`] share one client | `memory` |
 //! | `admission` | accepts connections, applies limits, and reads bodies | `memory` |
 //! | `memory` | rations the memory | |
@@ -33,6 +33,7 @@ pub use crate::call_url::CallUrl;
 pub use crate::feed::people;
 use crate::feed::people::People;
 use crate::memory::{Capacity, Memory};
+pub use crate::routes::CallLibrary;
 pub use crate::settings::GatewaySettings;
 
 #[cfg(panic = "abort")]

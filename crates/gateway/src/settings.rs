@@ -2,6 +2,7 @@ use std::net::SocketAddr;
 use std::path::PathBuf;
 use std::time::Duration;
 
+use papo_livekit::{LiveKitSettings, MEDIA_PORT};
 use papo_service::{Mistake, Settings};
 use papo_transport::HostPort;
 use papo_wire::request::Registration;
@@ -78,6 +79,16 @@ pub struct GatewaySettings {
     /// Address of a meeting service such as Jitsi, for calls. A random name replaces `{room}` in it, or is added at its end
     #[arg(long, value_name = "URL")]
     pub call_url: Option<CallUrl>,
+    /// The address to which browsers send the media of calls, as LiveKit announces it. The page names it if no media arrives
+    #[arg(long, value_name = "ADDRESS")]
+    pub(crate) call_address: Option<String>,
+    /// The port to which browsers send the media of calls. The page names it if no media arrives
+    #[arg(long, value_name = "PORT", default_value_t = MEDIA_PORT)]
+    #[arg(value_parser = clap::value_parser!(u16).range(1..))]
+    pub(crate) call_port: u16,
+    /// LiveKit's library for browsers, whose hash is checked [default: livekit-client.umd.js beside this program, or in ../share/papo]
+    #[arg(long, value_name = "FILE")]
+    pub(crate) call_library: Option<PathBuf>,
     /// Show the title and the description of linked pages. The gateway fetches them, so a site learns that its link was shared
     #[arg(long)]
     pub(crate) link_previews: bool,
@@ -91,12 +102,15 @@ pub struct GatewaySettings {
     #[arg(long, value_name = "COMMAND")]
     pub(crate) share_command: Option<String>,
     #[command(flatten)]
+    pub(crate) livekit: LiveKitSettings,
+    #[command(flatten)]
     pub(crate) oidc: OidcSettings,
 }
 
 impl Settings for GatewaySettings {
     fn mistakes(&self) -> Vec<Mistake> {
         let mut mistakes = self.oidc.mistakes();
+        mistakes.extend(self.livekit.server().err());
         if self.proxy_hops > 1 && !self.behind_proxy {
             mistakes.push(Mistake::new("proxy-hops", "needs --behind-proxy"));
         }

@@ -27,6 +27,8 @@ pub(crate) enum Problem {
     WebsocketRequired,
     GatewayFull,
     TooManyPages,
+    LivekitUnreachable,
+    LivekitRefused,
     /// Only logged: the request is served.
     UntrustedProxy,
 }
@@ -53,6 +55,13 @@ impl Problem {
                 "this gateway has all the connections that it admits: add gateways, or raise its memory limit (or --connections, if set)"
             }
             Self::TooManyPages => "too many pages at this address (--connections-per-address)",
+            Self::LivekitUnreachable => {
+                "LiveKit does not serve this gateway: check that a current release runs at --livekit-url (docs/operating/calls.md)"
+            }
+            Self::LivekitRefused => {
+                "LiveKit refuses this gateway's token: it needs the secret in --livekit-secret-file under the key `papo`, and the same \
+                 time of day (docs/operating/calls.md)"
+            }
             Self::UntrustedProxy => {
                 "a proxy's headers are ignored without --behind-proxy (PAPO_BEHIND_PROXY=true): all its clients share the limits of one \
                  address, and cookies are not marked Secure"
@@ -65,7 +74,9 @@ impl IntoResponse for Problem {
     fn into_response(self) -> Response {
         let status = match self {
             Self::WebsocketRequired => StatusCode::UPGRADE_REQUIRED,
-            Self::GatewayFull | Self::TooManyPages => StatusCode::SERVICE_UNAVAILABLE,
+            Self::GatewayFull | Self::TooManyPages | Self::LivekitUnreachable | Self::LivekitRefused => {
+                StatusCode::SERVICE_UNAVAILABLE
+            }
             _ => StatusCode::FORBIDDEN,
         };
         let retry = (status == StatusCode::SERVICE_UNAVAILABLE).then_some([(RETRY_AFTER, RETRY_SECONDS)]);

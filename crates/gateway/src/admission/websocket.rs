@@ -69,6 +69,11 @@ impl<S: AsyncRead + AsyncWrite + Unpin> WebSocket<S> {
         self.flush().await
     }
 
+    pub(crate) async fn send_binary(&mut self, bytes: &[u8]) -> io::Result<()> {
+        self.queue(OpCode::Data(Data::Binary), bytes)?;
+        self.flush().await
+    }
+
     /// Sends several texts in one write.
     pub(crate) async fn send_all(&mut self, texts: &[String]) -> io::Result<()> {
         texts.iter().try_for_each(|text| self.queue(OpCode::Data(Data::Text), text.as_bytes()))?;

@@ -79,7 +79,9 @@ impl Distribution {
             }
             Event::Answered(answered) => size_of_answer(&answered.outcome),
             Event::Progress(saved) => (saved.channels.len() + saved.delivered.len()) * POSITION,
-            Event::Signal(signal @ Signal::Ephemeral { .. }) => size_as_json(signal),
+            Event::Signal(signal @ (Signal::Ephemeral { .. } | Signal::CallChanged(_))) => {
+                size_as_json(signal)
+            }
             _ => 0,
         };
         size_of::<Event>() + content

@@ -20,6 +20,12 @@ pub(super) const PAGE: u64 = 10 * KIB;
 pub(super) const PAGE_TLS: u64 = 10 * KIB;
 /// What a page needs besides for twenty conversations, and for the people whose presence it shows.
 pub(crate) const USUAL_STATE: usize = 10_000;
+/// What the signalling of a call needs instead: its connection to LiveKit, with a buffer for each direction.
+pub(crate) const SIGNALLING: usize = 6 * 1024 + 2 * USUAL_SIGNAL;
+/// A larger message of that signalling counts in its lease, until the connection ends.
+pub(crate) const USUAL_SIGNAL: usize = 32 * 1024;
+/// The largest message that LiveKit may send. The first one describes everybody in the call.
+pub(crate) const LIVEKIT_MESSAGE: usize = 1024 * 1024;
 /// One thread serves all pages and streams, so more memory does not make room for more.
 pub(super) const MOST_SESSIONS: u64 = 10_000;
 /// Far more than those need, and little enough for a pool to count.

@@ -17,7 +17,7 @@ use super::language::Language;
 use super::login::SESSION;
 use super::page::CHAT;
 use super::refused::Refused;
-use super::{Web, api, mcp, scim, slack};
+use super::{Web, api, call, mcp, scim, slack};
 use crate::admission::forwarded::Forwarded;
 use crate::admission::problems::{Problem, RETRY_SECONDS};
 use crate::admission::visit::{Visit, Visitor};
@@ -184,7 +184,7 @@ fn refusal(web: &Web, request: &Request, visit: &Visit<'_>, home: Home) -> Optio
     let (path, method) = (request.uri().path(), request.method());
     let is_session = path.strip_prefix(SESSION).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'));
     // The files are public, and a page that loads can explain what is wrong.
-    let is_guarded = is_session || path == CHAT;
+    let is_guarded = is_session || path == CHAT || call::is_door(path);
     if let Some(address) = visit.https_address() {
         // Temporary, because browsers would remember a permanent redirect after the operator has corrected a mistake.
         if is_guarded {

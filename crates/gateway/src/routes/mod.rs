@@ -4,6 +4,7 @@
 //! |---|---|---|
 //! | `page` | `/`, `/chat` | browsers |
 //! | `login` | `/session`, and those of single sign-on | browsers |
+//! | `call` | `/call/` | browsers in a call |
 //! | `api` | `/api/v1/` | programs |
 //! | `slack` | `/api/chat.postMessage` and the like | programs that were written for Slack |
 //! | `hooks` | `/hooks/` | senders of alerts |
@@ -14,6 +15,7 @@
 //! layer can import from a route.
 
 mod api;
+mod call;
 mod credentials;
 mod full_reads;
 mod guard;
@@ -22,6 +24,7 @@ mod language;
 mod login;
 mod mcp;
 mod naming;
+mod opening;
 mod page;
 mod posting;
 mod preload;
@@ -43,6 +46,7 @@ use papo_wire::request::Registration;
 use tokio::sync::watch;
 
 pub(crate) use self::api::Transfers;
+pub use self::call::CallLibrary;
 use self::login::oidc;
 pub(crate) use self::login::oidc::OidcSettings;
 use self::page::Rendering;
@@ -63,6 +67,8 @@ struct Shared {
     people: People,
     registration: Registration,
     call_url: Option<Arc<CallUrl>>,
+    /// `None` without LiveKit.
+    calls: Option<call::Calls>,
     share_command: Option<String>,
     exposure: Exposure,
     allowed_names: AllowedNames,
@@ -94,6 +100,7 @@ pub(crate) fn router(
         people,
         registration: settings.registration(),
         call_url: settings.call_url.clone().map(Arc::new),
+        calls: call::Calls::new(settings)?,
         share_command: settings.share_command.clone(),
         exposure: settings.into(),
         allowed_names: AllowedNames::new(settings.page_url.as_deref()),
@@ -112,6 +119,7 @@ pub(crate) fn router(
     });
     let router = page::routes()
         .merge(login::routes())
+        .merge(call::routes())
         .route("/api/{*rest}", any(serve_api))
         .route(scim::ROUTE, any(scim::serve))
         .merge(hooks::routes())

@@ -23,6 +23,10 @@ use super::refused::Refused;
 pub(super) const PREVIEW_KEY: &str = "preview";
 /// What a person says about the chat with an assistant that a private message starts.
 pub(super) const CHAT_KEY: &str = "chat";
+/// A new message in which this key is `true` starts a call.
+pub(super) const CALL_KEY: &str = "call";
+/// The services that post a new message.
+pub(super) const NEW_MESSAGES: [&str; 2] = ["publish", "message"];
 /// The services that post or edit a message.
 pub(super) const SERVICES: [&str; 3] = ["publish", "message", "edit"];
 
@@ -31,6 +35,7 @@ pub(super) const SERVICES: [&str; 3] = ["publish", "message", "edit"];
 pub(super) struct Additions {
     pub(super) no_preview: bool,
     pub(super) chat: Option<ChatStart>,
+    pub(super) call: bool,
     pub(super) controls: Option<Controls>,
     pub(super) expect: Option<Box<Expectation>>,
     pub(super) writing: Writing,
@@ -47,9 +52,15 @@ impl Additions {
     /// Reads them from the JSON of a request of the page or the API.
     pub(super) fn read(request: &[u8]) -> Self {
         let request = request.strip_prefix("\u{feff}".as_bytes()).unwrap_or(request);
-        let keys = Bounds { keys: Some(&[PREVIEW_KEY, CHAT_KEY]), ..Bounds::REQUEST }.parse(request);
+        let keys =
+            Bounds { keys: Some(&[PREVIEW_KEY, CHAT_KEY, CALL_KEY]), ..Bounds::REQUEST }.parse(request);
         let chat = keys.as_ref().ok().and_then(|keys| chat_start(&keys[CHAT_KEY]));
-        Self { chat, no_preview: !keys.is_ok_and(|keys| keys[PREVIEW_KEY] != false), ..Self::default() }
+        let call = keys.as_ref().is_ok_and(|keys| keys[CALL_KEY] == true);
+        Self { chat, call, no_preview: !keys.is_ok_and(|keys| keys[PREVIEW_KEY] != false), ..Self::default() }
+    }
+
+    pub(super) fn starts_call(&self, service: Service) -> bool {
+        self.call && NEW_MESSAGES.contains(&service.as_str())
     }
 }
 
@@ -79,12 +90,14 @@ impl Posting {
             _ => (operation.text()?, None),
         };
         let link = link_in(web, text.as_str()?);
-        if link.is_none() && additions.controls.is_none() && additions.chat.is_none() {
+        let starts_call = additions.starts_call(operation.into());
+        if link.is_none() && additions.controls.is_none() && additions.chat.is_none() && !starts_call {
             return None;
         }
         let mut extras = RequestExtras::default();
         extras.no_preview = additions.no_preview && link.is_some();
         extras.chat = additions.chat;
+        extras.call = starts_call;
         let wanted = link.filter(|_| !additions.no_preview);
         let preview = wanted.and_then(|link| Pending::start(web, bearer, link, edited));
         let controls = additions.controls.map(|Controls { operation, request_id }| Request {
@@ -92,6 +105,10 @@ impl Posting {
             ..proven(Body::Write(operation.into()), bearer)
         });
         Some(Box::new(Self { edited, extras, preview, controls }))
+    }
+
+    pub(super) const fn starts_call(&self) -> bool {
+        self.extras.call
     }
 
     /// Waits until the write may be sent, and returns the keys to send with it.
@@ -117,6 +134,7 @@ impl Posting {
 }
 
 /// Refuses a write with an expectation while an earlier servidor may take it, because that would skip the check.
+/// The same goes for the start of a call, which it would post as a plain message.
 pub(super) async fn require_checks(web: &Web, bearer: &str, service: Service) -> Result<(), Failure> {
     if web.people.has_version(Expectation::SINCE_VERSION, Some(bearer)).await? {
         Ok(())
@@ -141,7 +159,7 @@ pub(super) async fn send(
 ) -> Result<Sent, Refused> {
     let writing = additions.writing;
     let expect = additions.expect.take();
-    if expect.is_some() {
+    if expect.is_some() || additions.starts_call(request.service()) {
         Box::pin(require_checks(web, bearer, request.service())).await?;
     }
     let mut posting =

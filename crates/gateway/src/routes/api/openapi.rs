@@ -235,7 +235,10 @@ pub(super) fn request(service: Service) -> Value {
         chat.as_object_mut().and_then(|chat| chat.remove("required"));
         request["properties"][posting::CHAT_KEY] = chat;
     }
-    if ["publish", "message"].contains(&service.as_str()) {
+    if posting::NEW_MESSAGES.contains(&service.as_str()) {
+        let call =
+            "With `true`, the message starts the conversation's call, whose id is the message's index.";
+        request["properties"][posting::CALL_KEY] = json!({ "type": "boolean", "description": call });
         let thread =
             "Like `reply_to`, but without such a message the text is sent outside threads, with a warning.";
         request["properties"]["thread"] =

@@ -57,6 +57,7 @@ impl Attempt {
                 _ => {}
             }
         }
+        let is_checked = self.expect.is_some() || additions.starts_call(self.request.service());
         loop {
             let additions = Additions { expect: self.expect.clone(), ..additions.clone() };
             let sent = posting::send(web, bearer, self.request.clone(), additions);
@@ -67,7 +68,7 @@ impl Attempt {
                 Err(refused) => refused.failure.reason,
             };
             // A write that is checked takes effect as it was meant, or not at all.
-            if self.expect.is_some() || !self.give_way(reason) {
+            if is_checked || !self.give_way(reason) {
                 return result;
             }
         }

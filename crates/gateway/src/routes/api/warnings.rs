@@ -96,6 +96,9 @@ fn cause(key: &str, given: &Map<String, Value>, request: &Request, sent: &Value)
         (posting::CHAT_KEY, _) if service == "message" => {
             posting::chat_start(value).is_none().then_some(Cause::Unusable)
         }
+        (posting::CALL_KEY, _) if posting::NEW_MESSAGES.contains(&service) => {
+            (!value.is_boolean()).then_some(Cause::Unusable)
+        }
         (posting::PREVIEW_KEY, _) if posting::SERVICES.contains(&service) => {
             (!value.is_boolean()).then_some(Cause::Unusable)
         }

@@ -58,7 +58,7 @@ pub(super) struct Which {
 }
 
 /// Why a request for a session failed.
-pub(in crate::routes) struct Refused(pub(super) Failure);
+pub(in crate::routes) struct Refused(pub(in crate::routes) Failure);
 
 /// A session that a cookie has proven.
 struct Resumed {
@@ -344,6 +344,9 @@ fn welcome(web: &Web, visitor: Visitor, own: &OwnCookies, proof: &Proof, done: &
     }
     if let Some(url) = &web.call_url {
         body["call_url"] = url.template().into();
+    }
+    if let Some(calls) = &web.calls {
+        body["calls"] = json!(calls.offer);
     }
     // The command may name folders of the machine. Members get it only in a chat without a proxy, which is usually a trial.
     let may_know = done.admin || (!done.guest && web.exposure.proxy_hops.is_none());

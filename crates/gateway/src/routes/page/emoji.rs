@@ -1,13 +1,10 @@
 //! The list of all emoji, for the page's picker.
 
 use std::hash::{DefaultHasher, Hash, Hasher};
-use std::io::Write;
 use std::sync::LazyLock;
 
 use axum::http::HeaderMap;
 use axum::response::Response;
-use flate2::Compression;
-use flate2::write::GzEncoder;
 use papo_markup::{Emoji, all_emoji};
 use serde_json::{Value, json};
 
@@ -21,16 +18,8 @@ static LIST: LazyLock<File> = LazyLock::new(|| {
     let list = all_emoji().map(row).collect::<Value>().to_string();
     let mut hasher = DefaultHasher::new();
     list.hash(&mut hasher);
-    let mut gzip = GzEncoder::new(Vec::new(), Compression::default());
-    let gzip =
-        gzip.write_all(list.as_bytes()).and_then(|()| gzip.finish()).expect("writing to memory cannot fail");
-    File {
-        path: "emoji.json",
-        media_type: "application/json",
-        hash: format!("{:016x}", hasher.finish()).leak(),
-        plain: list.into_bytes().leak(),
-        gzip: gzip.leak(),
-    }
+    let hash = format!("{:016x}", hasher.finish());
+    File::keep("emoji.json", "application/json", hash.leak(), list.into_bytes())
 });
 
 /// Serves one row per emoji: the emoji, its English name, its group, its shortcodes and its variants with skin tones.

@@ -1,10 +1,16 @@
 //! The page's files, which the build script has joined, compressed and embedded in the program.
 
+use std::io::Write;
+
 use axum::http::header::{
     ACCEPT_ENCODING, CACHE_CONTROL, CONNECTION, CONTENT_ENCODING, CONTENT_TYPE, ETAG, IF_NONE_MATCH, VARY,
 };
 use axum::http::{HeaderMap, HeaderName, StatusCode, Uri, Version};
 use axum::response::{IntoResponse, Response};
+use flate2::Compression;
+use flate2::write::GzEncoder;
+
+use crate::routes::call::LIBRARY_PATH;
 
 /// Sorted by path.
 static FILES: &[File] = include!(concat!(env!("OUT_DIR"), "/page.rs"));
@@ -18,17 +24,30 @@ const NOT_FOUND: &str = "Esta página não existe. Se um proxy serve o Papo sob 
                          There is no such page. If a proxy serves Papo under a path, it must strip that path (docs/operating/proxies.md).\n";
 
 /// A response that never changes while the program runs.
-pub(super) struct File {
-    pub(super) path: &'static str,
-    pub(super) media_type: &'static str,
-    pub(super) hash: &'static str,
-    pub(super) plain: &'static [u8],
-    pub(super) gzip: &'static [u8],
+pub(in crate::routes) struct File {
+    path: &'static str,
+    media_type: &'static str,
+    hash: &'static str,
+    plain: &'static [u8],
+    gzip: &'static [u8],
 }
 
 impl File {
+    /// Compresses content that the build does not have, and keeps it until the program ends.
+    pub(in crate::routes) fn keep(
+        path: &'static str,
+        media_type: &'static str,
+        hash: &'static str,
+        plain: Vec<u8>,
+    ) -> Self {
+        let mut gzip = GzEncoder::new(Vec::new(), Compression::default());
+        let gzip =
+            gzip.write_all(&plain).and_then(|()| gzip.finish()).expect("writing to memory cannot fail");
+        Self { path, media_type, hash, plain: plain.leak(), gzip: gzip.leak() }
+    }
+
     /// Answers with the content, unless the browser has it.
-    pub(super) fn respond(&self, headers: &HeaderMap) -> Response {
+    pub(in crate::routes) fn respond(&self, headers: &HeaderMap) -> Response {
         let is_compressed = self.gzip.len() < self.plain.len() && accepts_gzip(headers);
         // A strong tag would promise the same bytes in both encodings.
         let tag = format!("{}\"{}\"", if is_compressed { "W/" } else { "" }, self.hash);
@@ -42,7 +61,7 @@ impl File {
     }
 
     fn caching(&self) -> &'static str {
-        if self.path.starts_with(ASSETS) {
+        if self.path.starts_with(ASSETS) || self.path == LIBRARY_PATH {
             "public, max-age=31536000, immutable"
         } else if self.media_type.starts_with("image/") || self.path.ends_with(".webmanifest") {
             // Installed apps remember these addresses, and an icon of last week breaks nothing.

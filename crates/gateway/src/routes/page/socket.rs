@@ -22,12 +22,10 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use axum::Extension;
-use axum::body::Body;
 use axum::extract::{Request, State};
-use axum::http::header::SEC_WEBSOCKET_KEY;
 use axum::response::{IntoResponse, Response};
 use futures::FutureExt;
-use hyper::upgrade::{OnUpgrade, Upgraded};
+use hyper::upgrade::Upgraded;
 use hyper_util::rt::TokioIo;
 use papo_client::query::Unread;
 use papo_client::{Answered, Ask, Event, Expectation, RequestExtras, RequestId, RequestOutcome, Saved, json};
@@ -37,7 +35,6 @@ use papo_wire::names;
 use serde::Deserialize;
 use serde_json::{Value, json};
 use tokio::time::{Instant, sleep_until, timeout};
-use tungstenite::handshake::server::create_response_with_body;
 use tungstenite::protocol::CloseFrame;
 use tungstenite::{Message, Utf8Bytes};
 
@@ -46,9 +43,7 @@ use super::counts::Due;
 use super::relay::Relay;
 use super::{deadline, fan_out, manifest, tree};
 use crate::admission::body::decoding;
-use crate::admission::limits::Place;
 use crate::admission::meter::Meter;
-use crate::admission::problems::Problem;
 use crate::admission::visit::Visitor;
 use crate::admission::websocket::WebSocket;
 use crate::feed::people::Person;
@@ -58,6 +53,7 @@ use crate::memory::figures::{COPIES, UNSENT, USUAL_STATE};
 use crate::memory::{Admitted, Held, Lease};
 use crate::routes::login::cookie::{Cookies, Proof};
 use crate::routes::login::sessions;
+use crate::routes::opening::Opening;
 use crate::routes::posting::{self, Additions, Posting};
 use crate::routes::previews::drafts;
 use crate::routes::previews::page::PagePreviews;
@@ -124,24 +120,13 @@ pub(super) async fn open(
     Extension(meter): Extension<Arc<Meter>>,
     mut request: Request,
 ) -> Response {
-    let upgrade = request.extensions_mut().remove::<OnUpgrade>();
-    let (response, headers) = (create_response_with_body(&request, Body::empty), request.headers());
-    // First, so that a probe learns why a WebSocket was refused.
-    let (admitted, lease, place) = match take_place(&web, visitor) {
-        Ok(places) => places,
-        Err(problem) => {
-            web.problems.report(problem, headers);
-            return problem.into_response();
-        }
-    };
-    let (Some(upgrade), Ok(response)) = (upgrade, response) else {
-        // A proxy that drops the upgrade still passes the key. Other requests are probes.
-        if headers.contains_key(SEC_WEBSOCKET_KEY) {
-            web.problems.report(Problem::WebsocketRequired, headers);
-        }
-        return Problem::WebsocketRequired.into_response();
-    };
-    let proof = match sessions::proof(&web, &Cookies::read(headers)).await {
+    let Opening { upgrade, response, admitted, lease, place } =
+        match Opening::admit(&web, visitor, &mut request) {
+            Ok(opening) => opening,
+            Err(problem) => return problem.into_response(),
+        };
+    let cookies = Cookies::read(request.headers());
+    let proof = match sessions::proof(&web, &cookies).await {
         Ok(proof) => proof,
         Err(refused) => return refused.into_response(),
     };
@@ -156,11 +141,6 @@ pub(super) async fn open(
         }
     });
     response
-}
-
-fn take_place(web: &Web, visitor: Visitor) -> Result<(Admitted, Lease, Place), Problem> {
-    let (admitted, lease) = web.memory.admit_page(visitor.home).ok_or(Problem::GatewayFull)?;
-    Ok((admitted, lease, web.limits.take_place(visitor.home).ok_or(Problem::TooManyPages)?))
 }
 
 async fn serve(socket: &mut Socket, web: &Web, proof: &Proof, mut admitted: Admitted, lease: &Lease) {
@@ -362,7 +342,7 @@ impl Page {
     async fn forward(&mut self, web: &Web, bearer: &str, write: Write) -> Result<(), String> {
         let Write { id, ask, bytes, posting, expect } = write;
         let service = ask.service();
-        if expect.is_some()
+        if (expect.is_some() || posting.as_deref().is_some_and(Posting::starts_call))
             && let Err(failure) = posting::require_checks(web, bearer, service).await
         {
             let outcome = RequestOutcome::Failed(failure);
