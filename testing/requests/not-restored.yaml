@@ -49,6 +49,8 @@
 - sync_stream
 - show_status
 - show_prompts
+- join_call
+- leave_call
 - setup_link
 - takeout
 - second_factor.secret

@@ -152,6 +152,7 @@ impl Received {
         extras.no_preview = self.extras.no_preview;
         extras.writing = self.extras.writing;
         extras.chat = self.extras.chat;
+        extras.call = self.extras.call && self.body.operation().and_then(Operation::text).is_some();
         if let Body::Write(operation) = &self.body {
             extras.keywords = chat.match_keywords(operation, self.replaced_text.as_deref());
             let is_repeat = chat.repeats_text(operation, self.authenticated_user.unwrap_or(0));
@@ -272,6 +273,9 @@ impl Received {
                 let session = self.proof(chat, at.now);
                 if let Query::ListDevices(list) = &mut query {
                     list.asker = session.filter(|_| !self.has_token());
+                }
+                if let Query::JoinCall(join) = &mut query {
+                    join.asker = session.filter(|_| !self.has_token());
                 }
                 if matches!(query, Query::MakeSetupLink(_))
                     && let Some(note) = self.before_setup_link(chat, at)?

@@ -139,6 +139,8 @@ pub const fn signal_name(signal: &Signal) -> &'static str {
         Signal::BotEvent { .. } => "bot_event",
         Signal::AssistantStatus { .. } => "assistant_status",
         Signal::AssistantPrompts { .. } => "assistant_prompts",
+        Signal::CallChanged(_) => "call_changed",
+        Signal::CallEnded { .. } => "call_ended",
     }
 }
 
@@ -281,7 +283,7 @@ mod tests {
                 .contains(service)
                 .then_some(0);
             let with = (*service == "show_prompts").then_some("ana");
-            let request = json!({ "service": service, "person": "ana", "channel": "geral", "upto": 1, "since": since, "file": file, "offset": 0, "query": "", "targets": [1], "of": "a", "interaction": 1, "socket": 1, "bot": "ana", "message": "oi", "thread": 1, "with": with });
+            let request = json!({ "service": service, "person": "ana", "channel": "geral", "upto": 1, "since": since, "file": file, "offset": 0, "query": "", "targets": [1], "of": "a", "interaction": 1, "socket": 1, "bot": "ana", "message": "oi", "thread": 1, "call": 1, "with": with });
             let asked = ask(&request.to_string()).ok().map(|(_, ask)| ask.service().as_str());
             let refused = [
                 "sync",

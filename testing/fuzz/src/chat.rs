@@ -28,8 +28,15 @@ pub const CHANNELS: [&str; 4] = ["geral", "cofre", "obras", "sala"];
 /// The names that [`MemoryChat::act`] gives to bots, hooks and tokens.
 const BOTS: [&str; 2] = ["robo", "alertas"];
 /// These are not drawn, because no user can write them.
-const WITHOUT_AUTHOR: [&str; 6] =
-    ["accept_clock", "export_note", "file_text", "make_public", "record_archive", "retire_archive"];
+const WITHOUT_AUTHOR: [&str; 7] = [
+    "accept_clock",
+    "call_answer",
+    "export_note",
+    "file_text",
+    "make_public",
+    "record_archive",
+    "retire_archive",
+];
 
 /// A founded chat that applies each write at once. Its methods panic if they are given keys that no client could send.
 #[derive(Clone, Debug)]
@@ -381,6 +388,11 @@ impl MemoryChat {
         }
         if service == "remove_emoji" {
             return self.remove_any_emoji(author, random);
+        }
+        if service == "end_call" {
+            let place = if random.bool() { json!({"channel": channel}) } else { json!({"dst": user}) };
+            let _ = self.call_in_vain(author, place);
+            return;
         }
         if service == "detach" {
             return self.detach_any_file(author, random);

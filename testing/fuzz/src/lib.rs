@@ -14,6 +14,7 @@
 mod allocation;
 mod apps;
 mod bomb;
+mod calls;
 pub mod chat;
 mod corruption;
 mod everyday;

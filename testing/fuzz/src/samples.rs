@@ -72,6 +72,8 @@ fn own_keys(service: &str, bot: &str, text: &str) -> Value {
         "acknowledge" => json!({"interaction": 2}),
         "expire_interactions" | "heard" => json!({"upto": 2}),
         "file_text" => json!({"file": TEXT_FILE, "text": text}),
+        "call_answer" => json!({"answerer": 7}),
+        "end_call" => json!({"missed": [bot]}),
         "keywords" => json!({"keywords": ["orçamento", "C++"]}),
         "export_note" => {
             json!({"format": "html", "person": bot, "since": "2025-11-03T12:00:00.000000Z", "private": true})
@@ -167,7 +169,7 @@ pub fn query(service: &str, channel: Option<&str>, user: &str, index: Index) -> 
         "link": "29-642b73c0a8a00", "limit": index % 200 + 1, "endpoint": "https://push.example/1",
         "file": FILE, "offset": index, "query": "orçamento from:bia", "utc_offset": -180, "targets": [index],
         "at": (service == "message_at").then_some("2025-11-03T21:14:07.123456Z"), "of": "pedido-1",
-        "oldest": "2025-11-03T21:14:07.123456Z", "latest": "2035-11-03T21:14:07.123456Z", "forwards": true,
+        "oldest": "2025-11-03T21:14:07.123456Z", "latest": "2035-11-03T21:14:07.123456Z", "forwards": true, "call": index,
         "bot": user, "interaction": index, "socket": index, "release": true, "interactions_only": true, "channels": ["geral"], "ids": [ID],
         "account": (service == "forgot_password").then_some(user), "language": "pt",
         "to": user, "id": (service == "show_ephemeral").then_some(7), "message": "Só para você", "controls": json!([control()]).to_string(),
@@ -304,6 +306,10 @@ pub fn query_reply(service: &str, channel: &str, user: &str, text: &str, index: 
         "previews" => {
             json!({"previews": [{"index": index, "address": "https://example.org/obra", "title": text, "description": text}]})
         }
+        "calls" => json!({"available": true, "reachable": true, "calls": [{
+            "call": index, "channel": channel, "user": user, "started": time, "users": [user], "ringing": [user],
+        }]}),
+        "join_call" => json!({"room": "papo-7-7-call-2", "identity": "7.7.9.1", "user": user}),
         "devices" => json!({"incomplete": true, "devices": [{
             "id": "5041470000000009", "current": true, "login": "page", "program": "firefox", "system": "linux",
             "first_seen": time, "last_used": time,
@@ -446,6 +452,13 @@ pub fn signals(
         });
         serde_json::from_value(keys).expect("its keys are among these")
     });
+    let [call_changed, call_ended] = ["call_changed", "call_ended"].map(|service| {
+        let keys = json!({
+            "service": service, "call": 70_000, "channel": channel, "with": with, "user": user, "started": "2025-11-03T21:14:07.123456Z",
+            "users": [user], "ringing": ["ana"], "seconds": 90, "missed": ["ana"],
+        });
+        serde_json::from_value(keys).expect("its keys are among these")
+    });
     [
         Signal::Read { channel: channel.clone(), with, thread, upto: 70_000 },
         Signal::Typing { user: user.clone(), channel: channel.clone(), thread },
@@ -471,6 +484,8 @@ pub fn signals(
         serde_json::from_value(json!({"service": "bot_event", "at": 70_000})).expect("it has one key"),
         status,
         prompts,
+        call_changed,
+        call_ended,
     ]
 }
 
@@ -667,6 +682,21 @@ fn with_extras(version: u32) -> [(Option<Name>, RequestId, Payload); 2] {
     })
 }
 
+/// Returns the start and the end of a call. The start becomes the entry `first`.
+fn with_call(first: Index) -> [(Option<Name>, RequestId, Payload); 2] {
+    let mut extras = MessageExtras::default();
+    extras.call = true;
+    let start = operation_at(1, "publish", "Geral", "dora", "Chamada");
+    let mut end = operation("end_call", "Geral", "dora", "");
+    if let Operation::EndCall(end) = &mut end {
+        end.target = first;
+    }
+    [
+        (Some(name("dora")), RequestId::Client("chamada".to_owned()), Payload::message(start, extras, 5)),
+        (None, RequestId::Operator("chamada".to_owned()), end.into()),
+    ]
+}
+
 /// Returns the writes by which the bot streams, and continues a text with a layout.
 fn with_long_answer() -> [(Option<Name>, RequestId, Payload); 2] {
     ["join_stream", "controls"].map(|service| {
@@ -838,6 +868,7 @@ pub fn write_requests(version: u32) -> Vec<WriteRequest> {
         all.extend(with_long_answer());
         all.extend(with_assistant());
         all.extend(with_views((system(version).len() + all.len() + 1) as Index));
+        all.extend(with_call((system(version).len() + all.len() + 1) as Index));
         // Only a newcomer has no address yet.
         for service in ["login", "invited_email"] {
             let operation = operation(service, "Geral", "nina", "segredo");

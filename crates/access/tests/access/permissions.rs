@@ -62,8 +62,9 @@ pub(crate) fn team() -> (MemoryChat, Value) {
         "controls",
         json!({"target": offer, "controls": r#"[{"action_id": "ok", "label": "Sim"}]"#}),
     );
+    chat.live.offer_calls();
     let values = json!({
-        "interaction": interaction, "offer": offer,
+        "interaction": interaction, "offer": offer, "call": chat.start_call("olga", json!({"channel": "avisos"})).unwrap(),
         "question": chat.must("mara", "message", json!({"dst": "robo", "message": "ajuda"})),
         "scheduled": chat.must("mara", "schedule", json!({"channel": "geral", "message": "logo", "now": true})),
         "emoji": emoji, "picture": picture, "guests_picture": guests_picture,

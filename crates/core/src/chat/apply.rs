@@ -123,6 +123,7 @@ impl ChatState {
                 // Deleting an archived channel would not find what it has refused.
                 let is_discarded = is_erased
                     || entry.extras().writing.after.is_some()
+                    || entry.extras().call
                     || entry.payload.expectation().is_some()
                     || matches!(
                         refusal,
@@ -222,13 +223,21 @@ impl ChatState {
                     expected.require_before(entry.index)?;
                     self.require_expected(context.author, operation, expected)?;
                 }
-                let MessageExtras { writing, scheduled, unchanged_at: _, no_preview, chat: _, keywords } =
-                    entry.extras();
+                let MessageExtras {
+                    writing,
+                    scheduled,
+                    unchanged_at: _,
+                    no_preview,
+                    chat: _,
+                    keywords,
+                    call,
+                } = entry.extras();
                 if writing.after.is_none() {
                     self.require_allowance(operation, context)?;
                 }
                 match scheduled {
                     Some(scheduled) => self.send_scheduled(scheduled, operation, context)?,
+                    None if call => self.start_call(operation, context)?,
                     None => self.apply_writing(operation, context, writing)?,
                 }
                 if !keywords.is_empty()

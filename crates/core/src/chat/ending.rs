@@ -43,6 +43,7 @@ impl ChatState {
             messages: _,
             schedule: _,
             attention: _,
+            calls: _,
             apps: _,
             retention: _,
             logins: _,
@@ -61,6 +62,7 @@ impl ChatState {
         self.end_in_files(ending);
         self.end_in_messages(ending);
         self.end_in_attention(ending);
+        self.end_in_calls(ending);
         self.end_in_apps(ending);
         self.end_in_schedule(ending);
         self.end_in_mail(ending);

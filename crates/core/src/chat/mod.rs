@@ -29,6 +29,7 @@
 //! | `previews` | the titles and descriptions of links |
 //! | `schedule` | messages that are sent later |
 //! | `attention` | what is unread or saved, the sidebar, presence, notifications |
+//! | `calls` | who may be in a call, for whom it rings, and when it ends |
 //! | `apps` | bots that listen: their events, commands and presses |
 //! | `search` | finding messages |
 //! | `retention` | erasing old messages |
@@ -47,6 +48,7 @@ mod administration;
 mod apply;
 mod apps;
 mod attention;
+mod calls;
 mod channels;
 mod cluster;
 pub mod consequences;
@@ -105,6 +107,7 @@ pub use attention::notification::{
 };
 pub use attention::preferences::NotifyLevel;
 pub use attention::subscriptions::Subscription;
+pub use calls::supervision::{CallAction, CallParticipant, CallRoom};
 pub use channels::permissions::ChannelInfo;
 pub use channels::rights::Rights;
 pub use channels::topic::{BadTopic, ConversationTopic};

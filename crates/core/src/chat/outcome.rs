@@ -381,6 +381,15 @@ refusals! {
     /// Another view of the bot has that `external_id`.
     DuplicateExternalId = 114, "duplicate_external_id", "Outro formulário deste bot já tem este `external_id`.",
         "Another view of this bot has this `external_id` already.";
+    /// The chat has no LiveKit server, or is a rehearsal.
+    NoCalls = 115, "no_calls", "Este chat não tem chamadas: elas não foram configuradas, ou ele é um ensaio de restauração.",
+        "This chat has no calls: they are not set up, or it is the rehearsal of a restore.";
+    /// A conversation has one call at a time.
+    CallRunning = 116, "call_running", "Esta conversa já tem uma chamada. Entre nela.",
+        "This conversation has a call already. Join that one.";
+    /// The call has ended, or the asker may not be in it.
+    NoSuchCall = 117, "no_such_call", "Esta chamada terminou, ou você não pode participar dela.",
+        "This call has ended, or you may not take part in it.";
 }
 
 /// An outcome as one byte. It is part of the state's digest.

@@ -7,6 +7,7 @@ use super::accounts::Accounts;
 use super::administration::Administration;
 use super::apps::Apps;
 use super::attention::Attention;
+use super::calls::Calls;
 use super::channels::Channels;
 use super::cluster::Cluster;
 use super::files::Files;
@@ -51,6 +52,7 @@ pub struct ChatState {
     pub(super) previews: Previews,
     pub(super) schedule: Schedule,
     pub(super) attention: Attention,
+    pub(super) calls: Calls,
     pub(super) apps: Apps,
     pub(super) retention: Retention,
     pub(super) logins: Logins,
@@ -115,6 +117,7 @@ impl ChatState {
             previews: Previews::default(),
             schedule: Schedule::default(),
             attention: Attention::default(),
+            calls: Calls::default(),
             apps: Apps::default(),
             retention: Retention::default(),
             logins: Logins::default(),

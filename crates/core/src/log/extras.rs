@@ -22,6 +22,9 @@ pub struct MessageExtras {
     pub chat: Option<ChatStart>,
     /// An entry at which this very text was in force already. A subject, a name, a status and a time zone can have this extra too.
     pub unchanged_at: Option<Index>,
+    /// Whether the message starts a call.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub call: bool,
 }
 
 impl MessageExtras {

@@ -3,6 +3,7 @@
 mod activity;
 mod administration;
 mod apps;
+mod calls;
 mod channels;
 mod colors;
 mod consequences;

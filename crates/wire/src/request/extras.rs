@@ -20,6 +20,9 @@ pub struct RequestExtras {
     /// What the author says about the chat with an assistant that this message starts.
     #[serde(skip_serializing_if = "is_default")]
     pub chat: Option<ChatStart>,
+    /// Whether this message starts a call.
+    #[serde(skip_serializing_if = "is_default")]
+    pub call: bool,
     /// Whether a person has sent this login on the page. That makes the rules for passwords stricter, so any client may claim it.
     #[serde(skip_serializing_if = "is_default")]
     pub from_page: bool,

@@ -218,7 +218,7 @@ impl OldChat {
             if ["2ec15c8", "6275897", "2a59ace"].contains(&self.release.0)
                 && let Some(Value::Array(rights)) = today.pointer_mut("/may/here")
             {
-                rights.retain(|right| right != "handle");
+                rights.retain(|right| ["handle", "call", "join_call"].iter().all(|later| right != later));
             }
             if self.release.0 == "f5c4fc9" && service == "audit_trail" {
                 allow_corrected_handles(&mut answer, &mut today);

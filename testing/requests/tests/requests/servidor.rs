@@ -103,6 +103,7 @@ impl Servidor {
         let mut requests = ClientRequests::new(about, registration, salts, metrics)
             .with_push(Some(papo_push::Guard::new(Vec::new())));
         requests.turn_on_mail(Duration::from_secs(1));
+        requests.offer_calls();
         let mut servidor = Self {
             requests,
             mails: Vec::new(),

@@ -12,8 +12,10 @@ use serde::{Deserialize, Serialize};
 use super::recent_marks::RecentMarks;
 use crate::chat::apps::sockets::Sockets;
 use crate::chat::apps::streams::Streams;
+use crate::chat::calls::supervision::LiveCalls;
 use crate::chat::mail::health::MailHealth;
 use crate::chat::operation::{Marker, SaveMarkers};
+use crate::chat::query::CallInfo;
 use crate::chat::views::Change;
 use crate::chat::{
     ChatState, Control, ConversationId, ConversationTopic, InteractionKind, InteractionState, Prompt,
@@ -211,11 +213,29 @@ pub enum Signal {
         /// The questions.
         prompts: Vec<Prompt>,
     },
+    /// A call has started, or has other people. It is repeated every ten seconds while the call runs.
+    CallChanged(CallInfo),
+    /// A call has ended.
+    #[non_exhaustive]
+    CallEnded {
+        /// The index of its message.
+        call: Index,
+        /// The channel, if it was in one.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        channel: Option<String>,
+        /// The other person of a private conversation.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        with: Option<String>,
+        /// How long it took.
+        seconds: u32,
+        /// The people for whom it rang, and who never joined.
+        missed: Vec<String>,
+    },
 }
 
 impl Signal {
     /// The values of `service` that signals have.
-    pub const WIRE_NAMES: [&str; 17] = [
+    pub const WIRE_NAMES: [&str; 19] = [
         "read",
         "typing",
         "member_joined",
@@ -233,6 +253,8 @@ impl Signal {
         "bot_event",
         "assistant_status",
         "assistant_prompts",
+        "call_changed",
+        "call_ended",
     ];
 }
 
@@ -252,6 +274,7 @@ pub struct Live {
     pub(in crate::chat) sockets: Sockets,
     pub(in crate::chat) streams: Streams,
     pub(in crate::chat) mail: MailHealth,
+    pub(in crate::chat) calls: LiveCalls,
     signals: Vec<(ConversationTopic, Signal)>,
     notices: Vec<(ConversationTopic, Index)>,
     is_poisoned: bool,
@@ -454,6 +477,10 @@ impl Live {
                 Change::Emoji { removed } => {
                     let signal = Signal::EmojiChanged { removed: removed.map(|file| file.to_string()) };
                     self.signal_everybody(chat, &signal);
+                }
+                Change::CallStarted { message } => self.signal_call(chat, message, chat.wall_time()),
+                Change::CallEnded { message, timeline, seconds, ref missed } => {
+                    self.signal_call_end(chat, message, timeline, seconds, missed);
                 }
                 Change::Team => self.signal_everybody(chat, &Signal::TeamChanged),
                 Change::View { user, bot, view, trigger, ref problem }

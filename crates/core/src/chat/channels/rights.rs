@@ -3,10 +3,10 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::{ChatState, ConversationId, Operation};
+use crate::chat::{ChatState, ConversationId, Operation, calls};
 use crate::log::Index;
 
-/// Operations by their names on the wire. `post` and `reply` stand for `publish` or `message`.
+/// Operations by their names on the wire. `post` and `reply` stand for `publish` or `message`, and `call` for one that starts a call.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Rights {
     /// What the person may do to their own messages.
@@ -41,6 +41,7 @@ impl ChatState {
             let since = |name| match name {
                 "post" => 1,
                 "reply" => 2,
+                "call" | "join_call" => calls::SINCE_VERSION,
                 name => Operation::introduced_in(name),
             };
             let allowed = rights
@@ -57,6 +58,7 @@ impl ChatState {
                 ("reply", replies),
             ])
         };
+        let joins_calls = self.may_join_call(user, conversation);
         let here = allowed(&[
             ("post", replies && is_poster),
             ("subject", writes && is_poster && channel.is_some()),
@@ -71,6 +73,8 @@ impl ChatState {
             ("handle", manages),
             ("hook", manages && !is_archived),
             ("default_channel", writes && channel.is_some_and(|channel| self.may_set_default(user, channel))),
+            ("call", joins_calls && is_poster),
+            ("join_call", joins_calls),
         ]);
         let departed = allowed(&[("delete", self.inherits_messages(conversation))]);
         Rights { own: on_message(writes, true), others: on_message(false, moderates), departed, here }

@@ -76,6 +76,7 @@ impl ChatState {
                 self.fork_session_key(index, history);
                 self.expect_unknown_sessions();
                 self.files.forget_storage();
+                self.forget_calls();
                 self.skip_all_backlogs(index);
                 self.discard_letters(|_, _| true);
             }

@@ -51,11 +51,14 @@ impl ChatState {
     /// Returns the content of a session or of an account's token, if it is valid. Takes the same time for any forged signature.
     pub fn verify_session(&self, session: &str, now: WallTime) -> Option<SessionClaims> {
         let claims = self.claims(session)?;
-        let is_valid = session.starts_with(TOKEN_PREFIX)
-            || self.accounts.is_valid(&claims, now)
-                && !self.accounts.was_ended(&claims)
-                && !self.is_session_turned_off(claims.user, claims.id);
+        let is_valid = session.starts_with(TOKEN_PREFIX) || self.is_session_valid(&claims, now);
         (is_valid && !self.has_guest_ended(claims.user, now)).then_some(claims)
+    }
+
+    pub(in crate::chat) fn is_session_valid(&self, claims: &SessionClaims, now: WallTime) -> bool {
+        self.accounts.is_valid(claims, now)
+            && !self.accounts.was_ended(claims)
+            && !self.is_session_turned_off(claims.user, claims.id)
     }
 
     /// Whether that session or token must be checked even where no session is needed, because it may see less than a stranger.

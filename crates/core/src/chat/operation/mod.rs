@@ -167,6 +167,8 @@ operations! {
     "interact" apps::interact::Interact,
     "show_view" apps::show_view::ShowView,
     "answer" apps::answer::AnswerInteraction,
+    "call_answer" calls::call_answer::NoteCallAnswer,
+    "end_call" calls::end_call::EndCall,
 }
 pub use self::invalid::InvalidKey;
 pub use self::reply::{OperationReply, Uncalled};

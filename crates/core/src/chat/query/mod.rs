@@ -59,6 +59,9 @@ pub use super::attention::reads::unread::{
     Advance, LateMention, PackedTracker, UnreadConversation, UnreadCounts, UnreadMessage, UnreadThread,
     UnreadTracker,
 };
+pub use super::calls::CallSummary;
+pub use super::calls::reads::calls::{CallInfo, CallList};
+pub use super::calls::reads::join_call::CallAdmission;
 pub use super::channels::reads::channels::ChannelNames;
 pub use super::channels::reads::directory::{ChannelDirectory, ChannelEntry};
 pub use super::consequences::{AuditAction, AuditSource, LaterAction};
@@ -191,6 +194,9 @@ queries! {
     "show_status" 5 apps::show_status::ShowStatus => Done,
     "show_prompts" 5 apps::show_prompts::ShowPrompts => Done,
     "views" 5 apps::views::ListViews => ViewList,
+    "calls" 5 calls::calls::ListCalls => CallList,
+    "join_call" 5 calls::join_call::JoinCall => CallAdmission,
+    "leave_call" 5 calls::leave_call::LeaveCall => Done,
 }
 
 /// Handles one kind of query.
@@ -295,6 +301,9 @@ impl Query {
                 | "devices"
                 | "views"
                 | "interaction_state"
+                | "calls"
+                | "join_call"
+                | "leave_call"
         )
     }
 
@@ -311,6 +320,8 @@ impl Query {
             | Self::ShowPrompts(_)
             | Self::LeaseSocket(_)
             | Self::SyncStream(_)
+            | Self::JoinCall(_)
+            | Self::LeaveCall(_)
             | Self::Invitations(_)
             | Self::SecondFactor(_)
             | Self::ForgotPassword(_)
@@ -378,6 +389,7 @@ impl Query {
             | Self::Commands(_)
             | Self::DescribeInteraction(_)
             | Self::ListViews(_)
+            | Self::ListCalls(_)
             | Self::FindIds(_)
             | Self::BotEvents(_)
             | Self::ListDevices(_)

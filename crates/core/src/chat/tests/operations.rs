@@ -30,7 +30,7 @@ fn samples() -> impl Iterator<Item = Operation> {
     });
     let everyday = json!({
         "handle": TEXTS[2], "address": TEXTS[3], "writer": 1, "refusal": "Denied", "happening": "sent", "people": [1],
-        "keywords": [TEXTS[3], TEXTS[2]],
+        "keywords": [TEXTS[3], TEXTS[2]], "answerer": 1, "seconds": 90, "missed": [TEXTS[2]],
     });
     let fields: Value = [fields, more, of_apps, everyday]
         .iter()

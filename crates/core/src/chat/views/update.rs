@@ -16,6 +16,7 @@ use crate::log::Index;
 const PREVIEW_ROW: Index = 0;
 const CONTROLS_ROW: Index = 1;
 const TITLE_ROW: Index = 2;
+const CALL_ROW: Index = 3;
 
 /// What an operation changes in the lists. Users and channels are ids.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -74,6 +75,12 @@ pub enum Change {
     ThreadTitle { message: Index },
     /// A chat with an assistant is about another channel.
     ThreadContext,
+    /// The message has started a call. This and the next one are only signalled.
+    CallStarted { message: Index },
+    /// That call is over.
+    CallEnded { message: Index, timeline: Timeline, seconds: u32, missed: Vec<Index> },
+    /// The entry says how long the call of a message took.
+    CallSummary { message: Index },
     /// A user's scheduled messages have changed. No list has them.
     Scheduled { user: Index },
     /// The command or the press in this entry has begun to wait, or has ceased to. No list has it.
@@ -185,6 +192,7 @@ pub fn index(rows: &mut dyn RowsMut, update: &ViewUpdate) {
                 Conversation { rows, timeline: Timeline::between(user, conversation) }
                     .mark(at, user, message, thread, mark);
             }
+            (&Change::CallSummary { message }, _) => rows.put(List::Details(message), Row::new(CALL_ROW, at)),
             (Change::Repeated, _) => note_repeat(rows, at),
             (&Change::Restated { replaced, compared_at }, _) => {
                 note_equal_text(rows, at, replaced, compared_at);

@@ -194,6 +194,7 @@ fn the_property_covers_every_operation() {
             "accept_clock",
             "export_note",
             "file_text",
+            "call_answer",
         ]
         .contains(service)
     });
@@ -237,6 +238,25 @@ fn the_colour_of_an_edit_is_restored() {
     import(&mut restored, &stream(exported(&mut chat))).expect("it is restored");
     let page = restored.ask("ana", "messages", json!({"channel": "geral"})).expect("it is public");
     assert_eq!(json!([0, 1].map(|at| &page["messages"][at]["color"])), json!(["#2eb886", null]));
+}
+
+#[test]
+fn an_ended_call_is_restored_without_deleted_people_and_a_running_one_as_a_plain_message() {
+    let (mut chat, mut restored) = (team(), MemoryChat::new());
+    let group = chat.must("ana", "group", json!({"users": ["bia", "caio"]}));
+    let channel = json!(chat.record(group).expect("it is logged").operation.fields())["channel"].take();
+    let place = json!({"channel": channel});
+    chat.call_in_vain("ana", place.clone()).expect("she is in the group");
+    chat.must("caio", "forget", json!({}));
+    chat.start_call("bia", place.clone()).expect("the first call has ended");
+    chat.call_in_vain("ana", json!({"channel": "geral"})).expect("it is public");
+    chat.must("ana", "delete_channel", json!({"channel": "geral"}));
+
+    import(&mut restored, &stream(exported(&mut chat))).expect("it is restored");
+    let page = restored.ask("ana", "full_messages", place).expect("she is in the group");
+    assert_eq!(page["messages"][0]["call_state"], json!({"seconds": 0, "missed": ["bia"]}));
+    assert_eq!(page["messages"][1]["message"], "Chamada");
+    assert!(!restored.state.has_running_calls());
 }
 
 #[test]

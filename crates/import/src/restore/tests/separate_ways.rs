@@ -371,7 +371,14 @@ fn the_newer_decision_wins_nothing_erased_returns_and_a_second_import_changes_no
     // These decide nothing, and only the export of another chat or a servidor's own notes bring them.
     let mut covered = BTreeSet::from(["attach", "import_mark", "audit_note", "invitation_note"]);
     // No backup has these.
-    covered.extend(["record_archive", "retire_archive", "accept_clock", "export_note", "file_text"]);
+    covered.extend([
+        "record_archive",
+        "retire_archive",
+        "accept_clock",
+        "export_note",
+        "file_text",
+        "call_answer",
+    ]);
     // The team has an administrator from the start. `people` restores a chat that was set up.
     covered.insert("setup");
     let mut failed = Vec::new();

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use super::messages::find::Stored;
 use super::messages::show;
 use crate::chat::operation::SetControls;
-use crate::chat::query::{LinkPreview, PresentMessage};
+use crate::chat::query::{CallSummary, LinkPreview, PresentMessage};
 use crate::chat::search::Excerpt;
 use crate::chat::{ChatState, Control, FileId, Layout, Operation, Record};
 use crate::log::{Index, Text};
@@ -58,6 +58,9 @@ pub struct MessageDetails {
     /// The title of its thread, in a private conversation with a bot.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub thread_title: Option<String>,
+    /// The call that it has started.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub call_state: Option<CallSummary>,
 }
 
 impl FullMessage {
@@ -135,6 +138,7 @@ impl MessageForm for FullMessage {
                 .map(|logged| chat.former_handles_in(logged))
                 .unwrap_or_default(),
             excerpts: Vec::new(),
+            call_state: chat.call_summary(present.index, &stored.details),
             thread_title: stored.details.iter().find_map(|entry| {
                 let Operation::SetThreadTitle(set) = entry.payload.operation()? else { return None };
                 set.title.as_ref()?.as_str().map(str::to_owned)
@@ -154,7 +158,12 @@ impl MessageForm for FullMessage {
     }
 
     fn revision(stored: &Stored) -> Index {
-        stored.details.iter().map(|entry| entry.index).fold(stored.revision(), Index::max)
+        // A gateway holds a message back until the record of its revision arrives, and the end of a call has none.
+        let published = stored
+            .details
+            .iter()
+            .filter(|entry| !matches!(entry.payload.operation(), Some(Operation::EndCall(_))));
+        published.map(|entry| entry.index).fold(stored.revision(), Index::max)
     }
 }
 

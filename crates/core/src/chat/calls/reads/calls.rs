@@ -1,0 +1,64 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::Refusal;
+use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::log::Index;
+
+/// Lists the running calls in the conversations that the asker may read.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct ListCalls {}
+
+/// The running calls.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct CallList {
+    /// Whether this chat has calls.
+    pub available: bool,
+    /// Whether the server that carries them has answered the coordinator's last request.
+    pub reachable: bool,
+    /// The calls, oldest first.
+    pub calls: Vec<CallInfo>,
+}
+
+/// A running call.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct CallInfo {
+    /// The index of the message that has started it.
+    pub call: Index,
+    /// The channel, if it is in one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub channel: Option<String>,
+    /// The other person of a private conversation.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub with: Option<String>,
+    /// Who has started it.
+    pub user: String,
+    /// When it started.
+    pub started: String,
+    /// Who is in it.
+    pub users: Vec<String>,
+    /// For whom it rings now.
+    pub ringing: Vec<String>,
+}
+
+impl QueryHandler for ListCalls {
+    fn audience(&self) -> Audience<'_> {
+        Audience::Authenticated
+    }
+
+    fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
+        let chat = asker.chat;
+        let user = asker.user()?;
+        let calls = chat.calls.running.iter().filter_map(|(message, call)| {
+            let conversation = call.conversation_of(user).filter(|it| chat.may_open(user, *it))?;
+            asker.live.calls.describe(chat, *message, conversation, asker.time)
+        });
+        let available = asker.live.are_calls_available(chat);
+        let reachable = available && asker.live.calls.unreachable_since.is_none();
+        let list = CallList { available, reachable, calls: calls.collect() };
+        Ok(Plan::Reply(QueryReply::ListCalls(Box::new(list))))
+    }
+}

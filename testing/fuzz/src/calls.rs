@@ -1,0 +1,42 @@
+//! Calls in a [`MemoryChat`].
+
+use papo_core::chat::{CallAction, CallRoom, Operation, Refusal};
+use papo_core::log::{Index, MessageExtras, Payload, RequestId};
+use serde_json::{Value, json};
+
+use crate::MemoryChat;
+use crate::samples::name;
+
+impl MemoryChat {
+    /// Sends a message that starts a call. The keys have its `channel` or its `dst`.
+    pub fn start_call(&mut self, author: &str, mut keys: Value) -> Result<Index, Refusal> {
+        keys["message"] = "Chamada".into();
+        let service = if keys["dst"].is_null() { "publish" } else { "message" };
+        let message = Operation::read(service, keys).expect("its keys").expect("an operation");
+        let message = self.authorize(author, message)?.operation().expect("it is one").clone();
+        let mut extras = MessageExtras::default();
+        extras.call = true;
+        let payload = Payload::message(message, extras, self.state.cluster_version());
+        self.append(Some(&name(author)), self.state.has_account(&name(author)), None, payload)
+    }
+
+    /// Judges a poll as a coordinator does, and returns what LiveKit must do.
+    pub fn supervise_calls(&mut self, rooms: Option<&[CallRoom]>) -> Vec<CallAction> {
+        let mut actions = self.live.supervise_calls(&self.state, self.now, self.time, rooms);
+        actions.retain(|action| {
+            let CallAction::Log(operation) = action else { return true };
+            let id = RequestId::Operator(format!("{:016x}", self.state.last_applied()));
+            self.append(None, false, Some(id), operation.clone().into()).expect("the call is running");
+            false
+        });
+        actions
+    }
+
+    /// Starts a call, and hangs up before anybody answers.
+    pub fn call_in_vain(&mut self, author: &str, keys: Value) -> Result<Index, Refusal> {
+        let call = self.start_call(author, keys)?;
+        self.ask(author, "leave_call", json!({"call": call}))?;
+        self.supervise_calls(Some(&[]));
+        Ok(call)
+    }
+}
