@@ -33,9 +33,10 @@ const DISABLED_FEATURES = [
   'RenderDocument', 'ThirdPartyStoragePartitioning', 'Translate',
 ];
 
-export function launch() {
+/** @param {string[]} [flags] */
+export function launch(flags = []) {
   const args = ['--disable-background-networking', '--host-resolver-rules=MAP *.test 127.0.0.1', `--disable-features=${DISABLED_FEATURES.join(',')}`];
-  args.push('--use-fake-device-for-media-stream');
+  args.push('--use-fake-device-for-media-stream', ...flags);
   return chromium.launch({ executablePath: CHROMIUM, args });
 }
 
