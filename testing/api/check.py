@@ -302,6 +302,8 @@ def check_events(session, other, bot, first_id):
     missing -= {"team_changed", *FOR_BOTS}
     # Previews stay off here, because the random texts of `check_schema` could name any site.
     missing.remove("add_preview")
+    # These need LiveKit.
+    missing -= {"call_changed", "call_ended"}
     missing.remove(next(stream)["service"])
     file = transfer("post", "/api/v1/files?name=a.txt", session, b"a")["file"]
     target = call("publish", session, channel="sigilo", message="@all", files=[file], color="good")["index"]

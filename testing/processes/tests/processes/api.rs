@@ -69,6 +69,8 @@ fn a_program_does_what_a_person_can_and_speaks_only_for_itself() {
         "markers",
         "remind",
         "save_markers",
+        "call_answer",
+        "end_call",
         "sso_login",
         "a/b",
         "",

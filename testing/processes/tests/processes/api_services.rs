@@ -7,6 +7,7 @@ use papo_kit::cluster::{ApiAnswer, Cluster, Gateway, Shape, local};
 use papo_kit::mail::MailServer;
 use serde_json::{Value, json};
 
+use crate::calls::stand_in::StandIn;
 use crate::doubles::sign_on;
 use crate::operators::operate;
 
@@ -24,7 +25,7 @@ pub(crate) fn start_with_mail(mail: &MailServer, flags: &[String]) -> Cluster {
     start(&[&own, flags].concat())
 }
 
-fn start(flags: &[String]) -> Cluster {
+pub(crate) fn start(flags: &[String]) -> Cluster {
     let shape = Shape { servidores: 1, brokers: 1, proxies: 1, ..Shape::default() };
     let mut cluster = Cluster::lay_out(shape, &std::env::temp_dir(), &|_, _, port| local(port));
     cluster.process("servidor-1").add_arguments(flags);
@@ -88,8 +89,9 @@ fn every_operation_of_the_openapi_document_succeeds() {
     let push_service = TcpListener::bind(local(0)).expect("there is a port");
     let push_address = push_service.local_addr().expect("it is bound");
     let mail = MailServer::start("plain", &[]);
-    let cluster =
-        start_with_mail(&mail, &[format!("--push-allow={push_address}"), "--mail-after=1s".to_owned()]);
+    let livekit = StandIn::start();
+    let flags = [format!("--push-allow={push_address}"), "--mail-after=1s".to_owned()];
+    let cluster = start_with_mail(&mail, &[flags, livekit.flags()].concat());
     let gateway = Gateway::start(&cluster, "gateway", &["--call-url=https://meet.example"]);
     let mut api = Coverage { gateway: &gateway, succeeded: BTreeSet::new() };
     let [ana, bia, caio] = ["ana", "bia", "caio"].map(|user| gateway.session(user));
@@ -284,6 +286,7 @@ fn every_operation_of_the_openapi_document_succeeds() {
     ] {
         api.call(&ana, service, &json!({}));
     }
+    make_a_call(&mut api, &ana);
     use_a_bot(&mut api, &ana);
     decide_about_people(&mut api, &cluster, &ana);
     api.call("none", "stop_mail", &json!({ "link": mail.receive().code("#parar=") }));
@@ -297,6 +300,14 @@ fn every_operation_of_the_openapi_document_succeeds() {
     api.call(&ana, "end_device", &json!({ "id": "older" }));
     api.call(&ana, "logout", &json!({}));
     assert_eq!(api.missing(), [""; 0], "each operation of the document needs a request here");
+}
+
+fn make_a_call(api: &mut Coverage<'_>, caller: &str) {
+    let start = json!({ "channel": "geral", "message": "📞", "call": true });
+    let call = api.call(caller, "publish", &start)["index"].take();
+    assert_eq!(api.call(caller, "calls", &json!({}))["calls"][0]["call"], call);
+    api.call(caller, "join_call", &json!({ "call": call, "tab": 1 }));
+    api.call(caller, "leave_call", &json!({ "call": call }));
 }
 
 fn use_a_bot(api: &mut Coverage<'_>, owner: &str) {

@@ -16,6 +16,7 @@ mod bad_installation;
 mod benchmark;
 mod bucket;
 mod bugs;
+mod calls;
 mod clocks;
 mod conversations;
 mod custom_emoji;

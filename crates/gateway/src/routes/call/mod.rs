@@ -41,9 +41,7 @@ pub(super) struct Offer {
 impl Calls {
     /// Returns `None` if the operator has not set calls up.
     pub(super) fn new(settings: &GatewaySettings) -> Result<Option<Self>, Failure> {
-        let server = settings.livekit.server();
-        let server =
-            server.map_err(|mistake| Failure::config(format!("{}: {}", mistake.key, mistake.text)))?;
+        let server = settings.livekit.server().map_err(|mistake| Failure::config(mistake.to_string()))?;
         let Some(livekit) = server else { return Ok(None) };
         // After an upgrade that needs a newer library, the chat and its running calls must still go on.
         let library = CallLibrary::read(settings.call_library.as_deref())
