@@ -17,7 +17,7 @@ use sha2::{Digest, Sha256};
 use self::minify::minify;
 
 /// The style sheets, in the order in which they apply.
-const STYLES: [&str; 24] = [
+const STYLES: [&str; 25] = [
     "theme.css",
     "parts.css",
     "style.css",
@@ -42,6 +42,7 @@ const STYLES: [&str; 24] = [
     "polls.css",
     "previews.css",
     "mail.css",
+    "calls.css",
 ];
 
 /// The service worker keeps its address, at which browsers look for its next version.

@@ -26,6 +26,7 @@ import { acceptFiles, acceptText, ignoreComposingKeys } from './input.js';
 import { afterFrame } from './frame.js';
 import { fileToolsOf, sweepKeptFiles } from './kept-files.js';
 import { meetingService } from './logic/call-room.js';
+import { callService } from './logic/calls/service.js';
 import { Client } from './logic/client.js';
 import { Diagnosis } from './logic/diagnosis.js';
 import { Drawer } from './logic/drawer.js';
@@ -161,6 +162,7 @@ async function showFactorSetup(who, isNewcomer) {
 /** @param {Session} who */
 function adoptSettings(who) {
   meetingService.template = who.call_url ?? '';
+  callService.settings = who.calls;
   sharing.command = who.share_command ?? '';
   sharing.allowedNames = who.allowed_names;
 }
@@ -219,6 +221,7 @@ function showChat(who, isNewcomer = false, copy = undefined) {
     if (now && isSameAccount(now, who) && !now.second_factor_required) {
       who = now;
       adoptSettings(now);
+      client.calls.refresh();
       return void Object.assign(page, { registration: now.registration });
     }
     stop();

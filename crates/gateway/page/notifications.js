@@ -154,6 +154,11 @@ async function ring(subject, call) {
   if (await ringer.ring(call)) (await registering)?.active?.postMessage({ rung: subject });
 }
 
+/** Makes the page's sound for an incoming call. @param {Parameters<Ringer['ring']>[0]} call @returns {void} */
+export function ringOnce(call) {
+  if (!settings.isSilent) ringer.ring(call);
+}
+
 /** @param {string} title @param {string} body @param {Subject} data @returns {Promise<boolean>} whether the system has taken it */
 async function show(title, body, data) {
   burst = extendBurst(burst);

@@ -60,6 +60,7 @@ const hasText = (input) => !!input.value && !WITHOUT_TEXT.includes(input.type) &
 
 /** Drafts and the outbox survive a reload if the browser has stored them. Forms, running uploads and what is playing do not. @returns {boolean} */
 function isBusy() {
+  if (current?.calls.own?.isActive) return true;
   // The login may have failed because this version is no longer the gateways'.
   const hasFailedLogin = !!document.querySelector('papo-login [role=alert]:not(:empty)');
   const fields = /** @type {NodeListOf<HTMLInputElement>} */ (document.querySelectorAll('input, papo-blocks textarea'));

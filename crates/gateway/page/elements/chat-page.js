@@ -10,6 +10,8 @@ import { AccountNotices } from './account-notices.js';
 import { ActivityPage } from './activity-page.js';
 import { adminPage } from './admin/index.js';
 import { ModalBar } from './bot/modals.js';
+import { CallBar } from './calls/bar.js';
+import { IncomingCalls } from './calls/incoming.js';
 import { channelsPage } from './channel-list.js';
 import { ConnectionStatus } from './connection-status.js';
 import { ConversationView } from './conversation-view.js';
@@ -73,6 +75,7 @@ export class ChatPage extends View {
     this.replaceChildren(Object.assign(new ConnectionStatus(), { client }), Object.assign(new HealthMark(), { client }),
       this.isNewcomer ? Object.assign(new NameOffer(), { client }) : '',
       Object.assign(new AccountNotices(), { client }), Object.assign(new ReturnedBar(), { client }), Object.assign(new ModalBar(), { client }),
+      Object.assign(new IncomingCalls(), { client }), Object.assign(new CallBar(), { client }),
       Object.assign(new ResultsBar(), { client }), h('main', null, Object.assign(this.#sidebar, { client }), this.content, notice),
       Object.assign(new BottomBar(), { client }));
 

@@ -6,6 +6,7 @@ import { go, goBack } from '../navigation.js';
 import { menuItem, openMenu, SEPARATOR } from '../parts/menu.js';
 import { routeTo } from '../route.js';
 import { t } from '../settings.js';
+import { drawCallButton } from './calls/joining.js';
 import { bellOf, hasLevel, openLevels } from './conversation-level.js';
 import { isSearchable, openDetails } from './details.js';
 import { drawLinked } from './formatted.js';
@@ -41,6 +42,8 @@ export function renderHeader(client, conversation) {
     h('div', { class: 'title' },
       h('div', { class: 'headline' }, h('h1', { title }, name), botTag(kind), guestTag(isWithGuest(client, conversation))),
       h('p', { class: 'subject', dir: 'auto', title: subject }, drawLinked(subject))),
+    // The slot is always there, so that the other tools keep their elements and the focus.
+    h('div', { class: 'call-slot' }, drawCallButton(client, conversation)),
     h('div', { class: 'header-tools' }, search, toolsOf(client, conversation).map(drawTool)),
     more,
   ];

@@ -13,6 +13,7 @@ import { timeFormat } from '../time.js';
 import { drawAttachments } from './attachments.js';
 import { drawMessageBlocks } from './bot/controls.js';
 import { drawEphemeral } from './bot/ephemeral.js';
+import { drawCallCard } from './calls/card.js';
 import { drawLinked } from './formatted.js';
 import { drawLinkedMessage } from './linked-message.js';
 import { describeMessage } from './message-label.js';
@@ -154,6 +155,7 @@ function drawMessage(row, client) {
       text && edited && h('span', { class: 'edited', title: moment.format(new Date(edited)) }, t.timeline.edited),
       failure && drawFailure(write, failure),
       own && words.length > 0 && !failure && mark,
+      drawCallCard(row, client),
       poll && drawPollOptions(poll, entry, client),
       forwarded && [h('p', { class: 'forwarded' }, icon('share'), t.forwarding.mark, own && !words.length && !failure && mark),
         drawLinkedMessage(client, forwarded, true)],

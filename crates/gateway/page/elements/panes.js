@@ -1,6 +1,6 @@
 /** Moves the focus from one part of the page to the next. */
 
-const PANES = 'papo-message-notice, papo-sidebar, papo-app-home > *, .content .log, .pane > papo-composer, .content:not(:has(.log)), papo-bottom-bar';
+const PANES = 'papo-incoming-calls, papo-call .call-controls, papo-message-notice, papo-sidebar, papo-app-home > *, .content .log, .pane > papo-composer, .content:not(:has(.log)), papo-bottom-bar';
 /** What takes the focus in a pane, the best first. */
 const TARGETS = ['textarea:not([data-control])', 'a[aria-current]', 'input', 'a[href], button:enabled'];
 

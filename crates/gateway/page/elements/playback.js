@@ -19,6 +19,7 @@ function measure(player, size) {
 export function watchSound(player, size) {
   player.addEventListener('loadedmetadata', () => measure(player, size), { once: true });
   player.addEventListener('play', () => {
-    for (const other of document.querySelectorAll('audio')) if (other !== player) other.pause();
+    // The voices of a call are streams, and go on.
+    for (const other of document.querySelectorAll('audio')) if (other !== player && !other.srcObject) other.pause();
   });
 }

@@ -22,6 +22,7 @@ import { PLACE_ACTIONS } from './commands/places.js';
 import { reactToSeen } from './commands/reaction.js';
 import { remind } from './commands/remind.js';
 import { complaint } from './complaint.js';
+import { joinCall } from './calls/joining.js';
 import { confirmAsText, confirmCall, confirmToken } from './confirmations.js';
 import { confirmPollEdit, createPoll } from './polls/writing.js';
 import { replacerOf } from './returned.js';
@@ -144,9 +145,13 @@ const ACTIONS = {
   shrug: (destination, { rest }) => say(destination, `${rest} ${SHRUG}`.trim()),
 
   async call(destination, { rest }) {
-    if (!meetingService.template) throw complaint(t.writing.noCalls);
-    if (!(await confirmCall(destination, rest, destination.thread))) return false;
-    startCall(destination, rest);
+    const { client, conversation } = destination;
+    if (!meetingService.template && !client.calls.isAvailable) throw complaint(t.writing.noCalls);
+    if (!meetingService.template && !client.calls.mayEnter(conversation)) throw complaint(t.calls.notHere);
+    // A built-in call belongs to the whole conversation.
+    if (!(await confirmCall(destination, rest, meetingService.template ? destination.thread : undefined))) return false;
+    if (meetingService.template) startCall(destination, rest);
+    else joinCall(client, conversation, rest);
     return true;
   },
 

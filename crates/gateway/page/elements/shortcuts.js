@@ -1,4 +1,5 @@
 import { h, isMac, modifier } from '../dom.js';
+import { callService } from '../logic/calls/service.js';
 import { FORMAT_NAMES, FORMATS } from '../logic/formatting.js';
 import { SHIFTED_KEYS } from '../logic/keys.js';
 import { openDialog } from '../parts/dialog.js';
@@ -26,5 +27,6 @@ export function openShortcuts() {
     drawSection(texts.titles.moving, texts.moving),
     drawSection(texts.titles.places, places, texts.spare(`${spare} Shift`)),
     drawSection(texts.titles.lists, texts.lists),
+    callService.settings && drawSection(t.calls.section, [[t.calls.muteKey, t.calls.muteHint]]),
     drawSection(texts.titles.messages, [...t.help.keys, ...t.writing.keys, ...formats]));
 }

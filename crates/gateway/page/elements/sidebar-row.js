@@ -28,15 +28,15 @@ export function lookOf(client, { conversation, isMuted, replies, mentions, calls
     conversation, isMuted, isShown, isBesideList: isShown && !!listOfAddress(), unread, replies, mentions, calls, thread: marked.at(0),
     name: titleOf(conversation), kind: kindOf(client, conversation), picture: pictureOf(client, conversation), guest: isWithGuest(client, conversation),
     draft: drafts.find((thread) => !isShown || (thread && thread !== panel?.thread)), status: isChannel ? undefined : client.people.statusOf(name),
-    emojiVersion: client.emoji.version,
+    emojiVersion: client.emoji.version, hasCall: !!client.calls.in(conversation),
   };
 }
 
 /** @param {Record<string, unknown>} look @param {Record<string, unknown>} before @returns {boolean} */
 export const looksSame = (look, before) => Object.keys(look).every((key) => look[key] === before[key]);
 
-/** @param {Element} symbol @param {string} label */
-const mark = (symbol, label) => h('span', { class: 'mark', role: 'img', 'aria-label': label, title: label }, symbol);
+/** @param {Element} symbol @param {string} label @param {string} [className] */
+const mark = (symbol, label, className = 'mark') => h('span', { class: className, role: 'img', 'aria-label': label, title: label }, symbol);
 
 /** @param {Client} client @param {Look} look @returns {HTMLElement} */
 export function drawRow(client, look) {
@@ -50,6 +50,7 @@ export function drawRow(client, look) {
     title: name,
     tags: [botTag(kind), guestTag(look.guest), status && mark(statusParts(client, status).symbol, statusText(status))],
     end: [
+      look.hasCall && mark(icon('handset'), t.calls.running, 'mark call-mark'),
       href === draftHref && pencil,
       isMuted && mark(icon('bellOff'), t.team.muted),
       !!thread && h('span', { class: 'mark' }, icon('thread')),

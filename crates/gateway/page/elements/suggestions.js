@@ -97,7 +97,7 @@ function commands({ client, conversation, thread }, begun) {
   const { isChannel } = conversation;
   /** @type {Record<string, boolean>} */
   const works = {
-    call: !!meetingService.template, join: !client.guest, leave: isChannel, subject: isChannel, who: isChannel,
+    call: !!meetingService.template || client.calls.isAvailable, join: !client.guest, leave: isChannel, subject: isChannel, who: isChannel,
     remind: client.features.offers('schedule'), unmute: !!thread || client.isMuted(conversation),
   };
   for (const right of ['invite', 'rename', 'remove', 'archive']) works[right] = client.may(conversation, right);

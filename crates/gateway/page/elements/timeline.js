@@ -10,6 +10,7 @@ import { t } from '../settings.js';
 import { clockVersion } from '../time.js';
 import { keepControlFocus } from './blocks/blocks.js';
 import { withControls } from './bot/controls.js';
+import { callDetailsOf } from './calls/card.js';
 import { createEditor } from './editor.js';
 import { MessageActions } from './message-actions.js';
 import { drawRow } from './message.js';
@@ -295,6 +296,7 @@ export class Timeline extends View {
     const ephemerals = place && client.ephemerals.in(place.conversation, thread).filter((one) => (isOldest && !feed.older) || one.after >= drawn[0]?.index);
     const rows = withThreadDetails(rowsOf(this.#drawn, { ...layout, ephemerals }), client, feed)
       .map((row) => (place ? withControls(row, client, place) : row))
+      .map((row) => (row.type === 'message' && !row.entry.deleted ? { ...row, ...callDetailsOf(client, row.entry) } : row))
       .map((row) => (row.type === 'message' && !row.entry.deleted ? { ...row, ...savedStateOf(client, row.entry.index), ...previewOf(client, row.entry) } : row));
     const create = (/** @type {Row} */ row) => {
       if (row.type === 'heading') return feed.drawHeading?.(row.item) ?? h('div');

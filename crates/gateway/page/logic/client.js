@@ -8,6 +8,7 @@ import { Ephemerals } from './bots/ephemerals.js';
 import { Homes } from './bots/homes.js';
 import { Interactions } from './bots/interactions.js';
 import { Modals } from './bots/modals.js';
+import { Calls } from './calls/calls.js';
 import { Connection } from './connection.js';
 import { CustomEmoji } from './custom-emoji.js';
 import { Directory } from './directory.js';
@@ -191,6 +192,8 @@ export class Client extends EventTarget {
     this.linkPreviews = new LinkPreviews(this);
     /** @type {OwnMail} */
     this.mail = new OwnMail(this);
+    /** @type {Calls} */
+    this.calls = new Calls(this);
     /** @type {DeviceCopy} */
     this.copy = new DeviceCopy(this, device);
     /** @type {BackgroundSending} */
@@ -257,6 +260,7 @@ export class Client extends EventTarget {
     this.scheduled.hear(event);
     this.linkPreviews.hear(event);
     this.mail.hear(event);
+    this.calls.hear(event);
     const gone = this.#replay.hear(event);
     if (gone && (!gone.channel || store.get(`#${gone.channel}`).joined)) this.#hear({ event: 'restored', index: event.index });
     if (news) this.dispatchEvent(new CustomEvent('news', { detail: news }));
@@ -345,6 +349,7 @@ export class Client extends EventTarget {
     this.handles.refresh();
     this.apps.refresh();
     this.scheduled.refresh();
+    this.calls.refresh();
   }
 
   #refreshAfterLogin() {
@@ -465,6 +470,7 @@ export class Client extends EventTarget {
    * tab has just deleted everything.
    */
   end() {
+    this.calls.own?.hangUp();
     this.connection.stop();
     this.uploads.end();
     this.search.forget();

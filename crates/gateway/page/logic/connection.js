@@ -24,7 +24,8 @@ export const UNDECIDED = new Set([...PASSING, 'invalid_session', 'second_factor_
 export const UNDERSTANDS = {
   operations: ['publish', 'message', 'delete', 'edit', 'react', 'pin', 'detach', 'upload', 'controls', 'add_preview', 'remove_preview', ...HAPPENINGS],
   events: ['restored', 'tree', 'read', 'typing', 'presence', 'member_joined', 'member_left', 'person', 'preferences_changed', 'expired', 'changed',
-    'marks_changed', 'emoji_changed', 'team_changed', 'interaction', 'ephemeral', 'scheduled_changed', 'assistant_status', 'assistant_prompts', 'view'],
+    'marks_changed', 'emoji_changed', 'team_changed', 'interaction', 'ephemeral', 'scheduled_changed', 'assistant_status', 'assistant_prompts', 'view',
+    'call_changed', 'call_ended'],
 };
 
 /** A request failed, for the reason given by the gateway. */

@@ -40,6 +40,7 @@ import { carryControls } from './bots/controls.js';
  * @property {string} [caption]  What is shown above the controls, instead of the text.
  * @property {TextNode[]} [caption_tree]
  * @property {string} [thread_title]  The title of the chat with an assistant that it begins.
+ * @property {import('./calls/calls.js').CallState} [call_state]  Of the call that it has started.
  * @property {string} [edited]
  * @property {boolean} [deleted]
  * @property {boolean} [pinned]

@@ -5,6 +5,7 @@ import attention from './attention/en.js';
 import audit from './audit/en.js';
 import blocks from './blocks/en.js';
 import bots from './bots/en.js';
+import calls from './calls/en.js';
 import customEmoji from './emoji/en.js';
 import devices from './devices/en.js';
 import everyday from './commands/en.js';
@@ -138,6 +139,7 @@ export default {
   forwarding,
   viewing,
   voice,
+  calls,
   writing,
   content,
   activity,

@@ -5,6 +5,7 @@ import attention from './attention/pt-BR.js';
 import audit from './audit/pt-BR.js';
 import blocks from './blocks/pt-BR.js';
 import bots from './bots/pt-BR.js';
+import calls from './calls/pt-BR.js';
 import customEmoji from './emoji/pt-BR.js';
 import devices from './devices/pt-BR.js';
 import everyday from './commands/pt-BR.js';
@@ -136,6 +137,7 @@ export default {
   forwarding,
   viewing,
   voice,
+  calls,
   writing,
   content,
   activity,

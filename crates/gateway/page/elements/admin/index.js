@@ -41,7 +41,7 @@ class Administration extends View {
 
   render() {
     const { features } = this.client;
-    const offered = SECTIONS.filter(({ needs }) => !needs || features.offers(needs));
+    const offered = SECTIONS.filter(({ needs, isOff }) => (!needs || features.offers(needs)) && !isOff?.());
     const named = offered.find((section) => addressOf(section) === this.#address);
     // Until the services are known, the address may name a section that is yet to be offered.
     const isKnown = features.offers('people');

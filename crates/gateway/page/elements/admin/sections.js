@@ -1,8 +1,10 @@
 /** The sections of the administration, in the order of their list. A section is one line here, and the file that creates its content. */
+import { callService } from '../../logic/calls/service.js';
 import { badge } from '../../parts/row.js';
 import { AUDIT, CLUSTER, INVITATIONS } from '../../route.js';
 import { t } from '../../settings.js';
 import { auditSection } from '../audit-page.js';
+import { callsSection } from '../calls/admin.js';
 import { mailSection } from '../mail/admin.js';
 import { channelsSection } from './channels.js';
 import { healthSection } from './health.js';
@@ -21,6 +23,7 @@ import { teamSection } from './team.js';
  * @property {Parameters<typeof import('../../dom.js').icon>[0]} symbol
  * @property {(client: Client, registration: string) => HTMLElement} create  The content, without a header.
  * @property {string} [needs]  A service without which the section is not offered.
+ * @property {() => boolean} [isOff]  Whether the operator has left the feature out.
  * @property {string} [formerly]  An address of earlier releases that leads here.
  * @property {(client: Client) => import('../../dom.js').Child} [mark]  Shows in the list that something waits.
  */
@@ -46,6 +49,7 @@ export const SECTIONS = [
   { path: 'convites', title: titles.invitations, symbol: 'personAdd', create: invitationsSection, formerly: INVITATIONS },
   { path: 'email', title: t.mail.title, symbol: 'mail', create: mailSection, needs: 'mail_status' },
   { path: 'canais', title: titles.channels, symbol: 'hash', create: channelsSection },
+  { path: 'chamadas', title: t.calls.section, symbol: 'handset', create: callsSection, needs: 'calls', isOff: () => !callService.settings },
   { path: 'programas', title: titles.programs, symbol: 'bot', create: programsSection, needs: 'tokens' },
   { path: 'seguranca', title: titles.security, symbol: 'key', create: securitySection },
   { path: 'armazenamento', title: titles.storage, symbol: 'disk', create: storageSection, needs: 'storage' },

@@ -1,0 +1,29 @@
+/** The ways into a call. */
+import { button, h, icon } from '../../dom.js';
+import { LiveKitRoom } from '../../livekit/room.js';
+import { Participation } from '../../logic/calls/participation.js';
+import { t } from '../../settings.js';
+
+/** @typedef {import('../../logic/client.js').Client} Client */
+/** @typedef {import('../../logic/store.js').Conversation} Conversation */
+
+/** @returns {import('../../logic/calls/participation.js').CallTools} */
+export const callTools = () => ({ devices: navigator.mediaDevices, openRoom: (call, changed) => new LiveKitRoom(call, changed) });
+
+/** Starts, joins or shows the call of a conversation. @param {Client} client @param {Conversation} conversation @param {string} [topic] */
+export function joinCall(client, conversation, topic = '') {
+  if (client.calls.isIn(conversation)) client.dispatchEvent(new Event('show_call'));
+  else new Participation(client, conversation, callTools()).begin(`${t.calls.message}\n${topic}`.trimEnd());
+}
+
+/** The button in a conversation's header. @param {Client} client @param {Conversation} conversation @returns {HTMLElement | false} */
+export function drawCallButton(client, conversation) {
+  const { calls } = client;
+  const running = calls.in(conversation);
+  const isIn = calls.isIn(conversation);
+  if (!isIn && !calls.mayEnter(conversation)) return false;
+  const label = isIn ? t.calls.show : running ? t.calls.join : t.calls.start;
+  const count = !!running?.users.length && h('span', null, running.users.length);
+  const look = running || isIn ? 'icon-button call-button is-on' : 'icon-button call-button';
+  return button([icon('handset'), count], () => joinCall(client, conversation), look, { name: 'join-call', title: label, 'aria-label': label });
+}
