@@ -14,9 +14,10 @@ use papo_service::{Exit, Settings, service_command, tool_command};
 
 use self::groups::Group;
 use crate::{
-    archive, archives, audit, backup, clock, completions, deactivation, disk, doubles, export, files, health,
-    import, invitations, invite, keys, local, logins, logout, make_public, members, others, passwords,
-    people, promote, relay, restore, retention, review, second_factor, setup, status, tokens, upgrade,
+    archive, archives, audit, backup, call_config, clock, completions, deactivation, disk, doubles, export,
+    files, health, import, invitations, invite, keys, local, logins, logout, make_public, members, others,
+    passwords, people, promote, relay, restore, retention, review, second_factor, setup, status, tokens,
+    upgrade,
 };
 
 /// Runs the whole chat on one machine, and operates a running one
@@ -107,6 +108,8 @@ enum Papo {
     Files,
     /// Create or replace the keys of services, operators and clients
     Keys,
+    /// Write the secret and the configuration of LiveKit, the server for calls
+    CallConfig,
     /// Query a service's health endpoint, for container health checks
     Health,
     /// Measure how fast it is on this machine (needs the sources)
@@ -172,6 +175,7 @@ impl Papo {
             | Self::Disk
             | Self::Files
             | Self::Keys
+            | Self::CallConfig
             | Self::Health
             | Self::Bench => Group::Servers,
             Self::Servidor | Self::Broker | Self::Proxy | Self::Referencia | Self::Gateway => Group::Services,
@@ -221,6 +225,7 @@ impl Papo {
             Self::Promote => tool::<promote::Promote>(promote::run),
             Self::Clock => tool::<clock::ClockSettings>(clock::run),
             Self::Keys => tool::<keys::KeySettings>(keys::run),
+            Self::CallConfig => tool::<call_config::CallConfig>(call_config::run),
             Self::Logout => tool::<logout::Logout>(logout::run),
             Self::Review => tool::<review::Review>(review::run),
             Self::Health => tool::<health::Health>(health::run),

@@ -4,6 +4,7 @@
 //! that exit, and stops the system without losing requests in flight. [`home`] is the directory that keeps the data
 //! between runs. Children die with this process, however it ends ([`child`]).
 
+mod calls;
 mod child;
 mod client;
 mod disks;
@@ -32,6 +33,7 @@ use papo_wire::request::{Body, Registration, Request};
 use strum::VariantNames;
 
 use crate::ask::Client;
+use calls::CallSettings;
 use files::FileSettings;
 use first_run::FirstRun;
 use home::Home;
@@ -110,6 +112,8 @@ pub(crate) struct Local {
     #[arg(long, value_name = "URL")]
     call_url: Option<papo_gateway::CallUrl>,
     #[command(flatten)]
+    calls: CallSettings,
+    #[command(flatten)]
     push: papo_push::PushSettings,
     #[command(flatten)]
     files: FileSettings,
@@ -154,6 +158,7 @@ fn local(boot: Boot<Local>) -> Result<(), Failure> {
     let web = settings.web.unwrap_or_else(|| ports.web());
     let certificate = settings.certificate.as_deref().zip(settings.certificate_key.as_deref());
     let page = system::page_address(web, certificate.is_some());
+    let calls = settings.calls.prepare(home.path(), ports, web.ip(), settings.files.page_url.as_deref())?;
     let passed_on = [&settings.push.flags()[..], &settings.files.flags(page)].concat();
     let share_command = sharing::command(web, home.path());
     let mut system = System {
@@ -168,6 +173,7 @@ fn local(boot: Boot<Local>) -> Result<(), Failure> {
         web,
         certificate,
         call_url: settings.call_url.as_ref().map(papo_gateway::CallUrl::template),
+        calls: calls.as_ref(),
         share_command: share_command.as_deref(),
         passed_on: &passed_on,
     };

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use k8s_openapi::api::core::v1::Secret;
 use kube::api::{ObjectMeta, PostParams};
-use papo_service::{Settings, keys};
+use papo_service::{Failure, Settings, keys};
 
 use crate::connection::Target;
 use crate::stop::{Ending, Stop};
@@ -27,6 +27,9 @@ struct KeySettings {
     /// Replace the keys, and restart the pods that use them
     #[arg(long)]
     rotate: bool,
+    /// Create the Secret that Papo shares with the server for calls, instead of the keys
+    #[arg(long, conflicts_with = "rotate")]
+    for_calls: bool,
     /// How long the restart may take
     #[arg(long, value_name = "TIME", default_value = "30m", value_parser = papo_service::duration)]
     patience: Duration,
@@ -38,14 +41,14 @@ impl Settings for KeySettings {}
 
 pub(super) fn run(arguments: Vec<OsString>) -> ExitCode {
     super::tool(arguments, async |settings: KeySettings| {
-        let KeySettings { secret, rotate, patience, target } = settings;
+        let KeySettings { secret, rotate, for_calls, patience, target } = settings;
         let connection = target.connect().await?;
         if rotate {
             let release = cluster::release(&connection, target.release.as_deref()).await?;
             rotation::rotate(&connection, &release, &secret, patience).await?;
             return Ok(Ending::Pass);
         }
-        let files = keys::generate().map_err(|failure| Stop::Config(failure.to_string()))?;
+        let files = generate(for_calls).map_err(|failure| Stop::Config(failure.to_string()))?;
         // No label names the release: Argo CD would take the Secret for a part of it, and delete it.
         let labels = Some([("app.kubernetes.io/name".to_owned(), "papo".to_owned())].into());
         let made = Secret {
@@ -54,6 +57,7 @@ pub(super) fn run(arguments: Vec<OsString>) -> ExitCode {
             ..Secret::default()
         };
         match connection.api::<Secret>().create(&PostParams::default(), &made).await {
+            Ok(_) if for_calls => println!("created Secret {secret} for calls"),
             Ok(_) => println!(
                 "created Secret {secret} with new keys. Pods that still run with earlier keys refuse them: \
                  `drill status` names those pods"
@@ -63,4 +67,12 @@ pub(super) fn run(arguments: Vec<OsString>) -> ExitCode {
         }
         Ok(Ending::Pass)
     })
+}
+
+/// Returns the names and the texts of a new Secret's files.
+fn generate(for_calls: bool) -> Result<Vec<(&'static str, String)>, Failure> {
+    if for_calls {
+        return Ok(vec![("secret", papo_livekit::Secret::generate()?.expose().to_owned())]);
+    }
+    Ok(keys::generate()?.into())
 }

@@ -16,6 +16,7 @@ use std::process::{Command, ExitCode, ExitStatus, Stdio};
 use papo_service::Exit;
 use rustix::process::{Pid, Signal, getppid, kill_process};
 
+use super::calls::{LIVEKIT, OVERRIDING_VARIABLES};
 use super::system::Program;
 use crate::others;
 
@@ -112,6 +113,9 @@ fn command(program: &Program, fate: Fate) -> io::Result<Command> {
 /// The gateway and the servidores get the variables of their settings. What `papo local` chooses for them is in their
 /// arguments, which take precedence.
 fn is_withheld(variable: &OsStr, program: &str) -> bool {
+    if program == LIVEKIT && OVERRIDING_VARIABLES.iter().any(|name| variable == *name) {
+        return true;
+    }
     let Some(setting) = variable.to_str().and_then(|name| name.strip_prefix("PAPO_")) else { return false };
     match setting {
         "LOG_LEVEL" => false,
@@ -168,6 +172,7 @@ mod tests {
         assert!(is_withheld(OsStr::new("PAPO_SMTP_PASSWORD"), "gateway"));
         assert!(!is_withheld(OsStr::new("PAPO_SMTP_PASSWORD"), "servidor-2"));
         assert!(!is_withheld(OsStr::new("PAPO_LOG_LEVEL"), "gateway"));
+        assert!(is_withheld(OsStr::new("LIVEKIT_CONFIG"), LIVEKIT));
         assert!(!is_withheld(OsStr::new("PATH"), "gateway"));
     }
 

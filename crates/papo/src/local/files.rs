@@ -21,7 +21,7 @@ pub(super) struct FileSettings {
     upload_expiry: Option<String>,
     /// The address at which people open the page, for links in mails and to files. Its name also works over plain HTTP [default: that of --web]
     #[arg(long, value_name = "URL")]
-    page_url: Option<String>,
+    pub(super) page_url: Option<String>,
     #[command(flatten)]
     pub(super) bucket: BucketSettings,
 }

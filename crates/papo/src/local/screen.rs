@@ -70,7 +70,7 @@ fn welcome(system: &System<'_>, status: &Status, took: Duration, first_run: &Fir
     let requests = system.ports.broker_clients(1);
     let messages = system.ports.proxy_subscribers(1);
     let command = |words: &str| format!("{} {words}{}", this_program(), moved(system));
-    let lines = [
+    let mut lines = vec![
         ("browser", page(system.web, system.certificate.is_some())),
         ("clients", format!("requests to tcp://{requests}, messages from tcp://{messages}")),
         ("data", shown(system.home)),
@@ -80,6 +80,9 @@ fn welcome(system: &System<'_>, status: &Status, took: Duration, first_run: &Fir
         ("look", command("status")),
         ("stop", "Ctrl-C; the data is kept for the next run".to_owned()),
     ];
+    if let Some(calls) = system.calls {
+        lines.insert(1, ("calls", calls.summary()));
+    }
     let mut text = format!(
         "\nPapo is running after {:.1} s: {servidores}, {brokers}, {proxies}, 1 referencia. {} coordinates.\n\n",
         took.as_secs_f64(),
@@ -198,6 +201,7 @@ mod tests {
             web: Ports::new(15_555).web(),
             certificate: None,
             call_url: None,
+            calls: None,
             share_command: None,
             passed_on: &[],
         };

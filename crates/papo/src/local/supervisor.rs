@@ -9,7 +9,9 @@ use std::time::{Duration, Instant};
 
 use papo_service::{Exit, Failure, Shutdown};
 use papo_store::StoppedLog;
+use rustix::process::Signal;
 
+use super::calls::LIVEKIT;
 use super::child::{Child, describe};
 use super::client::Client;
 use super::home::{Home, RunningProcess, last_failure};
@@ -169,6 +171,7 @@ impl<'a> Supervisor<'a> {
         prepare();
         self.stop_all(StopOrder::First, self.grace, screen);
         self.stop_all(StopOrder::Last, SUPPORT_GRACE.min(self.grace), screen);
+        self.stop_all(StopOrder::Killed, SUPPORT_GRACE, screen);
         if let Err(error) = self.home.remove_processes() {
             tracing::warn!("cannot remove processes.json: {error}");
         }
@@ -180,7 +183,9 @@ impl<'a> Supervisor<'a> {
             let service = &mut self.services[at];
             let Some((status, ran)) = service.ended(now)? else { continue };
             let name = service.program.name.clone();
-            if let Some(exit) = hopeless(status).filter(|_| !self.home.is_gone()) {
+            // The chat goes on without calls.
+            let is_needed = name != LIVEKIT;
+            if let Some(exit) = hopeless(status).filter(|_| is_needed && !self.home.is_gone()) {
                 service.state = State::Stopped;
                 return Err(self.broken(&name, status, exit));
             }
@@ -259,7 +264,12 @@ impl<'a> Supervisor<'a> {
         for service in self.services.iter_mut().filter(|service| service.program.stop == stop) {
             match &service.state {
                 State::Running { child, .. } => {
-                    if let Err(error) = child.terminate() {
+                    let sent = if stop == StopOrder::Killed {
+                        child.signal(Signal::KILL)
+                    } else {
+                        child.terminate()
+                    };
+                    if let Err(error) = sent {
                         tracing::warn!("cannot stop {}: {error}", service.program.name);
                     }
                 }
@@ -308,7 +318,10 @@ impl Service {
 
     /// Returns the error with which the service ended, unless that was shown already.
     fn new_reason(&mut self, home: &Home) -> Option<String> {
-        let reason = last_failure(home.path(), &self.program.name)?;
+        let reason = match self.program.name.as_str() {
+            LIVEKIT => home.last_lines(LIVEKIT, 1).pop()?,
+            name => last_failure(home.path(), name)?,
+        };
         (self.shown_reason.replace(reason.clone()).as_ref() != Some(&reason)).then_some(reason)
     }
 

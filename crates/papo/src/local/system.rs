@@ -10,6 +10,8 @@ use papo_service::{Failure, Ports};
 use papo_transport::HostPort;
 use papo_wire::request::Registration;
 
+use super::calls::CallServer;
+
 /// The system to run.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct System<'a> {
@@ -27,6 +29,7 @@ pub(super) struct System<'a> {
     /// The files of the page's certificate and of its key.
     pub(super) certificate: Option<(&'a Path, &'a Path)>,
     pub(super) call_url: Option<&'a str>,
+    pub(super) calls: Option<&'a CallServer>,
     /// The command that lets other computers reach the page.
     pub(super) share_command: Option<&'a str>,
     /// The servidores' flags for Web Push and files, with their values.
@@ -52,6 +55,8 @@ pub(super) enum StopOrder {
     First,
     /// Stopped last.
     Last,
+    /// Killed at the end. LiveKit stores nothing, and after SIGTERM it would wait until all calls are over.
+    Killed,
 }
 
 /// The address at which a browser on this machine opens the page.
@@ -97,7 +102,7 @@ impl System<'_> {
         let brokers = (1..=self.brokers).map(|number| self.broker(number));
         let servidores = (1..=self.servidores).map(|number| self.servidor(number));
         let first = std::iter::once(self.referencia()).chain(proxies).chain(brokers);
-        first.chain(servidores).chain([self.gateway()]).collect()
+        first.chain(self.calls.map(CallServer::program)).chain(servidores).chain([self.gateway()]).collect()
     }
 
     /// The names and addresses of all servidores.
@@ -125,6 +130,10 @@ impl System<'_> {
             options.push(("certificate-key", key.display().to_string()));
         }
         options.extend(self.call_url.map(|url| ("call-url", url.to_owned())));
+        if let Some(calls) = self.calls {
+            options.extend(calls.api_flags());
+            options.extend(calls.browser_flags());
+        }
         options.extend(self.share_command.map(|command| ("share-command", command.to_owned())));
         // A separate gateway may be of a release that lacks the flag.
         if self.programs.is_none() {
@@ -194,7 +203,8 @@ impl System<'_> {
             ("genesis", names.join(",")),
             ("registration", <&str>::from(self.registration).to_owned()),
         ];
-        let options = [&options[..], self.passed_on].concat();
+        let mut options = [&options[..], self.passed_on].concat();
+        options.extend(self.calls.into_iter().flat_map(CallServer::api_flags));
         let listens = vec![("servidores", address), ("replication", replication)];
         let mut program = self.program("servidor", &name, &options, listens, StopOrder::First);
         // Separate programs may be of a release that lacks the flag.
@@ -256,6 +266,7 @@ mod tests {
             web: Ports::new(lowest).web(),
             certificate: None,
             call_url: None,
+            calls: None,
             share_command: None,
             passed_on: &[],
         }

@@ -4,6 +4,7 @@
 
 mod archives;
 mod backups;
+mod calls;
 mod files;
 mod folders;
 mod invitations;
