@@ -47,6 +47,22 @@ RUN --mount=type=bind,target=/context \
     && for program in broker cliente cliente_automatico drill gateway proxy referencia servidor; do ln -s papo $program; done
 
 
+# LiveKit's library for browsers, which the gateway serves if calls are on.
+FROM rust:1-bookworm AS download
+
+RUN apt-get update \
+    && apt-get install --yes --no-install-recommends npm \
+    && rm -rf /var/lib/apt/lists/*
+
+COPY scripts/call-library /papo/scripts/
+COPY packaging/call-library /papo/packaging/call-library
+RUN NODE_EXTRA_CA_CERTS=/etc/ssl/certs/ca-certificates.crt /papo/scripts/call-library /library
+
+# `--build-context call-library=FOLDER` replaces this stage, and skips the download.
+FROM scratch AS call-library
+COPY --from=download /library/ /
+
+
 FROM debian:bookworm-slim
 
 RUN apt-get update \
@@ -55,12 +71,13 @@ RUN apt-get update \
 
 # A number, so that Kubernetes can see that it is not root. A new named volume takes over the owner of the directory that it is
 # mounted on: that is why these are here, and belong to this user.
-RUN install --directory --owner=10001 --group=10001 --mode=0750 /data /keys /clients /gateways /backups
+RUN install --directory --owner=10001 --group=10001 --mode=0750 /data /keys /clients /gateways /backups /calls
 USER 10001:10001
 
 # The certificate authorities, for HTTPS to other servers. Only the bundle: its package would bring OpenSSL's programs.
 COPY --from=build /etc/ssl/certs/ca-certificates.crt /etc/ssl/certs/
 
+COPY --from=call-library /livekit-client.* /usr/local/share/papo/
 COPY --from=build /programs/ /usr/local/bin/
 
 LABEL org.opencontainers.image.title="papo" \

@@ -15,7 +15,7 @@ help: ## List the targets
 	@sed -n 's/^\([a-z0-9-]*\):.*## \(.*\)/  make \1\t\2/p' $(MAKEFILE_LIST) | expand -t 21
 
 .PHONY: run
-run: setup ## Run the whole chat here, and open the client (ARGS="--servidores 5"; RELEASE=1 for full speed)
+run: setup ## Run the whole chat here, and open the client (ARGS="--servidores 5"; RELEASE=1 for full speed; CALLS=1 for calls)
 	@exec scripts/run $(ARGS)
 
 .PHONY: setup

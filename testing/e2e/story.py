@@ -32,7 +32,7 @@ SERVICES = {"referencia": 1, "proxy": 1, "broker": 1, "gateway": 1, "servidor": 
 MORE = {"PAPO_TEST_BOTS": "5", "PAPO_BROKERS": "2"}
 PROGRAMS = ["broker", "cliente", "cliente_automatico", "drill", "gateway", "papo", "proxy", "referencia", "servidor"]
 BUILD_TOOLS = ["cargo", "rustc", "cc", "gcc", "make", "ld", "pkg-config"]
-IMAGE_LIMIT_MB = 148
+IMAGE_LIMIT_MB = 150
 BUILD_PATIENCE_S = 3600
 BUILDS = not PREBUILT
 
@@ -77,7 +77,7 @@ def the_image(check, scene):
     check.that("no build tool is in it", not tools, tools)
     listed = subprocess.run([ROOT / "scripts" / "sbom", scene.stack.image], check=True, stdout=subprocess.PIPE).stdout
     names = {component["name"] for component in json.loads(listed)["components"]}
-    check.that("it says what it consists of: crates, and packages of Debian", {"papo-core", "tokio", "libzmq5"} <= names, names)
+    check.that("it says what it consists of: crates and packages", {"papo-core", "tokio", "libzmq5", "livekit-client"} <= names, names)
 
 
 def everything_comes_up(check, scene):
