@@ -13,6 +13,8 @@
 # docker-compose.https.yml serves the page to the internet at PAPO_DOMAIN. That setting takes effect in this file, so that a later command
 # without `-f` keeps registration closed.
 #
+# docker-compose.calls.yml adds calls with sound, camera and screen.
+#
 # docker-compose.host.yml publishes the ports of the wire protocol, for clients that run on the host.
 #
 # It needs the buildx plugin, and Docker 28 or newer: older versions let machines on the same network segment reach ports on 127.0.0.1.
@@ -301,7 +303,7 @@ services:
       PAPO_BEHIND_PROXY: ${PAPO_BEHIND_PROXY:-${PAPO_DOMAIN:+true}}
       PAPO_PROXY_HOPS: ${PAPO_PROXY_HOPS:-1}
       PAPO_HTTPS_ONLY: ${PAPO_HTTPS_ONLY:-${PAPO_DOMAIN:+true}}
-      # The meeting service: docs/operating/calls.md. Empty means no calls.
+      # The meeting service: docs/operating/calls.md. Empty means no meeting link.
       PAPO_CALL_URL: ${PAPO_CALL_URL:-}
       # `true` turns on previews of links: docs/operating/previews.md.
       PAPO_LINK_PREVIEWS: ${PAPO_LINK_PREVIEWS:-}

@@ -579,6 +579,54 @@ members:
   # -- Extra volume mounts
   extraVolumeMounts: []
 
+# Calls with sound, camera and screen (docs/operating/calls.md). One pod of LiveKit forwards them.
+calls:
+  # -- Run LiveKit, and offer calls. This needs `calls.address`
+  enabled: false
+  # -- IP address to which browsers send sound and video: that of a node, or of the load balancer
+  address: ""
+  # -- Port at that address, for both UDP and TCP. For a NodePort, it must be in the cluster's range
+  port: 30881
+  service:
+    # -- Type of the Service for sound and video: NodePort or LoadBalancer
+    type: NodePort
+    # -- `Local` saves a hop, but only LiveKit's node then answers. Empty means Kubernetes' default, `Cluster`
+    externalTrafficPolicy: ""
+    # -- Service annotations, for example for the load balancer's address
+    annotations: {}
+  # -- Use this Secret instead of creating one. Its key `secret` must hold at least 32 random letters and digits
+  existingSecret: ""
+  # -- CPU and memory requests and limits
+  resources:
+    requests: { cpu: 100m, memory: 128Mi }
+    limits: { memory: 1Gi }
+  # -- LiveKit's image, with `repository`, `tag` and `pullPolicy`. A change interrupts running calls
+  image: { repository: livekit/livekit-server, tag: v1.13.11 }
+  # -- Extra command-line arguments
+  extraArgs: []
+  # -- Extra pod labels
+  podLabels: {}
+  # -- Extra pod annotations
+  podAnnotations: {}
+  # -- Node selector, merged with `all.nodeSelector`
+  nodeSelector: {}
+  # -- Affinity, merged with `all.affinity` and the chart's rules; this one wins
+  affinity: {}
+  # -- Tolerations, added to `all.tolerations`
+  tolerations: []
+  # -- Extra topology spread constraints
+  topologySpreadConstraints: []
+  # -- Priority class; overrides `all.priorityClassName`
+  priorityClassName: ""
+  # -- Extra environment variables
+  extraEnv: []
+  # -- Extra environment variables from ConfigMaps and Secrets
+  extraEnvFrom: []
+  # -- Extra volumes
+  extraVolumes: []
+  # -- Extra volume mounts
+  extraVolumeMounts: []
+
 # Single sign-on with OpenID Connect (docs/managing/single-sign-on.md). Register https://HOST/oidc/callback at the provider.
 oidc:
   # -- Issuer URL of the provider, such as `https://login.example.org/realms/acme`. Empty turns single sign-on off

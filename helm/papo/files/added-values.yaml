@@ -81,6 +81,20 @@ backup:
     requests: { cpu: 10m, memory: 32Mi }
     limits: { memory: 1Gi }
   <<: *pod
+calls:
+  enabled: false
+  address: ""
+  port: 30881
+  service:
+    type: NodePort
+    externalTrafficPolicy: ""
+    annotations: {}
+  existingSecret: ""
+  resources:
+    requests: { cpu: 100m, memory: 128Mi }
+    limits: { memory: 1Gi }
+  <<: *pod
+  image: { repository: livekit/livekit-server, tag: v1.13.11 }
 oidc:
   issuer: ""
   clientId: ""

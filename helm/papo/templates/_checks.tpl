@@ -6,6 +6,7 @@
 {{- include "papo.checkEnvironment" . -}}
 {{- include "papo.checkSwitches" . -}}
 {{- include "papo.checkOidc" . -}}
+{{- include "papo.checkCalls" . -}}
 {{- include "papo.checkMail" . -}}
 {{- include "papo.checkArchive" . -}}
 {{- include "papo.checkS3" . -}}
@@ -80,7 +81,10 @@ lifecycle: { preStop: { sleep: { seconds: {{ . }} } } }
 {{- /* Variables that wire the services together are the chart's; a second one of the same name would win, silently. */ -}}
 {{- define "papo.checkEnvironment" -}}
 {{- $ours := list "PAPO_NAME" "PAPO_DATA" "PAPO_ADVERTISE" "PAPO_GENESIS" "PAPO_PEERS" "PAPO_REFERENCIA" "PAPO_GRACE" "PAPO_LISTEN" "PAPO_HTTP" "PAPO_BROKER" "PAPO_PROXY" "PAPO_SERVIDOR" "PAPO_STATE" "PAPO_DRILL_CUT" "PAPO_CONFIG" "PAPO_KEYS" "PAPO_MODE" "PAPO_BEHIND_PROXY" "PAPO_CERTIFICATE" "PAPO_CERTIFICATE_KEY" "PAPO_PROXY_HOPS" "PAPO_LOGINS_PER_ADDRESS" "PAPO_HTTPS_ONLY" "PAPO_CALL_URL" "PAPO_PUSH" "PAPO_PUSH_CONTACT" "PAPO_PUSH_DELAY" "PAPO_PUSH_ALLOW" "PAPO_MAX_FILE_SIZE" "PAPO_ACCOUNT_FILE_QUOTA" "PAPO_CHAT_FILE_QUOTA" "PAPO_MESSAGE_RESERVE" "PAPO_UPLOAD_EXPIRY" "PAPO_PAGE_URL" "PAPO_FILES_BUCKET" "PAPO_SMTP_URL" "PAPO_MAIL_FROM" "PAPO_MAIL_AFTER" "PAPO_LINK_PREVIEWS" "PAPO_LINK_PREVIEW_HOSTS" "PAPO_LINK_PREVIEW_EXCLUDED_HOSTS" "PAPO_MAIL_PER_MINUTE" "PAPO_SMTP_OAUTH_TOKEN_URL" "PAPO_SMTP_OAUTH_CLIENT_ID" "PAPO_SMTP_OAUTH_SCOPE" -}}
-{{- range $key := list "all" "broker" "proxy" "gateway" "referencia" "servidor" "cliente" "clienteAutomatico" "members" "repair" "keys" "drill" "backup" "archive" -}}
+{{- if .Values.calls.enabled -}}
+{{- $ours = concat $ours (list "PAPO_LIVEKIT_URL" "PAPO_LIVEKIT_SECRET_FILE" "PAPO_CALL_ADDRESS" "PAPO_CALL_PORT" "LIVEKIT_CONFIG" "LIVEKIT_KEYS") -}}
+{{- end -}}
+{{- range $key := list "all" "broker" "proxy" "gateway" "referencia" "servidor" "cliente" "clienteAutomatico" "members" "repair" "keys" "drill" "backup" "archive" "calls" -}}
 {{- range (index $.Values $key).extraEnv -}}
 {{- if has .name $ours -}}
 {{- fail (printf "%s.extraEnv sets %s, which the chart computes." $key .name) -}}

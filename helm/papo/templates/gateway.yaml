@@ -60,6 +60,11 @@ env:
     value: kubectl -n $(POD_NAMESPACE) port-forward --address 0.0.0.0 svc/{{ include "papo.fullname" . }}-gateway 8080:{{ ternary 443 80 (not (empty $certificate)) }}
   {{- end }}
   {{- include "papo.oidc.env" . | nindent 2 }}
+  {{- if .Values.calls.enabled }}
+  {{- include "papo.calls.env" . | nindent 2 }}
+  - { name: PAPO_CALL_ADDRESS, value: {{ quote .Values.calls.address }} }
+  - { name: PAPO_CALL_PORT, value: {{ int .Values.calls.port | quote }} }
+  {{- end }}
 ports:
   - { name: web, containerPort: 8080 }
   - { name: http, containerPort: 9100 }
@@ -70,6 +75,9 @@ spread:
   {{- include "papo.spreadOverNodes" (dict "root" . "component" "gateway") | nindent 2 }}
 {{- $oidcFiles := include "papo.oidc.sources" . }}
 volumeMounts:
+  {{- if .Values.calls.enabled }}
+  - { name: calls, mountPath: /calls, readOnly: true }
+  {{- end }}
   {{- if $certificate }}
   - { name: tls, mountPath: /tls, readOnly: true }
   {{- end }}
@@ -77,6 +85,9 @@ volumeMounts:
   - { name: oidc, mountPath: /oidc, readOnly: true }
   {{- end }}
 volumes:
+  {{- if .Values.calls.enabled }}
+  {{- include "papo.calls.volume" . | nindent 2 }}
+  {{- end }}
   {{- with $certificate }}
   - { name: tls, secret: { secretName: {{ quote . }}, defaultMode: 0440 } }
   {{- end }}

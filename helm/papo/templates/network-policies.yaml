@@ -13,6 +13,8 @@ out. Probes come from the node itself, which no policy keeps out.
   servidor    5570, 5571  servidor
   servidor    5570        drill, test: they read each one by itself; members: it says who is to count, and finishes upgrades
   servidor    5570        archive
+  calls       7880        gateway, servidor
+  calls       calls.port  everybody, over UDP and TCP. LiveKit only answers, and may open no connection
   any         9100        networkPolicy.metrics
   API server              drill, repair, keys
   internet    443         servidor, for Web Push
@@ -55,6 +57,11 @@ That it is so in a cluster, tests.stranger.enabled has `helm test` try, from out
   (dict "to" "servidor" "ports" (list 5570 5571) "from" (list "servidor"))
   (dict "to" "servidor" "ports" (list 5570) "from" (list "drill" "test" "members" "archive"))
 }}
+{{- $components := list "broker" "proxy" "gateway" "referencia" "servidor" "cliente" "cliente-automatico" "drill" "test" "members" "repair" "keys" "backup" "archive" }}
+{{- if .Values.calls.enabled }}
+{{- $components = append $components "calls" }}
+{{- $edges = append $edges (dict "to" "calls" "ports" (list 7880) "from" (list "gateway" "servidor")) }}
+{{- end }}
 {{- $resolving := list "servidor" "cliente" "cliente-automatico" "gateway" "drill" "test" "members" "backup" "archive" }}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -74,7 +81,7 @@ spec:
       ports:
         - { protocol: TCP, port: 9100 }
   {{- end }}
-{{- range $component := list "broker" "proxy" "gateway" "referencia" "servidor" "cliente" "cliente-automatico" "drill" "test" "members" "repair" "keys" "backup" "archive" }}
+{{- range $component := $components }}
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -110,6 +117,12 @@ spec:
         {{- end }}
       ports:
         {{- include "papo.ports" .ports | trim | nindent 8 }}
+    {{- end }}
+    {{- if eq $component "calls" }}
+    # Sound and video come straight from browsers, and not through an Ingress.
+    - ports:
+        - { protocol: UDP, port: {{ int $.Values.calls.port }} }
+        - { protocol: TCP, port: {{ int $.Values.calls.port }} }
     {{- end }}
   {{- end }}
   {{- $asksKubernetes := has $component (list "drill" "repair" "keys") }}

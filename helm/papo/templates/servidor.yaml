@@ -44,6 +44,9 @@ env:
   {{- end }}
   {{- include "papo.files.env" . | nindent 2 }}
   {{- include "papo.mail.env" .Values.mail | nindent 2 }}
+  {{- if .Values.calls.enabled }}
+  {{- include "papo.calls.env" . | nindent 2 }}
+  {{- end }}
 ports:
   - { name: replica, containerPort: 5570 }
   - { name: replication, containerPort: 5571 }
@@ -58,6 +61,9 @@ claim: data
 {{- end }}
 volumeMounts:
   - { name: data, mountPath: /data }
+  {{- if .Values.calls.enabled }}
+  - { name: calls, mountPath: /calls, readOnly: true }
+  {{- end }}
   {{- if $mail }}
   - { name: mail, mountPath: /mail, readOnly: true }
   {{- end }}
@@ -69,6 +75,9 @@ volumeMounts:
 initContainers: [{{ toJson .container }}]
 {{- end }}
 volumes:
+  {{- if .Values.calls.enabled }}
+  {{- include "papo.calls.volume" . | nindent 2 }}
+  {{- end }}
   {{- with $restore }}
   {{- toYaml .volumes | nindent 2 }}
   {{- end }}

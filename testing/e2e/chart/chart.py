@@ -19,10 +19,13 @@ WORKLOADS = ("Deployment", "StatefulSet", "Job", "CronJob", "Pod")
 ARCHIVE = "archive.enabled=true,archive.bucket=s3://archive/papo,archive.keySecret=archive-key,archive.s3.existingSecret=archive-s3"
 """The least that turns the archive on."""
 
+CALLS = "calls.enabled=true,calls.address=203.0.113.7"
+"""The least that turns calls on."""
+
 EVERYTHING = [
     "drillHooks.enabled=true", "drill.enabled=true", "drill.nodes.enabled=true", "tests.stranger.enabled=true",
     "metrics.podMonitor.enabled=true", "metrics.prometheusRule.enabled=true", "metrics.dashboard.enabled=true",
-    "clienteAutomatico.replicas=1", "backup.enabled=true", "upgrade.finish=true", ARCHIVE, "restore.enabled=true",
+    "clienteAutomatico.replicas=1", "backup.enabled=true", "upgrade.finish=true", ARCHIVE, "restore.enabled=true", CALLS,
     "networkPolicy.metrics[0].namespaceSelector.matchLabels.name=monitoring",
 ]
 """Every switch that adds something."""

@@ -9,7 +9,7 @@ import shutil
 import tempfile
 import unittest
 
-from chart import ARCHIVE, CHART, KNOWS_KINDS, Refused, container, environment, manifests, parse, render, rendered, run
+from chart import ARCHIVE, CALLS, CHART, KNOWS_KINDS, Refused, container, environment, manifests, parse, render, rendered, run
 from test_server import cluster_answers
 
 (VALUES,) = parse((CHART / "values.yaml").read_text())
@@ -29,7 +29,7 @@ class OldValues(unittest.TestCase):
             chart = shutil.copytree(CHART, pathlib.Path(directory, "papo"))
             (chart / "values.yaml").write_text(json.dumps({name: VALUES[name] for name in FIRST_BLOCKS}))
             backup = "backup.enabled=true,backup.persistence.size=1Gi,upgrade.finish=true,repair.enabled=false"
-            for setting in ("image.tag=new", backup, f"{ARCHIVE},restore.enabled=true"):
+            for setting in ("image.tag=new", backup, CALLS, f"{ARCHIVE},restore.enabled=true"):
                 ended = run("helm", "template", "papo", chart, "--namespace=papo", "--kube-version=1.34", *KNOWS_KINDS, "--set", setting)
                 self.assertEqual(ended.stdout, manifests(setting), ended.stderr)
 
