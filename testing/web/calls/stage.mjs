@@ -1,5 +1,6 @@
 /** The chat and the browsers that the stories of calls share. Each browser has fake devices, and must contact nobody but the chat. */
 import assert from 'node:assert/strict';
+import { randomUUID } from 'node:crypto';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -15,16 +16,26 @@ import { siren } from './voice.mjs';
 const { CLOSED_NETWORK_ADDRESS, ENGINE, SCREENSHOTS } = process.env;
 export const chat = await import(CLOSED_NETWORK_ADDRESS ? './local-chat.mjs' : './deployed-chat.mjs');
 
+const FIREFOX_DEVICES = {
+  'media.navigator.streams.fake': true,
+  'media.navigator.permission.disabled': true,
+  // Without these permissions Firefox uses only the default route, which the closed network lacks.
+  'permissions.default.microphone': 1,
+  'permissions.default.camera': 1,
+};
+
 const folder = mkdtempSync(join(tmpdir(), 'papo-calls-'));
 const browsers = {};
 
 before(async () => {
   const voice = join(folder, 'voice.wav');
   writeFileSync(voice, siren());
-  browsers.Chromium = await launch(['--use-fake-ui-for-media-stream', `--use-file-for-fake-audio-capture=${voice}`]);
-  if (ENGINE === 'Firefox') {
-    browsers.Firefox = await launchFirefox({ 'media.navigator.streams.fake': true, 'media.navigator.permission.disabled': true });
-  }
+  browsers.Chromium = await launch([
+    '--use-fake-ui-for-media-stream',
+    `--use-file-for-fake-audio-capture=${voice}`,
+    '--host-resolver-rules=MAP chat.lan 127.0.0.1',
+  ]);
+  if (ENGINE === 'Firefox') browsers.Firefox = await launchFirefox(FIREFOX_DEVICES);
   await eventually(() => fetch(chat.address));
 });
 after(async () => {
@@ -52,7 +63,7 @@ async function visit(context, login, { engine = 'Chromium', ...options } = {}) {
     await profile.close();
   });
 
-  const data = { ...login, password: 'uma senha comprida' };
+  const data = { ...login, password: 'uma senha comprida', request_id: randomUUID() };
   const answer = await profile.request.post(`${chat.address}/session`, { data, headers: { origin: chat.address } });
   assert.ok(answer.ok(), await answer.text());
   await page.goto(chat.address);

@@ -34,7 +34,7 @@ if (chat.withClosedPort) {
   test('the test call names missing HTTPS', async (context) => {
     const admin = await arriveAsAdmin(context, 'celia');
     // Browsers trust plain HTTP only under the names of loopback.
-    await admin.goto(chat.address.replace('127.0.0.1', 'chat.test'));
+    await admin.goto(chat.address.replace('127.0.0.1', 'chat.lan'));
     await logIn(admin, 'celia');
     assert.ok((await makeTestCall(admin)).includes('https'));
     assert.match(await admin.innerText('[data-check=https]'), /HTTPS/);
