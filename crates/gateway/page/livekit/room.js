@@ -93,7 +93,7 @@ export class LiveKitRoom {
   /** @returns {Participant[]} */
   get participants() {
     if (!this.#room?.localParticipant.identity) return [];
-    return [this.#room.localParticipant, ...this.#room.remoteParticipants.values()].map(describe);
+    return [...this.#room.remoteParticipants.values(), this.#room.localParticipant].map(describe);
   }
 
   /** @param {Map<Source, MediaStreamTrack>} tracks */

@@ -23,7 +23,9 @@ export function callDetailsOf(client, entry) {
   const conversation = store.get(entry.id);
   const mayEnter = calls.mayEnter(conversation) && !calls.isIn(conversation);
   if ('users' in call) {
-    const callDetail = call.users.length ? namesOf(client, call.users) : t.calls.empty;
+    // The chat learns of the user's arrival a second later than this tab.
+    const users = calls.isIn(conversation) ? [...call.users, user] : call.users;
+    const callDetail = users.length ? namesOf(client, users) : t.calls.empty;
     return { callState: 'running', callDetail, callAction: mayEnter ? t.calls.enter : undefined };
   }
   const { seconds = 0, missed = [] } = call;
@@ -38,7 +40,7 @@ export function drawCallCard({ entry, callState, callDetail, callAction }, clien
   const join = () => joinCall(client, client.store.get(entry.id));
   return h('div', { class: 'call-card', 'data-state': callState, 'aria-live': 'off' },
     icon(callState === 'running' ? 'handset' : 'hangUp'),
-    h('div', { class: 'call-lines' }, h('strong', { class: 'name' }, t.calls[callState]), callDetail && h('span', { class: 'hint name' }, callDetail)),
+    h('div', { class: 'call-lines' }, h('strong', null, t.calls[callState]), callDetail && h('span', { class: 'hint name' }, callDetail)),
     // Tab passes over messages. The header has the same button.
     callAction && button(callAction, join, callState === 'running' ? 'primary' : '', { name: 'join-call', tabIndex: -1 }));
 }

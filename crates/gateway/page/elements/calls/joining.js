@@ -1,5 +1,5 @@
 /** The ways into a call. */
-import { button, h, icon } from '../../dom.js';
+import { button, icon } from '../../dom.js';
 import { LiveKitRoom } from '../../livekit/room.js';
 import { Participation } from '../../logic/calls/participation.js';
 import { t } from '../../settings.js';
@@ -22,8 +22,9 @@ export function drawCallButton(client, conversation) {
   const running = calls.in(conversation);
   const isIn = calls.isIn(conversation);
   if (!isIn && !calls.mayEnter(conversation)) return false;
-  const label = isIn ? t.calls.show : running ? t.calls.join : t.calls.start;
-  const count = !!running?.users.length && h('span', null, running.users.length);
+  const action = isIn ? t.calls.show : running ? t.calls.join : t.calls.start;
+  const count = running?.users.length || undefined;
+  const label = count ? `${action}, ${t.calls.count(count)}` : action;
   const look = running || isIn ? 'icon-button call-button is-on' : 'icon-button call-button';
   return button([icon('handset'), count], () => joinCall(client, conversation), look, { name: 'join-call', title: label, 'aria-label': label });
 }

@@ -7,6 +7,7 @@ export default {
   join: 'Join the call',
   show: 'Show the call',
   leave: 'Leave the call',
+  count: (n) => (n === 1 ? '1 person' : `${n} people`),
   enter: 'Join',
   callBack: 'Call back',
   running: 'Ongoing call',

@@ -6,6 +6,8 @@ export default {
   join: 'Entrar na chamada',
   show: 'Mostrar a chamada',
   leave: 'Sair da chamada',
+  /** @param {number} n */
+  count: (n) => (n === 1 ? '1 pessoa' : `${n} pessoas`),
   enter: 'Entrar',
   callBack: 'Retornar',
   running: 'Em chamada',
