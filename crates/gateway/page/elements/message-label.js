@@ -15,7 +15,8 @@ const shorten = (text) => (text.length > LONGEST ? `${text.slice(0, LONGEST).rep
 
 /**
  * What a screen reader says after the author when a message gets the focus.
- * @param {{entry: import('../logic/entry.js').Entry, replies: number, unread: number} & import('./saved-mark.js').SavedState} row
+ * @param {{entry: import('../logic/entry.js').Entry, replies: number, unread: number} & import('./saved-mark.js').SavedState
+ *   & import('./calls/card.js').CallDetails} row
  * @param {import('../logic/client.js').Client} client @returns {string}
  */
 export function describeMessage(row, client) {
@@ -29,6 +30,8 @@ export function describeMessage(row, client) {
     write?.failure && (entry.link ? t.timeline.editFailed : t.timeline.failed),
     hasContent(entry) ? shorten(plainText(withDisplayNames(words, mentions.flatMap((user) => people.get(user) ?? [])))) : absent,
     entry.text && entry.edited && t.timeline.edited,
+    row.callState && t.calls[row.callState],
+    row.callDetail,
     forwarded && t.forwarding.mark,
     files.length && t.viewing.files(files.length, shorten(files.map(({ name }) => name).join(', '))),
     replies && t.threads.replies(replies),
