@@ -32,6 +32,10 @@ class Calls(unittest.TestCase):
             self.assertEqual(lets(policies, "ingress", livekit, pod_labels(component), 7880), is_allowed, component)
             self.assertEqual(lets(policies, "egress", pod_labels(component), livekit, 7880), is_allowed, component)
 
+    def test_the_stranger_of_helm_test_tries_the_api(self) -> None:
+        stranger = render(CALLS, "tests.stranger.enabled=true").one("Pod", "papo-test-stranger")
+        self.assertIn("papo-calls:7880", environment(stranger)["TARGETS"].split())
+
     def test_everybody_may_send_media_and_livekit_reaches_nobody(self) -> None:
         policy = rendered(CALLS).one("NetworkPolicy", "papo-calls")["spec"]
         (public,) = [rule["ports"] for rule in policy["ingress"] if "from" not in rule]

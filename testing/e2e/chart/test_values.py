@@ -22,6 +22,7 @@ SCENES = {
     "load balancers": [f"{name}.service.type=LoadBalancer" for name in ("broker", "proxy", "gateway")],
     "defaults": [],
     "an address for calls": ["calls.address=203.0.113.7"],
+    "calls": [{"calls.enabled": True, "calls.address": "203.0.113.7"}],
     "the place of an archive": [ARCHIVE],
     "an archive": [{**ARCHIVE, "archive.enabled": True}],
     "single sign-on": [{**OIDC, "oidc.existingSecret": "client", "oidc.ca.existingSecret": "ca"}],

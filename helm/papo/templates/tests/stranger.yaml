@@ -20,6 +20,9 @@ env:
 {{- if and .Values.tests.stranger.enabled (include "papo.runsHooks" .) }}
 {{- $name := printf "%s-test" (include "papo.fullname" .) }}
 {{- $targets := list }}
+{{- if .Values.calls.enabled }}
+{{- $targets = append $targets (printf "%s-calls:7880" (include "papo.fullname" .)) }}
+{{- end }}
 {{- range list "broker:5557" "broker-headless:5557" "broker-headless:5558" "broker-headless:9100" "proxy:5556" "proxy-headless:5555"
   "proxy-headless:5556" "proxy-headless:9100" "referencia:5560" "referencia:9100" "servidor:5570" "servidor:5571" "servidor:9100" }}
 {{- $targets = append $targets (printf "%s-%s" (include "papo.fullname" $) .) }}
