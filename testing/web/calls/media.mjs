@@ -8,7 +8,7 @@ import { eventually } from '../people.mjs';
 
 /** The time between two readings, in milliseconds. */
 const INTERVAL = 200;
-/** Less energy than this between two readings is silence. The siren has about a hundred times as much. */
+/** Less energy than this between two readings is silence. The siren has over ten times as much. */
 const AUDIBLE = 1e-4;
 
 /** @param {Page} page @param {string} selector @returns {Promise<Received>} */

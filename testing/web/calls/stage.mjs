@@ -59,7 +59,8 @@ async function visit(context, login, { engine = 'Chromium', ...options } = {}) {
   profile.on('request', (request) => page.urls.push(request.url()));
   page.on('pageerror', (error) => assert.fail(error));
   context.after(async () => {
-    if (SCREENSHOTS) await page.screenshot({ path: `${SCREENSHOTS}/calls-${page.user}.png` });
+    // For a screenshot of Firefox, Playwright adds a style that the page's policy forbids.
+    if (SCREENSHOTS && engine === 'Chromium') await page.screenshot({ path: `${SCREENSHOTS}/calls-${page.user}.png` });
     await profile.close();
   });
 

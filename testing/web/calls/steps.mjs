@@ -15,6 +15,7 @@ export const ask = (page, service, keys) =>
 /** The first person makes a private channel for all, and all open it. @param {string} channel @param {Page} owner @param {...Page} others */
 export async function meet(channel, owner, ...others) {
   await ask(owner, 'channel', { channel, private: true });
+  await ask(owner, 'join', { channel });
   for (const { user } of others) await ask(owner, 'invite', { channel, user });
   for (const page of [owner, ...others]) {
     await page.waitForSelector(`papo-sidebar li[data-id="#${channel}"]`, { state: 'attached' });

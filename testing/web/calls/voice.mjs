@@ -1,14 +1,17 @@
 const RATE = 48_000;
+const SECONDS = 4;
 
 /**
- * A second of a siren as a WAV file, for the fake microphone. Chromium's own beeps have pauses, which would hide gaps.
+ * A siren as a WAV file, for the fake microphone. Chromium's own beeps have pauses, which would hide gaps.
  * @returns {Buffer}
  */
 export function siren() {
-  const samples = Buffer.alloc(2 * RATE);
-  for (let sample = 0; sample < RATE; sample++) {
+  const samples = Buffer.alloc(2 * RATE * SECONDS);
+  for (let sample = 0; sample < RATE * SECONDS; sample++) {
     const angle = 2 * Math.PI * sample / RATE;
-    samples.writeInt16LE(Math.round(10_000 * Math.sin(400 * angle + 30 * Math.sin(4 * angle))), 2 * sample);
+    // LiveKit announces a speaker only when their loudness changes.
+    const loudness = 15_000 + 10_000 * Math.sin(angle / SECONDS);
+    samples.writeInt16LE(Math.round(loudness * Math.sin(400 * angle + 30 * Math.sin(4 * angle))), 2 * sample);
   }
   const header = Buffer.alloc(44);
   header.write('RIFF', 0);
