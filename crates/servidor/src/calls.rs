@@ -76,9 +76,13 @@ impl Calls {
         }
         if let Some(rooms) = &self.rooms {
             self.listing = replica.chat().call_room_prefix().map(|prefix| rooms.list(prefix));
-        } else if has_calls {
-            // Calls were turned off while these ran, and they must still end.
-            requests.supervise_calls(now, replica, Some(&[]));
+            return;
+        }
+        // Another servidor has started these calls, and their media may still flow.
+        let problem = "the coordinator lacks --livekit-url while calls are running";
+        requests.know_calls_problem(has_calls.then(|| problem.to_owned()));
+        if has_calls {
+            requests.supervise_calls(now, replica, None);
         }
     }
 

@@ -17,7 +17,9 @@ impl MemoryChat {
         let mut extras = MessageExtras::default();
         extras.call = true;
         let payload = Payload::message(message, extras, self.state.cluster_version());
-        self.append(Some(&name(author)), self.state.has_account(&name(author)), None, payload)
+        let call = self.append(Some(&name(author)), self.state.has_account(&name(author)), None, payload)?;
+        self.live.announce(&self.state, self.accepted.last().expect("the start is there"));
+        Ok(call)
     }
 
     /// Judges a poll as a coordinator does, and returns what LiveKit must do.
@@ -34,6 +36,8 @@ impl MemoryChat {
 
     /// Starts a call, and hangs up before anybody answers.
     pub fn call_in_vain(&mut self, author: &str, keys: Value) -> Result<Index, Refusal> {
+        // A coordinator that has not polled for long forgets what it knows at its next poll.
+        self.supervise_calls(Some(&[]));
         let call = self.start_call(author, keys)?;
         self.ask(author, "leave_call", json!({"call": call}))?;
         self.supervise_calls(Some(&[]));

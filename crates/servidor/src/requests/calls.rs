@@ -25,7 +25,7 @@ impl<B> ClientRequests<B> {
         for action in self.live.supervise_calls(replica.chat(), now.instant, replica.wall_time(now), rooms) {
             match action {
                 CallAction::Remove { room, identity } => {
-                    evictions.push(Eviction::participant(room, identity))
+                    evictions.push(Eviction::participant(room, identity));
                 }
                 CallAction::Close { room } => evictions.push(Eviction::everybody(room)),
                 CallAction::Log(operation) => {

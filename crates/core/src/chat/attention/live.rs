@@ -478,7 +478,7 @@ impl Live {
                     let signal = Signal::EmojiChanged { removed: removed.map(|file| file.to_string()) };
                     self.signal_everybody(chat, &signal);
                 }
-                Change::CallStarted { message } => self.signal_call(chat, message, chat.wall_time()),
+                Change::CallStarted { message } => self.announce_call(chat, message),
                 Change::CallEnded { message, timeline, seconds, ref missed } => {
                     self.signal_call_end(chat, message, timeline, seconds, missed);
                 }

@@ -3,11 +3,12 @@
 //! A call starts with an ordinary message, whose index names it. So it notifies like one, and every client can show it. Who is in a call
 //! is not logged: the coordinator asks LiveKit, and [`supervision`] judges the answer.
 //!
-//! **Keeps** the running calls. The length of an ended call is a detail of its message.
+//! **Keeps** the running calls. The length of an ended call is a detail of its message. Deleting that message does not end the call,
+//! because an author who has lost the conversation may still delete.
 //!
-//! **Uses** `accounts`, `channels`, `messages` and `attention`. Against the order, `messages` ends a call together with its message, and `logins`
-//! says whether a session still counts.
+//! **Uses** `accounts`, `channels`, `messages` and `attention`. Against the order, `logins` says whether a session still counts.
 
+mod attendance;
 pub(super) mod operations;
 pub(super) mod reads;
 mod rooms;
@@ -105,13 +106,6 @@ impl ChatState {
         Ok(())
     }
 
-    /// Ends the call of a message without keeping anything of it.
-    pub(super) fn drop_call(&mut self, message: Index) {
-        if let Some(RunningCall { timeline, .. }) = self.calls.running.remove(&message) {
-            self.note(Change::CallEnded { message, timeline, seconds: 0, missed: Vec::new() });
-        }
-    }
-
     /// The calls in a restored log belong to its original.
     pub(super) fn forget_calls(&mut self) {
         self.calls.running.clear();
@@ -119,7 +113,7 @@ impl ChatState {
 
     /// The call of a message that has these details.
     pub(super) fn call_summary(&self, message: Index, details: &[Entry]) -> Option<CallSummary> {
-        if self.calls.running.contains_key(&message) {
+        if self.calls.running.contains_key(&message) && !self.is_deleted_message(message) {
             return Some(CallSummary { running: true, ..CallSummary::default() });
         }
         details.iter().find_map(|entry| {
@@ -142,8 +136,8 @@ impl ChatState {
             }
             // A participant's identity does not say which key has signed the session.
             Ending::SessionKey => {
-                while let Some(&message) = self.calls.running.keys().next() {
-                    self.drop_call(message);
+                for (message, RunningCall { timeline, .. }) in std::mem::take(&mut self.calls.running) {
+                    self.note(Change::CallEnded { message, timeline, seconds: 0, missed: Vec::new() });
                 }
             }
             Ending::AccountDeleted(user) => {

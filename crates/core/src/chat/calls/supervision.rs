@@ -3,10 +3,11 @@
 //! Each poll is judged whole against the present state. So no operation needs to know that it takes somebody out of a call, and a
 //! failed action is repeated after the next poll.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use super::RunningCall;
+use super::attendance::Attendance;
 use super::rooms::{Identity, Room};
 use crate::chat::operation::{EndCall, NoteCallAnswer};
 use crate::chat::query::CallInfo;
@@ -15,10 +16,6 @@ use crate::clock::{Instant, WallTime, timestamp};
 use crate::log::Index;
 
 const RINGING: Duration = Duration::from_secs(45);
-/// How long a call waits for people who have not said goodbye. A restarted LiveKit lists nobody until they return.
-const EMPTY_LIMIT: Duration = Duration::from_secs(60);
-/// How long a call is kept while LiveKit does not answer. Its media may flow all that time.
-const UNREACHABLE_LIMIT: Duration = Duration::from_secs(600);
 /// How often a call is signalled without a change, because signals can be lost.
 const REPETITION: Duration = Duration::from_secs(10);
 /// After a longer gap between two polls, this servidor has not been the coordinator all along.
@@ -86,42 +83,22 @@ pub(in crate::chat) struct LiveCalls {
     attendances: BTreeMap<Index, Attendance>,
 }
 
-#[derive(Clone, Debug, Default)]
-struct Attendance {
-    /// The people whose media were connected at the last poll.
-    present: BTreeSet<Index>,
-    /// When each person was last admitted or seen.
-    seen_at: BTreeMap<Index, Instant>,
-    /// The people who have hung up or declined since their last admission.
-    gone: BTreeSet<Index>,
-    empty_since: Option<Instant>,
-    signalled: Option<(Instant, CallInfo)>,
-}
+impl RunningCall {
+    fn rings_for(&self, user: Index, attendance: &Attendance, time: WallTime) -> bool {
+        time < self.started.plus(RINGING) && !attendance.has_seen(user) && !attendance.has_left(user)
+    }
 
-impl Attendance {
-    /// Whether everybody who was in the call lately has said goodbye.
-    fn is_abandoned(&self, now: Instant) -> bool {
-        let has_left = |(user, seen_at): (&Index, &Instant)| {
-            self.gone.contains(user) || now.duration_since(*seen_at) >= EMPTY_LIMIT
-        };
-        !self.seen_at.is_empty() && self.seen_at.iter().all(has_left)
+    /// Whether the other one of two people has declined, or has let it ring out. The caller's microphone must not stay on then.
+    fn is_missed(&self, attendance: &Attendance, time: WallTime) -> bool {
+        let stays_away =
+            |user: &Index| !attendance.has_seen(*user) && !self.rings_for(*user, attendance, time);
+        matches!(self.timeline, Timeline::Pair(..)) && self.unanswered.iter().any(stays_away)
     }
 }
 
 impl LiveCalls {
-    pub(super) fn admit(&mut self, call: Index, user: Index, now: Instant) {
-        let attendance = self.attendances.entry(call).or_default();
-        attendance.seen_at.insert(user, now);
-        attendance.gone.remove(&user);
-    }
-
-    pub(super) fn leave(&mut self, call: Index, user: Index, is_starter: bool, now: Instant) {
-        let attendance = self.attendances.entry(call).or_default();
-        attendance.gone.insert(user);
-        // A starter may hang up before being admitted, and the ringing must stop then too.
-        if is_starter {
-            attendance.seen_at.insert(user, now);
-        }
+    pub(super) fn attendance(&mut self, call: Index) -> &mut Attendance {
+        self.attendances.entry(call).or_default()
     }
 
     pub(super) fn describe(
@@ -134,11 +111,7 @@ impl LiveCalls {
         let call = chat.calls.running.get(&message)?;
         let nobody = Attendance::default();
         let attendance = self.attendances.get(&message).unwrap_or(&nobody);
-        let is_rung = |user: &Index| {
-            time < call.started.plus(RINGING)
-                && !attendance.seen_at.contains_key(user)
-                && !attendance.gone.contains(user)
-        };
+        let is_rung = |user: &Index| call.rings_for(*user, attendance, time);
         let (channel, with) = chat.conversation_keys(conversation);
         Some(CallInfo {
             call: message,
@@ -149,35 +122,6 @@ impl LiveCalls {
             users: chat.names_in_call(attendance.present.iter().copied()),
             ringing: chat.names_in_call(call.unanswered.iter().copied().filter(is_rung)),
         })
-    }
-
-    /// Notes the participants who may stay in a call. Returns how long it has been empty, if it is over.
-    fn attend(&mut self, call: Index, participants: &[(Index, bool)], now: Instant) -> Option<Duration> {
-        let attendance = self.attendances.entry(call).or_default();
-        attendance.present =
-            participants.iter().filter(|(_, is_active)| *is_active).map(|(user, _)| *user).collect();
-        attendance.seen_at.extend(participants.iter().map(|(user, _)| (*user, now)));
-        if !participants.is_empty() {
-            attendance.empty_since = None;
-            return None;
-        }
-        let empty_for = now.duration_since(*attendance.empty_since.get_or_insert(now));
-        (empty_for >= EMPTY_LIMIT || attendance.is_abandoned(now)).then_some(empty_for)
-    }
-
-    /// The same while LiveKit does not answer. Then only goodbyes say who has left.
-    fn attend_blindly(&mut self, call: Index, since: Instant, now: Instant) -> Option<Duration> {
-        let Attendance { present, seen_at, gone, empty_since, .. } =
-            self.attendances.entry(call).or_default();
-        *empty_since = None;
-        present.retain(|user| !gone.contains(user));
-        // The wait for their return begins only when LiveKit is back.
-        seen_at.extend(present.iter().map(|user| (*user, now)));
-        if !seen_at.is_empty() && seen_at.keys().all(|user| gone.contains(user)) {
-            return Some(Duration::ZERO);
-        }
-        let unreachable_for = now.duration_since(since);
-        (unreachable_for >= UNREACHABLE_LIMIT).then_some(unreachable_for)
     }
 }
 
@@ -213,15 +157,18 @@ impl Live {
         let staying: BTreeMap<_, _> =
             own_rooms.filter_map(|room| judge_room(chat, room, time, &mut actions)).collect();
         for (&message, call) in &chat.calls.running {
-            let over_for = match self.calls.unreachable_since {
-                Some(since) => self.calls.attend_blindly(message, since, now),
-                None => self.calls.attend(message, staying.get(&message).map_or(&[], Vec::as_slice), now),
+            let outage = self.calls.unreachable_since;
+            let attendance = self.calls.attendance(message);
+            let empty_for = match outage {
+                Some(since) => attendance.note_outage(since, now),
+                None => attendance.note_listing(staying.get(&message).map_or(&[], Vec::as_slice), now),
             };
+            let over_for = empty_for.or_else(|| call.is_missed(attendance, time).then_some(Duration::ZERO));
             if let Some(over_for) = over_for {
                 actions.push(CallAction::Log(EndCall::of(chat, message, call, time, over_for).into()));
                 continue;
             }
-            let answers = call.unanswered.intersection(&self.calls.attendances[&message].present);
+            let answers = call.unanswered.intersection(&attendance.present);
             actions.extend(answers.map(|user| CallAction::Log(NoteCallAnswer::new(message, *user).into())));
             self.signal_call_if_due(chat, message, call, now, time);
         }
@@ -239,14 +186,19 @@ impl Live {
         let Some(info) = self.calls.describe(chat, message, call.timeline.seen_by(call.starter), time) else {
             return;
         };
-        let signalled = &mut self.calls.attendances.entry(message).or_default().signalled;
+        let signalled = &mut self.calls.attendance(message).signalled;
         if signalled.as_ref().is_none_or(|(at, last)| *last != info || *at + REPETITION <= now) {
             *signalled = Some((now, info));
             self.signal_call(chat, message, time);
         }
     }
 
-    pub(in crate::chat) fn signal_call(&mut self, chat: &ChatState, message: Index, time: WallTime) {
+    pub(in crate::chat) fn announce_call(&mut self, chat: &ChatState, message: Index) {
+        self.calls.attendance(message).knows_everybody = true;
+        self.signal_call(chat, message, chat.wall_time());
+    }
+
+    fn signal_call(&mut self, chat: &ChatState, message: Index, time: WallTime) {
         let Some(call) = chat.calls.running.get(&message) else { return };
         for (to, conversation) in receivers(chat, call.timeline) {
             if let Some(info) = self.calls.describe(chat, message, conversation, time) {
@@ -293,7 +245,7 @@ fn judge_room(
         match Identity::parse(identity).filter(|identity| chat.admits_to_room(room, *identity, time)) {
             Some(identity) => staying.push((identity.user, *is_active)),
             None => {
-                actions.push(CallAction::Remove { room: listed.name.clone(), identity: identity.clone() })
+                actions.push(CallAction::Remove { room: listed.name.clone(), identity: identity.clone() });
             }
         }
     }

@@ -75,7 +75,6 @@ impl ChatState {
         self.remove_preview(message);
         self.messages.parts.remove(message);
         self.remove_thread_title(message);
-        self.drop_call(message);
     }
 
     /// Refuses controls or a preview that were made for the text in the entry `revision`, if the message has lost that text.

@@ -148,14 +148,36 @@ fn logging_out_removes_only_that_device() {
 }
 
 #[test]
-fn deleting_the_message_or_the_channel_closes_the_room() {
-    for service in ["delete", "delete_channel"] {
-        let chat = &mut team_with_calls();
-        let call = chat.start_call("ana", json!({"channel": "cofre"})).unwrap();
-        let bia = join(chat, "bia", call).unwrap();
-        chat.must("ana", service, json!({"target": call, "channel": "cofre"}));
-        assert_eq!(poll(chat, &[&bia]), [CallAction::Close { room: bia.room.clone() }], "{service}");
-    }
+fn a_call_outlives_its_message_but_not_its_channel() {
+    let chat = &mut team_with_calls();
+    let call = chat.start_call("bia", json!({"channel": "cofre"})).unwrap();
+    let ana = join(chat, "ana", call).unwrap();
+    chat.must("bia", "delete", json!({"target": call}));
+    assert_eq!(poll(chat, &[&ana]), []);
+    chat.must("ana", "delete_channel", json!({"channel": "cofre"}));
+    assert_eq!(poll(chat, &[&ana]), [CallAction::Close { room: ana.room.clone() }]);
+}
+
+#[test]
+fn a_new_coordinator_does_not_take_one_goodbye_for_all() {
+    let chat = &mut team_with_calls();
+    let call = chat.start_call("ana", json!({"channel": "geral"})).unwrap();
+    fail_over(chat);
+    leave(chat, "ana", call);
+    chat.supervise_calls(None);
+    poll_for(chat, 30, &[]);
+    assert!(chat.state.has_running_calls());
+}
+
+#[test]
+fn the_goodbye_of_one_device_does_not_count_for_another() {
+    let chat = &mut team_with_calls();
+    let call = chat.start_call("ana", json!({"channel": "geral"})).unwrap();
+    let phone = join(chat, "ana", call).unwrap();
+    leave(chat, "ana", call);
+    poll_for(chat, 15, &[&phone]);
+    poll_for(chat, 30, &[]);
+    assert!(chat.state.has_running_calls());
 }
 
 #[test]
@@ -169,11 +191,10 @@ fn a_private_call_rings_for_a_while_or_until_it_is_declined_and_then_stays_misse
         if declines {
             leave(chat, "bia", call);
         } else {
-            poll_for(chat, 1, &[&ana]);
+            pass_a_second(chat);
         }
         assert_eq!(calls(chat, "bia")[0]["ringing"], json!([]));
-        leave(chat, "ana", call);
-        poll(chat, &[]);
+        poll(chat, &[&ana]);
         assert_eq!(summary(chat, call)["missed"], json!(["bia"]));
     }
 }
@@ -231,7 +252,7 @@ fn a_call_is_signalled_at_a_change_and_every_ten_seconds() {
     poll_for(chat, 1, &[&ana, &bia]);
     let users: Value =
         chat.live.take_signals().iter().map(|(_, signal)| json!(signal)["users"].take()).collect();
-    assert_eq!(users, json!([["ana"], ["ana"], ["ana", "bia"]]));
+    assert_eq!(users, json!([[], ["ana"], ["ana"], ["ana", "bia"]]));
 }
 
 #[test]

@@ -114,7 +114,9 @@ impl Comeback {
         // The read markers went with the channel, so everybody would find its whole history unread.
         saved.provenance.iter_mut().for_each(|provenance| provenance.tracked = false);
         let operation = &mut saved.old.operation;
-        let is_about_a_message = operation.text().is_some() || operation.handler().target_entry().is_some();
+        let is_about_a_message = operation.text().is_some()
+            || operation.handler().target_entry().is_some()
+            || matches!(operation, Operation::EndCall(_));
         if self.merged.contains(&channel) && !is_about_a_message
             || meaning.decision(Matter::Reading).is_some()
         {

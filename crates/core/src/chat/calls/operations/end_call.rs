@@ -11,7 +11,7 @@ use crate::chat::{ChatState, Refusal, Timeline};
 use crate::clock::WallTime;
 use crate::log::{Index, NameKind, NameRef};
 
-/// Ends a call that is empty. The coordinator writes this. It is in no conversation, so released clients never meet it.
+/// Ends a call that is empty or missed. The coordinator writes this. It is in no conversation, so released clients never meet it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[non_exhaustive]
 pub struct EndCall {

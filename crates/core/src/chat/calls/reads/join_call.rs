@@ -56,7 +56,7 @@ impl QueryHandler for JoinCall {
             return Err(if self.call.is_some() { Refusal::NoSuchCall } else { Refusal::Denied });
         }
         if let Some(call) = self.call {
-            asker.live.change(|live| live.calls.admit(call, user, asker.now));
+            asker.live.change(|live| live.calls.attendance(call).admit(user, asker.now));
         }
         let user = chat.user_names().display(user).to_owned();
         let admission = CallAdmission { room: name, identity: identity.to_string(), user };

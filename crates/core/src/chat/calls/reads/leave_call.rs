@@ -22,7 +22,9 @@ impl QueryHandler for LeaveCall {
         let user = asker.user()?;
         // Somebody who has lost access says goodbye too. A stranger's goodbye changes nothing, and the reply reveals nothing.
         if let Some(call) = asker.chat.calls.running.get(&self.call) {
-            asker.live.change(|live| live.calls.leave(self.call, user, user == call.starter, asker.now));
+            asker
+                .live
+                .change(|live| live.calls.attendance(self.call).leave(user, user == call.starter, asker.now));
         }
         Ok(Plan::Reply(QueryReply::LeaveCall(Box::default())))
     }
