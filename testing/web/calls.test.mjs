@@ -260,3 +260,15 @@ test('the address of the page tells a closed port from a wrong address', () => {
   }
   assert.equal(mediaProblemOf('127.0.0.1', 'localhost', true), 'firefox');
 });
+
+test('a laptop that wakes after an hour does not rejoin with its microphone on', async (context) => {
+  const { session, tools, own, microphone } = await join();
+  const later = Date.now() + 3_600_000;
+  context.mock.method(Date, 'now', () => later);
+  tools.room.lose();
+  await session.wait(0);
+  await session.wait(2000);
+  tools.room.accept();
+  await session.wait(0);
+  assert.deepEqual([own.state, microphone.isStopped, tools.room.sent], ['failed', true, undefined]);
+});

@@ -5,7 +5,7 @@ import { t } from '../../settings.js';
 import { avatar } from '../symbol.js';
 import { View } from '../view.js';
 import { openDevices } from './devices.js';
-import { joinCall } from './joining.js';
+import { drawRetryButton } from './joining.js';
 import { playSounds, showTiles } from './stage.js';
 import { explain, namesOf } from './words.js';
 
@@ -128,11 +128,11 @@ export class CallBar extends View {
 
   /** @param {Participation} own @returns {Child[]} */
   #drawControls(own) {
-    const { capture, conversation } = own;
+    const { capture } = own;
     if (!own.isActive) {
       // Inside another element, these do not inherit the focus from the buttons of the call.
       return [h('div', { class: 'row' },
-        this.client.calls.mayEnter(conversation) && button(t.retry, () => joinCall(this.client, conversation), '', { name: 'retry' }),
+        drawRetryButton(this.client, own),
         iconButton('close', t.close, () => own.end(), { name: 'dismiss' }))];
     }
     const toggle = (/** @type {keyof typeof SYMBOLS} */ source) => {

@@ -16,6 +16,13 @@ export function joinCall(client, conversation, topic = '') {
   else new Participation(client, conversation, callTools()).begin(`${t.calls.message}\n${topic}`.trimEnd());
 }
 
+/** The button that returns to a call after a failure, unless that has ended. @param {Client} client @param {Participation} failed @returns {HTMLElement | false} */
+export function drawRetryButton(client, { conversation, call, hadMicrophone }) {
+  const hasEnded = call !== undefined && client.calls.in(conversation)?.call !== call;
+  const retry = () => new Participation(client, conversation, callTools()).begin(t.calls.message, hadMicrophone);
+  return !hasEnded && client.calls.mayEnter(conversation) && button(t.retry, retry, '', { name: 'retry' });
+}
+
 /** The button in a conversation's header. @param {Client} client @param {Conversation} conversation @returns {HTMLElement | false} */
 export function drawCallButton(client, conversation) {
   const { calls } = client;

@@ -28,6 +28,8 @@ const RETRY = 1000;
 const JOIN_PATIENCE = 10_000;
 /** The same after losing the call. A microphone must not return when its owner has long forgotten it. */
 const REJOIN_PATIENCE = 300_000;
+/** How often the page checks whether its device has slept, in milliseconds. */
+const SLEEP_CHECK = 10_000;
 /** Trying again does not help against these. */
 const FINAL = ['no_access', 'unsupported'];
 
@@ -41,6 +43,9 @@ export class Participation {
   room;
   /** Why the latest attempt has failed. @type {{reason: string} | undefined} */
   failure;
+  /** Whether the microphone was on when the call failed. */
+  hadMicrophone = true;
+  #awakeAt = Date.now();
   #client;
   #tools;
 
@@ -61,23 +66,23 @@ export class Participation {
     return this.state !== 'failed' && this.state !== 'over';
   }
 
-  /** Takes the place of the tab's present call. Only the user's press may run this. @param {string} message of a new call @returns {Promise<void>} */
-  async begin(message) {
+  /**
+   * Takes the place of the tab's present call. Only the user's press may run this.
+   * @param {string} message of a new call @param {boolean} [withMicrophone] @returns {Promise<void>}
+   */
+  async begin(message, withMicrophone = true) {
     const { calls } = this.#client;
     calls.own?.hangUp();
     calls.own = this;
     // Listening does not wait for the permission.
-    this.capture.turnOn('microphone');
+    if (withMicrophone) this.capture.turnOn('microphone');
+    this.#watchSleep();
     try {
       this.call = await calls.enter(this.conversation, message);
       if (this.isActive) await this.#stayConnected(this.call);
       else if (!calls.isIn(this.conversation)) calls.leave(this.call);
     } catch (/** @type {any} */ failure) {
-      if (!this.isActive) return;
-      this.#sayGoodbye();
-      this.failure = failure;
-      this.#stop('failed');
-      calls.refresh();
+      this.#fail(failure);
     }
   }
 
@@ -91,6 +96,30 @@ export class Participation {
     const { calls } = this.#client;
     if (calls.own === this) calls.own = undefined;
     this.#stop('over');
+  }
+
+  /** @param {{reason: string}} failure */
+  #fail(failure) {
+    if (!this.isActive) return;
+    this.#sayGoodbye();
+    this.failure = failure;
+    this.hadMicrophone = this.capture.isOn('microphone') || this.capture.isPending('microphone');
+    this.#stop('failed');
+    this.#client.calls.refresh();
+  }
+
+  /** @returns {Promise<void>} */
+  async #watchSleep() {
+    while (this.isActive) {
+      await pause(SLEEP_CHECK);
+      this.#failAfterSleep();
+    }
+  }
+
+  /** A laptop notices the lost call only when it is opened again, and must not rejoin with its microphone on then. */
+  #failAfterSleep() {
+    if (Date.now() - this.#awakeAt > REJOIN_PATIENCE) this.#fail(this.failure ?? { reason: 'slept' });
+    this.#awakeAt = Date.now();
   }
 
   #sayGoodbye() {
@@ -132,6 +161,7 @@ export class Participation {
     const room = this.#tools.openRoom(call, () => this.#client.changed());
     this.room = room;
     await room.connect();
+    this.#failAfterSleep();
     if (!this.isActive) return;
     this.state = 'connected';
     this.failure = undefined;

@@ -60,6 +60,7 @@ export default {
     server: 'The call server (LiveKit) cannot be reached. If messages still work, the chat’s operator should check it.',
     secret: 'The call server (LiveKit) refuses this chat. The chat’s operator must give both the same secret.',
     unsupervised: 'The coordinator cannot reach LiveKit, so it cannot remove anybody from a call. Check the URL and the secret of the servidores.',
+    slept: 'You have left the call, because this device was asleep.',
     gateway: 'The connection of the call was blocked on its way. A proxy in front of the chat must pass WebSockets under call/.',
     library: 'The script for calls could not be loaded. Reload the page. If that does not help, the gateway’s log tells the operator why.',
     unsupported: 'This browser cannot make calls, or WebRTC is turned off in it.',

@@ -68,6 +68,7 @@ export default {
     server: 'O servidor de chamadas (LiveKit) está fora de alcance. Se as mensagens ainda funcionam, quem opera o chat deve verificá-lo.',
     secret: 'O servidor de chamadas (LiveKit) recusa este chat. Quem opera o chat precisa dar o mesmo segredo aos dois.',
     unsupervised: 'O coordenador não alcança o LiveKit, então não consegue tirar ninguém de uma chamada. Confira a URL e o segredo dos servidores.',
+    slept: 'Você saiu da chamada, porque este aparelho estava em repouso.',
     gateway: 'A conexão da chamada foi barrada no caminho. Um proxy na frente do chat precisa repassar WebSockets em call/.',
     library: 'O script das chamadas não carregou. Recarregue a página. Se não adiantar, o log do gateway diz o motivo a quem opera o chat.',
     unsupported: 'Este navegador não faz chamadas, ou está com o WebRTC desligado.',
