@@ -43,7 +43,7 @@ impl Settings for CallConfig {}
 pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
     papo_service::run_tool_from(arguments, |boot: Boot<CallConfig>| -> Result<(), Failure> {
         let CallConfig { dir, call_address, call_port, api } = boot.settings;
-        let media = SocketAddr::new(resolve(&call_address)?, call_port);
+        let media = SocketAddr::new(resolve(&call_address, &dir)?, call_port);
         write(&dir, api, media)?;
         print_line(stdout(), format_args!("Browsers send sound and video to {media}."));
         Ok(())
@@ -51,7 +51,7 @@ pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
 }
 
 /// Returns the IP address for browsers, because LiveKit takes no name. IPv4 is preferred, since more networks have it.
-pub(crate) fn resolve(host: &str) -> Result<IpAddr, Failure> {
+pub(crate) fn resolve(host: &str, dir: &Path) -> Result<IpAddr, Failure> {
     let wrong = |why: &str| Failure::config(format!("call-address: `{host}` {why}"));
     if let Ok(address) = host.trim_matches(['[', ']']).parse::<IpAddr>() {
         if address.is_unspecified() || address.is_multicast() {
@@ -64,13 +64,24 @@ pub(crate) fn resolve(host: &str) -> Result<IpAddr, Failure> {
     if !is_name {
         return Err(wrong("must be an IP address or a name, without https:// or a port"));
     }
-    // This is no error of configuration, so that systemd tries again when DNS is not ready at boot.
-    let found = (host, 0).to_socket_addrs().map_err(|error| {
-        Failure::failed(format!(
-            "call-address: cannot look up `{host}`; give its IP address instead: {error}"
-        ))
-    })?;
+    let found = match (host, 0).to_socket_addrs() {
+        Ok(found) => found,
+        Err(error) => return earlier_address(dir, &format!("cannot look up `{host}`: {error}")),
+    };
     found.map(|address| address.ip()).min_by_key(IpAddr::is_ipv6).ok_or_else(|| wrong("has no address"))
+}
+
+/// Returns the address of the configuration in `dir`, so that a network that is not ready does not keep the whole chat down.
+pub(crate) fn earlier_address(dir: &Path, problem: &str) -> Result<IpAddr, Failure> {
+    let read = || -> Option<IpAddr> {
+        let text = fs::read_to_string(dir.join(CONFIG_FILE)).ok()?;
+        let config: serde_json::Value = serde_json::from_str(&text).ok()?;
+        config["rtc"]["node_ip"].as_str()?.parse().ok()
+    };
+    let address =
+        read().ok_or_else(|| Failure::config(format!("call-address: {problem}. Give an IP address")))?;
+    tracing::warn!("call-address: {problem}. Calls keep their earlier address, {address}");
+    Ok(address)
 }
 
 /// Writes the configuration to `dir`, and a secret if there is none.
@@ -98,4 +109,20 @@ fn write_private(dir: &Path, name: &str, text: &str) -> io::Result<()> {
     file.as_file().sync_all()?;
     file.persist(dir.join(name))?;
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_failed_lookup_stops_only_the_first_start() {
+        let dir = tempfile::tempdir().expect("a directory");
+        let failure = earlier_address(dir.path(), "no DNS").expect_err("nothing is written");
+        assert!(failure.to_string().contains("no DNS"), "{failure}");
+
+        let media = SocketAddr::from(([192, 0, 2, 1], MEDIA_PORT));
+        write(dir.path(), ([127, 0, 0, 1], API_PORT).into(), media).expect("written");
+        assert_eq!(earlier_address(dir.path(), "no DNS").expect("an address"), media.ip());
+    }
 }

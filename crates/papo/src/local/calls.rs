@@ -59,18 +59,17 @@ impl CallSettings {
         if !self.calls {
             return Ok(None);
         }
+        let folder = home.join("calls");
         let usual_port = if ports == Ports::USUAL { MEDIA_PORT } else { ports.lowest() + MEDIA_OFFSET };
-        let media = SocketAddr::new(self.address(web, page_url)?, self.call_port.unwrap_or(usual_port));
+        let media =
+            SocketAddr::new(self.address(web, page_url, &folder)?, self.call_port.unwrap_or(usual_port));
         let api = SocketAddr::from((Ipv4Addr::LOCALHOST, ports.lowest() + API_OFFSET));
         let program = find_program()?;
-        CallLibrary::read(self.call_library.as_deref()).map_err(Failure::config)?;
-        let server = CallServer {
-            program,
-            library: self.call_library.clone(),
-            folder: home.join("calls"),
-            api,
-            media,
-        };
+        // An upgrade may need a newer library, which must not keep the chat down.
+        if let Err(problem) = CallLibrary::read(self.call_library.as_deref()) {
+            tracing::warn!("nobody can join a call: {problem}");
+        }
+        let server = CallServer { program, library: self.call_library.clone(), folder, api, media };
         UdpSocket::bind(server.media_listener()).map_err(|error| {
             Failure::config(format!("call-port: cannot use UDP port {}: {error}", media.port()))
         })?;
@@ -78,12 +77,12 @@ impl CallSettings {
         Ok(Some(server))
     }
 
-    fn address(&self, web: IpAddr, page_url: Option<&str>) -> Result<IpAddr, Failure> {
+    fn address(&self, web: IpAddr, page_url: Option<&str>, folder: &Path) -> Result<IpAddr, Failure> {
         let page = page_url.and_then(|url| url.parse::<http::Uri>().ok());
         match self.call_address.as_deref().or_else(|| page.as_ref()?.host()) {
-            Some(host) => call_config::resolve(host),
-            None if web.is_unspecified() => address_of_default_route().map_err(|error| {
-                Failure::config(format!("call-address: give it, since this machine's is unknown: {error}"))
+            Some(host) => call_config::resolve(host, folder),
+            None if web.is_unspecified() => address_of_default_route().or_else(|error| {
+                call_config::earlier_address(folder, &format!("cannot find this machine's address: {error}"))
             }),
             None => Ok(web),
         }
@@ -176,7 +175,8 @@ mod tests {
                 call_port: None,
                 call_library: None,
             };
-            let address = settings.address([192, 0, 2, 3].into(), page_url).expect("an address");
+            let address =
+                settings.address([192, 0, 2, 3].into(), page_url, Path::new("calls")).expect("an address");
             assert_eq!(address.to_string(), expected);
         }
     }
