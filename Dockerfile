@@ -1,5 +1,8 @@
 # One image with every program of Papo. The command says which one runs: `docker run --rm papo servidor --help`.
 
+# For tests (scripts/test-image): `given` takes the library for calls from a tar file in the context, which saves installing npm.
+ARG CALL_LIBRARY=downloaded
+
 # BuildKit skips this stage, because nothing uses it. The old builder stops here, instead of minutes later at the first `--mount`.
 FROM debian:bookworm-slim AS old-builder
 RUN echo "This build needs BuildKit. Install Docker's buildx plugin (docker-buildx or docker-buildx-plugin), and unset DOCKER_BUILDKIT." >&2; exit 1
@@ -48,7 +51,7 @@ RUN --mount=type=bind,target=/context \
 
 
 # LiveKit's library for browsers, which the gateway serves if calls are on.
-FROM rust:1-bookworm AS download
+FROM rust:1-bookworm AS call-library-downloaded
 
 RUN apt-get update \
     && apt-get install --yes --no-install-recommends npm \
@@ -58,9 +61,10 @@ COPY scripts/call-library /papo/scripts/
 COPY packaging/call-library /papo/packaging/call-library
 RUN NODE_EXTRA_CA_CERTS=/etc/ssl/certs/ca-certificates.crt /papo/scripts/call-library /library
 
-# `--build-context call-library=FOLDER` replaces this stage, and skips the download.
-FROM scratch AS call-library
-COPY --from=download /library/ /
+FROM scratch AS call-library-given
+ADD call-library.built /library/
+
+FROM call-library-${CALL_LIBRARY} AS call-library
 
 
 FROM debian:bookworm-slim
@@ -77,7 +81,7 @@ USER 10001:10001
 # The certificate authorities, for HTTPS to other servers. Only the bundle: its package would bring OpenSSL's programs.
 COPY --from=build /etc/ssl/certs/ca-certificates.crt /etc/ssl/certs/
 
-COPY --from=call-library /livekit-client.* /usr/local/share/papo/
+COPY --from=call-library /library/ /usr/local/share/papo/
 COPY --from=build /programs/ /usr/local/bin/
 
 LABEL org.opencontainers.image.title="papo" \

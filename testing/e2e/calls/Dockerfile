@@ -1,6 +1,6 @@
 # Stands in for LiveKit's image, with the server that scripts/livekit-server builds.
 FROM debian:bookworm-slim AS livekit
-COPY --from=server livekit-server /
+COPY livekit-server /
 ENTRYPOINT ["/livekit-server"]
 
 FROM debian:bookworm-slim AS closed-network

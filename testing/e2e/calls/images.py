@@ -25,7 +25,7 @@ def build() -> None:
         docker("tag", livekit, LIVEKIT)
     else:
         server = Path(subprocess.check_output(["scripts/livekit-server"], text=True).strip())
-        docker("build", "--quiet", "--tag", LIVEKIT, "--target=livekit", f"--build-context=server={server.parent}", str(HERE))
+        docker("build", "--quiet", "--tag", LIVEKIT, "--target=livekit", "--file", str(HERE / "Dockerfile"), str(server.parent))
 
 
 def build_closed_network() -> None:

@@ -45,8 +45,8 @@ class OnCompose:
     def up(self, image: str) -> None:
         self.stack.compose("up", "--no-build", "-d", "--wait", env={"PAPO_IMAGE": image}, timeout=PATIENCE_S)
 
-    def setup_link(self) -> str:
-        return self.stack.compose("exec", "-T", "broker", "papo", "setup")
+    def invite_admin(self) -> str:
+        return self.stack.compose("exec", "-T", "broker", "papo", "invite", "--admin")
 
     def kill_coordinator(self) -> None:
         servidores = Servidores(self.stack, zmq.Context(), 3)

@@ -44,8 +44,8 @@ class OnHelm:
         self.release.helm(verb, "papo", CHART, "--wait", f"--timeout={PATIENCE_S}s", *flags, timeout=2 * PATIENCE_S)
         self.wait_until_healthy()
 
-    def setup_link(self) -> str:
-        return self.release.kubectl("exec", "papo-servidor-0", "--", "papo", "setup")
+    def invite_admin(self) -> str:
+        return self.release.kubectl("exec", "papo-servidor-0", "--", "papo", "invite", "--admin")
 
     def kill_coordinator(self) -> None:
         def coordinator() -> str | None:

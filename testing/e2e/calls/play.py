@@ -35,7 +35,7 @@ def upgrade(chat: Chat) -> None:
 def inject(platform: str, name: str, fault: str) -> None:
     chat = PLATFORMS[platform](name)
     actions = {
-        "setup-link": lambda: print(chat.setup_link()),
+        "invite-admin": lambda: print(chat.invite_admin()),
         "kill-coordinator": chat.kill_coordinator,
         "kill-gateway": chat.kill_gateway,
         "restart-livekit": chat.restart_livekit,
