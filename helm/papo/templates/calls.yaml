@@ -63,7 +63,8 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
-  {{- $name := printf "%s-media" (include "papo.name" $calls) }}
+  {{- /* A patch tells ports apart by their number alone, and would lose the one for TCP. So other ports make another Service. */}}
+  {{- $name := printf "%s-%s-%d" (include "papo.name" $calls) (ternary "node" "lb" (eq .Values.calls.service.type "NodePort")) $port }}
   {{- include "papo.metadata" (dict "root" . "component" "calls" "name" $name "annotations" .Values.calls.service.annotations) | nindent 2 }}
 spec:
   {{- include "papo.serviceType" .Values.calls.service | nindent 2 }}

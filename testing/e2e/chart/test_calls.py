@@ -24,6 +24,13 @@ class Calls(unittest.TestCase):
         self.assertEqual(ports, [("UDP", 31000, 31000), ("TCP", 31000, 31000)])
         self.assertEqual(environment(objects.pod("gateway"))["PAPO_CALL_PORT"], "31000")
 
+    def test_other_ports_replace_the_service_because_a_patch_would_lose_tcp(self) -> None:
+        def names(*settings: str) -> set[str]:
+            return {service["metadata"]["name"] for service in rendered(CALLS, *settings).of("Service", "calls")}
+
+        for setting in ("calls.port=31000", "calls.service.type=LoadBalancer"):
+            self.assertEqual(names() & names(setting), {"papo-calls"}, setting)
+
     def test_only_gateways_and_servidores_reach_the_api(self) -> None:
         policies = rendered(CALLS).of("NetworkPolicy")
         livekit = pod_labels("calls")
