@@ -1,8 +1,8 @@
 /**
- * A chat with calls on Compose or Kubernetes, which has open registration and no administrator yet.
+ * A chat with calls on Compose or Kubernetes, which has open registration.
  *
  * E2E_URL is its address. E2E_FAULT is a shell command that takes the name of a fault, and returns when the chat is healthy again.
- * It must know `restart-livekit` and the names in E2E_FAULTS, and print the link of `papo setup` for `setup-link`.
+ * It must know `restart-livekit` and the names in E2E_FAULTS, and print the link of an administrator's invitation for `setup-link`.
  */
 import assert from 'node:assert/strict';
 import { exec } from 'node:child_process';

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { go } from '../people.mjs';
 import { allHear } from './media.mjs';
 import { arrive, comeBack } from './stage.mjs';
-import { capturing, connected, hangUp, joinCall } from './steps.mjs';
+import { capturing, connected, hangUp, joinCall, released } from './steps.mjs';
 
 /** @typedef {import('./stage.mjs').Page} Page */
 
@@ -43,6 +43,9 @@ test('a call rings on every device, until one of them accepts or declines', asyn
   await desk.click('papo-incoming-calls [name=decline]');
   await stopRinging(desk, laptop);
   assert.deepEqual(await capturing(desk), []);
+  // Declining ends a call between two people, without waiting for the 45 s.
+  await iris.waitForSelector('papo-call', { state: 'hidden', timeout: 20_000 });
+  await released(iris);
 });
 
 test('a missed call stays marked', async (context) => {
