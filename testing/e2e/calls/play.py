@@ -35,7 +35,8 @@ def upgrade(chat: Chat) -> None:
 def inject(platform: str, name: str, fault: str) -> None:
     chat = PLATFORMS[platform](name)
     actions = {
-        "invite-admin": lambda: print(chat.invite_admin()),
+        # The link of `papo setup` makes no administrator by a login alone.
+        "setup-link": lambda: print(f"{os.environ['E2E_URL']}/#convite={chat.invite_admin()}"),
         "kill-coordinator": chat.kill_coordinator,
         "kill-gateway": chat.kill_gateway,
         "restart-livekit": chat.restart_livekit,
