@@ -237,7 +237,7 @@ fn the_layout_changes_only_with_the_version() {
     let found = (snapshot_of(&log).state[0], &hasher.finalize().to_hex()[..16]);
     assert_eq!(
         found,
-        (20, "6c6a87067a1e2d37"),
+        (21, "3313d704c422f6fa"),
         "if the state's fields have changed since the last release, raise VERSION in replica/snapshot.rs"
     );
 }

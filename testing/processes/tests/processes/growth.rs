@@ -69,8 +69,9 @@ fn a_cluster_grows_to_five_and_shrinks_to_three_without_loss() {
         until(&format!("{left} is not ready any more"), PATIENCE, || {
             (!is_ready(&cluster, left)).then_some(())
         });
-        let status = until("it goes on learning", PATIENCE, || cluster.status(left));
-        assert_eq!(status.role, Role::Learner, "{left}");
+        until(&format!("{left} goes on learning"), PATIENCE, || {
+            cluster.status(left).filter(|status| status.role == Role::Learner)
+        });
         assert_eq!(
             cluster.process(left).terminate(),
             ProcessExit::Exited(0),

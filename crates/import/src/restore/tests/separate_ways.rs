@@ -382,7 +382,13 @@ fn the_newer_decision_wins_nothing_erased_returns_and_a_second_import_changes_no
     // The team has an administrator from the start. `people` restores a chat that was set up.
     covered.insert("setup");
     let mut failed = Vec::new();
-    for seed in 0..number("PAPO_SEEDS").unwrap_or(papo_fuzz::seed_count(SEEDS_WITHOUT_OPERATOR + 5)) {
+    let seeds = number("PAPO_SEEDS").unwrap_or(papo_fuzz::seed_count(SEEDS_WITHOUT_OPERATOR + 5));
+    // Each new operation shifts what a seed draws, so the rare ones may need more seeds.
+    for seed in 0..3 * seeds {
+        let is_covered = Operation::WIRE_NAMES.iter().all(|service| covered.contains(service));
+        if seed >= seeds && (is_covered || papo_fuzz::has_few_seeds()) {
+            break;
+        }
         match std::panic::catch_unwind(|| part_and_merge(seed)) {
             Ok(services) => covered.extend(services),
             Err(_) => failed.push(seed),
