@@ -5,5 +5,5 @@ ENTRYPOINT ["/livekit-server"]
 
 FROM debian:bookworm-slim AS closed-network
 RUN apt-get update \
-    && apt-get install --yes --no-install-recommends iproute2 \
+    && apt-get install --yes --no-install-recommends iproute2 nftables \
     && rm -rf /var/lib/apt/lists/*

@@ -4,7 +4,15 @@ services:
   closed-network:
     extends: { file: docker-compose.calls.yml, service: livekit }
     image: papo-e2e-closed-network
-    command: [sh, -ec, "ip route del default; exec sleep infinity"]
+    # LiveKit may only answer. Otherwise it would reach the browsers of this machine over the bridge, past its published port.
+    command:
+      - sh
+      - -ec
+      - |
+        nft 'add table inet closed; add chain inet closed output { type filter hook output priority 0; }'
+        nft add rule inet closed output oifname != lo ct state new drop
+        ip route del default
+        exec sleep infinity
     user: root
     cap_add: [NET_ADMIN]
     networks:
