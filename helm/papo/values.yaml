@@ -600,8 +600,8 @@ calls:
   resources:
     requests: { cpu: 100m, memory: 128Mi }
     limits: { memory: 1Gi }
-  # -- LiveKit's image, with `repository`, `tag` and `pullPolicy`. A change interrupts running calls
-  image: { repository: livekit/livekit-server, tag: v1.13.11 }
+  # -- LiveKit's image. A change interrupts running calls
+  image: { repository: livekit/livekit-server, tag: v1.13.11, pullPolicy: IfNotPresent }
   # -- Extra command-line arguments
   extraArgs: []
   # -- Extra pod labels
