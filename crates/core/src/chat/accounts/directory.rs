@@ -268,9 +268,14 @@ impl ChatState {
         self.accounts.directory.emails.get(&user)
     }
 
+    /// Whether an administrator or a directory has made the account before its person came.
+    pub(in crate::chat) fn is_provisioned(&self, user: Index) -> bool {
+        self.accounts.directory.provisioned.contains(&user)
+    }
+
     /// Whether the account was provisioned, and nobody has claimed it.
     pub(in crate::chat) fn is_unused(&self, user: Index) -> bool {
-        self.accounts.directory.provisioned.contains(&user) && self.accounts.unclaimed.contains(&user)
+        self.is_provisioned(user) && self.accounts.unclaimed.contains(&user)
     }
 
     /// The same, or imported without any way to log in.

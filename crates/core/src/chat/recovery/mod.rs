@@ -41,7 +41,7 @@ pub(super) struct Recovery {
     appointed: BTreeSet<Index>,
     /// Who has admitted each refused login that has not made its account yet.
     admissions: BTreeMap<String, Index>,
-    /// When somebody last connected a login to each account.
+    /// When somebody last connected a login to each account, or claimed the account with one.
     connected_at: BTreeMap<Index, WallTime>,
     /// The identity that is suspended for each account.
     suspended_logins: BTreeMap<Index, String>,

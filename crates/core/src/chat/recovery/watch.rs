@@ -15,6 +15,8 @@ pub(in crate::chat) struct WaysIn {
     user: Index,
     /// Whether a person has used the account.
     is_in_use: bool,
+    /// Whether the account waits for its person.
+    is_claimable: bool,
     address: Option<ErasableText>,
     is_address_suspended: bool,
     password: Option<Index>,
@@ -34,6 +36,11 @@ impl WaysIn {
     }
 }
 
+/// Whether the operation only repeats the address that an invitation has given, for backups.
+const fn repeats_address(operation: &Operation) -> bool {
+    matches!(operation, Operation::KeepInvitedEmail(_))
+}
+
 impl ChatState {
     /// Call it before an operation is applied. Returns `None` for the many that change nobody's access, such as messages.
     pub(in crate::chat) fn watch_account(
@@ -43,17 +50,20 @@ impl ChatState {
         act: Option<Act>,
     ) -> Option<WaysIn> {
         let is_foreign = context.is_imported && !context.is_restored;
-        let is_ordinary = act.is_none() && operation.policy().fast_path;
-        // This only repeats the address of the invitation, for backups.
-        let is_repetition = matches!(operation, Operation::KeepInvitedEmail(_));
-        (!is_foreign && !is_ordinary && !is_repetition)
-            .then(|| self.ways_in(act.map_or(context.author, |act| act.user)))
+        let may_open = if repeats_address(operation) {
+            // A thief's new account is deactivated, but one that has waited returns to its person, and must lose the address.
+            self.is_provisioned(context.author)
+        } else {
+            act.is_some() || !operation.policy().fast_path
+        };
+        (may_open && !is_foreign).then(|| self.ways_in(act.map_or(context.author, |act| act.user)))
     }
 
     fn ways_in(&self, user: Index) -> WaysIn {
         WaysIn {
             user,
             is_in_use: self.user_names().is_listed(user) && self.is_person(user) && !self.is_claimable(user),
+            is_claimable: self.is_claimable(user),
             address: self.stored_address(user).cloned(),
             is_address_suspended: self.has_suspended_address(user),
             password: self.accounts.password(user).map(|password| password.set),
@@ -77,6 +87,9 @@ impl ChatState {
         let mut openings: Vec<_> = act.and_then(|act| self.opening_of(act, operation)).into_iter().collect();
         if after.is_in_use && !before.is_in_use {
             openings.push(Opening::Account);
+            if before.is_claimable {
+                openings.extend(self.opened_by_claim(operation, context, &changes, &after));
+            }
         } else {
             let opened =
                 changes.iter().filter_map(|change| self.opened_by(*change, operation, context, &after));
@@ -99,7 +112,8 @@ impl ChatState {
         }
         self.note_entrance(operation, context, &before);
         let is_told = before.is_in_use && after.is_in_use && !before.is_address_suspended;
-        if let Some(address) = before.address.filter(|_| is_told && !changes.is_empty()) {
+        let has_changed = !changes.is_empty() && !repeats_address(operation);
+        if let Some(address) = before.address.filter(|_| is_told && has_changed) {
             self.alert(context, user, address, changes);
         }
     }
@@ -117,6 +131,22 @@ impl ChatState {
         }
         let admitter = after.login.as_ref().and_then(|login| self.recovery.admissions.remove(login));
         admitter.filter(|_| !before.is_in_use).unwrap_or(context.author)
+    }
+
+    /// An administrator can decide who claims an account, so a claim vouches for no address. The login itself is not suspended, or the
+    /// recovery of a directory's administrator would lock out everybody who has come lately.
+    fn opened_by_claim(
+        &mut self,
+        operation: &Operation,
+        context: ApplyContext,
+        changes: &[AccountChange],
+        after: &WaysIn,
+    ) -> Option<Opening> {
+        if changes.contains(&AccountChange::Login) {
+            self.recovery.connected_at.insert(after.user, self.opening_time(context));
+        }
+        let change = changes.iter().find(|change| **change == AccountChange::Address)?;
+        self.opened_by(*change, operation, context, after)
     }
 
     fn opened_by(

@@ -5,7 +5,7 @@ mod delivery;
 
 use std::time::Duration;
 
-use papo_core::chat::operation::{Login, NoteMail};
+use papo_core::chat::operation::{KeepInvitedEmail, Login, NoteMail};
 use papo_core::chat::query::{ForgotPassword, StopMail};
 use papo_core::chat::{
     ForkStep, Mail, MailContent, MailFailure, MailStep, Mailer, Operation, PasswordHash, Refusal,
@@ -181,6 +181,34 @@ fn a_letter_outlasts_a_dead_server_and_its_coordinator_and_its_address_goes_to_t
     let confirms = |user| chat.state.confirmed_address(chat.user(user).unwrap(), &confirmation, chat.time);
     assert_eq!(confirms("nova"), Ok(None));
     assert_eq!(confirms("outra"), Err(Refusal::BadMailLink));
+}
+
+#[test]
+fn a_recovery_suspends_the_address_that_an_invitation_has_given_to_a_waiting_account() {
+    for is_recovery_first in [false, true] {
+        let mut office = Office::new();
+        office.chat.invite("eva", true);
+        office.chat.must("eva", "provision", json!({"name": "nina"}));
+        office.chat.must("ana", "directory_entry", json!({"user": "nina", "user_name": "thief@example.net"}));
+        office.chat.must("ana", "mail_invitation", json!({"email": "thief@example.net"}));
+        let MailContent::Invitation { code: Some(code), .. } = office.only_mail(DELAY) else {
+            panic!("another mail")
+        };
+        office.chat.write("nina", false, office.login_with("nina", &code).unwrap()).unwrap();
+        let nina = office.chat.user("nina").unwrap();
+        let repetition = KeepInvitedEmail::after_login(&office.chat.state, nina).unwrap();
+        if is_recovery_first {
+            office.chat.must("eva", "end_sessions", json!({"user": "ana"}));
+        }
+        office.log(Some(nina), repetition);
+        if !is_recovery_first {
+            assert!(office.after(DELAY).is_empty(), "the address has not changed");
+            office.chat.must("eva", "end_sessions", json!({"user": "nina"}));
+        }
+        assert!(!office.forget_password("nina"), "{is_recovery_first}");
+        office.chat.must("eva", "reinstate", json!({"user": "nina"}));
+        assert!(office.forget_password("nina"), "{is_recovery_first}");
+    }
 }
 
 #[test]

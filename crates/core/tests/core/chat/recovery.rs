@@ -144,6 +144,36 @@ fn the_login_that_has_made_an_account_and_its_address_are_not_suspended() {
 }
 
 #[test]
+fn the_login_that_has_lately_claimed_an_account_vouches_for_no_address() {
+    for (claim, days, is_trusted) in [
+        ("sso_claims", 0, false),
+        ("sso_email", 0, false),
+        ("connect_login", 0, false),
+        ("sso_claims", 31, true),
+    ] {
+        let mut chat = company(5);
+        chat.must("eva", "provision", json!({"name": "nina"}));
+        chat.must("ana", "email", json!({"user": "nina", "email": "thief@example.net"}));
+        let keys = json!({"identity": "thief", "user": "nina", "email": "thief@example.net"});
+        if claim == "connect_login" {
+            refuse_login(&mut chat, "thief", "nina");
+            chat.must("ana", claim, keys.clone());
+        } else {
+            chat.must("nina", claim, keys.clone());
+        }
+        chat.time = chat.time.plus(days * DAY);
+        if claim != "sso_email" {
+            chat.must("nina", "sso_email", keys);
+        }
+
+        recover(&mut chat, "nina");
+        let suspended: &[&str] = if is_trusted { &[] } else { &["!address nina"] };
+        assert_eq!(review(&mut chat, "eva", "nina"), suspended, "{claim} after {days} days");
+        assert_eq!(chat.state.account_of_identity("thief"), Some(name("nina")));
+    }
+}
+
+#[test]
 fn nobody_claims_an_account_by_a_suspended_address_or_comes_by_an_unused_admission() {
     let mut chat = company(5);
     chat.must("eva", "provision", json!({"name": "nina"}));
@@ -229,6 +259,19 @@ fn an_import_does_not_bring_back_what_a_recovery_would_have_suspended() {
     recover(&mut chat, "bia");
     restore(&mut chat, "bia", stolen, operation("confirm_email", json!({"email": "thief@example.net"})));
     assert_eq!(review(&mut chat, "eva", "bia"), ["!address bia"]);
+}
+
+#[test]
+fn after_an_import_the_invited_address_of_an_account_that_has_waited_can_be_suspended() {
+    let mut chat = company(5);
+    let now = chat.time;
+    chat.must("eva", "provision", json!({"name": "nina"}));
+    for user in ["nina", "nova"] {
+        restore(&mut chat, user, now, operation("login", json!({"hash": "$argon2id$"})));
+        restore(&mut chat, user, now, operation("invited_email", json!({"email": format!("{user}@b")})));
+        recover(&mut chat, user);
+    }
+    assert_eq!(["nina", "nova"].map(|user| can_reset(&chat, user)), [false, true]);
 }
 
 #[test]

@@ -85,14 +85,3 @@ fn the_thief_gets_back_in_under_the_rules_of_0_4_0() {
     };
     assert!((0..MOST_SEEDS).filter(|seed| !thief::robs_administrator(*seed)).any(is_found));
 }
-
-#[test]
-#[ignore = "an open fault: see the known limits in docs/developing/architecture.md"]
-fn a_thief_loses_an_unused_account_that_they_claimed_by_single_sign_on() {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/open-faults/claimed-unused-account.yaml");
-    let script = crate::pool::read_yaml(std::path::Path::new(path));
-    let steps: Vec<crate::script::Step> = serde_json::from_value(script).expect("the file lists steps");
-    let mut player = Player::default();
-    let fault = fault_of(|| steps.iter().for_each(|step| player.play(step)));
-    assert_eq!(fault.map(|fault| fault.kind), None);
-}

@@ -60,15 +60,9 @@ struct Thief<'a> {
     run: Run<'a>,
 }
 
-/// With the reads of calls among them, seed 8 draws the unrelated fault in `open-faults/claimed-unused-account.yaml`.
-/// Remove this filter together with that fault.
-fn drawn_services() -> impl Iterator<Item = &'static str> {
-    SERVICES.keys().copied().filter(|service| !["calls", "join_call", "leave_call"].contains(service))
-}
-
 impl Thief<'_> {
     fn visit(&mut self, favourites: &[&str]) {
-        let mut services: Vec<&str> = drawn_services().collect();
+        let mut services: Vec<&str> = SERVICES.keys().copied().collect();
         services.retain(|_| self.run.drawer.chance(10));
         services.extend(favourites);
         for _ in 0..ROUNDS {
@@ -154,7 +148,7 @@ impl Thief<'_> {
             }
         }
         let secrets = self.secrets();
-        for service in drawn_services() {
+        for service in SERVICES.keys() {
             let mut request = self.run.drawer.request(service, None);
             if self.run.drawer.chance(70) {
                 request.data["session"] = self.run.drawer.pick(&secrets).as_str().into();

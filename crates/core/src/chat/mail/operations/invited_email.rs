@@ -51,7 +51,12 @@ impl OperationHandler for KeepInvitedEmail {
             // A change of address or the directory's deletion may have come first.
             context.require(!chat.has_had_email(author) && !chat.is_removed(author))?;
         }
+        // A recovery may have come first, and repeating the address must not reinstate it.
+        let is_suspended = chat.has_suspended_address(author);
         chat.set_confirmed_email(author, index, self.email.as_ref());
+        if is_suspended {
+            chat.set_address_suspended(author, true);
+        }
         Ok(())
     }
 }

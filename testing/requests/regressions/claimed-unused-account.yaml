@@ -1,3 +1,4 @@
+# The provider of a thief who had claimed a waiting account vouched for its address, so no recovery suspended that.
 - {"start_team":{"cluster_version":5,"has_sign_on":true,"is_admin":true}}
 - {"send":[{"data":{"password":"um bom segredo","user":"ana"},"number":37,"service":"login","via":"gateway"}]}
 - {"send":[{"data":{"admin":null,"code":"$code","issuer":"https://papo.example/","session":"$37/session","session_seconds":864000,"subject":"1"},"number":46,"service":"sso_login","via":"gateway"}]}
