@@ -214,11 +214,12 @@ impl OldChat {
                 "search" => self.search(&user, data.clone()),
                 _ => self.ask(&user, &service, &data).data,
             };
-            // These releases had no handles, and so no right to set one.
-            if ["2ec15c8", "6275897", "2a59ace"].contains(&self.release.0)
-                && let Some(Value::Array(rights)) = today.pointer_mut("/may/here")
-            {
-                rights.retain(|right| ["handle", "call", "join_call"].iter().all(|later| right != later));
+            if let Some(Value::Array(rights)) = today.pointer_mut("/may/here") {
+                // No release had calls, and these had no handles. So they had no rights for them.
+                rights.retain(|right| right != "call" && right != "join_call");
+                if ["2ec15c8", "6275897", "2a59ace"].contains(&self.release.0) {
+                    rights.retain(|right| right != "handle");
+                }
             }
             if self.release.0 == "f5c4fc9" && service == "audit_trail" {
                 allow_corrected_handles(&mut answer, &mut today);
