@@ -161,6 +161,24 @@ test('somebody who reads earlier messages of the copy keeps their place when the
   assert.deepEqual(client.reading.visits.get(feed).start, { index: 10, offset: 30 });
 });
 
+test('a place that the copy lacks outlasts a slow answer, unless the user reads on in the copy', async () => {
+  for (const [top, expected] of [[0, 3], [1, 11]]) {
+    const device = new Device();
+    device.channels.geral.push(said(13, 'quatro'));
+    await device.visit();
+    device.channels.geral.unshift(said(3, 'antigo'));
+    const client = device.open();
+    const geral = client.store.get('#geral');
+    geral.place = { index: 3, offset: 30, time: Date.now() };
+    client.show('#geral', undefined, undefined, true);
+    await device.run(3);
+    lookAt(client, geral.feed, geral.feed.entries.slice(top, top + 1));
+    device.connect();
+    await device.run();
+    assert.equal(client.reading.visits.get(geral.feed).start.index, expected);
+  }
+});
+
 test('events keep the copy current without reads, and a deletion does not wait for its turn', async () => {
   const device = new Device();
   await device.visit();

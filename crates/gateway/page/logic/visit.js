@@ -183,7 +183,7 @@ export class Visit {
 
   /** @param {Sight} sight */
   look(sight) {
-    if (this.#feed.isOld) this.#oldPlace = sight.isAtEnd ? undefined : sight.anchor;
+    if (this.#feed.isOld) this.#oldPlace = sight.isAtEnd || this.#standsInForPlace(sight) ? undefined : sight.anchor;
     if (this.#mark === undefined || this.start) return;
     this.#sight = sight;
     if (sight.isAttended) this.#glance.show(sight.entries);
@@ -196,9 +196,16 @@ export class Visit {
     this.#glance.end();
   }
 
+  /** Whether the device's copy shows its beginning only because the user's place is earlier still. @param {Sight} sight @returns {boolean} */
+  #standsInForPlace({ anchor }) {
+    const first = this.#feed.entries[0]?.index;
+    const { place } = this.#progress.counter;
+    return this.#isInCopy && !!place && place.index < first && anchor?.index === first;
+  }
+
   #notePlace() {
     const { counter, start } = this.#progress;
-    if (!this.#sight?.anchor) return;
+    if (!this.#sight?.anchor || this.#standsInForPlace(this.#sight)) return;
     const { anchor, isAtEnd } = this.#sight;
     const next = start && !this.leftUnread ? this.#firstUnread(start)?.index ?? start : undefined;
     counter.place = isAtEnd || this.isHeld ? undefined : { ...anchor, time: Date.now(), next };
