@@ -77,3 +77,17 @@ test('two people who start a call at once are in the same one', async (context) 
   await listed(both);
   assert.equal(await both[0].locator('.call-card').count(), 1);
 });
+
+test('/call starts or joins the call, and loses no topic', async (context) => {
+  const both = [await arrive(context, 'hilda'), await arrive(context, 'hugo')];
+  const [hilda, hugo] = both;
+  await meet('topics', ...both);
+  await say(hilda, '/call retro');
+  await connected(hilda);
+  await hugo.waitForSelector('article:has-text("retro") .call-card [name=join-call]');
+  await say(hugo, '/call sorry, I am late');
+  await connected(hugo);
+  await settled(hilda, 'sorry, I am late');
+  await listed(both);
+  assert.equal(await hilda.locator('.call-card').count(), 1);
+});

@@ -1,6 +1,7 @@
 /** What happens to a text when the user sends it. Nothing that looks like a command is published without a question. */
 import { h } from '../dom.js';
 import { meetingService, newRoom } from '../logic/call-room.js';
+import { callService } from '../logic/calls/service.js';
 import { botCommandIn, commandIn, correct, emote } from '../logic/commands.js';
 import { hasContent } from '../logic/entry.js';
 import { summaryOf } from '../logic/files/display.js';
@@ -107,6 +108,19 @@ async function say(destination, text, { hasFiles = true } = {}) {
   return true;
 }
 
+/** Starts or joins the built-in call. @param {Destination} destination @param {string} topic @returns {Promise<boolean>} */
+async function enterCall(destination, topic) {
+  const { client, conversation } = destination;
+  if (!callService.settings) throw complaint(t.writing.noCalls);
+  if (!client.calls.mayEnter(conversation)) throw complaint(t.calls.notHere);
+  // A running call has its message already, so the topic gets one of its own.
+  const isOwnMessage = topic && client.calls.in(conversation);
+  // A call belongs to the whole conversation, and not to a thread.
+  const goesOn = await (isOwnMessage ? say(destination, topic, { hasFiles: false }) : confirmCall(destination, topic, undefined));
+  if (goesOn) joinCall(client, conversation, topic);
+  return goesOn;
+}
+
 /** Posts a poll, without the files of the draft. @param {Destination} destination @param {string} [typed] @returns {Promise<boolean>} */
 export const startPoll = (destination, typed = '') => createPoll(typed, async (text) => {
   if (holdsToken(text) && !holdsToken(typed) && !(await confirmToken())) return false;
@@ -145,13 +159,9 @@ const ACTIONS = {
   shrug: (destination, { rest }) => say(destination, `${rest} ${SHRUG}`.trim()),
 
   async call(destination, { rest }) {
-    const { client, conversation } = destination;
-    if (!meetingService.template && !client.calls.isAvailable) throw complaint(t.writing.noCalls);
-    if (!meetingService.template && !client.calls.mayEnter(conversation)) throw complaint(t.calls.notHere);
-    // A built-in call belongs to the whole conversation.
-    if (!(await confirmCall(destination, rest, meetingService.template ? destination.thread : undefined))) return false;
-    if (meetingService.template) startCall(destination, rest);
-    else joinCall(client, conversation, rest);
+    if (!meetingService.template) return enterCall(destination, rest);
+    if (!(await confirmCall(destination, rest, destination.thread))) return false;
+    startCall(destination, rest);
     return true;
   },
 

@@ -44,7 +44,7 @@ export default {
   startSound: 'Play the sound',
   muteKey: 'mod Shift Space',
   muteHint: 'Turn your microphone off or on',
-  notHere: 'You cannot start a call in this conversation.',
+  notHere: 'You cannot call in this conversation right now.',
   noMedia: (address, port) => `Sound and video cannot reach ${address ?? 'the call server'} on port ${port}, by UDP or TCP.`,
   onlyTcp: (port) => `Port ${port} answers only by TCP. Calls work, but may stutter. Open it for UDP too.`,
   mediaProblems: {

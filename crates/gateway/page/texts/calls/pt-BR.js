@@ -49,7 +49,7 @@ export default {
   startSound: 'Ligar o som',
   muteKey: 'mod Shift Espaço',
   muteHint: 'Desligar ou ligar o microfone',
-  notHere: 'Você não pode iniciar uma chamada nesta conversa.',
+  notHere: 'Você não pode fazer uma chamada nesta conversa agora.',
   /** @param {string | undefined} address @param {number} port */
   noMedia: (address, port) => `O som e o vídeo não alcançam ${address ?? 'o servidor de chamadas'} na porta ${port}, nem por UDP nem por TCP.`,
   /** @param {number} port */
