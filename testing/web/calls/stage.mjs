@@ -65,7 +65,8 @@ async function visit(context, login, { engine = 'Chromium', ...options } = {}) {
   });
 
   const data = { ...login, password: 'uma senha comprida', request_id: randomUUID() };
-  const answer = await profile.request.post(`${chat.address}/session`, { data, headers: { origin: chat.address } });
+  // The gateway may close an idle connection just as this reuses it. A browser would try again too.
+  const answer = await profile.request.post(`${chat.address}/session`, { data, headers: { origin: chat.address }, maxRetries: 2 });
   assert.ok(answer.ok(), await answer.text());
   await page.goto(chat.address);
   await page.waitForFunction(() => document.querySelector('papo-chat')?.client?.people.hasAnswer);
