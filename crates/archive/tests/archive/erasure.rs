@@ -136,7 +136,7 @@ fn a_restore_to_an_earlier_time_names_the_access_that_it_gives_back() {
     assert_eq!(
         named,
         [
-            "bia was expelled",
+            "bia was deactivated",
             "caio was removed from #geral",
             &revoked,
             "the account dora was deleted",

@@ -190,8 +190,8 @@ refusals! {
     TooManyCodes = 51, "too_many_codes", "Houve códigos errados demais. Espere um minuto, ou até uma hora se foram muitos.",
         "Too many codes were wrong. Wait a minute, or up to an hour if there were many.";
     /// The author needs a second factor first.
-    SecondFactorRequired = 52, "second_factor_required", "Ative antes um segundo fator, na página do chat.",
-        "Turn on a second factor first, on the chat's page.";
+    SecondFactorRequired = 52, "second_factor_required", "Ative antes um segundo fator, no aplicativo web.",
+        "Turn on a second factor first, in the web app.";
     /// Only some people may post in the channel.
     AnnouncementsOnly = 53, "announcements_only", "Só algumas pessoas publicam neste canal de anúncios. Você pode reagir e responder.",
         "Only some people post in this channel for announcements. You can react and reply.";
@@ -281,7 +281,7 @@ refusals! {
         "This bot has answered other bots 30 times in a minute, or 300 times in an hour. They may be answering each other.";
     /// An account or another channel has that name.
     HandleTaken = 81, "handle_taken", "Uma conta ou outro canal já usa este nome.",
-        "This name already calls a person, a bot or another channel.";
+        "A person, a bot or another channel already has this name.";
     /// The chat has as many handles as allowed.
     TooManyHandles = 82, "too_many_handles", "Já há 1000 canais com um nome para menções. Remova algum antes.",
         "The chat has 1000 handles already. Remove one first.";

@@ -94,7 +94,7 @@ fn shared_keys() -> Value {
         "color": text("The colour of a bar beside the message, as `#rrggbb`. It is empty in an edit that removes the bar."),
         "bot": flag("Whether a program wrote it."),
         "expired": flag("Whether retention has erased it."),
-        "link": text("Names the message for ever. Its address is that of the page, then `#/m/`, then this."),
+        "link": text("Names the message for ever. Its address is that of the web app, then `#/m/`, then this."),
         "url": text("In an event: the address of the message."),
         "emoji": text("One emoji, or the `:name:` of a custom one."),
         "remove": flag("Whether the reaction, the pin or the setting is taken back."),

@@ -15,7 +15,7 @@ const SIGN_ON_TAG: u64 = 0x53_534f;
 pub enum SessionKind {
     /// With the login of a program, or under a release that did not tell. Tokens count too.
     Program,
-    /// With a password on the page.
+    /// With a password in the web app.
     Page,
     /// At the provider of single sign-on.
     SignOn,

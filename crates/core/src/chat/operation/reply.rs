@@ -66,7 +66,7 @@ pub struct OperationReply {
     /// The size of its chunks.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub chunk_bytes: Option<u32>,
-    /// The mentions in the author's text that called nobody.
+    /// The mentions in the author's text that reached nobody.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub uncalled: Vec<Uncalled>,
     /// The status of the recipient of a private message.
@@ -81,12 +81,12 @@ pub struct OperationReply {
     /// Each stands in once for a code of the new second factor. They are never shown again.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub recovery_codes: Vec<String>,
-    /// Names a new message for ever. Its address is that of the page, then `#/m/`, then this.
+    /// Names a new message for ever. Its address is that of the web app, then `#/m/`, then this.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub link: Option<String>,
 }
 
-/// A mention that called nobody. For a handle, it may also have called only some of those whom its author meant.
+/// A mention that reached nobody. For a handle, it may also have reached only some of those whom its author meant.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Uncalled {
     /// What was written, with the `@`.

@@ -9,7 +9,7 @@ use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
 use crate::log::NameRef;
 
-/// Decides whether the page may keep a copy of recent messages on people's devices. The author is an administrator.
+/// Decides whether the web app may keep a copy of recent messages on people's devices. The author is an administrator.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[non_exhaustive]
 pub struct SetDeviceCopies {

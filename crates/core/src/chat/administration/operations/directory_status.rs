@@ -21,7 +21,7 @@ pub struct SetDirectoryStatus {
     pub user: NameRef,
     /// What the directory says. `deleted` also erases the account's address and its entry in the directory.
     pub state: DirectoryStatus,
-    /// That account or a twin. Set by the servidor; a client's value is ignored.
+    /// That account or a duplicate of it. Set by the servidor; a client's value is ignored.
     #[schemars(skip)]
     pub reactivates: Option<NameRef>,
     /// Set by the servidor; a client's value is ignored.

@@ -86,7 +86,7 @@ impl Consequences for Ban {
             Some(channel) => {
                 format!("{} was removed from #{}", scene.user(&self.user), scene.channel(channel))
             }
-            None => format!("{} was expelled", scene.user(&self.user)),
+            None => format!("{} was deactivated", scene.user(&self.user)),
         })
     }
 

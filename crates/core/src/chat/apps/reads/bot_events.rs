@@ -76,7 +76,7 @@ pub enum BotEventKind {
     /// A message was written.
     #[default]
     Message,
-    /// An earlier message now calls the bot, which has joined its channel since, or was added by an edit.
+    /// An earlier message now mentions the bot, which has joined its channel since, or was added by an edit.
     Mention,
     /// A message was edited.
     Edit,

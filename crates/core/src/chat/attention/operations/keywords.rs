@@ -15,7 +15,7 @@ use crate::log::{NameRef, Text};
 const MAX_KEYWORDS: usize = 50;
 const MAX_CHARACTERS: usize = 50;
 
-/// Sets the words and phrases that call the author like a mention. Nobody else sees them. The previous ones are erased.
+/// Sets the words and phrases that notify the author like a mention. Nobody else sees them. The previous ones are erased.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[non_exhaustive]
 pub struct SetKeywords {

@@ -24,9 +24,9 @@ pub struct SubscribeFields {
     pub p256dh: Text,
     /// The browser's authentication secret, in base64url.
     pub auth: Text,
-    /// The language of the page.
+    /// The language of the web app.
     pub language: Text,
-    /// The address of the page.
+    /// The address of the web app.
     pub page: Text,
     /// The private VAPID key, in hexadecimal. Set by the servidor; a client's value is ignored.
     #[schemars(skip)]

@@ -17,7 +17,7 @@ use crate::log::Index;
 /// Looking into one channel's list costs about as much as skipping this many rows.
 const ROWS_PER_SEEK: usize = 16;
 
-/// Lists the messages that call the asker, from all their conversations.
+/// Lists the messages that are meant for the asker, from all their conversations.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Activity {
     /// The `next` of the page before.

@@ -48,10 +48,10 @@ pub struct ListedMessageOf<M> {
     pub with: Option<String>,
     /// The index by which the list is sorted: its own, or that of a later edit, reminder or reply.
     pub at: Index,
-    /// Why it calls the asker.
+    /// Why it is meant for the asker.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub call: Option<CallKind>,
-    /// Whether that call is unread.
+    /// Whether the asker has yet to read it.
     #[serde(default)]
     pub unread: bool,
     /// The time of the asker's reminder, if they have set one.
@@ -62,7 +62,7 @@ pub struct ListedMessageOf<M> {
 /// A message in the reply to `activity`, `threads` and `saved`.
 pub type ListedMessage = ListedMessageOf<PresentMessage>;
 
-/// Why a message calls somebody.
+/// Why a message is meant for somebody.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum CallKind {

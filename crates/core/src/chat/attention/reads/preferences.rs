@@ -76,7 +76,7 @@ pub struct AllPreferences {
     /// The level of the channels that are not among the `conversations`. A gateway leaves this key out while an upgrade is unfinished.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub default_level: Option<NotifyLevel>,
-    /// The words and phrases that call them like a mention.
+    /// The words and phrases that notify them like a mention.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub keywords: Vec<String>,
 }

@@ -12,7 +12,7 @@ use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
 use crate::log::{Index, NameKind, NameRef};
 
-/// Gives a handle to a channel that the author manages, or takes it away. `@handle` then calls the members of that channel.
+/// Gives a handle to a channel that the author manages, or takes it away. `@handle` then mentions the members of that channel.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[non_exhaustive]
 pub struct SetHandle {
@@ -71,8 +71,8 @@ impl OperationHandler for SetHandle {
         require(
             is_valid,
             "handle",
-            "uma palavra como designers, que não chame todos como `todos` ou `aqui`",
-            "one word such as designers, which does not call everybody as `all` or `here` do",
+            "uma palavra como designers, que não mencione todos como `todos` ou `aqui`",
+            "one word such as designers, which does not mention everybody as `all` or `here` do",
         )
     }
 

@@ -22,7 +22,7 @@ impl MakeSetupLink {
 pub struct SetupLink {
     /// Its code, which `login` and `setup` take as their `invitation`.
     pub invitation: String,
-    /// The address of the page, if the servidor has that setting.
+    /// The address of the web app, if the servidor has that setting.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub page_url: Option<String>,
 }

@@ -10,7 +10,7 @@ use crate::chat::views::Change;
 use crate::chat::{ChatState, ConversationId, Record, Refusal};
 use crate::log::{ErasableData, Index, Name, NameKind, NameRef};
 
-/// Deletes a message: the author's own, any in a channel that the author moderates, or that of an expelled or deleted account
+/// Deletes a message: the author's own, any in a channel that the author moderates, or that of a deactivated or deleted account
 /// in a group or a private conversation. Its text and files are erased from every disk. Users still see that there was a message.
 ///
 /// Deleting it twice is allowed, except for a reply: clients count the deletions in a thread.

@@ -10,13 +10,13 @@ use crate::chat::views::Change;
 use crate::chat::{ChatState, Record, Refusal};
 use crate::log::{Index, Name, NameKind, NameRef};
 
-/// Lets the author's own message call somebody whom its text names, and who has joined its channel since. It calls them once.
+/// Lets the author's own message mention somebody whom its text names, and who has joined its channel since. It works once.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[non_exhaustive]
 pub struct MentionNewcomer {
     /// The index of the message.
     pub target: Index,
-    /// The member who is called.
+    /// The member who is mentioned.
     pub user: NameRef,
     /// The channel of the message. Set by the servidor; a client's value is ignored.
     #[schemars(skip)]

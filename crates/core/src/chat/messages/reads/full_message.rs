@@ -49,7 +49,7 @@ pub struct MessageDetails {
     /// Those of its files and their thumbnails that are known to be lost.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub lost_files: Vec<FileId>,
-    /// The ids of the handles that it has called, and that were renamed or removed since.
+    /// The ids of the handles that it has mentioned, and that were renamed or removed since.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub former_handles: Vec<Index>,
     /// In the reply to a search, the pieces of its text files that match.

@@ -119,7 +119,7 @@ pub struct PresentMessage {
     pub message: Option<String>,
     /// When it was written.
     pub timestamp: String,
-    /// Names it for ever, even after a restore. Its address is that of the page, then `#/m/`, then this.
+    /// Names it for ever, even after a restore. Its address is that of the web app, then `#/m/`, then this.
     pub link: String,
     /// The request id, by which its author recognises it.
     #[serde(default, skip_serializing_if = "Option::is_none")]

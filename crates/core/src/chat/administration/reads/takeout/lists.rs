@@ -19,7 +19,7 @@ pub(super) const INDEX_BYTES: usize = 9;
 #[serde(default)]
 #[non_exhaustive]
 pub struct TakeoutPerson {
-    /// What channels and messages call it.
+    /// How channels and messages name it.
     pub index: Index,
     /// Its lasting id.
     pub id: String,
@@ -36,7 +36,7 @@ pub struct TakeoutPerson {
 #[serde(default)]
 #[non_exhaustive]
 pub struct TakeoutChannel {
-    /// What messages call it.
+    /// How messages name it.
     pub index: Index,
     /// Its lasting id.
     pub id: String,
