@@ -37,7 +37,7 @@ test('commands are carried out or asked about, and never published', async (cont
   await irving.waitForSelector('h1[title=habits]');
 
   await enter(irving, '/dm Nobody a secret');
-  await irving.waitForSelector('papo-composer .error:has-text("Nobody is called")');
+  await irving.waitForSelector('papo-composer .error:has-text("Nobody is named")');
   await enter(irving, '/msg Irving a note\n/msg Joy Lima a secret');
   await irving.waitForSelector('papo-composer .error:has-text("one command at a time")');
   for (const [text, words] of [['/giphy cats', 'looks like a command'], ['s/a/b/', 'correction'], ['/msg NickServ identify hunter2', 'password']]) {
@@ -172,7 +172,7 @@ test('names are offered, and the author learns of a mention that calls nobody', 
   await say(ursula, '@Will, ask @Violet and @Xyz');
   await will.waitForSelector('mark:text-is("@William Hart")');
   assert.equal(await will.locator('article mark').count(), 1);
-  await ursula.waitForSelector('.uncalled:has-text("Nobody here is called @Xyz")');
+  await ursula.waitForSelector('.uncalled:has-text("Nobody here is named @Xyz")');
   await inspect(ursula, 'uncalled');
   await ursula.tap('.uncalled button:text("Add Violet")');
   await gone(ursula, '.uncalled :text("Violet")');

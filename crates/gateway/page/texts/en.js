@@ -201,7 +201,7 @@ export default {
     continueAs: (name) => `Continue as ${name}`,
     anotherAccount: 'Use it for a new account',
     loggedOutOffline: 'You are logged out, and your data is gone from this browser. The chat could not be reached: the session ends as soon as this page reaches it.',
-    broken: (error) => `The page could not start. Reload it, or try another browser. (${error})`,
+    broken: (error) => `The web app could not start. Reload it, or try another browser. (${error})`,
     toRegister: 'No account yet?',
     toLogin: 'Have an account?',
     missing: 'Fill in your name and your password.',
@@ -358,7 +358,7 @@ export default {
     everybody: { all: 'everybody in this conversation', here: 'the members who are online' },
     notHere: 'not in this conversation',
     callTitle: 'Notify the whole channel?',
-    callText: (word, n) => `${word} calls up to ${count(n - 1, 'person', 'people')}.`,
+    callText: (word, n) => `${word} mentions up to ${count(n - 1, 'person', 'people')}.`,
     draft: 'Draft',
     kept: 'Your text was not sent:',
     notJoined: 'You are looking at this channel from outside.',
@@ -372,7 +372,7 @@ export default {
 
   commands: {
     title: 'Send this as a message?',
-    unknown: (word) => `${word} looks like a command, but this page does not carry it out. /help lists those that it does.`,
+    unknown: (word) => `${word} looks like a command, but the web app does not carry it out. /help lists those that it does.`,
     secret: (word) => `${word} looks like a command with a password. Papo never takes a password in a message: yours is changed in the settings.`,
     buried: (word) => `A line begins with ${word}. In the middle of a message, that is no command and not private.`,
     stacked: (word) => `Another line begins with ${word}. Nothing was sent: send one command at a time.`,
@@ -382,7 +382,7 @@ export default {
     needsName: (word) => `Write a name after ${word}.`,
     needsChannel: 'That works only in a channel.',
     onlyName: (word) => `Write only a name after ${word}. The person is added to this channel.`,
-    nobody: (name) => `Nobody is called “${name}”. Nothing was sent.`,
+    nobody: (name) => `Nobody is named “${name}”. Nothing was sent.`,
     several: (word, names) => `That fits ${list.format(names)}. Nothing was sent. Put the name in quotes: ${word} "${names[0]}"`,
     leaveTitle: (name) => `Leave ${name}?`,
     leave: 'Leave',
@@ -395,7 +395,7 @@ export default {
     outside: (name) => `${name} is not in this conversation, and was not notified.`,
     ambiguous: (text) => `${text} fits several people, so nobody was notified. Write the whole name.`,
     everybody: (text) => `${text} does not work here, so nobody was notified.`,
-    nobody: (text) => `Nobody here is called ${text}, so nobody was notified.`,
+    nobody: (text) => `Nobody here is named ${text}, so nobody was notified.`,
     add: (name) => `Add ${name}`,
   },
 
@@ -503,7 +503,7 @@ export default {
   upgrade: {
     title: 'The upgrade is not finished',
     rollBack: 'The chat works, but new features are off. You can still roll back to the release just before this one without losing a message. Only a backup leads back to an older one.',
-    required: 'This page works only once the person who runs the chat has finished its upgrade. Your messages and drafts are safe.',
+    required: 'The web app works only once the person who runs the chat has finished its upgrade. Your messages and drafts are safe.',
     waiting: 'Once it is finished, this page continues by itself.',
     finish: 'To finish, run',
     chart: ', or on Kubernetes set the chart value',

@@ -203,7 +203,7 @@ export default {
     anotherAccount: 'Usá-lo para uma conta nova',
     loggedOutOffline: 'Você saiu, e seus dados foram apagados deste navegador. O chat não respondeu: a sessão termina assim que esta página falar com ele.',
     /** @param {string} error */
-    broken: (error) => `A página não conseguiu começar. Recarregue-a, ou tente outro navegador. (${error})`,
+    broken: (error) => `O aplicativo web não conseguiu começar. Recarregue a página, ou tente outro navegador. (${error})`,
     toRegister: 'Ainda não tem conta?',
     toLogin: 'Já tem conta?',
     missing: 'Preencha seu nome e sua senha.',
@@ -355,7 +355,7 @@ export default {
     transfer: 'Transferir canal',
     transferText: 'Essa pessoa passa a cuidar do canal, no lugar de quem cuida hoje.',
     /** @param {string} name */
-    removedOwner: (name) => `${name} não está mais no chat, e não pode cuidar de um canal.`,
+    removedOwner: (name) => `A conta ${name} está desativada, e não pode cuidar de um canal.`,
     newOwner: 'Quem vai cuidar do canal',
     archive: 'Arquivar o canal',
     /** @param {string} name */
@@ -390,7 +390,7 @@ export default {
     notHere: 'não está nesta conversa',
     callTitle: 'Avisar o canal inteiro?',
     /** @param {string} word @param {number} n */
-    callText: (word, n) => `${word} chama até ${count(n - 1, 'pessoa', 'pessoas')}.`,
+    callText: (word, n) => `${word} menciona até ${count(n - 1, 'pessoa', 'pessoas')}.`,
     draft: 'Rascunho',
     kept: 'Seu texto não foi enviado:',
     notJoined: 'Você está vendo este canal de fora.',
@@ -406,7 +406,7 @@ export default {
   commands: {
     title: 'Enviar isto como mensagem?',
     /** @param {string} word */
-    unknown: (word) => `${word} parece um comando, mas esta página não o executa. /ajuda lista os que ela executa.`,
+    unknown: (word) => `${word} parece um comando, mas o aplicativo web não o executa. /ajuda lista os que ele executa.`,
     /** @param {string} word */
     secret: (word) => `${word} parece um comando com senha. O Papo nunca recebe senhas em mensagens: a sua se troca nas configurações.`,
     /** @param {string} word */
@@ -424,7 +424,7 @@ export default {
     /** @param {string} word */
     onlyName: (word) => `Escreva só um nome depois de ${word}. A pessoa entra neste canal.`,
     /** @param {string} name */
-    nobody: (name) => `Ninguém se chama “${name}”. Nada foi enviado.`,
+    nobody: (name) => `Ninguém tem o nome “${name}”. Nada foi enviado.`,
     /** @param {string} word @param {string[]} names */
     several: (word, names) => `Isso serve para ${list.format(names)}. Nada foi enviado. Ponha o nome entre aspas: ${word} "${names[0]}"`,
     /** @param {string} name */
@@ -444,7 +444,7 @@ export default {
     /** @param {string} text */
     everybody: (text) => `${text} não funciona aqui, e ninguém recebeu notificação.`,
     /** @param {string} text */
-    nobody: (text) => `Ninguém aqui se chama ${text}, e ninguém recebeu notificação.`,
+    nobody: (text) => `Ninguém aqui tem o nome ${text}, e ninguém recebeu notificação.`,
     /** @param {string} name */
     add: (name) => `Adicionar ${name}`,
   },
@@ -564,7 +564,7 @@ export default {
   upgrade: {
     title: 'A atualização não foi concluída',
     rollBack: 'O chat funciona, mas as novidades estão desligadas. Ainda dá para voltar à versão imediatamente anterior sem perder nenhuma mensagem. Para uma mais antiga, só com um backup.',
-    required: 'Esta página só funciona depois que quem opera o chat concluir a atualização. Suas mensagens e seus rascunhos estão guardados.',
+    required: 'O aplicativo web só funciona depois que quem opera o chat concluir a atualização. Suas mensagens e seus rascunhos estão guardados.',
     waiting: 'Quando ela for concluída, esta página continua sozinha.',
     finish: 'Para concluir, execute',
     chart: ' ou, no Kubernetes, defina no chart o valor',

@@ -34,7 +34,7 @@ export default {
   security: {
     registration: 'Registration',
     modes: {
-      open: 'Open: anybody who reaches this page can create an account.',
+      open: 'Open: anybody who reaches the web app can create an account.',
       invite: 'By invitation: a new account needs an invitation from an administrator.',
       closed: 'Closed: only the operator of the servers can invite people.',
     },

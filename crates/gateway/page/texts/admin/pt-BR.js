@@ -40,7 +40,7 @@ export default {
     registration: 'Cadastro',
     /** @type {Record<string, string>} */
     modes: {
-      open: 'Aberto: quem chega a esta página pode criar uma conta.',
+      open: 'Aberto: quem chega ao aplicativo web pode criar uma conta.',
       invite: 'Por convite: uma conta nova precisa de um convite da administração.',
       closed: 'Fechado: só o operador pode convidar.',
     },

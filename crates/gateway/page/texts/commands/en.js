@@ -1,7 +1,7 @@
 /** @type {typeof import('./pt-BR.js').default} */
 export default {
   commands: {
-    remind: ['/remind', 'Set a reminder: me to call Ana in 20 minutes'],
+    remind: ['/remind', 'Set a reminder: me to phone Ana in 20 minutes'],
     status: ['/status', 'Set or clear your status'],
     pause: ['/dnd', 'Pause notifications: 30m, until 3pm, or off'],
     mute: ['/mute', 'Mute this conversation or thread'],
@@ -20,7 +20,7 @@ export default {
   alone: (word) => `Write nothing after ${word}. To send this as text, begin with /say.`,
   onlyName: (word) => `Write only a name after ${word}.`,
   onlyConversation: (word) => `Write ${word} alone, or with a #channel or an @name.`,
-  noChannel: (name) => `You are in no channel called ${name}.`,
+  noChannel: (name) => `You are in no channel named ${name}.`,
   muted: (place) => `${place} is muted.`,
   unmuted: (place) => `${place} is not muted any more.`,
   followed: 'You follow this thread.',
@@ -49,7 +49,7 @@ export default {
     ended: 'Notifications are on again.',
   },
   reaction: {
-    unknown: (name) => `There is no emoji called ${name}. To send this as text, begin with /say.`,
+    unknown: (name) => `There is no emoji named ${name}. To send this as text, begin with /say.`,
     noMessage: 'There was no message to react to when you began to type, or it has been deleted since.',
     unsent: 'The last message is not sent yet. React once it is.',
   },

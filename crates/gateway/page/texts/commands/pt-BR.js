@@ -23,7 +23,7 @@ export default {
   /** @param {string} word */
   onlyConversation: (word) => `Escreva só ${word}, ou acrescente um #canal ou um @nome.`,
   /** @param {string} name */
-  noChannel: (name) => `Você não está em nenhum canal chamado ${name}.`,
+  noChannel: (name) => `Você não está em nenhum canal com o nome ${name}.`,
   /** @param {string} place */
   muted: (place) => `Você silenciou ${place}.`,
   /** @param {string} place */
@@ -63,7 +63,7 @@ export default {
   },
   reaction: {
     /** @param {string} name */
-    unknown: (name) => `Não existe emoji chamado ${name}. Para enviar como texto, comece com /dizer.`,
+    unknown: (name) => `Não existe emoji com o nome ${name}. Para enviar como texto, comece com /dizer.`,
     noMessage: 'Não havia mensagem para reagir quando você começou a digitar, ou ela foi apagada depois.',
     unsent: 'A última mensagem ainda não foi enviada. Reaja quando ela for.',
   },

@@ -1,23 +1,23 @@
 /** @type {typeof import('./pt-BR.js').default} */
 export default {
   title: 'Handle',
-  none: 'A name such as @designers, which calls this channel’s members.',
-  calls: (handle) => `${handle} calls this channel’s members.`,
+  none: 'A name such as @designers, which mentions this channel’s members.',
+  calls: (handle) => `${handle} mentions this channel’s members.`,
   set: 'Set',
   change: 'Change',
   text: 'In any conversation, it notifies those members of this channel who are there too.',
   hint: 'One word, such as designers.',
   removeHint: 'Leave it empty to remove the handle.',
   visible: 'This channel is private, but all colleagues see its handle and can use it. They do not see the channel or its members.',
-  invalid: 'Use one word, such as designers. Words that call everybody, such as all and here, are taken.',
+  invalid: 'Use one word, such as designers. Words that mention everybody, such as all and here, are taken.',
   team: 'The members of a private channel',
   members: (n) => (n === 1 ? '1 member' : `${n.toLocaleString('en')} members`),
   callTitle: 'Notify so many people?',
-  callText: (handles, n) => `With ${handles}, this message calls up to ${n.toLocaleString('en')} people.`,
+  callText: (handles, n) => `With ${handles}, this message mentions up to ${n.toLocaleString('en')} people.`,
   more: 'More people were not notified.',
   outside: (name, handle) => `${name} belongs to ${handle}, but is not in this conversation, and was not notified.`,
   onlyHere: (handle) => `${handle} notifies only those of its members who are in this conversation, which may be nobody.`,
-  namesake: (handle) => `${handle} calls a channel’s members, and not the person of that name. To mention the person, type @ and choose them from the list.`,
+  namesake: (handle) => `${handle} mentions a channel’s members, and not the person of that name. To mention the person, type @ and choose them from the list.`,
   scheduled: {
     outside: (name) => `${name} is not in this conversation, so the scheduled message will not notify them.`,
     nobody: (text) => `${text} will notify nobody here. You can still change the scheduled message.`,
@@ -32,7 +32,7 @@ export default {
   },
   refusals: {
     no_such_handle: 'No channel has this handle any more.',
-    handle_taken: 'Somebody is called so, or an invitation or another channel has this name. Choose another word.',
+    handle_taken: 'A person, an invitation or another channel has this name. Choose another word.',
     too_many_handles: 'The chat has 1,000 handles already. Remove one first.',
   },
 };

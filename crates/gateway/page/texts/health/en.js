@@ -30,7 +30,7 @@ export default {
     diverged: ({ servidor, other }) => `${servidor} and ${other} have different histories: stop the one that differs from the majority, and keep its disk.`,
     disk_full: ({ servidor }) => `The disk of ${servidor} is full, so it stores nothing: make room or enlarge it.`,
     disk_fills_up: ({ servidor }) => `The disk of ${servidor} is nearly full: make room or enlarge it.`,
-    rehearsal: () => 'This chat is the rehearsal of a restore, and sends no notifications: if it replaces the original, run `papo promote`.',
+    rehearsal: () => 'This chat is the rehearsal of a restore, and sends no pushes, mail or scheduled messages: if it replaces the original, run `papo promote`.',
     mail: ({ reason }) => `Mails are not getting out (“${reason}”): check the mail server, and send a test mail under E-mail.`,
     calls: ({ reason }) => `LiveKit fails (“${reason}”), so calls may not work, and nobody can be removed from one: check that it runs, with the secret that Papo has.`,
     no_key: () => 'Without an operator’s key, the archive cannot be seen: run `papo status` with `--keys`.',

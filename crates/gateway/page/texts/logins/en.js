@@ -43,7 +43,7 @@ export default {
   },
 
   doubles: {
-    title: 'Possibly doubled accounts',
+    title: 'Possible duplicate accounts',
     hint: 'Deactivating an account reaches the other one only if the pair is confirmed.',
     pair: (name, other) => `${name} and ${other}`,
     reasons: { address: 'Same e-mail address', name: 'Similar names', administrator: 'Paired by an administrator' },
@@ -78,8 +78,8 @@ export default {
 
   passwords: {
     hint: 'At least 8 characters. A few words make a good one.',
-    guard: 'Apply the password rules everywhere',
-    guardHint: 'Like this page, the terminal and other programs then refuse weak new passwords, and ask for the current one. Older programs can no longer change a password.',
+    guard: 'Apply the password policy everywhere',
+    guardHint: 'Like the web app, the terminal and other programs then refuse weak new passwords, and ask for the current one. Older programs can no longer change a password.',
     off: 'Turn passwords off',
     offHint: 'Everybody logs in with single sign-on. Tokens keep working.',
     offNeedsSignOn: 'Single sign-on must be set up first, or nobody could log in.',

@@ -94,7 +94,7 @@ export default {
 
   passwords: {
     hint: 'Ao menos 8 caracteres. Algumas palavras dão uma boa senha.',
-    guard: 'Aplicar as regras de senha em todo lugar',
+    guard: 'Aplicar a política de senhas em todo lugar',
     guardHint: 'Também no terminal e em outros programas, uma senha nova não pode ser fraca, e exige a atual. Programas antigos não conseguem mais alterar senhas.',
     off: 'Desativar as senhas',
     offHint: 'Todo mundo entra com o login único. Os tokens continuam funcionando.',

@@ -72,7 +72,7 @@ export default {
     addressesHint: 'Separe-os com vírgulas, espaços ou linhas.',
     role: 'Convite',
     members: 'Para membros',
-    guestLink: 'Para chamar convidados, crie antes um link para eles',
+    guestLink: 'Para convidados, crie antes um link para eles',
     send: 'Enviar os convites',
     /** @param {string} word */
     stray: (word) => `“${word}” não é um endereço de e-mail. Nada foi enviado.`,

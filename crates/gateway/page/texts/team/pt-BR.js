@@ -168,6 +168,6 @@ export default {
     unknown: (place) => `Você não está mais em ${place}: tiraram você, você saiu em outro aparelho, ou o canal foi apagado.`,
     account: () => 'A conta dessa pessoa foi apagada, por isso não dá mais para escrever a ela.',
     unseen: (name) => `Você não tem mais um canal em comum com ${name}, por isso não dá para escrever a essa pessoa.`,
-    expelled: (name) => `${name} não está mais no chat, e não recebe mensagens.`,
+    expelled: (name) => `A conta ${name} está desativada, e não recebe mensagens.`,
   },
 };
