@@ -133,7 +133,7 @@ fn commands(line: &str, known: &KnownNames, open: bool) -> Vec<String> {
     let mut fits: Vec<_> =
         offered(&known.features).filter(|command| command.name().starts_with(&begun)).collect();
     fits.sort_unstable_by_key(|command| command.name());
-    let needs_slash = open || line.starts_with('/') || !fits.iter().all(|command| command.is_basic());
+    let needs_slash = open || line.starts_with('/') || fits.iter().any(|command| command.needs_slash());
     let slash = if needs_slash { "/" } else { "" };
     fits.into_iter().map(|command| format!("{slash}{} ", command.name())).collect()
 }

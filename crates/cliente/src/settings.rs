@@ -24,7 +24,7 @@ use crate::token;
 /// are sent as they are: a photo keeps its location. The client's keys, password, token and state directory are never sent.
 ///
 /// The terminal's bell rings for private messages, mentions and replies in your threads. `/notify` and `/pause` change that, for
-/// all your devices. An invitation, or a page's address with one, can be pasted in place of a name or a password.
+/// all your devices. An invitation, or a link with one, can be pasted in place of a name or a password.
 ///
 /// Without a terminal, the client reads the same commands, one per line, waits for the result of each, and prints plain
 /// lines. It exits at the end of its input, with code 1 if a command failed. With --stay it keeps printing messages
@@ -36,7 +36,7 @@ use crate::token;
 /// Your login survives restarts: the state directory, readable by you only, keeps the session and how far you have
 /// read. With a password (`/password`) you can log in from anywhere.
 ///
-/// Bots, and people who use the company login, have no password: they log in with a token, made on the page, with `/token` or
+/// Bots, and people who use the company login, have no password: they log in with a token, made in the web app, with `/token` or
 /// with `papo bot`. Paste it in place of a name or a password, and it is saved like a session; or give it in --token-file or
 /// PAPO_TOKEN, and it is not. Other lines that contain a token are refused. Bots have [bot] before their names.
 #[derive(Clone, Debug, clap::Parser)]
@@ -118,7 +118,7 @@ JSON events (--json): each has `event`, and these keys:
                       or failed); reason and description unless stored; channel
                       or to, and text, if it was a message; title of a renamed channel;
                       invitation of a new link; token (the secret) and id of a new
-                      token or webhook; uncalled, if an @word called nobody:
+                      token or webhook; uncalled, if an @word mentioned nobody:
                       each with text, and user (not in the conversation) or ambiguous
   users, channels     users; channels: lists of names
   about               channel, subject, owner, private, users (its members), and if

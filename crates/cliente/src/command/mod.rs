@@ -42,6 +42,9 @@ use crate::token;
 /// forgotten `/` would publish a private message.
 const UNSAID: [&str; 4] = ["msg", "publicar", "publish", "sair-do-canal"];
 
+/// Later words for basic commands. They always need a `/`, because scripts may use them as names or texts.
+const LATER_WORDS: [&str; 2] = ["desativar", "deactivate"];
+
 /// All commands, under their headings in the help.
 const SECTIONS: [(Both, &[Command]); 7] = [
     (
@@ -266,8 +269,10 @@ pub(crate) fn command(word: &str, talking: bool) -> Option<&'static Command> {
     let key = words::plain(word);
     let name = key.strip_prefix('/').unwrap_or(&key);
     let found = all().find(|command| command.words.iter().any(|word| names::key(word) == name));
-    found
-        .filter(|command| !talking && command.is_basic() || begins_with_slash(word) || UNSAID.contains(&name))
+    let may_lack_slash = !talking && !LATER_WORDS.contains(&name);
+    found.filter(|command| {
+        may_lack_slash && command.is_basic() || begins_with_slash(word) || UNSAID.contains(&name)
+    })
 }
 
 impl Here<'_> {
@@ -306,6 +311,11 @@ impl Command {
     /// Whether it works without `/` outside a channel. The words of other commands may be names or texts in scripts.
     pub(crate) fn is_basic(&self) -> bool {
         table::COMMANDS.iter().any(|command| command.words == self.words)
+    }
+
+    /// Whether its name needs a `/` even outside a channel.
+    pub(crate) fn needs_slash(&self) -> bool {
+        !self.is_basic() || LATER_WORDS.contains(&self.name())
     }
 
     fn is_offered(&self, features: &Features) -> bool {

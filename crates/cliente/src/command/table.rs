@@ -163,18 +163,18 @@ pub(super) const COMMANDS: &[Command] = &[
         run: |_, user, _| Ok(Action::Invite(Some(user.to_owned()).filter(|user| !user.is_empty()))),
     },
     Command {
-        words: &["expulsar", "expel"],
+        words: &["desativar", "deactivate", "expulsar", "expel"],
         service: Some("remove"),
         usage: Both("USUÁRIO", "USER"),
         help: Both(
-            "para quem administra: tira alguém do chat",
-            "for administrators: removes somebody from the chat",
+            "para quem administra: desativa a conta de alguém",
+            "for administrators: deactivates somebody's account",
         ),
         fields: &[(Both("Usuário", "User"), Takes::User)],
         run: |_, user, _| {
             Ok(Action::Do(
                 Ban { channel: None, user: user.into() }.into(),
-                Both("ninguém saiu", "nobody was removed"),
+                Both("nenhuma conta foi desativada", "nobody was deactivated"),
             ))
         },
     },

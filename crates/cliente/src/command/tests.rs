@@ -205,6 +205,14 @@ fn new_command_words_keep_their_old_meaning_without_a_slash() {
 }
 
 #[test]
+fn deactivate_is_another_word_for_expel_and_needs_a_slash() {
+    for word in ["deactivate", "desativar"] {
+        assert_eq!(said(&format!("/{word} bia")), said("/expel bia"));
+        assert_eq!(come_to(parse(word, false, &LOGIN), &OPEN), format!("Login({word:?})"));
+    }
+}
+
+#[test]
 fn a_message_is_named_before_the_other_arguments() {
     for (line, action) in [
         ("/edit ^b bom  dia", r#"On(Label(Label(1)), Edit("bom  dia"))"#),

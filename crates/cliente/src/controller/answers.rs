@@ -169,8 +169,8 @@ impl<C: Chat> Controller<C> {
                 (
                     None,
                     Some(say!(
-                        "um token não cria outro: use a página",
-                        "a token cannot create another: use the page"
+                        "um token não cria outro: use o aplicativo web",
+                        "a token cannot create another: use the web app"
                     )),
                 )
             }

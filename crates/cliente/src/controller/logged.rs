@@ -23,8 +23,8 @@ impl<C: Chat> Controller<C> {
         );
         let Some(other) = self.options.unlogged_client.as_ref().filter(|_| creates) else { return Ok(()) };
         Err(say!(
-            "Esta tela vai para o log do contêiner, e o token iria junto. Use a página, ou outro cliente: {other}",
-            "This screen goes to the container's log, and so would the token. Use the page, or another client: {other}"
+            "Esta tela vai para o log do contêiner, e o token iria junto. Use o aplicativo web, ou outro cliente: {other}",
+            "This screen goes to the container's log, and so would the token. Use the web app, or another client: {other}"
         ))
     }
 }

@@ -53,16 +53,16 @@ pub(super) const fn is_needed(reason: Reason) -> bool {
 pub(super) fn explain(failure: &mut Failure) {
     let Both(portuguese, english) = match failure.reason {
         Reason::InvalidSession => Both(
-            "O token não vale: ele foi revogado, a conta não está mais no chat, ou ele é de outro chat. Crie outro, na página ou com /token.",
-            "The token does not work: it was revoked, its account is gone, or it is from another chat. Create another one, on the page or with /token.",
+            "O token não vale: ele foi revogado, a conta não está mais no chat, ou ele é de outro chat. Crie outro, no aplicativo web ou com /token.",
+            "The token does not work: it was revoked, its account is gone, or it is from another chat. Create another one, in the web app or with /token.",
         ),
         Reason::Refused(Refusal::CodeRequired) => Both(
-            "Esta conta tem um segundo fator, e só a página pede o código. Crie um token lá, e use-o aqui no lugar do nome ou com --token-file.",
-            "This account has a second factor, and only the page asks for its code. Make a token there, and use it here in place of your name or with --token-file.",
+            "Esta conta tem um segundo fator, e só o aplicativo web pede o código. Crie um token lá, e use-o aqui no lugar do nome ou com --token-file.",
+            "This account has a second factor, and only the web app asks for its code. Make a token there, and use it here in place of your name or with --token-file.",
         ),
         Reason::Refused(Refusal::SecondFactorRequired) => Both(
-            "Este chat exige um segundo fator. Ative-o na página, crie um token lá, e use-o aqui no lugar do nome, da senha ou com --token-file.",
-            "This chat requires a second factor. On the page, turn it on and make a token. Use that here in place of your name or password, or with --token-file.",
+            "Este chat exige um segundo fator. Ative-o no aplicativo web, crie um token lá, e use-o aqui no lugar do nome, da senha ou com --token-file.",
+            "This chat requires a second factor. In the web app, turn it on and make a token. Use that here in place of your name or password, or with --token-file.",
         ),
         // Servidores of earlier releases know no tokens, and miss a name or a password.
         Reason::BadRequest | Reason::InvitationRequired | Reason::PasswordRequired => {

@@ -52,7 +52,7 @@ impl Writer<'_> {
 fn labels(controls: &[Control]) -> Option<String> {
     let all = clean::line(&controls.iter().map(label).collect::<Vec<_>>().join(" "));
     (!controls.is_empty())
-        .then(|| say!("{all} (para escolher, use a página)", "{all} (to choose, use the page)"))
+        .then(|| say!("{all} (para escolher, use o aplicativo web)", "{all} (to choose, use the web app)"))
 }
 
 fn label(Control { label, options, .. }: &Control) -> String {

@@ -56,8 +56,8 @@ impl Writer<'_> {
         ));
         let usage = if matches!(operation, Operation::CreateHook(_)) {
             let how = say!(
-                "para testar, com o endereço da página em PAPO_URL:",
-                "to try it, with the page's address in PAPO_URL:"
+                "para testar, com o endereço do aplicativo web em PAPO_URL:",
+                "to try it, with the web app's address in PAPO_URL:"
             );
             let hello = say!("Olá", "Hello");
             format!(

@@ -96,7 +96,7 @@ impl Writer<'_> {
             Operation::MentionNewcomer(mention) => {
                 let user = clean::line(mention.user.display());
                 let message = self.quote(mention.target);
-                did(&say!("chamou {user} para {message}", "called {user} to {message}"))
+                did(&say!("mencionou {user} em {message}", "mentioned {user} in {message}"))
             }
             // A message with a caption names its controls in its own text.
             Operation::SetControls(set) if set.caption.is_none() => self.controls(set.target, &set.parsed()),

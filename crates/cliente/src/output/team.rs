@@ -57,7 +57,7 @@ impl Writer<'_> {
         list(people.iter().map(|person| {
             // No name has a colon, so nobody can give themselves a role.
             let role = match person {
-                Person { removed: true, .. } => Both(": fora do chat", ": removed"),
+                Person { removed: true, .. } => Both(": conta desativada", ": deactivated"),
                 Person { admin: true, by_operator: true, .. } => Both(
                     ": administra, por escolha de um operador",
                     ": administrator, appointed by an operator",
@@ -177,8 +177,8 @@ impl Writer<'_> {
             "an invitation for {uses}, {until}; it works in place of a password:"
         );
         let page = say!(
-            "o link para navegadores é ENDEREÇO-DA-PÁGINA{IN_ADDRESS}CONVITE; para revogar, veja /convites",
-            "the link for browsers is PAGE-ADDRESS{IN_ADDRESS}INVITATION; to revoke it, see /invitations"
+            "o link para navegadores é ENDEREÇO-WEB{IN_ADDRESS}CONVITE; para revogar, veja /convites",
+            "the link for browsers is WEB-ADDRESS{IN_ADDRESS}INVITATION; to revoke it, see /invitations"
         );
         format!("{}\n{}\n{}", self.remark(&head), clean::line(invitation), self.remark(&page))
     }
@@ -264,31 +264,33 @@ impl Writer<'_> {
                 "{user} is not in this conversation; to write to them: /msg {user} MESSAGE"
             ),
             _ if uncalled.ambiguous => say!(
-                "várias pessoas se chamam assim; Tab completa o nome",
-                "several people are called so; Tab completes the name"
+                "várias pessoas têm esse nome; Tab completa o nome",
+                "several people have that name; Tab completes the name"
             ),
             _ if crowd == Some(Crowd::Here) && is_for_all => say!(
-                "ninguém mais está online; @todos chama todos",
-                "nobody else is online; @all calls everybody"
+                "ninguém mais está online; @todos menciona todos",
+                "nobody else is online; @all mentions everybody"
             ),
             _ if crowd.is_some() => {
                 say!(
-                    "isso só chama os outros de um canal ou grupo, fora de tópicos",
-                    "it calls the others only in a channel or group, outside threads"
+                    "isso só menciona os outros de um canal ou grupo, fora de tópicos",
+                    "it mentions the others only in a channel or group, outside threads"
                 )
             }
             _ => {
-                say!("ninguém aqui se chama assim; veja: /pessoas", "nobody here is called so; see: /people")
+                say!("ninguém aqui tem esse nome; veja: /pessoas", "nobody here has that name; see: /people")
             }
         };
         // The answer also warns of handles, and the terminal does not know their names.
         if uncalled.user.is_none() && crowd.is_none() && self.known.features.offers("free_handle") {
             return self.text.paint.open(&say!(
-                "* {text} não chamou ninguém (se é de um canal, só os membros dele que estão aqui): {why}",
-                "* {text} called nobody (if it is a channel's handle, only its members who are here): {why}"
+                "* {text} não mencionou ninguém (se é de um canal, só os membros dele que estão aqui): {why}",
+                "* {text} mentioned nobody (if it is a channel's handle, only its members who are here): {why}"
             ));
         }
-        self.text.paint.open(&say!("* {text} não chamou ninguém: {why}", "* {text} called nobody: {why}"))
+        self.text
+            .paint
+            .open(&say!("* {text} não mencionou ninguém: {why}", "* {text} mentioned nobody: {why}"))
     }
 
     fn paused(&self, until: Option<WallTime>) -> String {

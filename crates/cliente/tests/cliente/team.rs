@@ -41,7 +41,7 @@ fn a_newcomer_follows_a_link_and_lands_among_colleagues() {
         ("/join #geral", "you are in #geral"),
         ("/nick Tom Baker", "your display name is now Tom Baker"),
         ("/people", "administrator, appointed by an operator"),
-        ("hello @nobody", "@nobody called nobody"),
+        ("hello @nobody", "@nobody mentioned nobody"),
     ] {
         tom.type_in(&format!("{line}\r"));
         tom.see(answer);

@@ -149,13 +149,13 @@ fn the_author_learns_what_to_do_about_a_mention_that_called_nobody() {
     ];
     harness.done(harness.last().0, OperationReply { uncalled, ..OperationReply::default() });
     let lines = harness.lines();
-    assert!(lines[0].ends_with('✓') && lines[1].starts_with("* @Zé não chamou ninguém"), "{lines:?}");
+    assert!(lines[0].ends_with('✓') && lines[1].starts_with("* @Zé não mencionou ninguém"), "{lines:?}");
     let advice = [
         "/convidar \"Zé Maria\"",
         "Tab completa o nome",
         "/pessoas",
         "fora de tópicos",
-        "@todos chama todos",
+        "@todos menciona todos",
     ];
     assert!(
         lines.len() == 6 && lines[1..].iter().zip(advice).all(|(line, it)| line.ends_with(it)),
