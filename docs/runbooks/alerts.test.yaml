@@ -218,5 +218,5 @@ tests:
       - {series: 'papo_servidor_archive_places_failing{namespace="%NAMESPACE%",pod="%FULLNAME%-servidor-1"}', values: '0x6 1x4 0x4'}
     alert_rule_test:
       - {eval_time: 2m, alertname: PapoArchivePlaceFails, exp_alerts: []}
-      - {eval_time: 10m, alertname: PapoArchivePlaceFails, exp_alerts: [{exp_labels: {severity: critical}, exp_annotations: {summary: "A place of the archive has no archiver, or is not whole", description: "A restore from there would lack messages, or fail. `papo status` names the place and the cause.", runbook_url: "%RUNBOOKS%/PapoArchivePlaceFails.md"}}]}
+      - {eval_time: 10m, alertname: PapoArchivePlaceFails, exp_alerts: [{exp_labels: {severity: critical}, exp_annotations: {summary: "A destination of the archive has no archiver, or is not whole", description: "A restore from there would lack messages, or fail. `papo status` names the destination and the cause.", runbook_url: "%RUNBOOKS%/PapoArchivePlaceFails.md"}}]}
       - {eval_time: 13m, alertname: PapoArchivePlaceFails, exp_alerts: []}

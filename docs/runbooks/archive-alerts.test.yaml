@@ -18,6 +18,6 @@ tests:
       - {series: 'papo_archive_verified_timestamp_seconds{namespace="%NAMESPACE%",pod="%FULLNAME%-archive-a-b"}', values: '0x425'}
     alert_rule_test:
       - {eval_time: 10m, alertname: PapoRehearsal, exp_alerts: []}
-      - {eval_time: 20m, alertname: PapoRehearsal, exp_alerts: [{exp_labels: {severity: warning}, exp_annotations: {summary: "The restored chat is still a rehearsal", description: "It sends no pushes, and does not continue its archive. If it replaces the original, run `papo promote`.", runbook_url: "%RUNBOOKS%/PapoRehearsal.md"}}]}
+      - {eval_time: 20m, alertname: PapoRehearsal, exp_alerts: [{exp_labels: {severity: warning}, exp_annotations: {summary: "The restored chat is still a rehearsal", description: "It sends no pushes, mail or scheduled messages, and does not continue its archive. If it replaces the original, run `papo promote`.", runbook_url: "%RUNBOOKS%/PapoRehearsal.md"}}]}
       - {eval_time: 28h, alertname: PapoArchiveNotVerified, exp_alerts: []}
       - {eval_time: 28h15m, alertname: PapoRehearsal, exp_alerts: []}

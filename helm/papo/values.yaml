@@ -196,11 +196,11 @@ proxy:
   # -- Extra volume mounts
   extraVolumeMounts: []
 
-# Gateways serve the web page and the HTTP API.
+# Gateways serve the web app and the HTTP API.
 gateway:
   # -- Number of pods
   replicas: 2
-  # -- Host name of the page, such as chat.example.org. The Ingress, the HTTPRoute and the certificate use it
+  # -- Host name of the web app, such as chat.example.org. The Ingress, the HTTPRoute and the certificate use it
   host: ""
   # -- TLS Secret with the certificate. The Ingress uses it; without an Ingress or HTTPRoute the gateway does, and reloads it when it changes
   tlsSecret: ""
@@ -502,7 +502,7 @@ networkPolicy:
   enabled: true
   # -- Other pods or addresses that may connect to brokers and proxies, as NetworkPolicy peers: `[{podSelector: {matchLabels: {chat: "yes"}}}]`
   clients: []
-  # -- NetworkPolicy peers that may reach the page, such as your Ingress controller. Empty means everybody
+  # -- NetworkPolicy peers that may reach the web app, such as your Ingress controller. Empty means everybody
   browsers: []
   # -- NetworkPolicy peers that may scrape metrics: `[{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: monitoring}}}]`
   metrics: []
@@ -668,7 +668,7 @@ oidc:
 push:
   # -- Send push notifications. false also removes the `egress` rules
   enabled: true
-  # -- A `mailto:` or `https:` address at which push services can reach you. Empty means the page's address
+  # -- A `mailto:` or `https:` address at which push services can reach you. Empty means the web app's address
   contact: ""
   # -- How long a message stays unread before it is pushed, such as `30s`. Empty means the default in `servidor --help`
   delay: ""
@@ -737,7 +737,7 @@ files:
   messageReserve: ""
   # -- How long an upload is kept if it is never posted. Empty means `6h`
   uploadExpiry: ""
-  # -- Address of the page, for links to files. Empty means `gateway.host`, if it has an Ingress, an HTTPRoute or a load balancer
+  # -- Address of the web app, for links to files. Empty means `gateway.host`, if it has an Ingress, an HTTPRoute or a load balancer
   pageUrl: ""
   # -- Store new files in this bucket, encrypted: `s3://BUCKET/PREFIX`. Do not change it once it holds files
   bucket: ""
@@ -834,7 +834,7 @@ archive:
 restore:
   # -- Restore whenever the disks of all servidores are empty, and never start an empty chat. It can stay on
   enabled: false
-  # -- Bucket of the archive: `s3://BUCKET/PREFIX`. Empty means the place that `archive` names
+  # -- Bucket of the archive: `s3://BUCKET/PREFIX`. Empty means the destination that `archive` names
   bucket: ""
   # -- Overrides of `s3` and `archive.s3` for that bucket
   s3: {}

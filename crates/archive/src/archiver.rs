@@ -47,7 +47,7 @@ const RETRY_PAUSE: Duration = Duration::from_secs(5);
 /// The checks of the place wait for the chat, so they are late if it has been away for this long.
 const LONG_ABSENCE: Duration = Duration::from_mins(1);
 const VANISHED: &str = "its folder is missing or empty. Mount its disk again. If the archive is lost for good, run \
-                        `papo archives retire` for this place to begin a new one";
+                        `papo archives retire` for this destination to begin a new one";
 
 /// The chat that is archived. An error is a sentence for its operator.
 pub trait Source {

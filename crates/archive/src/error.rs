@@ -38,7 +38,7 @@ pub enum Error {
     #[error("{damage}. {}", advice(*.until, *.needs_partial))]
     Incomplete { damage: Damage, until: Option<WallTime>, needs_partial: bool },
     #[error(
-        "{0}, and no piece can be read either, so nothing tells whose archive this is. To begin a new one, empty the place \
+        "{0}, and no piece can be read either, so nothing tells whose archive this is. To begin a new one, empty the destination \
          and run `papo archives retire` for it"
     )]
     Unreadable(Damage),
@@ -51,11 +51,11 @@ pub enum Error {
     #[error("a newer release has written this archive or runs this chat: use that release")]
     NewerRelease,
     #[error(
-        "this place holds the history of another chat, or entries that this chat lacks since it was restored. Nothing was \
-         written: archive this chat to an empty place"
+        "this destination holds the history of another chat, or entries that this chat lacks since it was restored. Nothing was \
+         written: archive this chat to an empty destination"
     )]
     OtherHistory,
-    #[error("another archiver has written to this place: each needs a place of its own")]
+    #[error("another archiver has written to this destination: each needs one of its own")]
     OtherArchiver,
     #[error("the entries up to {0} do not give the digest that the chat had there")]
     OtherDigest(Index),

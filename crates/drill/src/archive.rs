@@ -28,7 +28,7 @@ pub fn require_restore(servidor: &PodSpec, archiver: &PodSpec) -> Result<(), Sto
     }
     // Other credentials might work, too, but only the archiver's are known to.
     if archiver.containers.first().map(|it| access(archiver, it)) != Some(access(servidor, restore)) {
-        return needs("the same place, key and S3 settings in the values of archive and restore");
+        return needs("the same destination, key and S3 settings in the values of archive and restore");
     }
     Ok(())
 }

@@ -14,7 +14,7 @@ use crate::routes::OidcSettings;
 ///
 /// Run any number of gateways behind one address: if one stops, its pages continue at another one and lose nothing.
 ///
-/// Without a certificate the page is served unencrypted. Do that only on this machine, or behind a proxy that has a certificate.
+/// Without a certificate the web app is served unencrypted. Do that only on this machine, or behind a proxy that has a certificate.
 #[derive(Clone, Debug, clap::Parser)]
 #[command(name = "gateway", version)]
 pub struct GatewaySettings {
@@ -27,7 +27,7 @@ pub struct GatewaySettings {
     /// Proxies, as host:port, separated by commas. The gateway listens to all addresses of each name
     #[arg(long, value_name = "HOST:PORT", default_value = "proxy:5556", value_delimiter = ',')]
     pub proxy: Vec<HostPort>,
-    /// Who may register on the page: everybody (`open`), or people with an invitation (`invite`). Servidores may be stricter
+    /// Who may register in the web app: everybody (`open`), or people with an invitation (`invite`). Servidores may be stricter
     #[arg(long, value_name = "WHO", default_value = "invite", value_parser = ["open", "invite"])]
     registration: String,
     /// Certificate chain (PEM). Reloaded when it changes
@@ -73,16 +73,16 @@ pub struct GatewaySettings {
     /// Redirect to HTTPS if a proxy reports plain HTTP, and tell browsers to keep to HTTPS (HSTS)
     #[arg(long)]
     pub https_only: bool,
-    /// The address at which people open the page. Over plain HTTP, the gateway answers only under its name, local names and IP addresses
+    /// The address at which people open the web app. Over plain HTTP, the gateway answers only under its name, local names and IP addresses
     #[arg(long, value_name = "URL")]
     pub(crate) page_url: Option<String>,
     /// Address of a meeting service such as Jitsi, for calls. A random name replaces `{room}` in it, or is added at its end
     #[arg(long, value_name = "URL")]
     pub call_url: Option<CallUrl>,
-    /// The address to which browsers send the media of calls, as LiveKit announces it. The page names it if no media arrives
+    /// The address to which browsers send the media of calls, as LiveKit announces it. The web app names it if no media arrives
     #[arg(long, value_name = "ADDRESS")]
     pub(crate) call_address: Option<String>,
-    /// The port to which browsers send the media of calls. The page names it if no media arrives
+    /// The port to which browsers send the media of calls. The web app names it if no media arrives
     #[arg(long, value_name = "PORT", default_value_t = MEDIA_PORT)]
     #[arg(value_parser = clap::value_parser!(u16).range(1..))]
     pub(crate) call_port: u16,
@@ -98,7 +98,7 @@ pub struct GatewaySettings {
     /// Sites that get no previews and are never contacted, with their subdomains
     #[arg(long, value_name = "HOST[:PORT],...", value_delimiter = ',')]
     pub(crate) link_preview_excluded_hosts: Vec<papo_preview::Host>,
-    /// The command that lets other computers reach the page. The page shows it instead of links that only this computer can open
+    /// The command that lets other computers reach the web app, which shows it instead of links that only this computer can open
     #[arg(long, value_name = "COMMAND")]
     pub(crate) share_command: Option<String>,
     #[command(flatten)]
@@ -127,7 +127,7 @@ impl Settings for GatewaySettings {
         {
             mistakes.push(Mistake::new(
                 "page-url",
-                "is not the address of a page, such as http://chat.example.com:8080",
+                "is not the address of a web app, such as http://chat.example.com:8080",
             ));
         }
         mistakes

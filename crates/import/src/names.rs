@@ -55,7 +55,7 @@ impl Names {
                 NameKind::User => "user",
                 NameKind::Channel => "channel",
             };
-            self.changed.push(format!("the {kind} {old:?} is called {:?} here", name.display));
+            self.changed.push(format!("the {kind} {old:?} is named {:?} here", name.display));
         }
         self.given.insert((kind, old), name.clone());
         name
@@ -153,6 +153,6 @@ mod tests {
         let mut names = Names::default();
         names.give(NameKind::User, "Ana");
         names.give(NameKind::User, "ana");
-        assert_eq!(names.changed(), ["the user \"ana\" is called \"ana-2\" here"]);
+        assert_eq!(names.changed(), ["the user \"ana\" is named \"ana-2\" here"]);
     }
 }

@@ -117,7 +117,7 @@ fn tell_reach(inspection: &Inspection) {
         print_line(
             stderr(),
             format_args!(
-                "The backup reaches up to {}. In a new install, repeat the expulsions, removals, revocations, deletions and \
+                "The backup reaches up to {}. In a new install, repeat the deactivations, removals, revocations, deletions and \
                  changes of passwords that came later.",
                 timestamp::format(time)
             ),

@@ -78,7 +78,7 @@ impl MailSettings {
         let page = given(page).ok_or_else(|| {
             Mistake::new(
                 "page-url",
-                "is missing: mails link to the page, so set PAPO_PAGE_URL, such as https://chat.example.org",
+                "is missing: mails link to the web app, so set PAPO_PAGE_URL, such as https://chat.example.org",
             )
         })?;
         let tls = self.tls(&url.host)?;

@@ -37,10 +37,10 @@ const BUCKET_VERIFY_BYTES: u64 = 1 << 30;
 /// Copy the chat's log and files to a folder or a bucket, encrypted, until it is stopped
 ///
 /// Whatever was confirmed more than five seconds ago can then be restored with `papo restore` and the key. It waits through
-/// outages of the chat and of the bucket, and continues after a restart. Run one for each place. `papo status --check` fails
-/// while a place cannot be restored, or is behind.
+/// outages of the chat and of the bucket, and continues after a restart. Run one for each destination. `papo status --check` fails
+/// while a destination cannot be restored, or is behind.
 ///
-/// Exit codes: 0 stopped on request, 1 the key is wrong or the place is another chat's, 64 usage, 78 configuration.
+/// Exit codes: 0 stopped on request, 1 the key is wrong or the destination is another chat's, 64 usage, 78 configuration.
 #[derive(clap::Parser)]
 #[command(name = "papo archive", version)]
 pub(crate) struct ArchiveSettings {
@@ -55,7 +55,7 @@ pub(crate) struct ArchiveSettings {
     /// Read every file at each verification, also if a bucket has more than 1 GiB of them
     #[arg(long)]
     verify_all_files: bool,
-    /// What the chat calls this place, if two machines use the same path [default: its path or address]
+    /// The name of this destination in the chat, if two machines use the same path [default: its path or address]
     #[arg(long, value_name = "NAME")]
     place_name: Option<String>,
     #[command(flatten)]
@@ -85,7 +85,7 @@ impl ArchiveSettings {
         };
         if name.is_empty() || name.len() > PLACE_BYTES || name.contains(char::is_control) {
             return Err(Failure::config(format!(
-                "place-name: give the place a name of one line, and of 1 to {PLACE_BYTES} bytes"
+                "place-name: give the destination a name of one line, and of 1 to {PLACE_BYTES} bytes"
             )));
         }
         Ok(name)

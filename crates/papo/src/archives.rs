@@ -14,9 +14,9 @@ use serde_json::json;
 use crate::operator::{Operator, Servidores};
 use crate::status::{self, place_name};
 
-/// List the places to which the chat is archived, or retire one
+/// List the destinations to which the chat is archived, or retire one
 ///
-/// The chat remembers each place that `papo archive` has written to. `papo status` complains of a place until it is whole again,
+/// The chat remembers each destination that `papo archive` has written to. `papo status` complains of one until it is whole again,
 /// or retired.
 #[derive(clap::Parser)]
 #[command(name = "papo archives", version)]
@@ -32,9 +32,10 @@ pub(crate) struct Archives {
 
 #[derive(clap::Subcommand)]
 enum Action {
-    /// Make the chat forget a place. Stop its archiver first. Nothing is deleted there
+    /// Make the chat forget a destination. Stop its archiver first. Nothing is deleted there
     Retire {
         /// As `papo archives` shows it, or as `papo archive` was given it
+        #[arg(value_name = "DESTINATION")]
         place: String,
     },
 }
@@ -66,7 +67,7 @@ fn retire(operator: &mut Operator, place: &Place) -> Result<String, Failure> {
         place_name(&place.name)
     );
     if place.has_archiver() {
-        text += "Its archiver was heard a moment ago. If it still runs, the chat remembers the place again.";
+        text += "Its archiver was heard a moment ago. If it still runs, the chat remembers the destination again.";
     }
     Ok(text)
 }
@@ -86,7 +87,7 @@ fn table(places: &[Place]) -> String {
             verified.unwrap_or_else(dash),
         ]
     };
-    let head = ["PLACE", "STATE", "ENTRY", "VERIFIED"].map(str::to_owned);
+    let head = ["DESTINATION", "STATE", "ENTRY", "VERIFIED"].map(str::to_owned);
     let mut text = columns([head].into_iter().chain(places.iter().map(row)));
     if places.iter().any(|place| place.flaw.is_some()) {
         text += "\n`papo status` says what to do.";

@@ -29,7 +29,7 @@ const RETRY: Duration = Duration::from_secs(60);
 
 /// Writes a backup into a folder or a bucket, verifies it, and removes the oldest ones
 ///
-/// A backup is called chat-TIME.jsonl once it has been read back and found whole. `papo import FILE` restores it.
+/// A backup is named chat-TIME.jsonl once it has been read back and found whole. `papo import FILE` restores it.
 /// A chat that lacks most accounts and messages of the last backup is not backed up, so a chat that has lost its
 /// disks does not push out the backups that it needs. Nor is one whose messages lack most of their files. What was
 /// deleted does not count. To back it up all the same, move the earlier backups into another folder.

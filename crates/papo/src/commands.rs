@@ -25,24 +25,27 @@ use crate::{
 #[command(name = "papo", version, no_binary_name = true, disable_help_subcommand = true)]
 #[command(after_help = "Start with `papo local`. `papo COMMAND --help` shows the details of a command.")]
 enum Papo {
-    /// Run the whole system here, and the client in this terminal
+    /// Run the whole chat on this machine, with its web app
     Local,
     /// Print the link that sets up a new chat, and makes you its administrator
     Setup,
-    /// Chat in this terminal
+    /// Chat in this terminal (also `papo client`)
+    #[command(alias = "client")]
     Cliente,
-    /// Show the servidores, the coordinator and the archive
+    /// Show whether the chat is healthy, and what needs an operator
     Status,
     /// Create an invitation: for a new user, an administrator, or a lost password
     Invite,
     /// List the accounts and their roles
     People,
 
-    /// Make a key for an archive
+    /// Write a verified backup to a folder or a bucket, and remove the oldest
+    Backup,
+    /// Make the key that encrypts an archive
     ArchiveKey,
-    /// Copy the chat every second, encrypted, to a folder or a bucket
+    /// Keep an archive: copy the chat every second, encrypted, to a folder or a bucket
     Archive,
-    /// List the places to which the chat is archived, or retire one
+    /// List the destinations that `archive` writes to, or retire one
     Archives,
     /// Bring a chat back from its archive, or check that this would work
     Restore,
@@ -51,20 +54,19 @@ enum Papo {
 
     /// Read an export of Slack or Mattermost, or a backup, into a running chat
     Import,
-    /// Write one backup to a folder or a stream
+    /// Write the history in Slack's format or as web pages, or write one backup
     Export,
-    /// Write a verified backup to a folder or a bucket, and remove the oldest
-    Backup,
 
     /// Change a person's role
     Role,
-    /// List or revoke the invitations for one name or address
+    /// List, resend or revoke open invitations (`invite` creates them)
     Invitations,
     /// End all access of an account, and show what passes to whom
     Deactivate,
     /// Let a deactivated account back in
     Reactivate,
-    /// List the accounts that may belong to one person, and decide about them
+    /// List duplicate accounts, and decide about them (also `papo duplicates`)
+    #[command(alias = "duplicates")]
     Doubles,
     /// Make a private channel public, with its history
     MakePublic,
@@ -73,7 +75,7 @@ enum Papo {
     /// Show what administrators, owners and operators have done
     Audit,
 
-    /// Guard passwords in all programs, or turn them off
+    /// Show or set the password policy, or turn passwords off
     Passwords,
     /// Reset somebody's second factor, or require one of everybody
     SecondFactor,
@@ -90,7 +92,7 @@ enum Papo {
     Bot,
     /// Create another token for a bot
     Token,
-    /// List tokens and webhooks
+    /// List tokens and webhooks (`bot`, `token` and `hook` create them)
     Tokens,
     /// End a token or a webhook
     Revoke,
@@ -99,8 +101,9 @@ enum Papo {
 
     /// Show whether an upgrade is finished, and finish it
     Upgrade,
+    /// End the wait after the servidores' clocks have stepped ahead
     Clock,
-    /// Show the members; admit, dismiss and replace servidores
+    /// List, add, remove or replace servidores (for accounts, see `people`)
     Members,
     /// Move a servidor's unreadable data aside or back, or give a restored disk a new identity
     Disk,
@@ -123,7 +126,7 @@ enum Papo {
     Proxy,
     /// Run the referencia, which gives servidores their ranks
     Referencia,
-    /// Run one gateway, which serves the page and the HTTP API
+    /// Run one gateway, which serves the web app and the HTTP API
     Gateway,
 
     /// Print a script that lets a shell complete these commands and their flags
@@ -151,10 +154,13 @@ impl Papo {
             Self::Local | Self::Setup | Self::Cliente | Self::Status | Self::Invite | Self::People => {
                 Group::Everyday
             }
-            Self::ArchiveKey | Self::Archive | Self::Archives | Self::Restore | Self::Promote => {
-                Group::Archive
-            }
-            Self::Import | Self::Export | Self::Backup => Group::Moving,
+            Self::Backup
+            | Self::ArchiveKey
+            | Self::Archive
+            | Self::Archives
+            | Self::Restore
+            | Self::Promote => Group::Archive,
+            Self::Import | Self::Export => Group::Moving,
             Self::Role
             | Self::Invitations
             | Self::Deactivate
@@ -259,6 +265,9 @@ impl Papo {
 /// Runs the subcommand that the first of `arguments` names.
 pub(crate) fn run(mut arguments: Vec<OsString>) -> ExitCode {
     let rest = arguments.split_off(arguments.len().min(1));
+    if arguments.first().is_some_and(|first| first == "version") {
+        arguments = vec!["--version".into()];
+    }
     let command = groups::with_grouped_help(Papo::command(), |listed| Papo::of(listed).group());
     match command.try_get_matches_from(arguments).and_then(|matches| Papo::from_arg_matches(&matches)) {
         Ok(chosen) => (chosen.program().main)(rest),

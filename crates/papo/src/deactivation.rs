@@ -16,7 +16,7 @@ use crate::{doubles, people};
 /// End all access of an account, and show what passes to whom
 ///
 /// Its sessions, password, second factor, tokens and role end at once, even those of the last administrator. Its messages stay.
-/// Its confirmed twins (`papo doubles`) are deactivated too. `papo reactivate` lets one account back in.
+/// Its confirmed duplicates (`papo duplicates`) are deactivated too. `papo reactivate` lets one account back in.
 #[derive(clap::Parser)]
 #[command(name = "papo deactivate", version)]
 pub(crate) struct Deactivate {
@@ -90,10 +90,10 @@ fn twins(operator: &mut Operator, name: &str) -> Result<Vec<String>, Failure> {
         let twin = &person.user;
         let pair = pairs.iter().find(|pair| [&pair.user, &pair.other].contains(&twin))?;
         Some(match (pair.confirmed, person.admin) {
-            (false, _) => format!("{twin} stays active, but may be the same person: see `papo doubles`"),
-            (true, false) => format!("its twin {twin} is deactivated too"),
+            (false, _) => format!("{twin} stays active, but may be the same person: see `papo duplicates`"),
+            (true, false) => format!("its duplicate {twin} is deactivated too"),
             (true, true) => {
-                format!("its twin {twin} is deactivated too, unless that is the last administrator")
+                format!("its duplicate {twin} is deactivated too, unless that is the last administrator")
             }
         })
     });

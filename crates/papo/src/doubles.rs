@@ -13,7 +13,7 @@ use serde_json::json;
 
 use crate::operator::{Operator, Servidores, about_account, checked, unexpected, word};
 
-/// List the pairs of accounts that may belong to one person, and decide about them
+/// List duplicate accounts, which may belong to one person, and decide about them
 ///
 /// NAME is the older account. If a verified address or an administrator has CONFIRMED the pair, deactivating one deactivates both.
 #[derive(clap::Parser)]

@@ -13,9 +13,18 @@ use papo_service::{Boot, Failure, MessageReserve, Settings};
 
 use crate::ask::{Brokers, Client, Clients};
 use crate::wrong_input::import_or_advise;
-use crate::{backup, s3};
+use crate::{backup, brief_help, s3};
 
-/// Restores a backup, or imports an export of Slack or Mattermost, or the files of the old system
+const COMMON_FLAGS: &[&str] =
+    &["check", "channel", "no-files", "people", "slack-token-file", "ports", "data"];
+
+const EXAMPLES: &str = "\
+Examples:
+  papo import --check slack.zip     report what an export would bring, and write nothing
+  papo import slack.zip             import it; `papo invite --all` then lets people in
+  papo import backups/              restore the newest backup in a folder of `papo backup`";
+
+/// Imports an export of Slack or Mattermost, or restores a backup, into a running chat
 ///
 /// An export of Slack or Mattermost is a zip, a tar or a folder, and is recognised by its content. Try --check first: the
 /// report says what comes, what is changed and what is left out. A newer export adds only what is missing, and
@@ -31,9 +40,9 @@ use crate::{backup, s3};
 /// Deleted channels come back, and are named. Members who were removed from them after the backup, revoked hooks, and
 /// texts that were deleted or edited do not. With --channel, nothing else is restored.
 ///
-/// The old system has users.json, channels.json and messages.jsonl. Its formats are lists of names or of objects, or maps by name;
-/// messages as {user, channel, message, ...} or {src, dst, message, ...}, also inside `data`. Missing files are
-/// skipped. Times and Lamport clocks are kept if they are readable.
+/// It also reads the files of the course project that Papo replaces: users.json, channels.json and messages.jsonl. They hold lists
+/// of names or of objects, or maps by name; messages are {user, channel, message, ...} or {src, dst, message, ...}, also inside
+/// `data`. Missing files are skipped. Times and Lamport clocks are kept if they are readable.
 ///
 /// A name that is invalid here is replaced by a similar one, and so is the second of two names that are the same here
 /// (`Ana` and `ana`). Each change is printed. A name that this chat already has is taken to be the same person. A
@@ -49,7 +58,8 @@ use crate::{backup, s3};
 /// Exit codes: 0 everything is in the cluster, except what the report of an export names; 1 some records are not
 /// (each is printed), 64 usage, 78 configuration.
 #[derive(clap::Parser)]
-#[command(name = "papo import", version)]
+#[command(name = "papo import", version, after_help = EXAMPLES, disable_help_flag = true)]
+#[command(mut_args = |arg| brief_help::keep(arg, COMMON_FLAGS), args = brief_help::flags())]
 pub(crate) struct ImportSettings {
     /// Directory of the files, or the file of a backup or an export. `-` is standard input. A folder of `papo backup` or s3://BUCKET/PREFIX is the newest backup there, and s3://BUCKET/PREFIX/NAME.jsonl that one
     #[arg(value_name = "DIR|FILE|-|s3://...")]

@@ -17,7 +17,7 @@ use crate::operator::{Operator, Servidores, unexpected};
 ///
 /// BY is who made it, or `-` for an operator. A newer invitation for a name ends the older one, except that each of several mails
 /// works until one is used. MAIL says whether the last mail is `waiting`, was `sent`, or was `refused`. LINK is the invitation link, such
-/// as one for guests, of which the mail gives one place.
+/// as one for guests, which the mail lets one person use.
 #[derive(clap::Parser)]
 #[command(name = "papo invitations", version)]
 pub(crate) struct Invitations {

@@ -46,7 +46,7 @@ pub(crate) struct Invite {
     /// Invite every active person whose account is not used yet, and print CSV: name, display_name, email, link
     #[arg(long, conflicts_with_all = ["name", "admin"])]
     all: bool,
-    /// The address at which people open the page, for the links of --all [default: only the invitations]
+    /// The address at which people open the web app, for the links of --all [default: only the invitations]
     #[arg(long, value_name = "URL")]
     page_url: Option<String>,
     /// Send invitations by e-mail instead of printing them. NAME is then the address of a newcomer, or an account that is not
@@ -93,7 +93,7 @@ fn invite(boot: Boot<Invite>) -> Result<(), Failure> {
 pub(crate) fn start_of_link(page: &str) -> Result<String, Failure> {
     if !papo_push::is_page(page) || page.contains('?') {
         return Err(Failure::usage(
-            "--page-url is not the address of a page, such as https://chat.example.com",
+            "--page-url is not the address of a web app, such as https://chat.example.com",
         ));
     }
     Ok(format!("{}/#convite=", page.trim_end_matches('/')))

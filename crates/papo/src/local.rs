@@ -33,6 +33,7 @@ use papo_wire::request::{Body, Registration, Request};
 use strum::VariantNames;
 
 use crate::ask::Client;
+use crate::brief_help;
 use calls::CallSettings;
 use files::FileSettings;
 use first_run::FirstRun;
@@ -45,7 +46,25 @@ pub(crate) use child::{CHILD, be_child};
 pub(crate) use home::last_failure;
 pub(crate) use system::servidor_name;
 
-/// Runs the whole chat on this machine: all services, and the client in this terminal
+const COMMON_FLAGS: &[&str] = &[
+    "data",
+    "no-client",
+    "ports",
+    "web",
+    "certificate",
+    "certificate-key",
+    "registration",
+    "calls",
+    "page-url",
+];
+
+const EXAMPLES: &str = "\
+Examples:
+  papo local                            serve the web app at http://127.0.0.1:8080
+  papo local --web 0.0.0.0:8080         let other machines in
+  papo local --no-client --data DIR     run as a server, until Ctrl-C or SIGTERM";
+
+/// Runs the whole chat on this machine: all services, the web app, and a client in this terminal
 ///
 /// Everything listens on 127.0.0.1 with the usual ports, so that any client can connect: requests to port 5557,
 /// messages from port 5556; servidor n is on 5570+10n; browsers find the chat on http://127.0.0.1:8080. --data keeps
@@ -63,7 +82,8 @@ pub(crate) use system::servidor_name;
 ///
 /// Exit codes: 0 stopped on request, 1 failed, 64 usage, 78 configuration (for example a port in use).
 #[derive(clap::Parser)]
-#[command(name = "papo local", version)]
+#[command(name = "papo local", version, after_help = EXAMPLES, disable_help_flag = true)]
+#[command(mut_args = |arg| brief_help::keep(arg, COMMON_FLAGS), args = brief_help::flags())]
 pub(crate) struct Local {
     /// Number of servidores, all of them members [default: as many as the chat has, or 3 for a new one]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=MAX_MEMBERS as i64))]
@@ -94,7 +114,7 @@ pub(crate) struct Local {
     /// Address for browsers [default: 127.0.0.1:8080; with --ports four above PORT]
     #[arg(long, value_name = "IP:PORT")]
     web: Option<SocketAddr>,
-    /// Certificate chain (PEM), to serve the page with HTTPS. Reloaded when it changes
+    /// Certificate chain (PEM), to serve the web app with HTTPS. Reloaded when it changes
     #[arg(long, value_name = "FILE", requires = "certificate_key")]
     certificate: Option<PathBuf>,
     /// Private key of the certificate (PEM)

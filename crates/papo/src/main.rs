@@ -7,6 +7,7 @@ mod archives;
 mod ask;
 mod audit;
 mod backup;
+mod brief_help;
 mod call_config;
 mod clock;
 mod commands;

@@ -25,7 +25,7 @@ pub(crate) use work::Work;
 /// Address of the servidor in its own container or pod.
 const ALONE: SocketAddr = SocketAddr::new(IpAddr::V4(Ipv4Addr::LOCALHOST), 5570);
 
-/// Shows the voters and the desired members, which ones are alive, and how far each is; and changes them
+/// Shows the servidores that are voters or desired members, which ones are alive, and how far each is; and changes them
 ///
 /// It asks a servidor (port 5570, or 5580 and so on with `papo local`), never a broker. To shrink, dismiss members
 /// before stopping their processes: a stopped process is still a member, and the others wait for it.

@@ -11,9 +11,9 @@ use papo_service::{Boot, Failure, Settings, print_line};
 use crate::consent::Consent;
 use crate::operator::{Operator, Servidores, unexpected};
 
-/// Show the rules for passwords, guard them in all programs, or turn them off
+/// Show the password policy, apply it to all programs, or turn passwords off
 ///
-/// The page always demands a reasonable new password, and the present one to replace it.
+/// The web app always demands a reasonable new password, and the present one to replace it.
 #[derive(clap::Parser)]
 #[command(name = "papo passwords", version)]
 pub(crate) struct Passwords {
@@ -25,7 +25,7 @@ pub(crate) struct Passwords {
 
 #[derive(Clone, Copy, clap::Subcommand)]
 enum Action {
-    /// Apply the page's rules to all programs. Existing passwords keep working
+    /// Apply the web app's password policy to all programs. Existing passwords keep working
     Guard,
     /// Let programs set any password again, with only a session
     Relax,
@@ -63,7 +63,7 @@ pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
 
 fn print(rules: &PasswordRules) {
     let state = if rules.off { "off, except those chosen with a later `papo invite NAME`" } else { "on" };
-    let who = if rules.guarded { "Every program" } else { "Only the page" };
+    let who = if rules.guarded { "Every program" } else { "Only the web app" };
     print_line(stdout(), format_args!("Passwords are {state}."));
     print_line(
         stdout(),

@@ -20,7 +20,7 @@ use crate::operator::{Operator, Servidores, about_account, checked, unexpected};
 
 /// List the accounts of people and bots, with their roles
 ///
-/// People who were removed from the chat are listed too. Deleted accounts are not, because their names are erased. `papo tokens` lists
+/// Deactivated accounts are listed too. Deleted accounts are not, because their names are erased. `papo tokens` lists
 /// the webhooks.
 #[derive(clap::Parser)]
 #[command(name = "papo people", version)]
@@ -48,7 +48,7 @@ pub(crate) struct Role {
 
 #[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum RoleName {
-    /// Can invite and remove people, and delete messages
+    /// Can invite and deactivate people, and delete messages
     Admin,
     /// Has no special rights, and is no guest
     Member,
@@ -86,7 +86,7 @@ pub(crate) fn role(arguments: Vec<OsString>) -> ExitCode {
                 "{name} has no password, which an administrator needs. They can set one with /password, or use an invitation \
                  from `papo invite --admin NAME`"
             )),
-            Refusal::Denied => Some(format!("{name} is a bot, or was removed from the chat, or is a guest")),
+            Refusal::Denied => Some(format!("{name} is a bot, or is deactivated, or is a guest")),
             _ => Some(about_account(&name, refusal)),
         })?;
         println!("{name} is {}.", if admin { "an administrator" } else { "a member, and no administrator" });
@@ -145,7 +145,7 @@ fn table(people: &[Person]) -> String {
         ];
         let notes = notes.into_iter().flatten().collect::<Vec<_>>().join(", ");
         let kind = if person.bot { "bot" } else { "person" };
-        let state = if person.removed { "removed" } else { "active" };
+        let state = if person.removed { "deactivated" } else { "active" };
         [person.user.as_str(), role_of(person), kind, state, &notes].map(str::to_owned)
     };
     let head = ["NAME", "ROLE", "KIND", "STATE", "NOTES"].map(str::to_owned);
@@ -185,11 +185,11 @@ mod tests {
             Person { bot: true, owner: Some("ana".to_owned()), ..person("deploy") },
         ];
         let expected = [
-            "NAME    ROLE    KIND    STATE    NOTES",
-            "ana     admin   person  active   shown as \"Ana\", appointed by an operator",
-            "dora    member  person  removed",
-            "gil     guest   person  active   until 2030-01-01",
-            "deploy  member  bot     active   made by ana",
+            "NAME    ROLE    KIND    STATE        NOTES",
+            "ana     admin   person  active       shown as \"Ana\", appointed by an operator",
+            "dora    member  person  deactivated",
+            "gil     guest   person  active       until 2030-01-01",
+            "deploy  member  bot     active       made by ana",
         ];
         assert_eq!(table(&people).lines().collect::<Vec<_>>(), expected);
     }

@@ -15,8 +15,8 @@ const PATIENCE: Duration = Duration::from_secs(60);
 
 /// End the rehearsal of a chat that was restored from an archive
 ///
-/// The chat then sends pushes, and `papo archive` may continue the archive that it came from. Do this only if the original
-/// chat is gone or stopped for good. For any other chat it changes nothing.
+/// The chat then sends pushes, mail and scheduled messages, and `papo archive` may continue the archive that it came from. Do this only
+/// if the original chat is gone or stopped for good. For any other chat it changes nothing.
 #[derive(clap::Parser)]
 #[command(name = "papo promote", version)]
 pub(crate) struct Promote {

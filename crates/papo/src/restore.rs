@@ -31,7 +31,8 @@ use crate::wrong_input::{self, Found};
 /// Make the disks of a chat from its archive, or verify the archive
 ///
 /// `papo local --data DIR` then starts the same chat, with its messages, files, links, sessions and tokens. It is a rehearsal
-/// until `papo promote`: it sends no pushes, and leaves the archive alone. A chat that is in DIR is never overwritten.
+/// until `papo promote`: it sends no pushes, mail or scheduled messages, has no calls, and leaves the archive alone.
+/// A chat that is in DIR is never overwritten.
 ///
 /// If a restore fails or is interrupted, run it again: it keeps what it has downloaded. Until then no chat starts in DIR.
 ///
@@ -42,7 +43,7 @@ use crate::wrong_input::{self, Found};
 #[command(name = "papo restore", version)]
 // Somebody who has a backup has no key. So --key and --data are required only after a look at the input.
 #[command(mut_arg("key", |key| key.required(false)))]
-#[command(override_usage = "papo restore [OPTIONS] --key <FILE> <--data <DIR>|--check> <PLACE>")]
+#[command(override_usage = "papo restore [OPTIONS] --key <FILE> <--data <DIR>|--check> <DIR|s3://...>")]
 pub(crate) struct Restore {
     #[command(flatten)]
     location: Location,
@@ -193,10 +194,11 @@ impl Restore {
         staging.publish()?;
         print_report("Restored the chat", &report, self.plan());
         println!(
-            "Whatever happened after the archive's end is lost, so repeat any expulsion or revocation since then."
+            "Whatever happened after the archive's end is lost, so repeat any deactivation or revocation since then."
         );
         println!(
-            "The chat starts as a rehearsal, and sends no pushes. If it replaces the original, run `papo promote` on it."
+            "The chat starts as a rehearsal, and sends no pushes, mail or scheduled messages. \
+             If it replaces the original, run `papo promote` on it."
         );
         Ok(())
     }
@@ -301,9 +303,9 @@ fn print_report(headline: &str, report: &Report, plan: Plan) {
     if *left_out > 0 {
         let among = match (withdrawals.is_empty(), report.damage.is_empty()) {
             (true, true) => "None takes access away or erases anything.",
-            (true, false) => "Those that cannot be read may hold expulsions, revocations and deletions.",
+            (true, false) => "Those that cannot be read may hold deactivations, revocations and deletions.",
             (false, _) => {
-                "These deletions, expulsions and revocations are undone, so repeat those that should hold:"
+                "These deletions, deactivations and revocations are undone, so repeat those that should hold:"
             }
         };
         println!("Later entries that are left out: {left_out}. {among}");

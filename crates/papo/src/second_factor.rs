@@ -11,7 +11,7 @@ use crate::operator::{Operator, Servidores, about_account, checked};
 
 /// Reset somebody's second factor, or require one of everybody who has a password
 ///
-/// People turn theirs on in the page's settings. `papo people` shows who has one.
+/// People turn theirs on in the web app's settings. `papo people` shows who has one.
 #[derive(clap::Parser)]
 #[command(name = "papo second-factor", version)]
 pub(crate) struct SecondFactor {

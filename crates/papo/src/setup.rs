@@ -22,7 +22,7 @@ const FORWARDED_PAGE: &str = "http://127.0.0.1:8080";
 #[derive(clap::Parser)]
 #[command(name = "papo setup", version)]
 pub(crate) struct Setup {
-    /// The address at which you open the page [default: the --page-url of the servidores, or else `http://127.0.0.1:8080`]
+    /// The address at which you open the web app [default: the --page-url of the servidores, or else `http://127.0.0.1:8080`]
     #[arg(long, value_name = "URL")]
     page_url: Option<String>,
     #[command(flatten)]

@@ -32,7 +32,7 @@ use crate::{members, operator};
 /// Shows which servidores are alive, which one coordinates, how far each has applied the log, and their clocks and disks
 ///
 /// Asks one servidor through a broker, and then directly every servidor that it knows. If no broker answers, it asks
-/// the servidores given by --servidor, or those on this machine. It also shows each place of the archive, and everything
+/// the servidores given by --servidor, or those on this machine. It also shows each destination of the archive, and everything
 /// that needs an operator, the first cause first. That includes brokers, proxies and gateways that keep people from chatting.
 ///
 /// Exit codes: 0 there is a coordinator and every servidor answered, 1 otherwise, 64 usage, 78 configuration. With --check,

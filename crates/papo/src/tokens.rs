@@ -36,7 +36,7 @@ pub(crate) struct NewBot {
 /// Create another token for a bot, and print it
 ///
 /// The token is shown only this once. The bot's other tokens keep working until `papo revoke` ends them. People create their own
-/// tokens, on the page or with `/token` in `cliente`.
+/// tokens, in the web app or with `/token` in `cliente`.
 #[derive(clap::Parser)]
 #[command(name = "papo token", version)]
 pub(crate) struct NewToken {
@@ -53,8 +53,8 @@ pub(crate) struct NewToken {
 
 /// Create a Slack-compatible webhook for a public channel, and print its token
 ///
-/// The token is shown only this once. Programs post to the page's address, followed by /hooks/TOKEN. The owner of a private channel
-/// creates its webhooks, on the page or with `/hook` in `cliente`.
+/// The token is shown only this once. Programs post to the web app's address, followed by /hooks/TOKEN. The owner of a private channel
+/// creates its webhooks, in the web app or with `/hook` in `cliente`.
 #[derive(clap::Parser)]
 #[command(name = "papo hook", version)]
 pub(crate) struct NewHook {
@@ -122,9 +122,9 @@ pub(crate) fn token(arguments: Vec<OsString>) -> ExitCode {
         let token = if read_only { checked(CreateReadToken::from(token)) } else { checked(token) }?;
         let done = Operator::new(&boot.context, servidores)?.write(token, |refusal| match refusal {
             Refusal::NoSuchUser => Some(format!("there is no bot {bot}; `papo bot` creates one")),
-            Refusal::Denied => Some(format!(
-                "{bot} is not a bot, or was removed from the chat. People create their own tokens"
-            )),
+            Refusal::Denied => {
+                Some(format!("{bot} is not a bot, or is deactivated. People create their own tokens"))
+            }
             _ => None,
         })?;
         print_secret(done)
@@ -138,14 +138,14 @@ pub(crate) fn hook(arguments: Vec<OsString>) -> ExitCode {
             .write_in(&channel, |channel| CreateHook::new(channel.into(), name.as_str().into()))?;
         print_secret(done(answer, |refusal| match refusal {
             Refusal::NoSuchChannel | Refusal::Denied => Some(format!(
-                "there is no public channel {channel}. The owner of a private one creates its webhooks, on the page or with /hook"
+                "there is no public channel {channel}. The owner of a private one creates its webhooks, in the web app or with /hook"
             )),
             Refusal::UserExists => Some(format!("the name {name} is taken by a person or a bot")),
             _ => None,
         })?)?;
         print_line(
             stderr(),
-            r#"To try it: curl -H 'Content-Type: application/json' -d '{"text": "Hello"}' PAGE-ADDRESS/hooks/TOKEN"#,
+            r#"To try it: curl -H 'Content-Type: application/json' -d '{"text": "Hello"}' WEB-ADDRESS/hooks/TOKEN"#,
         );
         Ok(())
     })

@@ -161,7 +161,7 @@ impl Worker {
                 }
             };
             let Some(payload) = payload(&notification, &subscription.page, &subscription.language) else {
-                self.fail("subscription", format_args!("{service}: the page's address is too long"));
+                self.fail("subscription", format_args!("{service}: the web app's address is too long"));
                 continue;
             };
             let key = Key { service, browser: subscription.id, topic: topic(&subscription, &route) };

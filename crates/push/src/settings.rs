@@ -11,13 +11,13 @@ const MAX_DELAY: Duration = Duration::from_hours(1);
 /// The settings of Web Push, which `servidor` and `papo local` share.
 #[derive(Clone, Debug, Default, clap::Args)]
 pub struct PushSettings {
-    /// Whether notifications are sent to closed pages, through the push services of their browsers [default: on]
+    /// Whether notifications reach people whose web app is closed, through the push services of their browsers [default: on]
     #[arg(long, value_name = "on|off", hide_possible_values = true, value_parser = switch())]
     push: Option<bool>,
     /// How long a message may stay unread before it is pushed [default: 10s]
     #[arg(long, value_name = "TIME", value_parser = delay)]
     push_delay: Option<Duration>,
-    /// Where push services can reach the operator: a mailto: or https: address [default: that of the page]
+    /// Where push services can reach the operator: a mailto: or https: address [default: that of the web app]
     #[arg(long, value_name = "URL", value_parser = contact)]
     push_contact: Option<String>,
     /// Push services of your own, which may have a private address or another port than 443, and may use http

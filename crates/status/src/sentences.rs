@@ -55,7 +55,7 @@ pub fn sentence(problem: &Problem) -> String {
         ),
         Problem::NoBroker => format!("No broker answers, so nobody can chat: {}", revive("broker")),
         Problem::NoProxy => format!("No proxy delivers to the gateways, so messages arrive late: {}", revive("proxy")),
-        Problem::NoGateway => format!("No gateway reports, so nobody can use the page: {}", revive("gateway")),
+        Problem::NoGateway => format!("No gateway reports, so nobody can use the web app: {}", revive("gateway")),
         Problem::GatewayStuck { gateway } => {
             format!("The web server of the gateway {} is stuck: {}", one_line(gateway), revive("gateway"))
         }
@@ -104,7 +104,7 @@ pub fn sentence(problem: &Problem) -> String {
             format!("{servidor} runs, but is not ready: wait while it catches up, and otherwise read {}.", log_of(servidor))
         }
         Problem::Rehearsal => {
-            "A rehearsal sends no pushes: if this chat replaces the original, run `papo promote`.".to_owned()
+            "A rehearsal sends no pushes, mail or scheduled messages: if this chat replaces the original, run `papo promote`.".to_owned()
         }
         Problem::NoKey => "Without an operator's key, this command cannot check the chat: give --keys, or the --data of \
             `papo local`. If systemd runs it, use sudo. If the folder of a running chat is gone, do not stop it \
@@ -152,10 +152,10 @@ fn about_place(place: &str, flaw: Flaw, reason: &str, silent_ms: u64, behind_ms:
             format!("The archive {place} is not verified yet: wait until its archiver has read it back.")
         }
         Flaw::SharedName => format!(
-            "Several archivers report as {place}: stop all but one, or give each its own --place-name if their places differ."
+            "Several archivers report as {place}: stop all but one, or give each its own --place-name if their destinations differ."
         ),
         Flaw::NotRemembered => format!(
-            "The chat cannot remember the archive {place}, because it has {MAX_PLACES} places: give one up with `papo archives retire`."
+            "The chat cannot remember the archive {place}, because it has {MAX_PLACES} destinations: give one up with `papo archives retire`."
         ),
     }
 }

@@ -62,7 +62,7 @@ impl View {
         let misnamed =
             self.servidores.iter().find(|(name, status)| status.as_ref().is_some_and(|s| s.name != **name));
         if let Some((name, Some(status))) = misnamed {
-            return Some(format!("what should be {name} calls itself {:?}", status.name));
+            return Some(format!("what should be {name} names itself {:?}", status.name));
         }
         let Some(leadership) = self.coordinator() else { return Some("no servidor coordinates".to_owned()) };
         self.answering().find_map(|status| self.flaw_of(status, &leadership, lag))

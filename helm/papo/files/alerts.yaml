@@ -206,7 +206,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: The restored chat is still a rehearsal
-          description: It sends no pushes, and does not continue its archive. If it replaces the original, run `papo promote`.
+          description: It sends no pushes, mail or scheduled messages, and does not continue its archive. If it replaces the original, run `papo promote`.
           runbook_url: "%RUNBOOKS%/PapoRehearsal.md"
       # It is not in the group below, because the chat also misses an archiver that the chart no longer runs.
       - alert: PapoArchivePlaceFails
@@ -214,8 +214,8 @@ groups:
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: A place of the archive has no archiver, or is not whole
-          description: A restore from there would lack messages, or fail. `papo status` names the place and the cause.
+          summary: A destination of the archive has no archiver, or is not whole
+          description: A restore from there would lack messages, or fail. `papo status` names the destination and the cause.
           runbook_url: "%RUNBOOKS%/PapoArchivePlaceFails.md"
 
   # Only with archive.enabled. The chart puts archive.verifyEvery in place of the 86400 seconds.

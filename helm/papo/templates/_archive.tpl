@@ -58,10 +58,10 @@ volumes:
 {{- if (index $.Values $key).enabled -}}
 {{- with include (printf "papo.%s.location" $key) $ | fromYaml -}}
 {{- if not (or .bucket .existingClaim) -}}
-{{- fail (printf "%s.enabled needs the archive's place: set %s.bucket or %s.existingClaim." $key $key $key) -}}
+{{- fail (printf "%s.enabled needs the archive's destination: set %s.bucket or %s.existingClaim." $key $key $key) -}}
 {{- end -}}
 {{- if and .bucket .existingClaim -}}
-{{- fail (printf "%s.bucket and %s.existingClaim both name the archive's place: give one of them." $key $key) -}}
+{{- fail (printf "%s.bucket and %s.existingClaim both name the archive's destination: give one of them." $key $key) -}}
 {{- end -}}
 {{- if not .keySecret -}}
 {{- fail (printf "%s.keySecret is empty: name a Secret whose entry `key` is the archive's key from `papo archive-key`." $key) -}}

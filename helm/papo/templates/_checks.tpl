@@ -109,7 +109,7 @@ lifecycle: { preStop: { sleep: { seconds: {{ . }} } } }
 {{- end -}}
 {{- with .gateway -}}
 {{- if and (or .ingress.enabled .httpRoute.enabled .issuer) (not .host) -}}
-{{- fail "gateway.host is empty, and an Ingress, an HTTPRoute or a certificate is for a name: say by which one people reach the page." -}}
+{{- fail "gateway.host is empty, and an Ingress, an HTTPRoute or a certificate is for a name: say by which one people reach the web app." -}}
 {{- end -}}
 {{- /* Arguments and a settings file of the operator's own may name a proxy, too. */ -}}
 {{- $mayHaveProxy := or .ingress.enabled .httpRoute.enabled (get (.settings | default dict) "behind-proxy") .extraArgs .existingConfigMap .existingSecret -}}

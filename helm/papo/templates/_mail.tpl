@@ -75,7 +75,7 @@
 {{- fail "mail.from is empty: name the sender of mails, such as papo@example.org." -}}
 {{- end -}}
 {{- if not (or $.Values.files.pageUrl (include "papo.pageUrl" $)) -}}
-{{- fail "mails link to the page, whose address is unknown: set files.pageUrl, or gateway.host with an Ingress, an HTTPRoute or a load balancer." -}}
+{{- fail "mails link to the web app, whose address is unknown: set files.pageUrl, or gateway.host with an Ingress, an HTTPRoute or a load balancer." -}}
 {{- end -}}
 {{- if and .ca.existingSecret .ca.existingConfigMap -}}
 {{- fail "mail.ca has existingSecret and existingConfigMap: give one of them." -}}

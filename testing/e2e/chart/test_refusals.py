@@ -22,7 +22,7 @@ UNSAFE = {
     "a grace shorter than the last check of a bot": (
         ["clienteAutomatico.terminationGracePeriodSeconds=20"], "stopping may take 29 s, and would be cut short"),
     "an archive without a place": (["archive.enabled=true"], "set archive.bucket or archive.existingClaim"),
-    "an archive with two places": ([ARCHIVE, "archive.existingClaim=nfs"], "both name the archive's place"),
+    "an archive with two places": ([ARCHIVE, "archive.existingClaim=nfs"], "both name the archive's destination"),
     "an archive without a key": ([ARCHIVE, "archive.keySecret="], "archive.keySecret is empty"),
     "an archive without credentials": ([ARCHIVE, "archive.s3.existingSecret="], "archive.bucket needs credentials"),
     "a restore without a place": (["restore.enabled=true"], "set restore.bucket or restore.existingClaim"),

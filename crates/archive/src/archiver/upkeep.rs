@@ -142,7 +142,7 @@ impl Archiver {
             // The piece only seemed lost, as during an outage. A restore needs the listing to be right, too.
             let is_listed = PieceRef::unlisted(&[bad], &self.archive.list_pieces()?).is_empty();
             let unlisted =
-                || io::Error::other(format!("the listing of the place lacks {}", bad.name())).into();
+                || io::Error::other(format!("the listing of the destination lacks {}", bad.name())).into();
             return is_listed.then_some(()).ok_or_else(unlisted);
         }
         let has_more_texts = is_whole && entries != piece.entries;

@@ -69,7 +69,7 @@ async fn cause(drill: &mut Drill<'_>) -> Result<(), Stop> {
 
     let promoted = drill.view().answering().map(|status| status.commit).max().unwrap_or_default();
     match await_archive(drill, "the archive did not continue", |it| it.index >= promoted).await {
-        Ok(()) => drill.seen("the archive continues in the same place, and is verified"),
+        Ok(()) => drill.seen("the archive continues at the same destination, and is verified"),
         Err(stop) => drill.broken("P15", stop.to_string()),
     }
     Ok(())

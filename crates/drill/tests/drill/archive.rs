@@ -37,11 +37,11 @@ fn the_restore_must_read_all_that_the_archiver_writes() {
         ("--other", "--until=2026-03-01T16:00:00Z", "restore.until"),
         ("PAPO_OTHER", "PAPO_UNTIL", "restore.until"),
         ("--other", "--partial", "restore.partial"),
-        ("papo/chat", "papo/old", "same place"),
-        ("garage", "another", "same place"),
-        ("the-key", "another", "same place"),
-        ("the-login", "another", "same place"),
-        ("the-claim", "another", "same place"),
+        ("papo/chat", "papo/old", "same destination"),
+        ("garage", "another", "same destination"),
+        ("the-key", "another", "same destination"),
+        ("the-login", "another", "same destination"),
+        ("the-claim", "another", "same destination"),
     ] {
         let answer = require_restore(&spec(&servidor.replace(old, new)), &archiver);
         assert!(matches!(&answer, Err(Stop::Needs(what)) if what.contains(words)), "{old}: {answer:?}");

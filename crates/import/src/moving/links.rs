@@ -27,7 +27,7 @@ impl Page {
             matches!(url.scheme(), "http" | "https") && !url.as_str().contains(['?', '#', '@', '(', ')'])
         };
         let url = Url::parse(address).ok().filter(is_page).ok_or_else(|| {
-            Failure::usage("--page-url is not the address of a page, such as https://chat.example.com")
+            Failure::usage("--page-url is not the address of a web app, such as https://chat.example.com")
         })?;
         let is_loopback = match url.host() {
             Some(Host::Ipv4(ip)) => ip.is_loopback(),

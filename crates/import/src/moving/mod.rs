@@ -52,7 +52,7 @@ pub struct MovingSettings {
     /// Keep the public channels of this team of Mattermost, or workspace of Slack's Enterprise Grid, public, although not everybody was in it. Can be repeated
     #[arg(long, value_name = "NAME")]
     public_team: Vec<String>,
-    /// The address at which people open the page, for the links between imported messages [default: that of `papo local`]
+    /// The address at which people open the web app, for the links between imported messages [default: that of `papo local`]
     #[arg(long, value_name = "URL")]
     page_url: Option<String>,
     /// Refuse an export that is larger than this when it is unpacked

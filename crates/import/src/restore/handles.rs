@@ -87,7 +87,7 @@ impl Handles {
             let group = std::slice::from_ref(waiting);
             sent = sender.send(chat, known, group, |it| request(&import, it.id, &original))?.remove(0)?;
             if sent.is_ok() {
-                self.renamed.push(format!("the handle {wanted:?} is called {:?} here", name.display));
+                self.renamed.push(format!("the handle {wanted:?} is named {:?} here", name.display));
             }
         }
         Ok(sent)

@@ -34,7 +34,7 @@ impl Cause {
         Failure::new(
             exit,
             format!(
-                "{dir} is a disk of release 3e71388, and was not converted: {self}. Its data is unchanged"
+                "{dir} is a disk of the first release (0.1.0), and was not converted: {self}. Its data is unchanged"
             ),
         )
     }
@@ -53,7 +53,7 @@ pub(super) fn mixed(old: &[&PathBuf], is_majority_converted: bool) -> Failure {
             .to_owned()
     };
     Failure::disk(format!(
-        "{}: a disk of release 3e71388 cannot join disks that were converted earlier. Nothing was changed. {remedy}",
+        "{}: a disk of the first release (0.1.0) cannot join disks that were converted earlier. Nothing was changed. {remedy}",
         names.join(", ")
     ))
 }

@@ -52,7 +52,7 @@ pub(crate) fn convert_with(dir: &Path, secret: Option<&str>, steps: &[switch::St
         return Ok(false);
     }
     let secret = secret.ok_or(Cause::NoSecret)?;
-    tracing::info!(data = %dir.display(), "converting a disk of release 3e71388");
+    tracing::info!(data = %dir.display(), "converting a disk of the first release (0.1.0)");
     let written = OldLog::open(dir).and_then(|old| write::write(&old, &dir.join(UNFINISHED), secret));
     // A disk that this has filled must have room again for the old release.
     let entries = written.inspect_err(|_| drop(switch::remove_unfinished(dir)))?;
@@ -83,7 +83,10 @@ pub fn convert_all(home: &Path, dirs: &[PathBuf]) -> Result<(), Failure> {
     for dir in dirs.iter().filter(|dir| dir.join(LOG).exists()) {
         if convert(dir, Some(&secret))? {
             let original = dir.join(ORIGINAL);
-            eprintln!("papo: converted a disk of release 3e71388; the original is in {}", original.display());
+            eprintln!(
+                "papo: converted a disk of the first release (0.1.0); the original is in {}",
+                original.display()
+            );
         } else {
             // It may be too damaged to be recognised. A good copy of it will need the same secret.
             Store::open(dir).map_err(Failure::disk)?;

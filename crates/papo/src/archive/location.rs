@@ -18,6 +18,7 @@ const KEY_FILE_BYTES: u64 = 64 << 10;
 #[derive(clap::Args)]
 pub(crate) struct Location {
     /// A folder, or s3://BUCKET/PREFIX. The credentials are AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY
+    #[arg(value_name = "DIR|s3://...")]
     pub(crate) place: PathBuf,
     /// The archive's key, from `papo archive-key`
     #[arg(long, value_name = "FILE", hide_env_values = true, required = true)]

@@ -17,11 +17,11 @@ pub(super) fn find(names: &[String], typed: &str) -> Result<usize, String> {
         match found[..] {
             [] => {}
             [position] => return Ok(position),
-            _ => return Err(format!("{typed:?} fits several places; give one of {names:?} in full")),
+            _ => return Err(format!("{typed:?} fits several destinations; give one of {names:?} in full")),
         }
     }
     let known = if names.is_empty() { "none".to_owned() } else { names.join(", ") };
-    Err(format!("the chat has no place {typed:?}, so nothing has changed; it has {known}"))
+    Err(format!("the chat has no destination {typed:?}, so nothing has changed; it has {known}"))
 }
 
 /// The absolute path, with its links followed as far as it exists.

@@ -22,8 +22,8 @@ impl Group {
     fn heading(self) -> &'static str {
         match self {
             Self::Everyday => "Everyday commands",
-            Self::Archive => "Protect the chat (`restore` brings back what `archive` wrote)",
-            Self::Moving => "Move in or out (`import` brings back what `export` or `backup` wrote)",
+            Self::Archive => "Back up and restore (`import` reads a backup, `restore` reads an archive)",
+            Self::Moving => "Move in or out",
             Self::Team => "Manage people and channels",
             Self::Logins => "Control how people log in",
             Self::Programs => "Connect programs",

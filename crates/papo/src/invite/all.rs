@@ -83,7 +83,7 @@ fn advise(people: &[Person], invited: &[&Person], page: Option<&str>) {
     note(format_args!("Invitations: {all}, of which {unaddressed} without an e-mail address."));
     note("Each opens its account once, within seven days, so send it only to that person.");
     if page.is_none() {
-        note("To get links instead of codes, add --page-url with the address of the page.");
+        note("To get links instead of codes, add --page-url with the address of the web app.");
     }
     if !people.iter().any(|it| it.admin && !it.removed) {
         note("The chat has no administrator. `papo setup` prints a link that makes you one.");

@@ -19,7 +19,7 @@ pub(super) struct FileSettings {
     /// When an upload that was never sent is erased [default: 6h]
     #[arg(long, value_name = "TIME")]
     upload_expiry: Option<String>,
-    /// The address at which people open the page, for links in mails and to files. Its name also works over plain HTTP [default: that of --web]
+    /// The address at which people open the web app, for links in mails and to files. Its name also works over plain HTTP [default: that of --web]
     #[arg(long, value_name = "URL")]
     pub(super) page_url: Option<String>,
     #[command(flatten)]

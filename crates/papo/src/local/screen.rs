@@ -93,7 +93,8 @@ fn welcome(system: &System<'_>, status: &Status, took: Duration, first_run: &Fir
     }
     if status.rehearsal {
         text.push_str(&format!(
-            "\nThis restored chat is a rehearsal: it sends no pushes, and does not continue its archive.\n\
+            "\nThis restored chat is a rehearsal: it sends no pushes, mail or scheduled messages,\n\
+             and does not continue its archive.\n\
              If the original is gone for good, run this in another terminal:\n\n  {}\n",
             command("promote")
         ));

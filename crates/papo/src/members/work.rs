@@ -229,6 +229,9 @@ fn tell(change: &Change) {
         Change::Admit(name) => print_line(stderr(), format_args!("agreed: {name} becomes a member")),
         Change::Dismiss(name) => print_line(stderr(), format_args!("agreed: {name} leaves the members")),
         Change::SessionKey(_) => print_line(stderr(), format_args!("agreed: all sessions are ended")),
-        Change::Promote => print_line(stderr(), "agreed: this chat is no rehearsal, and sends pushes"),
+        Change::Promote => print_line(
+            stderr(),
+            "agreed: this chat is no rehearsal, and sends pushes, mail and scheduled messages",
+        ),
     }
 }

@@ -72,7 +72,7 @@ fn a_rehearsal_runs_beside_its_original_and_no_restore_overwrites_or_leaves_half
     });
     assert_refuses(
         &["archive", text(&place), "--key", text(&key), &at_copy[0], &at_copy[1]],
-        "an empty place",
+        "an empty destination",
     );
     assert_eq!(archiver.terminate(), ProcessExit::Exited(0));
     copy.stop();

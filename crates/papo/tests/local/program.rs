@@ -170,6 +170,24 @@ fn help_shows_the_same_as_the_flag() {
 }
 
 #[test]
+fn the_words_that_people_try_first_are_commands() {
+    assert_eq!(papo_says(&["version"]), papo_says(&["--version"]));
+    for (word, command) in [("client", "cliente"), ("duplicates", "doubles")] {
+        assert_eq!(papo_says(&[word, "--help"]), papo_says(&[command, "--help"]));
+    }
+}
+
+#[test]
+fn a_command_with_many_flags_shows_the_common_ones_first() {
+    for (command, common) in [("local", "--web"), ("import", "--check")] {
+        let (brief, all) = (papo_says(&[command, "--help"]), papo_says(&[command, "--help-all"]));
+        assert!(brief.contains(common) && brief.contains("--help-all"), "{brief}");
+        assert!(!brief.contains("--s3-region") && brief.lines().count() < 80, "{brief}");
+        assert!(all.contains(common) && all.contains("--s3-region") && all.contains("Exit codes"), "{all}");
+    }
+}
+
+#[test]
 fn no_harmful_command_is_suggested_for_a_harmless_word() {
     for (word, helpful, harmful) in [
         ("logs", "papo-data/logs", "logout"),
@@ -194,9 +212,9 @@ fn help_groups_the_commands_by_task() {
         assert_eq!(section_of(command), sections[0]);
     }
     assert_eq!(section_of("archive"), section_of("restore"));
-    assert_eq!(section_of("backup"), section_of("import"));
+    assert_eq!(section_of("backup"), section_of("restore"));
     assert_eq!(section_of("export"), section_of("import"));
-    assert_ne!(section_of("backup"), section_of("restore"));
+    assert!(section_of("backup").contains("`import` reads a backup"), "{help}");
     assert!(section_of("import").contains("Slack") && section_of("import").contains("Mattermost"), "{help}");
     assert_eq!(errors(&papo(&[])), help);
 }

@@ -52,7 +52,7 @@ fn an_operator_connects_admits_and_dismisses_logins_and_keeps_one_of_two_account
 
     chat.operate("doubles keep bia bia2");
     assert_eq!(sign_on(&chat.cluster, "two", "bia").as_deref(), Ok("bia"));
-    chat.assert_prints("people", "bia2 member person removed");
+    chat.assert_prints("people", "bia2 member person deactivated");
     chat.assert_prints("audit --action keep_account", ":operator keep_account bia and bia2");
     assert!(!chat.operate("deactivate bia").contains("bia2"));
 }
@@ -69,7 +69,7 @@ fn a_deactivation_names_the_twins_that_it_reaches_and_those_that_it_may_miss() {
     assert_eq!(chat.list("doubles", "doubles").len(), 2);
     for (line, statuses) in [("deactivate EVA --dry-run", [200; 4]), ("deactivate eva", [401, 401, 200, 200])]
     {
-        chat.assert_prints(line, "end its twin eva2 is deactivated too eva4 stays active");
+        chat.assert_prints(line, "end its duplicate eva2 is deactivated too eva4 stays active");
         assert_eq!(
             sessions.each_ref().map(|it| chat.gateway.call(it, "people", &json!({})).status),
             statuses

@@ -66,7 +66,7 @@ fn an_operator_appoints_and_dismisses_administrators_and_a_backup_keeps_that() {
         ("nobody", "member", "there is no account nobody"),
         ("zeca", "admin", "zeca has no password"),
         ("deploy", "admin", "deploy is a bot"),
-        ("dora", "admin", "was removed"),
+        ("dora", "admin", "is deactivated"),
         ("ana", "boss", "admin, member"),
     ] {
         let errors = operate(&cluster, &["role", name, role]).expect_err(name);

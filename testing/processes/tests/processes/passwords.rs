@@ -92,7 +92,7 @@ fn programs_are_guarded_only_by_the_setting_but_a_wrong_password_never_passes() 
     change(&ana, json!({"new": NEW, "password": "1"})).ok();
     chat.restored().assert_prints("passwords", "Every program needs");
 
-    chat.assert_prints("passwords relax", "Only the page needs");
+    chat.assert_prints("passwords relax", "Only the web app needs");
     log_in("bia").ok();
     for action in ["guard_passwords", "relax_passwords"] {
         assert_eq!(chat.audit(&format!("--action {action}")).len(), 1, "{action}");

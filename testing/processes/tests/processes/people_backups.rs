@@ -180,7 +180,7 @@ fn an_operator_manages_people_and_both_the_trail_and_the_log_say_whom() {
         ("deactivate bia", "the bot robo loses a token"),
         ("second-factor reset caio", "no second factor"),
         ("role gil member", "a member"),
-        ("people", "bia member person removed caio member person active robo"),
+        ("people", "bia member person deactivated caio member person active robo"),
         ("people", "gil member"),
         ("reactivate bia", "papo invite"),
         ("audit --limit 1", ":operator reactivate bia"),

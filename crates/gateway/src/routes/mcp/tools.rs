@@ -30,7 +30,7 @@ It matches words, not meaning, so write in the team's language. Case and accents
 - `on:2026-12-31`, `during:march`, `before:2026`, `after:yesterday`, `since:monday`, `until:last week`
 - `has:link`, `has:file`, `has:image`, `ext:pdf`, `has:reaction`, `is:pinned`, `is:saved`, `is:thread`
 Filters also work without words. If the result has `unknown`, correct those filters: `people` and `directory` list the names.
-While `more` is true, call again with `next` as `before`, even after an empty page.
+While `more` is true, ask again with `next` as `before`, even after an empty page.
 A ranking has one page: `lookup` reads its `rest`, and the whole text of a `shortened` hit. If `cut_short` is true, older messages were not considered, so narrow the search with filters.
 A hit in a file has the matching piece in `excerpts`. To read what surrounds a hit, give its `link` to `messages`."#;
 
@@ -42,9 +42,9 @@ const READS: [(&str, Paging, &str); 8] = [
         Paging::Conversation,
         "Reads the latest messages of a `channel`, or of the private conversation `with` a person, oldest first. \
          Replies are left out: if a message has `replies`, also give its `index` as `thread`. \
-         While `older` is true, call again with the first message's `index` as `before`. \
+         While `older` is true, ask again with the first message's `index` as `before`. \
          To read forwards, give `after` instead (1 is the beginning). While `newer` is true, \
-         call again with the last message's `index` as `after`. \
+         ask again with the last message's `index` as `after`. \
          To read around one message, give only `link`: its link, or its whole address.",
     ),
     (
@@ -52,37 +52,37 @@ const READS: [(&str, Paging, &str); 8] = [
         Paging::Rest,
         "Reads up to 50 single messages from any conversations, by their indices (`targets`) or their `links`. \
          A message's whole address works as a link. Messages that the user may not read are left out. \
-         If the result has `rest`, call again with it as `targets`.",
+         If the result has `rest`, ask again with it as `targets`.",
     ),
     (
         "directory",
         Paging::Whole("channels"),
         "Lists the channels and groups that the user may see, with their subjects, and says which the user has joined. \
-         If the result has `next`, call again with it as `after`.",
+         If the result has `next`, ask again with it as `after`.",
     ),
     (
         "about",
         Paging::Whole("users"),
-        "Describes one `channel`, with its subject and its members. If the result has `next`, call again with it as `after`.",
+        "Describes one `channel`, with its subject and its members. If the result has `next`, ask again with it as `after`.",
     ),
     (
         "people",
         Paging::People,
         "Lists the people and bots that the user may see. `user` is the name that messages and the other tools use. \
-         If the result has `next`, call again with it as `after`.",
+         If the result has `next`, ask again with it as `after`.",
     ),
     (
         "unread",
         Paging::Whole("conversations"),
         "Counts the user's unread messages and mentions in each conversation and followed thread. \
-         If the result has `next`, call again with it as `after`. \
-         To read them, call `messages` with a conversation's `upto` as `after`, or with 1 if that is 0. They stay unread.",
+         If the result has `next`, ask again with it as `after`. \
+         To read them, use `messages` with a conversation's `upto` as `after`, or with 1 if that is 0. They stay unread.",
     ),
     (
         "activity",
         Paging::Before("at"),
         "Lists the messages that are meant for the user, newest first: mentions, private messages, replies in followed threads and \
-         due reminders. While `more` is true, call again with `next` as `before`.",
+         due reminders. While `more` is true, ask again with `next` as `before`.",
     ),
 ];
 

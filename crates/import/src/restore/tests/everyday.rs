@@ -97,7 +97,7 @@ fn a_handle_whose_name_is_a_persons_here_gets_a_number() {
     call(&mut original, "eva");
     chat.must("eva", "login", json!({}));
     let notes = merge(&mut chat, &mut original);
-    assert!(notes.contains(r#"the handle "eva" is called "eva-2" here"#), "{notes}");
+    assert!(notes.contains(r#"the handle "eva" is named "eva-2" here"#), "{notes}");
     call(&mut original, "eva");
     merge(&mut chat, &mut original);
     assert_eq!(handles(&mut chat), ["eva-2"]);

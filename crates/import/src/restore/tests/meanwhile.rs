@@ -24,7 +24,7 @@ fn a_channel_that_is_deleted_during_the_export_is_not_restored() {
         }));
         let (backup, mut restored) = (stream(exported(&mut original)), MemoryChat::new());
         let notes = import(&mut restored, &backup).expect("it is restored");
-        assert!(!notes.contains("is called"), "{notes}");
+        assert!(!notes.contains("is named"), "{notes}");
         assert_same(&restored, &original);
         let before = restored.state.last_applied();
         import(&mut restored, &backup).expect("it can be repeated");

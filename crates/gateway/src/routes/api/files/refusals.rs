@@ -115,8 +115,8 @@ pub(super) fn too_many_transfers() -> Refused {
 pub(super) fn not_logged_in() -> Refused {
     Refused::new(
         Reason::InvalidSession,
-        "Log in on the chat's page first, or send the header `Authorization: Bearer TOKEN`.",
-        "Entre antes na página do chat, ou envie o cabeçalho `Authorization: Bearer TOKEN`.",
+        "Log in to the web app first, or send the header `Authorization: Bearer TOKEN`.",
+        "Entre antes no aplicativo web, ou envie o cabeçalho `Authorization: Bearer TOKEN`.",
     )
 }
 

@@ -180,7 +180,7 @@ pub(super) fn explain(why: &papo_client::Failure) -> Failure {
             Cause::Misconfigured.because("the servidores need a gateway's key: --keys gateways.yaml")
         }
         Reason::Refused(Refusal::Denied) => {
-            Cause::Removed.because("an administrator has removed this person from the chat")
+            Cause::Removed.because("an administrator has deactivated this account")
         }
         Reason::Refused(Refusal::ConnectFirst) => Cause::ConnectFirst.because(MAY_HAVE_ACCOUNT),
         Reason::Refused(Refusal::AddressUnverified) => Cause::AddressUnverified.because(MAY_HAVE_ACCOUNT),

@@ -46,7 +46,7 @@ pub(super) fn end(answer: &mut Value, keys: &JsonObject) -> Option<String> {
         let Some(bound) = bound else { continue };
         let mut call = same_list(answer, keys, is_forwards);
         call[key] = bound.into();
-        ways.push(format!("For {side} messages, call again with {call}."));
+        ways.push(format!("For {side} messages, ask again with {call}."));
         answer[side] = true.into();
     }
     answer["more"] = answer[if is_forwards { "newer" } else { "older" }].clone();

@@ -74,7 +74,7 @@ fn end_before(answer: &mut Value, key: &str) -> Option<String> {
     cut(answer, "messages", 0)?;
     answer["next"] = answer["messages"].as_array()?.last()?[key].clone();
     answer["more"] = true.into();
-    Some(format!("Call again with {} as `before`.", answer["next"]))
+    Some(format!("Ask again with {} as `before`.", answer["next"]))
 }
 
 fn end_with_rest(answer: &mut Value) -> Option<String> {
@@ -85,7 +85,7 @@ fn end_with_rest(answer: &mut Value) -> Option<String> {
     }
     rest.extend(take(answer, "rest"));
     answer["rest"] = rest.into();
-    Some("To read the other messages, call `lookup` with `rest` as `targets`.".to_owned())
+    Some("To read the other messages, use `lookup` with `rest` as `targets`.".to_owned())
 }
 
 fn end_ranking(answer: &mut Value) -> Option<String> {
@@ -102,7 +102,7 @@ fn end_list(answer: &mut Value, list: &str, after: u64, step: u64) -> Option<Str
     cut(answer, list, (after / step) as usize)?;
     let next = after + step * answer[list].as_array()?.len() as u64;
     answer["next"] = next.into();
-    Some(format!("For more `{list}`, call again with {next} as `after`."))
+    Some(format!("For more `{list}`, ask again with {next} as `after`."))
 }
 
 /// Keeps the items after `skipped` that have room, and at least one. Returns the later ones, if there are any.

@@ -74,9 +74,10 @@ pub(super) async fn open(call: &Call<'_>) -> Result<Value, Error> {
 pub(super) async fn connect(web: &Web, visitor: Visitor, head: &Parts) -> Result<Response, Error> {
     let Ticket { token, has_slack_ids, root, explicit_ack } =
         ticket_in(web, head, METHOD).ok_or_else(|| {
-            let english = "This address is wrong, or older than a minute. Call apps.connections.open again.";
+            let english =
+                "This address is wrong, or older than a minute. Request another with apps.connections.open.";
             let portuguese =
-                "Este endereço está errado, ou tem mais de um minuto. Chame apps.connections.open de novo.";
+                "Este endereço está errado, ou tem mais de um minuto. Peça outro com apps.connections.open.";
             Error::new("expired_url", english, portuguese).with_status(StatusCode::UNAUTHORIZED)
         })?;
     let response = create_response_with_body(&Request::from_parts(head.clone(), ()), Body::empty);

@@ -87,7 +87,7 @@ async fn line_of(call: &Call<'_>, id: u64) -> Result<String, Error> {
 fn too_long() -> Error {
     Error::new(
         "msg_too_long",
-        "One call may add 60 KiB to a stream, and its whole text may have 128 KiB.",
-        "Uma chamada pode acrescentar 60 KiB a uma transmissão, e o texto todo pode ter 128 KiB.",
+        "One request may add 60 KiB to a stream, and its whole text may have 128 KiB.",
+        "Uma requisição pode acrescentar 60 KiB a uma transmissão, e o texto todo pode ter 128 KiB.",
     )
 }
