@@ -193,6 +193,10 @@ def check_conversations(session, other):
         call("messages", session, **where)
         call("history", session, **where)
     call("about", session, channel="geral")
+    call("short_about", session, channel="geral", limit=1)
+    call("find_people", session, query="an")
+    call("find_channels", session, query="ger")
+    call("changed_lists", session, known={"team": ""})
     call("sync", session, since=0, limit=200)
     call("full_presence", session, since=0)
     for service in "directory", "people", "preferences", "presence", "tokens", "second_factor", "login_rules", "notices", "team":

@@ -160,7 +160,7 @@ pub fn operation_at(version: u32, service: &str, channel: &str, user: &str, text
 /// # Panics
 /// If there is no such query, or one of its keys is missing in this file. Add it then.
 pub fn query(service: &str, channel: Option<&str>, user: &str, index: Index) -> Query {
-    let channel = channel.or_else(|| (service == "about").then_some(user));
+    let channel = channel.or_else(|| ["about", "short_about"].contains(&service).then_some(user));
     let keys = json!({
         "channel": channel, "with": (channel.is_none() || service == "show_prompts").then_some(user), "users": [user], "person": user,
         "since": if service.starts_with("audit") || service == "takeout" { json!("2025-11-03T21:14:07.123456Z") } else { json!(index) },
@@ -342,6 +342,19 @@ pub fn query_reply(service: &str, channel: &str, user: &str, text: &str, index: 
         "notices" => {
             json!({"notices": [{"timestamp": time, "kind": "admin_left", "by": user, "user": user, "number": index}]})
         }
+        "find_people" => {
+            json!({"people": [{"user": user}], "ambiguous": [user], "missing": [text], "total": 2, "accounts": index})
+        }
+        "find_channels" => json!({"channels": [entry], "total": 2, "abandoned": [channel]}),
+        "short_about" => {
+            let mut about = entry;
+            about["members"] = index.into();
+            about
+        }
+        "changed_lists" => json!({
+            "lists": {"team": {"tag": "07", "reply": {"name": text, "has_admin": true}}, "scheduled": {"tag": "08"}},
+            "cluster_version": 5, "supported_version": 5,
+        }),
         "people_updates" => {
             json!({"gaps": [{"after": user, "before": user}], "people": [{"user": user}], "stale": true})
         }

@@ -64,6 +64,7 @@ mod mail;
 mod message_link;
 mod messages;
 mod name_resolver;
+mod name_search;
 mod names;
 pub mod operation;
 mod outcome;

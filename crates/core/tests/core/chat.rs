@@ -11,6 +11,7 @@ mod dates;
 mod devices;
 mod file_texts;
 mod files;
+mod finding;
 mod handles;
 mod inheritance;
 mod live;

@@ -5,7 +5,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::Accounts;
+use super::credentials::AccountState;
 use super::directory::{PersonId, fold_user_name};
+use super::spellings::Spellings;
 use super::traces::Trace;
 use crate::chat::shortlist::Shortlist;
 use crate::log::Index;
@@ -17,6 +19,7 @@ mod tests;
 pub(super) struct Indexes {
     /// Has the folded names of each account, the traces that it keeps, and those of its address and its `externalId`.
     pub(super) shortlist: Shortlist,
+    pub(super) spellings: Spellings,
     pub(super) admins: BTreeSet<Index>,
     pub(super) person_ids: BTreeMap<Index, PersonId>,
     /// The people whom a directory sees, the oldest first. A directory pages through them by their positions.
@@ -36,6 +39,7 @@ impl Accounts {
     /// Call it after changing an account's state, role, listing, address, traces or entry in the directory.
     pub(super) fn reindex(&mut self, user: Index) {
         self.reindex_texts(user);
+        self.reindex_spelling(user);
         if self.is_admin(user) {
             self.indexes.admins.insert(user);
         } else {
@@ -47,6 +51,15 @@ impl Accounts {
             (Ok(place), false) => _ = self.indexes.directory.remove(place),
             _ => {}
         }
+    }
+
+    /// Call it after changing a display name.
+    pub(super) fn reindex_spelling(&mut self, user: Index) {
+        if !self.names.is_listed(user) {
+            return self.indexes.spellings.remove(user);
+        }
+        let is_deactivated = self.state(user) == Some(&AccountState::Expelled);
+        self.indexes.spellings.set(user, self.names.display(user), self.profiles.name(user), is_deactivated);
     }
 
     fn reindex_texts(&mut self, user: Index) {

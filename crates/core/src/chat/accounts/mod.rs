@@ -23,6 +23,7 @@ pub(super) mod reads;
 mod recent_people;
 pub(super) mod roles;
 pub(super) mod sessions;
+mod spellings;
 pub(super) mod traces;
 pub(super) mod twins;
 
@@ -164,9 +165,7 @@ impl ChatState {
 
     /// Whether the name was first that of a bot, a hook or a provisioned person.
     pub(super) fn was_named_by_another(&self, user: Index) -> bool {
-        self.is_bot(user)
-            || self.accounts.named_by_hooks.contains(&user)
-            || self.accounts.directory.provisioned.contains(&user)
+        self.is_bot(user) || self.accounts.named_by_hooks.contains(&user) || self.is_provisioned(user)
     }
 
     /// The last entry that deleted an account; 0 for none.

@@ -38,6 +38,10 @@ impl Profiles {
         }
         Some(())
     }
+
+    pub(super) fn name(&self, user: Index) -> Option<&str> {
+        self.by_user.get(&user).map(|(name, _)| &*name.text).filter(|name| !name.is_empty())
+    }
 }
 
 impl ChatState {
@@ -47,12 +51,14 @@ impl ChatState {
         let key = ErasableText::new(index, key);
         self.accounts.profiles.by_key.insert((Arc::clone(&key.text), user));
         self.accounts.profiles.by_user.insert(user, (ErasableText::new(index, name), key));
+        self.accounts.reindex_spelling(user);
     }
 
     pub(super) fn remove_display_name(&mut self, user: Index) {
         if let Some((name, key)) = self.accounts.profiles.by_user.remove(&user) {
             self.accounts.profiles.by_key.remove(&(key.text, user));
             self.erasures.push(ErasableData::Text(name.set));
+            self.accounts.reindex_spelling(user);
         }
     }
 
@@ -62,7 +68,7 @@ impl ChatState {
 
     /// The user's display name, if they have chosen one.
     pub fn display_name(&self, user: Index) -> Option<&str> {
-        self.accounts.profiles.by_user.get(&user).map(|(name, _)| &*name.text).filter(|name| !name.is_empty())
+        self.accounts.profiles.name(user)
     }
 
     /// The display name, with the account's name beside it if it could pass for somebody else.

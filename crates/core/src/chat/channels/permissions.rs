@@ -192,13 +192,26 @@ impl ChatState {
     /// Describes a channel; `None` if it does not exist or the user may not see it.
     pub fn channel_info(&self, user: Option<&Name>, channel: &Name) -> Option<ChannelInfo> {
         let user = user.and_then(|user| self.id_of(NameKind::User, user));
-        let channel = self.channels.names.find(channel).filter(|channel| self.may_read(user, *channel))?;
+        Some(self.describe_channel(user, self.readable_channel(user, channel)?, usize::MAX))
+    }
+
+    pub(super) fn readable_channel(&self, user: Option<Index>, channel: &Name) -> Option<Index> {
+        self.channels.names.find(channel).filter(|channel| self.may_read(user, *channel))
+    }
+
+    pub(super) fn describe_channel(
+        &self,
+        user: Option<Index>,
+        channel: Index,
+        most_members: usize,
+    ) -> ChannelInfo {
+        let members = self.members(channel).take(most_members);
         let access = self.channels.access.get(&channel);
         let name = |other| {
             let is_shown = self.user_names().has(other) && user.is_none_or(|user| self.may_see(user, other));
             is_shown.then(|| self.user_names().display(other).to_owned())
         };
-        Some(ChannelInfo {
+        ChannelInfo {
             announcements: self.posters(channel).is_some(),
             posters: self.posters(channel).into_iter().flatten().copied().filter_map(name).collect(),
             channel: self.channels.names.display(channel).to_owned(),
@@ -210,8 +223,8 @@ impl ChatState {
             subject: self.channels.subjects.get(&channel).map(|subject| subject.text.to_string()),
             owner: self.owner_of(channel).and_then(name),
             private: access.is_some_and(|access| access.is_private),
-            users: self.members(channel).map(|member| self.user_names().display(member).to_owned()).collect(),
-        })
+            users: members.map(|member| self.user_names().display(member).to_owned()).collect(),
+        }
     }
 
     /// Returns the id of the channel, if the author may join it and send messages there. An imported record was allowed where it

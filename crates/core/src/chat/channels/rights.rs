@@ -13,7 +13,7 @@ pub struct Rights {
     pub own: Vec<String>,
     /// What they may do to the messages of others.
     pub others: Vec<String>,
-    /// What else they may do to the messages of accounts that were removed from the chat, or deleted.
+    /// What else they may do to the messages of accounts that were deactivated or deleted.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub departed: Vec<String>,
     /// What they may do to the conversation.

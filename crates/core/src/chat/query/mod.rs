@@ -15,6 +15,7 @@ pub use super::accounts::identify::Doubt;
 pub use super::accounts::reads::accounts::{AccountInfo, AccountPage};
 pub use super::accounts::reads::directory_match::DirectoryMatch;
 pub use super::accounts::reads::doubles::{Double, DoubleList};
+pub use super::accounts::reads::find_people::FoundPeople;
 pub use super::accounts::reads::notices::{Notice, NoticeList};
 pub use super::accounts::reads::people::{PeoplePage, Person};
 pub use super::accounts::reads::people_changes::ChangedPeople;
@@ -46,6 +47,7 @@ pub use super::apps::reads::interaction_state::{InteractionInfo, Suggestion};
 pub use super::apps::reads::sync_stream::{StreamProgress, StreamState};
 pub use super::apps::reads::views::{ViewInfo, ViewList};
 pub use super::attention::personal::PersonStatus;
+pub use super::attention::reads::changed_lists::{ChangedList, ListChanges};
 pub use super::attention::reads::full_presence::{FullOnline, ReadMarker};
 pub use super::attention::reads::list::{
     CallKind, FullListPage, ListPage, ListPageOf, ListedMessage, ListedMessageOf,
@@ -64,6 +66,8 @@ pub use super::calls::reads::calls::{CallInfo, CallList};
 pub use super::calls::reads::join_call::CallAdmission;
 pub use super::channels::reads::channels::ChannelNames;
 pub use super::channels::reads::directory::{ChannelDirectory, ChannelEntry};
+pub use super::channels::reads::find_channels::FoundChannels;
+pub use super::channels::reads::short_about::ShortChannelInfo;
 pub use super::consequences::{AuditAction, AuditSource, LaterAction};
 pub use super::files::reads::custom_emoji::{EmojiInfo, EmojiPage};
 pub use super::files::reads::download::FilePart;
@@ -197,6 +201,10 @@ queries! {
     "calls" 5 calls::calls::ListCalls => CallList,
     "join_call" 5 calls::join_call::JoinCall => CallAdmission,
     "leave_call" 5 calls::leave_call::LeaveCall => Done,
+    "find_people" 5 accounts::find_people::FindPeople => FoundPeople,
+    "find_channels" 5 channels::find_channels::FindChannels => FoundChannels,
+    "short_about" 5 channels::short_about::ShortAbout => ShortChannelInfo,
+    "changed_lists" 5 attention::changed_lists::ChangedLists => ListChanges,
 }
 
 /// Handles one kind of query.
@@ -338,6 +346,10 @@ impl Query {
             | Self::Directory(_)
             | Self::Unread(_)
             | Self::People(_)
+            | Self::FindPeople(_)
+            | Self::FindChannels(_)
+            | Self::ShortAbout(_)
+            | Self::ChangedLists(_)
             | Self::Preferences(_)
             | Self::FullPreferences(_)
             | Self::PushStatus(_)

@@ -27,7 +27,7 @@ pub(crate) struct FileSettings {
     #[arg(long, value_name = "TIME", default_value = "6h", value_parser = papo_service::duration)]
     pub(super) upload_expiry: Duration,
 
-    /// The address at which people open the page. Links to files begin with it
+    /// The address at which people open the web app. Links to files begin with it
     #[arg(long, value_name = "URL", value_parser = page_url)]
     page_url: Option<String>,
 }

@@ -58,6 +58,7 @@ fn check_against_a_rebuild(chat: &ChatState) {
     rebuilt.build_indexes();
     assert_eq!(chat.accounts.indexes, rebuilt.indexes);
     assert!(chat.accounts.indexes.shortlist.has_same_hashes(&rebuilt.indexes.shortlist));
+    assert!(chat.accounts.indexes.spellings.has_same_names(&rebuilt.indexes.spellings));
 }
 
 fn check_filters(chat: &ChatState, text: &str) {

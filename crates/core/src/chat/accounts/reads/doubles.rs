@@ -13,7 +13,7 @@ use crate::log::{NameKind, NameRef};
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[non_exhaustive]
 pub struct Doubles {
-    /// Lists only the pairs of this account, with every twin that its deactivation would reach.
+    /// Lists only the pairs of this account, with every duplicate that its deactivation would reach.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub person: Option<NameRef>,
 }

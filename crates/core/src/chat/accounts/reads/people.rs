@@ -48,7 +48,7 @@ pub struct Person {
     /// Whether an operator appointed them, so that no other administrator can dismiss them.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub by_operator: bool,
-    /// Whether they were removed from the chat.
+    /// Whether they were deactivated.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub removed: bool,
     /// Whether it is a program.

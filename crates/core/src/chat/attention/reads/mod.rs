@@ -1,6 +1,7 @@
 //! Each of these reads also has a line in [the list](crate::chat::query).
 
 pub(in crate::chat) mod activity;
+pub(in crate::chat) mod changed_lists;
 pub(in crate::chat) mod full_presence;
 pub(in crate::chat) mod list;
 pub(in crate::chat) mod local_time;

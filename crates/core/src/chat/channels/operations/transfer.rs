@@ -13,7 +13,7 @@ use crate::log::{NameKind, NameRef};
 pub struct TransferChannel {
     /// The channel, which the author moderates.
     pub channel: NameRef,
-    /// The new owner, who is not expelled.
+    /// The new owner, who is not deactivated.
     pub user: NameRef,
 }
 

@@ -1,8 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::Refusal;
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::{ChatState, Refusal};
+use crate::log::Index;
 
 /// Describes all channels and groups that the asker may see.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -62,31 +63,41 @@ impl QueryHandler for Directory {
 
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, user) = (asker.chat, asker.user()?);
-        let entry = |id| {
-            let subject = chat.channels.subjects.get(&id).map(|subject| &*subject.text);
-            let group = chat.channels.access.get(&id).and_then(|access| access.group.as_ref());
-            ChannelEntry {
-                channel: chat.channels.names.display(id).to_owned(),
-                title: chat.title(id).map(str::to_owned),
-                subject: subject.map(|text| text[..text.floor_char_boundary(SUBJECT_BYTES)].to_owned()),
-                private: !chat.may_read(None, id),
-                archived: chat.is_archived(id),
-                group: group.is_some(),
-                joined: chat.is_member(user, id),
-                default: chat.channels.defaults.contains(&id),
-                announcements: chat.posters(id).is_some(),
-                members: chat.channels.memberships.count(id) as u64,
-                users: group
-                    .into_iter()
-                    .flatten()
-                    .map(|user| chat.user_names().display(*user).to_owned())
-                    .collect(),
-            }
-        };
-        let channels =
-            chat.channels.names.listed().filter(|id| chat.may_read(Some(user), *id)).map(entry).collect();
-        let abandoned = chat.channels.names.listed().filter(|id| chat.may_delete_abandoned(user, *id));
-        let abandoned = abandoned.map(|id| chat.present_name(id)).collect();
+        let readable = chat.channels.names.listed().filter(|id| chat.may_read(Some(user), *id));
+        let channels = readable.map(|id| ChannelEntry::seen_by(chat, user, id)).collect();
+        let abandoned = abandoned_channels(chat, user);
         Ok(Plan::Reply(QueryReply::Directory(Box::new(ChannelDirectory { channels, abandoned }))))
     }
+}
+
+impl ChannelEntry {
+    pub(super) fn seen_by(chat: &ChatState, user: Index, id: Index) -> Self {
+        let subject = chat.channels.subjects.get(&id).map(|subject| &*subject.text);
+        let group = chat.channels.access.get(&id).and_then(|access| access.group.as_ref());
+        Self {
+            channel: chat.channels.names.display(id).to_owned(),
+            title: chat.title(id).map(str::to_owned),
+            subject: subject.map(|text| text[..text.floor_char_boundary(SUBJECT_BYTES)].to_owned()),
+            private: !chat.may_read(None, id),
+            archived: chat.is_archived(id),
+            group: group.is_some(),
+            joined: chat.is_member(user, id),
+            default: chat.channels.defaults.contains(&id),
+            announcements: chat.posters(id).is_some(),
+            members: chat.channels.memberships.count(id) as u64,
+            users: group
+                .into_iter()
+                .flatten()
+                .map(|user| chat.user_names().display(*user).to_owned())
+                .collect(),
+        }
+    }
+}
+
+pub(super) fn abandoned_channels(chat: &ChatState, user: Index) -> Vec<String> {
+    if !chat.administers(user) {
+        return Vec::new();
+    }
+    let abandoned = chat.channels.names.listed().filter(|id| chat.may_delete_abandoned(user, *id));
+    abandoned.map(|id| chat.present_name(id)).collect()
 }
