@@ -47,6 +47,7 @@ import './stories/details.mjs';
 import './stories/reading.mjs';
 import './stories/setup.mjs';
 import './stories/plain-http.mjs';
+import './stories/large-chat.mjs';
 import './stories/offline.mjs';
 import './stories/kept-files.mjs';
 import './stories/phone.mjs';

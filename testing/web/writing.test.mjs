@@ -92,7 +92,7 @@ test('words are completed from their beginning, and not in code or addresses', (
 
 test('only a whole name of a channel that exists becomes a link', () => {
   const channels = [{ channel: 'dev' }, { channel: 'dev ops' }, { channel: 'old', title: 'new' }];
-  const marked = (text) => splitAtChannels(text, channels, () => {}).map((part) => (part.channel ? `[${part.text}>${part.channel}]` : part)).join('');
+  const marked = (text) => splitAtChannels(text, () => channels, () => {}).map((part) => (part.channel ? `[${part.text}>${part.channel}]` : part)).join('');
   assert.equal(marked('#DEV, (#dev ops) #new. #old'), '[#DEV>dev], ([#dev ops>dev ops]) [#new>old]. [#old>old]');
   assert.equal(marked('#developers #dev-x a#dev /#dev ##dev #12'), '#developers #dev-x a#dev /#dev ##dev #12');
 });
@@ -113,7 +113,7 @@ test('no text breaks a parser, and none is changed by being shown or sent', () =
   for (let run = 0; run < 20_000; run++) {
     const text = Array.from({ length: random(12) }, () => parts[random(parts.length)]).join('');
     const context = JSON.stringify(text);
-    assert.equal(splitAtChannels(text, [{ channel: 'dev' }], () => {}).map((part) => part.text ?? part).join(''), text, context);
+    assert.equal(splitAtChannels(text, () => [{ channel: 'dev' }], () => {}).map((part) => part.text ?? part).join(''), text, context);
     assert.equal(flawOf(withoutControls(text)), undefined, context);
     if (!text.includes('\x1b')) assert.equal(tidy(text).trim(), text.trim(), context);
     assert.ok(text.endsWith(begunIn(text).join('')), context);

@@ -33,6 +33,8 @@ export class ChannelList extends View {
   #timer;
   /** The sorted list, and the answer that it was made of. @type {{source?: Listing[], channels: Listing[]}} */
   #sorted = { channels: [] };
+  /** The latest result of the chat's search, which stays until the next one arrives. @type {import('../logic/directory.js').Found | undefined} */
+  #result;
   #list = h('ul', { class: 'row-list ruled' });
   #note = h('p', { class: 'hint list-note', role: 'status' });
   #empty = h('div');
@@ -51,7 +53,8 @@ export class ChannelList extends View {
 
   update() {
     const { store } = this.client;
-    const found = searchLoosely(this.#sort().filter(this.includes), channelIn(this.typed), (listing) => `${nameOf(listing)} ${listing.subject ?? ''}`);
+    const result = this.#find();
+    const found = result?.channels.filter(this.includes) ?? [];
     const items = found.slice(0, this.limit).map((listing) => ({ listing, isJoined: !!store.find(`#${listing.channel}`)?.joined }));
     reconcile(this.#list, items, {
       key: ({ listing }) => listing.channel,
@@ -59,8 +62,20 @@ export class ChannelList extends View {
       create: ({ listing, isJoined }) => h('li', { 'data-channel': listing.channel }, this.#drawRow(listing), this.drawControl(listing, isJoined)),
     });
     const isEmpty = this.isWhole && this.client.directory.channels?.length === 0;
-    redraw(this.#note, !isEmpty && this.#noteFor(found.length));
+    redraw(this.#note, !isEmpty && (result ? this.#noteFor(result.total) : t.loading));
     redraw(this.#empty, isEmpty && this.#drawEmpty());
+  }
+
+  /** @returns {import('../logic/directory.js').Found | undefined} */
+  #find() {
+    const { directory } = this.client;
+    const query = channelIn(this.typed);
+    if (directory.isPartial) {
+      this.#result = directory.search({ query, similar: true, largest: !this.isWhole, limit: this.limit }) ?? this.#result;
+      return this.#result;
+    }
+    const channels = searchLoosely(this.#sort().filter(this.includes), query, (listing) => `${nameOf(listing)} ${listing.subject ?? ''}`);
+    return { channels, total: channels.length };
   }
 
   /** @returns {HTMLElement} */

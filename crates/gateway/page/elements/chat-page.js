@@ -191,7 +191,7 @@ export class ChatPage extends View {
   /** The pages differ by the user's role and the cluster's version, and one of them names the administrators. */
   #findBasis() {
     const { admin, guest, people, features } = this.client;
-    const admins = !admin && location.hash === INVITATIONS && people.active().filter((person) => person.admin).map(({ user }) => people.label(user));
+    const admins = !admin && location.hash === INVITATIONS && people.admins().map(({ user }) => people.label(user));
     const isAdministration = location.hash === AUDIT || location.hash.startsWith(ADMIN);
     return [admin, guest, admins, features.hasActivity, isAdministration && features.offers('audit')].join();
   }

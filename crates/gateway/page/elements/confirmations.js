@@ -1,4 +1,5 @@
 /** The questions that are asked before a text is sent or edited. */
+import { memberCountOf } from '../logic/members.js';
 import { isolate } from '../logic/names.js';
 import { callToAll } from '../logic/outgoing.js';
 import { isRoom, labelOf } from '../logic/store.js';
@@ -28,7 +29,7 @@ export function confirmAsText({ conversation }, { kind, word }) {
  */
 export async function confirmCall(place, text, thread, before = '') {
   const { conversation } = place;
-  const members = conversation.about?.users.length ?? 0;
+  const members = memberCountOf(conversation);
   const word = members > LARGE && isRoom(conversation) && !thread && !callToAll(before) && callToAll(text);
   if (!word) return confirmHandles(place, text, before, LARGE);
   return confirm({ title: t.composer.callTitle, text: t.composer.callText(word, members), action: t.composer.send, isSafe: true });

@@ -1,5 +1,6 @@
 /** The header of a conversation: its name, which opens its details, and its tools. */
 import { button, h, icon, iconButton, keep } from '../dom.js';
+import { memberCountOf } from '../logic/members.js';
 import { isolate } from '../logic/names.js';
 import { isWithDeleted, titleOf } from '../logic/store.js';
 import { go, goBack } from '../navigation.js';
@@ -77,7 +78,7 @@ function toolsOf(client, conversation) {
     tools.push({ name: 'pins', symbol: 'pin', label: t.pins.title, isOpen: showsPins, press });
   }
   if (about) {
-    const count = about.users.length;
+    const count = memberCountOf(conversation);
     tools.push({ name: 'members', symbol: 'people', label: t.about.members(count), count, press: () => openDetails(client, conversation, 'members') });
   }
   if (mayManageAccount(client, conversation)) {

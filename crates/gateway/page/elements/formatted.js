@@ -34,15 +34,25 @@ const drawWords = (text, client, isInLink) => (isInLink && text.includes('/') ? 
 
 /** The words that have caused a search for a new channel. @type {Set<string>} */
 const sought = new Set();
+/** The words that a chat with many channels was asked about. A pasted log must not cause thousands of requests. @type {Set<string>} */
+const searched = new Set();
+const MOST_SEARCHED = 300;
 
 /** @param {string} text @param {Client} client @returns {(Node | string)[]} */
 function withChannels(text, { directory }) {
+  // A number is far more often an issue than a channel.
+  const isNumber = (/** @type {string} */ word) => /^\d+\W*$/.test(word);
   const seek = (/** @type {string} */ word) => {
-    // A number is far more often an issue than a channel.
-    if (!sought.has(word) && !/^\d+\W*$/.test(word)) directory.refresh();
+    if (!sought.has(word) && !isNumber(word) && !directory.isPartial) directory.refresh();
     sought.add(word);
   };
-  return splitAtChannels(text, directory.channels ?? [], seek).map((part) =>
+  const channelsFor = (/** @type {string} */ word) => {
+    const isAffordable = searched.has(word) || searched.size < MOST_SEARCHED;
+    if (!directory.isPartial || isNumber(word) || !isAffordable) return directory.channels ?? [];
+    searched.add(word);
+    return directory.around(word);
+  };
+  return splitAtChannels(text, channelsFor, seek).map((part) =>
     (typeof part === 'string' ? part : h('a', { href: routeTo(`#${part.channel}`), class: 'channel', dir: 'auto' }, part.text)));
 }
 

@@ -46,7 +46,7 @@ export class Home extends View {
     const isKnown = !!channels && people.hasAnswer;
     const hasChannel = !!channels?.length;
     if (this.#company.version !== people.version) {
-      this.#company = { version: people.version, exists: people.active().filter(({ bot }) => !bot).length > 1 };
+      this.#company = { version: people.version, exists: people.isPartial || people.active().filter(({ bot }) => !bot).length > 1 };
     }
     const hasCompany = this.#company.exists;
     const isMember = [...store.conversations.values()].some((conversation) => conversation.joined && isRoom(conversation));
@@ -58,7 +58,7 @@ export class Home extends View {
     const texts = t.team.home;
     const { isKnown, hasChannel, hasCompany, isMember, isNew } = this.#findState();
     const hasLists = isKnown && !guest && (hasChannel || hasCompany) && !(this.isInSidebar && isMember);
-    const lacksAdmin = isNew && !admin && features.offers('setup') && !people.active().some((person) => person.admin);
+    const lacksAdmin = isNew && !admin && features.offers('setup') && !people.admins().length;
     if (this.isInSidebar) this.hidden = !this.isNeeded && !hasLists;
     if (this.hidden) return [];
     const title = isNew || !isMember ? texts.greeting(people.inSentence(user)) : t.welcome.title;

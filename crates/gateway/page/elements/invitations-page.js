@@ -15,7 +15,7 @@ export const whyNoInvitation = (client, failure) =>
 /** @param {Client} client @returns {HTMLElement} */
 function whomToAsk({ people }) {
   const texts = t.team.invite;
-  const admins = people.active().filter(({ admin }) => admin).map(({ user }) => people.inSentence(user));
+  const admins = people.admins().map(({ user }) => people.inSentence(user));
   return section({ title: texts.onlyAdmins }, admins.length ? h('p', null, texts.ask(admins)) : people.hasAnswer && commandHint(t.setup.noAdmin));
 }
 

@@ -78,6 +78,6 @@ function drawCard(entry, client) {
 function placeOf({ id }, { store, directory }) {
   const conversation = store.get(id);
   if (!conversation.isChannel) return t.forwarding.private;
-  const listed = conversation.joined ? undefined : directory.channels?.find(({ channel }) => channel === conversation.name);
+  const listed = conversation.joined ? undefined : directory.get(conversation.name);
   return labelOf({ ...conversation, title: listed?.title ?? conversation.title });
 }

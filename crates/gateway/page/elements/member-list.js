@@ -1,6 +1,6 @@
 /** The members of a channel, in its details. */
 import { button, h, reconcile, redraw } from '../dom.js';
-import { isolate } from '../logic/names.js';
+import { isolate, personIn } from '../logic/names.js';
 import { MOST_WATCHED } from '../logic/presence.js';
 import { searchLoosely } from '../logic/text.js';
 import { ask } from '../parts/ask.js';
@@ -38,6 +38,8 @@ export class MemberList extends View {
   #found = { result: [] };
   /** @type {string[]} */
   #watched = [];
+  /** The latest result of the chat's search, which stays until the next one arrives. @type {import('../logic/people.js').Found | undefined} */
+  #result;
 
   /** @param {Conversation} channel */
   constructor(channel) {
@@ -58,25 +60,34 @@ export class MemberList extends View {
   update() {
     const { client } = this;
     const channel = this.#channel;
-    const found = channel.about ? this.#find(channel.about.users) : [];
-    const listed = found.slice(0, this.#limit);
+    const found = channel.about?.unlisted ? this.#search() : this.#filterAll(channel.about?.users);
+    const listed = found?.users.slice(0, this.#limit) ?? [];
     this.#watch(listed.slice(0, MOST_WATCHED));
     const add = client.may(channel, 'invite') && button(t.about.invite, () => openAddMember(client, channel), '', { name: 'add-member' });
-    redraw(this.#summary, h('p', { class: 'hint', role: 'status' }, this.#describe(found.length)), add);
+    redraw(this.#summary, h('p', { class: 'hint', role: 'status' }, this.#describe(found?.total)), add);
     reconcile(this.#list, listed, { key: (user) => user, create: (user) => this.#drawMember(user) });
-    redraw(this.#end, found.length > listed.length && button(texts.showMore, () => this.#showMore(), '', { name: 'more' }));
+    redraw(this.#end, (found?.total ?? 0) > listed.length && button(texts.showMore, () => this.#showMore(), '', { name: 'more' }));
   }
 
-  /** @param {number} count @returns {string} */
+  /** @param {number} [count] @returns {string} */
   #describe(count) {
-    const { about, feed } = this.#channel;
-    if (!about) return feed.failure ? t.timeline.gone : t.loading;
+    const { feed } = this.#channel;
+    if (count === undefined) return feed.failure ? t.timeline.gone : t.loading;
     return count || !this.#filter.value ? t.about.members(count) : t.people.nothing;
   }
 
-  /** @param {string[]} users @returns {string[]} those that the filter leaves, in the order of their names */
-  #find(users) {
+  /** Lets the chat search the members of a large channel, a page at a time. @returns {import('../logic/people.js').Found | undefined} */
+  #search() {
+    const keys = { query: personIn(this.#filter.value), channel: this.#channel.name, similar: true, limit: PAGE };
+    const pages = Array.from({ length: this.#limit / PAGE }, (_, page) => this.client.people.search({ ...keys, offset: page * PAGE }));
+    if (pages[0]) this.#result = { users: [...new Set(pages.flatMap((page) => page?.users ?? []))], total: pages[0].total };
+    return this.#result;
+  }
+
+  /** @param {string[]} [users] @returns {import('../logic/people.js').Found | undefined} those that the filter leaves, in the order of their names */
+  #filterAll(users) {
     const { people } = this.client;
+    if (!users) return undefined;
     if (this.#sorted.users !== users || this.#sorted.version !== people.version) {
       const { compare } = new Intl.Collator(t.locale);
       const labelled = users.map((user) => ({ user, label: people.label(user) }));
@@ -88,7 +99,7 @@ export class MemberList extends View {
     if (this.#found.sorted !== sorted || this.#found.typed !== typed) {
       this.#found = { sorted, typed, result: searchLoosely(sorted, typed, (user) => `${people.label(user)} @${user}`) };
     }
-    return this.#found.result;
+    return { users: this.#found.result, total: this.#found.result.length };
   }
 
   /** Asks who of these people is online. @param {string[]} users @returns {void} */

@@ -48,7 +48,7 @@ class Offer extends View {
   #isOffered(state) {
     const { drawer, people } = this.client;
     // The first person has other steps to take, and nobody to hear from.
-    if (people.active().length === 1) return false;
+    if (people.isAlone) return false;
     if (FAULTS.includes(state)) return drawer.get('knownFault') !== state;
     // A newcomer who has declined is asked once more, when somebody talks to them.
     if (drawer.get('quiet') || (!this.#isCalled && drawer.get('quietUntilCalled'))) return false;

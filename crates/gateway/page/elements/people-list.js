@@ -27,12 +27,16 @@ export class PeopleList extends View {
   limit = 150;
   /** Selects the people to list. @type {(person: Person) => boolean | undefined} */
   includes = ({ removed }) => !removed;
+  /** Whether it waits for the whole list in a large chat. Otherwise the chat searches for it. */
+  needsAll = false;
 
   /** @type {ReturnType<typeof setInterval> | undefined} */
   #timer;
   /** Sorting and searching thousands of people take too long to repeat at each change, so each result is kept with what it depends on. */
   #sorted = { version: -1, people: /** @type {Labelled[]} */ ([]) };
   #found = { typed: '', includes: this.includes, people: /** @type {Labelled[]} */ ([]) };
+  /** The latest result of the chat's search, which stays until the next one arrives. @type {import('../logic/people.js').Found | undefined} */
+  #result;
   #list = h('ul', { class: 'row-list ruled' });
   #note = h('p', { class: 'hint list-note', role: 'status' });
 
@@ -59,7 +63,8 @@ export class PeopleList extends View {
 
   update() {
     const { client } = this;
-    const found = this.#find();
+    const found = client.people.isPartial ? this.#search() : this.#find();
+    const total = client.people.isPartial ? this.#result?.total : found.length;
     const shown = found.slice(0, this.limit);
     const items = shown.map((person) => ({ person, kind: kindOfPerson(client, person.user), status: this.statusOf(person.user) }));
     reconcile(this.#list, items, {
@@ -67,7 +72,7 @@ export class PeopleList extends View {
       isSame: (item, before) => item.person === before.person && item.kind === before.kind && item.status === before.status,
       create: (item) => h('li', { 'data-user': item.person.user }, this.drawRow(item)),
     });
-    redraw(this.#note, this.#noteFor(found.length));
+    redraw(this.#note, total === undefined ? t.loading : this.#noteFor(total));
     this.#watch(shown.map(({ user }) => user));
   }
 
@@ -87,6 +92,19 @@ export class PeopleList extends View {
     return row({
       symbol: drawSymbol(kind, label, avatar), title: label, tags: [guestTag(guest), botTag(kind)], detail: facts.filter(Boolean).join(' · '), press,
     }, { 'aria-haspopup': 'dialog' });
+  }
+
+  /** @returns {Labelled[]} */
+  #search() {
+    const { people } = this.client;
+    if (this.needsAll) return [];
+    const result = people.search({ query: personIn(this.typed), similar: true, limit: this.limit }) ?? this.#result;
+    if (result !== this.#result || this.#sorted.version !== people.version) {
+      const found = (result?.users ?? []).flatMap((user) => people.get(user) ?? []);
+      this.#sorted = { version: people.version, people: found.map((person) => ({ ...person, label: people.label(person.user) })) };
+    }
+    this.#result = result;
+    return this.#sorted.people;
   }
 
   /** @returns {Labelled[]} */

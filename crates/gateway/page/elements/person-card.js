@@ -71,7 +71,7 @@ class PersonCard extends View {
   render() {
     const { people } = this.client;
     const person = people.get(this.#user);
-    if (!person) return [h('p', { class: 'hint' }, people.hasAnswer ? texts.unknown : t.loading)];
+    if (!person) return [h('p', { class: 'hint' }, people.hasAnswer && people.lacks(this.#user) ? texts.unknown : t.loading)];
     const name = people.label(person.user);
     const picture = person.bot ? drawSymbol('bot', name, person.avatar) : avatar(name, person.avatar);
     const names = h('div', null,

@@ -39,25 +39,35 @@ function find(items, typed) {
 /**
  * A dialog with a list that users filter by typing, and navigate with the arrow keys and Enter.
  * @param {{title: string, placeholder: string, nothing: string, items: Item[], more?: (n: number) => string, extra?: (typed: string) => Item[],
- *   anchor?: HTMLElement, search?: (typed: string) => void}} options
+ *   anchor?: HTMLElement, search?: (typed: string) => void, fetch?: (typed: string) => Promise<unknown> | undefined,
+ *   total?: (typed: string) => number}} options
  *   `extra` are items that depend on what was typed. With `anchor` it is a popover. With `search`, the caller finds the items.
+ *   `fetch` may bring further items for what was typed, and `total` then counts those that it has left out too.
  * @param {HTMLElement} [footer]
  */
-export function pick({ title, placeholder, nothing, items, more, extra = () => [], anchor, search: searchElsewhere }, footer) {
+export function pick({ title, placeholder, nothing, items, more, extra = () => [], anchor, search: searchElsewhere, fetch, total }, footer) {
   const id = `picker-${++pickers}`;
   let chosen = 0;
   /** @type {Item[]} */
   let found = [];
+  /** @type {Promise<unknown> | undefined} */
+  let fetching;
 
   const input = h('input', {
     type: 'text', role: 'combobox', placeholder, autofocus: true, autocomplete: 'off', spellcheck: false, enterKeyHint: 'go',
     'aria-label': placeholder, 'aria-expanded': 'true', 'aria-controls': id, 'aria-autocomplete': 'list',
-    oninput: () => (searchElsewhere ? searchElsewhere(input.value) : draw()),
+    oninput: () => {
+      if (searchElsewhere) return searchElsewhere(input.value);
+      fetching = fetch?.(input.value);
+      draw();
+    },
     onkeydown: (/** @type {KeyboardEvent} */ event) => {
       // Safari ends a composition before the Enter that confirms it, which then has this code.
       if (event.isComposing || event.keyCode === 229) return;
       const step = { ArrowDown: 1, ArrowUp: -1, PageDown: 8, PageUp: -8 }[event.key];
       if (step) choose(Math.max(0, Math.min(list.children.length - 1, chosen + step)));
+      // The best item may still be on its way.
+      else if (event.key === 'Enter' && fetching && !chosen) fetching.then(() => dialog.open && take(chosen));
       else if (event.key === 'Enter') take(chosen);
       else return;
       event.preventDefault();
@@ -115,7 +125,8 @@ export function pick({ title, placeholder, nothing, items, more, extra = () => [
         hint && h('span', { class: 'hint' }, hint),
         isChosen && icon('check'))));
     list.hidden = !found.length;
-    note.textContent = !found.length ? nothing : matching.length > SHOWN && more ? more(matching.length - SHOWN) : '';
+    const left = Math.max(matching.length, total?.(input.value) ?? 0) - Math.min(matching.length, SHOWN);
+    note.textContent = !found.length ? nothing : left && more ? more(left) : '';
     choose(Math.max(0, kept ? found.findIndex(({ key }) => key === kept) : 0), !isUpdate);
   }
 

@@ -4,7 +4,7 @@
  */
 import { h } from '../dom.js';
 import { styledLines } from '../logic/markup/styled-lines.js';
-import { mentionableNames } from '../logic/mentions.js';
+import { mentionableNames, seekMentioned } from '../logic/mentions.js';
 
 /** @typedef {import('../logic/markup/styled-lines.js').StyledLine} StyledLine */
 /** @typedef {import('../logic/markup/styled-lines.js').Piece} Piece */
@@ -36,6 +36,7 @@ export class StyledText {
 
   update() {
     const { value, clientWidth, scrollHeight } = this.#textarea;
+    this.#seek(value);
     const lines = styledLines(value, /[@＠]/.test(value) ? mentionableNames(this.#client) : undefined);
     const size = `${clientWidth} ${devicePixelRatio}`;
     if (size !== this.#size) this.#draw([]);
@@ -45,6 +46,16 @@ export class StyledText {
     const fits = this.#copy.clientWidth === clientWidth && Math.abs(this.#copy.scrollHeight - scrollHeight) < 4;
     this.element.classList.toggle('styled', fits && this.#drawn.length > 0);
     this.#scroll();
+  }
+
+  /** In a large chat, the people whom the text mentions may have yet to arrive. @param {string} text */
+  async #seek(text) {
+    const { people } = this.#client;
+    if (!people.isPartial) return;
+    const { version } = people;
+    seekMentioned(people, text);
+    await people.searched();
+    if (people.version !== version && this.#textarea.value === text) this.update();
   }
 
   #scroll() {

@@ -48,8 +48,16 @@ export function refreshSuggestions({ client, conversation, hasCommands }, sign) 
 /** The members, the words for all of them, the handles, and then the rest of the chat. @param {Place} place @param {string} begun @returns {Suggestion[]} */
 function people({ client, conversation, thread }, begun) {
   const { isChannel, about, name } = conversation;
-  const members = new Set(isChannel ? about?.users : [name]);
-  const others = begun && isChannel && about ? client.people.active().map(({ user }) => user).filter((user) => !members.has(user)) : [];
+  const query = begun.normalize('NFKC');
+  const searchesMembers = !!begun && !!about && (!!about.unlisted || client.people.isPartial);
+  const sought = searchesMembers ? client.people.search({ query, channel: name, limit: 2 * SUGGESTED }) : undefined;
+  if (begun && isChannel) client.people.seek(query);
+  // Asking for the label of each member would fetch them all.
+  const known = (about?.users ?? []).filter((user) => !begun || !client.people.isPartial || client.people.has(user));
+  const members = new Set(isChannel ? [...known, ...sought?.users ?? []] : [name]);
+  // Until the chat has answered, a member could be taken for an outsider.
+  const knowsMembers = !!about && (!about.unlisted || !!sought);
+  const others = begun && isChannel && knowsMembers ? client.people.active().map(({ user }) => user).filter((user) => !members.has(user)) : [];
   const callsAll = isChannel && !thread;
   const words = new Map(Object.entries(callsAll ? t.composer.everybody : {}));
   // The English words also work in other languages.
@@ -74,7 +82,7 @@ function people({ client, conversation, thread }, begun) {
 function channels({ client }, begun) {
   // Enter must send a text that ends in the number of an issue.
   if (/^\d+$/.test(begun)) return [];
-  const titles = (client.directory.channels ?? []).filter(({ archived }) => !archived).map(({ channel, title }) => title ?? channel);
+  const titles = (begun ? client.directory.around(begun) : client.directory.channels ?? []).filter(({ archived }) => !archived).map(({ channel, title }) => title ?? channel);
   return complete(titles, begun, (title) => [title]).slice(0, SUGGESTED).map((title) => ({ text: `#${title} `, label: title, image: icon('hash') }));
 }
 

@@ -61,7 +61,7 @@ function kindOf({ client, conversation, feed, drawEmpty }, isOldest) {
  */
 function headingOf(client, conversation) {
   const { isChannel, group, name, joined } = conversation;
-  const isAlone = client.people.hasAnswer && client.people.active().length === 1;
+  const isAlone = client.people.hasAnswer && client.people.isAlone;
   const offer = !isRoom(conversation) || !joined || client.guest ? '' : isAlone ? 'invite' : client.may(conversation, 'invite') ? 'add' : '';
   const days = client.retention.daysOf(conversation);
   const channelHint = conversation.about?.posters ? t.team.announcements.note : t.timeline.channelHint;

@@ -25,17 +25,19 @@ import { watchFollowing } from './following.js';
 import { Handles } from './handles/handles.js';
 import { Health } from './health.js';
 import { inquire } from './inquiry.js';
+import { KeptLists } from './kept-lists.js';
 import { LateDetails } from './late-details.js';
 import { LinkedMessages } from './linked.js';
-import { lifetimeOf, spreadFor } from './long-lists.js';
+import { lifetimeOf, spreadFor, staggered } from './long-lists.js';
 import { OwnMail } from './mail/own-mail.js';
 import { Markers } from './markers.js';
+import { memberCountOf, MOST_LISTED } from './members.js';
 import { BackgroundSending } from './offline/background.js';
 import { DeviceCopy } from './offline/copy.js';
-import { People } from './people.js';
+import { isDeleted, People } from './people.js';
 import { isOption } from './polls/poll.js';
 import { Preferences } from './preferences.js';
-import { MOST_WATCHED, Presence } from './presence.js';
+import { Presence } from './presence.js';
 import { Preview } from './preview.js';
 import { LinkPreviews } from './previews/previews.js';
 import { toggleReaction } from './reactions.js';
@@ -84,8 +86,11 @@ export class Client extends EventTarget {
   /** What the user was when the page was loaded. */
   #firstRole;
   #roles;
-  /** Whether a check of people is waiting for its turn. */
-  #awaitsPeople = false;
+  #lists;
+  #refreshPeopleWithin = staggered(() => this.people.refresh());
+  #checkShownWithin = staggered(() => {
+    if (this.store.shown?.startsWith('#')) this.checkAbout(this.store.shown);
+  });
   /** When the details of each channel were fetched. @type {WeakMap<Conversation, number>} */
   #describedAt = new WeakMap();
   #checkOwner = throttle(async () => {
@@ -104,7 +109,7 @@ export class Client extends EventTarget {
     this.drawer = new Drawer(user, shelf);
     /** What only this tab keeps. It survives a reload. */
     this.tabDrawer = new Drawer(user, tabShelf);
-    const { positions, conversations, lastRecord, people, peopleIndex } = this.drawer.get('state') ?? {};
+    const { positions, conversations, lastRecord, people, peopleIndex, hasManyPeople } = this.drawer.get('state') ?? {};
     this.#replay = new Replay(lastRecord);
     /** @type {Connection} */
     const connection = new Connection({
@@ -128,6 +133,9 @@ export class Client extends EventTarget {
       this.endings.checkAccounts();
       this.#roles.check();
     }, people, (service) => this.features.offers(service), user);
+    if (hasManyPeople) this.people.assumeMany();
+    this.#lists = new KeptLists((service, keys) => connection.askDirectly(service, keys), (answer) => this.features.confirm(answer));
+    connection.divert = (service, keys) => (this.#joinsReads ? this.#lists.ask(service, keys) : undefined);
     this.#roles = new RoleWatcher(this, (id) => this.loadRights(id));
     this.directory = new Directory(chat);
     /** @type {CustomEmoji} */
@@ -215,6 +223,11 @@ export class Client extends EventTarget {
     return (this.people.hasAnswer && this.people.get(this.user)) || this.#firstRole;
   }
 
+  /** Whether the chat is so large that the page asks for its lists in one request. @returns {boolean} */
+  get #joinsReads() {
+    return this.people.isPartial && this.features.offers('changed_lists');
+  }
+
   /** Whether the user wants no notifications of a conversation. @param {Conversation} conversation @returns {boolean} */
   isMuted(conversation) {
     return this.preferences.levelOf(conversation) === 'none';
@@ -234,6 +247,7 @@ export class Client extends EventTarget {
     }
     const { store } = this;
     const news = store.apply(event);
+    this.#lists.hear(event);
     this.markers.hear(event);
     this.saved.hear(event);
     this.#hearFollowing(event);
@@ -271,8 +285,7 @@ export class Client extends EventTarget {
       case 'login':
         this.presence.reset();
         this.people.refresh();
-        // Once the services are known, `caught_up` fetches the other extras.
-        this.features.refresh().then(this.features.hasAnswer ? () => this.#refreshAfterLogin() : () => this.refreshExtras());
+        this.#refreshFeatures();
         if (!this.directory.channels) this.directory.refresh();
         break;
       case 'offline':
@@ -317,21 +330,29 @@ export class Client extends EventTarget {
 
   /** Somebody has changed. They may also have inherited a channel, which no event announces. @param {string} user */
   #hearPerson(user) {
-    const spread = user === this.user ? 0 : spreadFor(this.people.size);
+    const { people, store } = this;
+    const spread = user === this.user ? 0 : spreadFor(people.size);
     if (!spread) {
-      this.people.refresh();
+      people.refresh();
       this.#checkOwner();
-    } else if (!this.#awaitsPeople) {
-      this.#awaitsPeople = true;
-      setTimeout(() => {
-        this.#awaitsPeople = false;
-        this.people.refresh();
-        if (this.store.shown?.startsWith('#')) this.checkAbout(this.store.shown);
-      }, spread * Math.random());
+      return;
     }
+    if (!people.isPartial || isDeleted(user) || people.has(user)) this.#refreshPeopleWithin(spread);
+    const about = store.shown ? store.get(store.shown).about : null;
+    const keepsOwner = about?.owner && about.owner !== user && (about.unlisted || about.users.includes(about.owner));
+    if (!keepsOwner || isDeleted(user)) this.#checkShownWithin(spread);
+  }
+
+  #refreshFeatures() {
+    const { hasAnswer } = this.features;
+    // The one request after `caught_up` confirms the version too.
+    if (hasAnswer && this.#joinsReads) return;
+    // Once the services are known, `caught_up` fetches the other extras.
+    this.features.refresh().then(hasAnswer ? () => this.#refreshAfterLogin() : () => this.refreshExtras());
   }
 
   #caughtUp() {
+    if (this.features.hasAnswer && this.#joinsReads) this.#refreshAfterLogin();
     // Signals of joins and leaves are not repeated. A channel that was left on another device has just lost its details.
     const shown = this.store.shown && this.store.get(this.store.shown);
     if (shown && (shown.about || !shown.joined)) this.checkAbout(shown.id);
@@ -416,7 +437,7 @@ export class Client extends EventTarget {
       const { store } = this;
       const shown = store.shown ? store.get(store.shown) : undefined;
       const people = [shown, ...store.list().people].flatMap((one) => (one && !one.isChannel && !isWithDeleted(one) ? one.name : []));
-      this.presence.watch([...this.presence.featured, ...people, ...this.presence.listed, ...(shown?.about?.users.slice(0, MOST_WATCHED) ?? [])]);
+      this.presence.watch([...this.presence.featured, ...people, ...this.presence.listed]);
       if (shown) for (const feed of store.feedsOf(shown)) feed.refresh();
       this.reading.update();
       this.markers.send();
@@ -447,7 +468,8 @@ export class Client extends EventTarget {
     const { positions } = this.connection;
     const { peopleIndex } = this.expectations;
     const conversations = this.store.save((conversation) => this.#hasUnsent(conversation));
-    this.drawer.set('state', { positions, conversations, people: this.people.save(), peopleIndex, lastRecord: this.#replay.last });
+    const hasManyPeople = this.people.isPartial || undefined;
+    this.drawer.set('state', { positions, conversations, people: this.people.save(), peopleIndex, hasManyPeople, lastRecord: this.#replay.last });
   }
 
   /** @param {Conversation} conversation @returns {boolean} */
@@ -498,7 +520,8 @@ export class Client extends EventTarget {
     if (id) this.assistants.visit(store.get(id), panel?.thread);
     if (id && before !== store.shown) {
       const conversation = store.get(id);
-      this.retention.refresh();
+      // In a large chat, the regular check must do.
+      if (!this.people.isPartial) this.retention.refresh();
       if (conversation.isChannel) this.checkAbout(id);
       else if (this.people.hasAnswer) this.people.refresh();
       if (conversation.feed.loaded === 'yes') this.loadRights(id);
@@ -520,7 +543,7 @@ export class Client extends EventTarget {
   /** Fetches a channel's details in case a signal was lost, unless it is large and they are recent. @param {string} id */
   checkAbout(id) {
     const conversation = this.store.get(id);
-    const lifetime = conversation.joined ? lifetimeOf(conversation.about?.users.length ?? 0) : 0;
+    const lifetime = conversation.joined ? lifetimeOf(memberCountOf(conversation)) : 0;
     if (!lifetime || Date.now() - (this.#describedAt.get(conversation) ?? 0) >= lifetime) this.loadAbout(id);
   }
 
@@ -531,7 +554,7 @@ export class Client extends EventTarget {
     const { journal } = conversation;
     const { last, memberChanges } = journal;
     try {
-      const answer = await this.connection.ask('about', { channel: conversation.name });
+      const answer = await this.connection.ask('about', { channel: conversation.name, limit: MOST_LISTED });
       // The answer has no index, so it may be older than a change that has arrived meanwhile.
       const hasChanged = journal.memberChanges !== memberChanges || journal.after(last).some(({ service }) => HAPPENINGS.includes(service));
       if (hasChanged) return await this.loadAbout(id);

@@ -48,6 +48,8 @@ export class Connection {
   /** How far this page has received everything. Only the gateway interprets this value. */
   positions;
   outbox;
+  /** May answer a request in another way. @type {(service: string, keys?: object) => Promise<ChatEvent> | undefined} */
+  divert = () => undefined;
 
   #link;
   #listener;
@@ -147,6 +149,11 @@ export class Connection {
    * @param {string} service @param {object} [keys] @returns {Promise<ChatEvent>}
    */
   ask(service, keys) {
+    return this.divert(service, keys) ?? this.askDirectly(service, keys);
+  }
+
+  /** The same without `divert`. @param {string} service @param {object} [keys] @returns {Promise<ChatEvent>} */
+  askDirectly(service, keys) {
     const request = { service, request_id: newId(), ...this.#complete(service, keys) };
     this.#send(request);
     return new Promise((resolve, reject) => this.#asked.set(request.request_id, { request, resolve, reject }));

@@ -28,7 +28,7 @@ export function limitOf({ user, people }, from, to) {
   const outsiders = membersOf(to).filter((reader) => !insiders.has(reader));
   if (isPublic(from)) return outsiders.some((reader) => people.get(reader)?.guest) ? 'guests' : undefined;
   // Without its details, a channel may have anybody in it.
-  const isOpen = to.isChannel && (isPublic(to) || !to.about);
+  const isOpen = to.isChannel && (isPublic(to) || !to.about || !!to.about.unlisted);
   if (!isOpen && !outsiders.length) return undefined;
   return isRoom(from) ? 'members' : 'partners';
 }

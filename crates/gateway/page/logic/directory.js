@@ -1,4 +1,5 @@
 import { lifetimeOf } from './long-lists.js';
+import { Searches } from './searches.js';
 import { throttle } from './throttle.js';
 
 /**
@@ -6,14 +7,24 @@ import { throttle } from './throttle.js';
  * @typedef {{channel: string, title?: string, subject?: string, private?: boolean, archived?: boolean, default?: boolean, joined?: boolean,
  *   members?: number, announcements?: boolean}} Listing
  */
+/** The best results of a search, and the number of all. @typedef {{channels: Listing[], total: number}} Found */
 
 /** The minimum time between two fetches, in milliseconds. */
 const PAUSE = 500;
+/** With more channels, the page holds only the first few, and lets the chat search. */
+const MOST_HELD = 200;
+const FIRST_FEW = 50;
+/** Enough results to contain the channel that has a name, or whose name begins with a word. */
+const NAMESAKES = 10;
 
-/** All channels that the user can see. No event announces a new one, so elements refresh the list while they show it. */
+/** The channels that the user can see. No event announces a new one, so elements refresh the list while they show it. */
 export class Directory {
-  /** Without groups. Undefined until the first answer. @type {Listing[] | undefined} */
+  /** Without groups, and only the first ones if `isPartial`. Undefined until the first answer. @type {Listing[] | undefined} */
   channels;
+  /** The number of all channels. */
+  total = 0;
+  /** The results of the latest search, to show until those of the next arrive. @type {Listing[]} */
+  lastFound = [];
   /** For administrators, the private channels and groups in which no active person is left. @type {string[]} */
   abandoned = [];
   /** Why the last fetch failed. @type {import('./outbox.js').Failure | undefined} */
@@ -23,11 +34,20 @@ export class Directory {
 
   #refresh = throttle(() => this.#fetch(), PAUSE);
   #fetchedAt = 0;
+  /** Whether a screen needs the whole list, however long it is. */
+  #needsAll = false;
+  /** @type {Searches<Found>} */
+  #searches = new Searches((keys) => this.#search(keys), (isNew) => this.#found(isNew));
   #chat;
 
   /** @param {import('./people.js').Chat} chat */
   constructor(chat) {
     this.#chat = chat;
+  }
+
+  /** Whether the chat has more channels than the page holds. @returns {boolean} */
+  get isPartial() {
+    return this.total > (this.channels?.length ?? 0);
   }
 
   /** Fetches the list soon. The client dispatches `change` when it has arrived. */
@@ -37,24 +57,67 @@ export class Directory {
 
   /** The same for a timer, which skips a long list that is recent. */
   poll() {
-    if (Date.now() - this.#fetchedAt >= lifetimeOf(this.channels?.length ?? 0)) this.refresh();
+    if (Date.now() - this.#fetchedAt >= lifetimeOf(this.total)) this.refresh();
+  }
+
+  /** Holds the whole list from now on. */
+  loadAll() {
+    this.#needsAll = true;
+    this.refresh();
+  }
+
+  /** Lets the chat search, with the keys of `find_channels`. Only for a partial list. @param {object} keys @returns {Found | undefined} */
+  search(keys) {
+    return this.#searches.get(keys);
+  }
+
+  /** Waits for the searches that are on their way. @returns {Promise<unknown>} */
+  searched() {
+    return this.#searches.settled();
+  }
+
+  /** Channels among which are those whose names begin with a text, as far as they have arrived. @param {string} text @returns {Listing[]} */
+  around(text) {
+    return (this.isPartial ? this.search({ query: text, limit: NAMESAKES })?.channels : this.channels) ?? [];
+  }
+
+  /** @param {string} name a channel's first name @returns {Listing | undefined} */
+  get(name) {
+    return this.around(name).find(({ channel }) => channel === name);
   }
 
   /** @returns {Promise<void>} */
   async #fetch() {
     const { ask, changed } = this.#chat;
     const names = () => JSON.stringify(this.channels?.map(({ channel, title }) => [channel, title]));
+    this.#searches.outdate();
     try {
       const before = names();
-      const { channels, abandoned = [] } = await ask('directory');
+      // A chat that cannot search ignores the limit.
+      const limit = this.isPartial ? FIRST_FEW : MOST_HELD;
+      const { channels, total, abandoned = [] } = await ask('directory', this.#needsAll ? undefined : { limit });
       this.#fetchedAt = Date.now();
       this.abandoned = abandoned;
       this.channels = channels.filter((/** @type {{group: boolean}} */ { group }) => !group);
+      this.total = total ?? this.channels?.length;
       this.failure = undefined;
       if (names() !== before) this.version += 1;
     } catch (/** @type {any} */ failure) {
       this.failure = failure;
     }
     changed();
+  }
+
+  /** @param {object} keys @returns {Promise<Found>} */
+  async #search(keys) {
+    const { channels, total } = await this.#chat.ask('find_channels', keys);
+    this.lastFound = channels;
+    return { channels, total };
+  }
+
+  /** @param {boolean} isNew */
+  #found(isNew) {
+    if (isNew) this.version += 1;
+    this.#chat.changed();
   }
 }

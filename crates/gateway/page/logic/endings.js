@@ -74,7 +74,7 @@ export class Endings {
         // The name may be that of a new account.
         if (conversation.ending) conversation.feed.reset();
         conversation.ending = null;
-      } else if (last && !conversation.ending) this.#checkAccount(conversation);
+      } else if (last && !conversation.ending && people.lacks(name)) this.#checkAccount(conversation);
     }
   }
 

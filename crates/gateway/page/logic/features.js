@@ -1,5 +1,7 @@
 /** How often the chat is asked, in milliseconds. Finishing an upgrade restarts nothing, so nothing else would show it. */
 const PAUSE = 30_000;
+/** The same while other answers confirm the version. */
+const LONG_PAUSE = 120_000;
 /** The same while the user can only wait. */
 const SHORT_PAUSE = 3000;
 /** The first cluster version that has all services that the page uses. */
@@ -58,6 +60,14 @@ export class Features {
   assume({ version, services }) {
     this.#version = version;
     this.#services = services;
+  }
+
+  /** Takes the versions from another answer, which saves asking while they stay the same. @param {Record<string, any>} answer */
+  confirm({ cluster_version, supported_version }) {
+    if (this.#isAsking) return;
+    if (cluster_version !== this.#version || (supported_version > cluster_version) !== this.isUpgrading) return void this.refresh();
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => this.refresh(), LONG_PAUSE);
   }
 
   /** Asks now, and then regularly. @returns {Promise<void>} */

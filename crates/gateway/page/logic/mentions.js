@@ -13,6 +13,17 @@ export const AT_SIGN = String.raw`(?=[@＠])(?:${WORD_START}|(?<=${WORD_START}[@
 /** The words that call several members of a channel. */
 export const CROWDS = ['all', 'everyone', 'channel', 'todos', 'canal', 'here', 'aqui'];
 
+/** The first word of each mention. */
+const MENTIONED = new RegExp(String.raw`${AT_SIGN}([^\s@＠:,，]{0,63}[\p{L}\p{M}\p{N}])`, 'gu');
+/** A pasted log must not cause thousands of requests. */
+const MOST_SOUGHT = 20;
+
+/** Lets a partial list of people get those whom a text may mention. @param {import('./people.js').People} people @param {string} text */
+export function seekMentioned(people, text) {
+  if (!people.isPartial) return;
+  for (const [, word] of [...text.matchAll(MENTIONED)].slice(0, MOST_SOUGHT)) people.seek(word);
+}
+
 /**
  * The names of people and handles in lower case, with the display names and first names that only one person has.
  * @param {import('./client.js').Client} client @returns {Set<string>}

@@ -4,7 +4,7 @@ const INVISIBLE = /[\p{Default_Ignorable_Code_Point}\u2800]/gu;
 /** Many of these in a row would push the account's name out of sight. */
 const BLANKS = /[\s\u115f\u1160\u2800\u3164\uffa0][\s\u2800\p{Default_Ignorable_Code_Point}]*/gu;
 const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefe\u{10800}-\u{10fff}\u{1e800}-\u{1efff}\p{Bidi_Control}]/u;
-/** Latin letters, each with the digits and the Greek and Cyrillic letters that look like it in either case. */
+/** Latin letters, each with the digits and the Greek and Cyrillic letters that look like it in either case. The core's `spellings.rs` has them too. */
 const LOOKALIKES = {
   a: 'аα', b: 'вβь', c: 'сϲ', d: 'ԁ', e: 'еε', h: 'нηһ', i: 'l1|іιӏı', j: 'ј', k: 'кκ', m: 'мμ', n: 'ν', o: '0оο', p: 'рρ', s: 'ѕ', t: 'тτ',
   x: 'хχ', y: 'уυ', z: 'ζ',
@@ -31,10 +31,10 @@ export function labelsOf(people) {
   for (const { user, display_name = user } of people) {
     for (const name of new Set([skeleton(user), skeleton(display_name)])) bearers.set(name, (bearers.get(name) ?? 0) + 1);
   }
-  return people.map(({ user, display_name }) => {
+  return people.map(({ user, display_name, ambiguous }) => {
     const name = display_name?.replace(/\p{Bidi_Control}/gu, '').replace(BLANKS, ' ').trim();
     if (!name || name === user) return user;
-    return bearers.get(skeleton(name)) === 1 && !isSuspect(name) ? name : `${name} (${user})`;
+    return bearers.get(skeleton(name)) === 1 && !ambiguous && !isSuspect(name) ? name : `${name} (${user})`;
   });
 }
 

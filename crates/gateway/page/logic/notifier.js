@@ -3,6 +3,7 @@ import { summaryOf } from './files/display.js';
 import { gistOf } from './forwards.js';
 import { LateCalls } from './late-calls.js';
 import { labelOf } from './store.js';
+import { within } from './waits.js';
 
 /** @typedef {import('./connection.js').ChatEvent} ChatEvent */
 /**
@@ -44,6 +45,8 @@ const MOST_WAITING = 1000;
 const MARK_DELAY = 30_000;
 /** The time until a failed request is repeated, in milliseconds. */
 const RETRY = 5000;
+/** How long a notification waits for the display name of its author, in milliseconds. */
+const NAME_PATIENCE = 1000;
 
 /** Notifies of messages while the page is open, and closes notifications that are no longer needed. */
 export class Notifier {
@@ -168,6 +171,8 @@ export class Notifier {
     const earlier = this.#lastOfBots.get(subject.route);
     if (message.bot && features.offers('message_sources')) this.#lastOfBots.set(subject.route, message);
     if (earlier && earlier.from === message.from && (await this.#areOneText(earlier, message))) return;
+    const learning = this.#client.people.learn([message.from]);
+    if (learning) await within(learning, NAME_PATIENCE);
     const conversation = store.get(store.idOf(message) ?? '');
     this.#tray.show(this.#titleOf(conversation, message), bodyOf(message, this.#tray), subject, this.#callOf(conversation, message, subject));
   }

@@ -1,17 +1,21 @@
 import { alarm } from './alarm.js';
 import { isLong } from './long-lists.js';
 import { isolate, labelsOf, personIn } from './names.js';
+import { keyOf, PartialPeople } from './partial-people.js';
+import { Searches } from './searches.js';
 import { fold } from './text.js';
 import { throttle } from './throttle.js';
 
 /**
- * An account, as the service `people` reports it.
+ * An account, as the service `people` reports it. Only `find_people` says whether its display name is `ambiguous`, and `asOf` is the index
+ * of that answer.
  * @typedef {{user: string, display_name?: string, admin?: boolean, by_operator?: boolean, removed?: boolean, sso?: boolean, sso_only?: boolean,
  *   bot?: boolean, owner?: string, avatar?: string, status?: Status, guest?: boolean, guest_until?: string, email?: string,
- *   second_factor?: boolean, unclaimed?: boolean}} Person
+ *   second_factor?: boolean, unclaimed?: boolean, ambiguous?: boolean, asOf?: number}} Person
  */
 /** @typedef {{text?: string, until?: string}} Status */
 /** @typedef {{people: Person[], index: number, isOrdered: boolean}} Fetched */
+/** The names that a search has found, the best first, and the number of all results. @typedef {{users: string[], total: number}} Found */
 /** Who wrote a message. @typedef {{from: string, bot?: boolean}} Author */
 /**
  * What a list needs of the client.
@@ -29,13 +33,21 @@ const RETRY = 10_000;
 /** A longer list is not kept between visits. */
 const MOST_SAVED = 500;
 
-/** @param {string} user */
-const keyOf = (user) => user.normalize().toLowerCase();
+/**
+ * An address that its owner erases must not stay in an administrator's browser, and an index means nothing after a restore.
+ * @param {Person} person @returns {Person}
+ */
+const toSave = (person) => (person.email || person.asOf ? { ...person, email: undefined, asOf: undefined } : person);
 
-/** An address that its owner erases must not stay in an administrator's browser. @param {Person} person @returns {Person} */
-const withoutAddress = (person) => (person.email ? { ...person, email: undefined } : person);
+/** @param {Person} one @param {Person} other @returns {boolean} */
+const isSame = (one, other) => one === other || JSON.stringify({ ...one, asOf: 0 }) === JSON.stringify({ ...other, asOf: 0 });
 
-/** The chat's accounts, with their display names and roles. */
+/**
+ * The chat's accounts, with their display names and roles.
+ *
+ * In a large chat the list is partial. Whoever asks about an unknown person then gets nothing, and the client dispatches `change` when
+ * that person has arrived.
+ */
 export class People {
   /** Whether the list has arrived since the page was loaded. */
   hasAnswer = false;
@@ -61,6 +73,12 @@ export class People {
   #index;
   /** Whether the list is surely in the order of the chat, which `people_changes` does not keep. */
   #isOrdered = false;
+  /** Set while the list is partial. @type {PartialPeople | undefined} */
+  #partial;
+  /** Whether a screen needs the whole list, however long it is. */
+  #needsAll = false;
+  /** @type {Searches<Found>} */
+  #searches = new Searches((keys) => this.#search(keys), () => this.#chat.changed());
   #chat;
   #fetched;
   #offers;
@@ -81,17 +99,27 @@ export class People {
 
   /** The index that the list reflects, once it is fetched. @returns {number | undefined} */
   get index() {
-    return this.#index;
+    return this.#partial ? this.#partial.index : this.#index;
+  }
+
+  /** Whether the page holds only the people whom it has needed. @returns {boolean} */
+  get isPartial() {
+    return !!this.#partial;
+  }
+
+  /** Whether the chat has only one active account. @returns {boolean} */
+  get isAlone() {
+    return !this.#partial && this.active().length === 1;
   }
 
   /** The number of accounts. @returns {number} */
   get size() {
-    return this.#people.size;
+    return Math.max(this.#people.size, this.#partial?.accounts ?? 0);
   }
 
   /** What to call somebody: the display name, with the account's name if it could be taken for another person. @param {string} user @returns {string} */
   label(user) {
-    return isDeleted(user) ? this.deletedLabel : this.#labels.get(keyOf(user)) ?? user;
+    return isDeleted(user) ? this.deletedLabel : (this.get(user) && this.#labels.get(keyOf(user))) ?? user;
   }
 
   /** Whether a message's author has an account to write to. Hooks are not in the list. @param {Author} message @returns {boolean} */
@@ -149,20 +177,75 @@ export class People {
   resolve(typed) {
     const name = this.get(typed.trim())?.user ?? personIn(typed);
     const bearers = this.active().filter(({ user, display_name = user }) => [user, display_name].map(fold).includes(fold(name)));
-    return this.get(name)?.user ?? (bearers.length === 1 ? bearers[0].user : name);
+    return this.get(name)?.user ?? (bearers.length === 1 && !bearers[0].ambiguous ? bearers[0].user : name);
   }
 
   /** @param {string} user @returns {Person | undefined} */
   get(user) {
-    return this.#people.get(keyOf(user));
+    const person = this.#people.get(keyOf(user));
+    if (!person && !isDeleted(user)) this.#partial?.want(user);
+    return person;
   }
 
-  /** Everybody, also those who were removed, in the order of registration. @returns {Person[]} */
+  /** Whether the page holds a person. Unlike `get`, it fetches nobody. @param {string} user @returns {boolean} */
+  has(user) {
+    return this.#people.has(keyOf(user));
+  }
+
+  /** Whether a name is no account, and not merely one that has yet to arrive. @param {string} user @returns {boolean} */
+  lacks(user) {
+    return !this.get(user) && (!this.#partial || isDeleted(user) || this.#partial.isMissing(user));
+  }
+
+  /** Waits until `get` knows these people, if they exist. @param {string[]} users @returns {Promise<unknown> | undefined} nothing if it does */
+  learn(users) {
+    const unknown = users.filter((user) => !this.get(user) && !this.lacks(user));
+    return unknown.length ? this.#partial?.settled() : undefined;
+  }
+
+  /** Lets the chat search, with the keys of `find_people`. A partial list gains those who are found. @param {object} keys @returns {Found | undefined} */
+  search(keys) {
+    return this.#searches.get(keys);
+  }
+
+  /** Makes sure that the list gets those whom a typed text may mean. @param {string} typed @param {object} [keys] further ones of `find_people` */
+  seek(typed, keys) {
+    if (this.#partial) this.search({ query: typed.trim(), ...keys });
+  }
+
+  /** Waits until the list has those who were sought. @returns {Promise<unknown>} */
+  searched() {
+    return this.#searches.settled();
+  }
+
+  /** The active administrators. @returns {Person[]} */
+  admins() {
+    this.seek('', { admins: true });
+    return this.active().filter(({ admin }) => admin);
+  }
+
+  /** Goes by an earlier visit, at which the chat was too large for the whole list. */
+  assumeMany() {
+    const holder = {
+      find: (/** @type {string} */ user) => this.#people.get(keyOf(user)),
+      all: () => this.all(),
+      merge: (/** @type {Person[]} */ found, /** @type {string[]} */ missing) => this.#merge(found, missing),
+    };
+    this.#partial ??= new PartialPeople(this.#chat.ask, holder, this.#user);
+  }
+
+  /** Holds the whole list from now on. */
+  loadAll() {
+    this.#needsAll = true;
+    if (this.#partial) this.refresh();
+  }
+
+  /** Everybody in the list, also those who were removed, in the order of registration. @returns {Person[]} */
   all() {
     return [...this.#people.values()];
   }
 
-  /** Everybody who can log in. @returns {Person[]} */
+  /** Those of them who can log in. @returns {Person[]} */
   active() {
     return this.all().filter(({ removed }) => !removed);
   }
@@ -174,15 +257,17 @@ export class People {
 
   /** Fetches the list if somebody is missing from it. @param {string} user */
   expect(user) {
-    if (!this.hasAnswer || this.get(user) || this.#sought.has(user)) return;
+    if (!this.hasAnswer || this.#partial || this.get(user) || this.#sought.has(user)) return;
     this.#sought.add(user);
     this.refresh();
   }
 
   /** @param {import('./connection.js').ChatEvent} event */
-  hear({ event, from, user, reason, write, recipient_status: status }) {
+  hear({ event, service, from, user, reason, write, recipient_status: status }) {
     // Fetches that are on their way also have an index of the lost history.
     if (event === 'restored') [this.#index, this.#adopted] = [undefined, this.#fetches + 1];
+    if (event === 'restored') this.#forgetIndexes();
+    if (['member_joined', 'member_left'].includes(event) || ['invite', 'remove'].includes(service)) this.#searches.outdate();
     // The signal `person` reaches only those who share a channel with the person. Others notice when a request is refused.
     if (event === 'restored' || reason === 'no_such_user') this.refresh();
     else if (event === 'member_joined') this.expect(user);
@@ -192,31 +277,33 @@ export class People {
 
   /** What to show at the next visit, until the chat answers. @returns {Person[]} */
   save() {
-    return this.#people.size > MOST_SAVED ? [] : this.all().map(withoutAddress);
+    return this.#isTooLongToSave ? [] : this.all().map(toSave);
   }
 
   /** The same for some people of a list that is too long for `save`. @param {string[]} users @returns {Person[]} */
   saveSome(users) {
-    if (this.#people.size <= MOST_SAVED) return [];
-    return [...new Set(users)].flatMap((user) => this.get(user) ?? []).map(withoutAddress);
+    if (!this.#isTooLongToSave) return [];
+    return [...new Set(users)].flatMap((user) => this.get(user) ?? []).map(toSave);
   }
 
   /** Shows people of an earlier visit, unless others are known. @param {Person[]} people */
   assume(people) {
-    if (!this.size) this.#adopt(people);
+    if (!this.#people.size) this.#adopt(people);
+  }
+
+  /** @returns {boolean} */
+  get #isTooLongToSave() {
+    return !!this.#partial || this.#people.size > MOST_SAVED;
   }
 
   /** Fetches the list now. @returns {Promise<void>} */
   async fetch() {
-    const number = ++this.#fetches;
+    this.#searches.outdate();
     try {
-      const { people, index, isOrdered } = await this.#read();
-      if (number < this.#adopted) return;
-      [this.#adopted, this.#index] = [number, index];
-      this.#isOrdered = isOrdered;
-      const before = this.#people;
-      this.#adopt(people);
-      this.#fetched([...before].flatMap(([key, { user }]) => (this.#people.has(key) ? [] : user)));
+      if (!this.#partial || this.#needsAll) {
+        if (!(await this.#fetchWhole())) return;
+      }
+      if (this.#partial) await this.#fetchPart(this.#partial);
     } catch {
       setTimeout(() => this.refresh(), RETRY);
       return;
@@ -225,7 +312,70 @@ export class People {
     this.#chat.changed();
   }
 
-  /** Fetches only what has changed, if the list is long or a guest's, and the chat still knows that. @returns {Promise<Fetched>} */
+  /** @returns {Promise<boolean>} false if a later answer has overtaken this one */
+  async #fetchWhole() {
+    const number = ++this.#fetches;
+    const fetched = await this.#read();
+    if (number < this.#adopted) return false;
+    if (!fetched) {
+      this.assumeMany();
+      return true;
+    }
+    [this.#adopted, this.#index] = [number, fetched.index];
+    this.#isOrdered = fetched.isOrdered;
+    this.#partial?.forgetIndex();
+    this.#partial = undefined;
+    this.#replace(fetched.people);
+    return true;
+  }
+
+  /** @param {PartialPeople} partial @returns {Promise<void>} */
+  async #fetchPart(partial) {
+    try {
+      await partial.refresh();
+    } catch (/** @type {any} */ failure) {
+      // The chat was restored to a version that only has the whole list.
+      if (['unknown_service', 'upgrade_unfinished'].includes(failure.reason)) this.#needsAll = true;
+      throw failure;
+    }
+    this.#fetched([]);
+  }
+
+  /** @param {object} keys @returns {Promise<Found>} */
+  async #search(keys) {
+    const answer = await this.#chat.ask('find_people', keys);
+    this.#partial?.adopt(answer);
+    return { users: answer.people.map((/** @type {Person} */ { user }) => user), total: answer.total };
+  }
+
+  /** @param {Person[]} found @param {string[]} missing */
+  #merge(found, missing) {
+    const people = new Map(this.#people);
+    for (const user of missing) people.delete(keyOf(user));
+    for (const person of found) {
+      const known = people.get(keyOf(person.user));
+      if (!known?.asOf || (known.asOf <= (person.asOf ?? 0) && !isSame(known, person))) people.set(keyOf(person.user), person);
+    }
+    this.#replace([...people.values()]);
+    this.#chat.changed();
+  }
+
+  /** @param {Person[]} people */
+  #replace(people) {
+    const before = this.#people;
+    this.#adopt(people);
+    this.#fetched([...before].flatMap(([key, { user }]) => (this.#people.has(key) ? [] : user)));
+  }
+
+  #forgetIndexes() {
+    this.#partial?.forgetIndex();
+    for (const person of this.#people.values()) delete person.asOf;
+  }
+
+  /**
+   * Fetches only what has changed, if the list is long or a guest's, and the chat still knows that.
+   * @returns {Promise<Fetched | undefined>} nothing if the list turns out too long to hold
+   */
   #read() {
     const isGuest = this.get(this.#user)?.guest;
     if (!this.#index || !(isLong(this.size) || isGuest)) return this.#list();
@@ -233,7 +383,7 @@ export class People {
     return !isGuest && this.#offers('people_changes') ? this.#updateDuringUpgrade() : this.#list();
   }
 
-  /** @returns {Promise<Fetched>} */
+  /** @returns {Promise<Fetched | undefined>} */
   async #update() {
     const list = this.all();
     const me = this.get(this.#user);
@@ -251,7 +401,7 @@ export class People {
     return { people: [...known.values()], index, isOrdered: true };
   }
 
-  /** @returns {Promise<Fetched>} */
+  /** @returns {Promise<Fetched | undefined>} */
   async #updateDuringUpgrade() {
     const [{ ask }, known] = [this.#chat, new Map(this.#people)];
     const { people, index, deletions, stale } = await ask('people_changes', { since: this.#index });
@@ -261,7 +411,7 @@ export class People {
     return { people: [...known.values()].filter(({ user }) => !left || left.has(user)), index, isOrdered: false };
   }
 
-  /** @returns {Promise<Fetched>} */
+  /** @returns {Promise<Fetched | undefined>} */
   async #list() {
     const { ask } = this.#chat;
     for (let after, index, people = []; ;) {
@@ -269,16 +419,18 @@ export class People {
       people.push(...page.people);
       index ??= page.index;
       if (page.next == null) return { people, index, isOrdered: true };
+      if (this.#offers('find_people') && !this.#needsAll && !isLong(this.#people.size)) return undefined;
       after = page.next;
     }
   }
 
   /** @param {Person[]} people */
   #adopt(people) {
-    const isSame = (/** @type {Person} */ known, /** @type {number} */ n) => known === people[n] || JSON.stringify(known) === JSON.stringify(people[n]);
-    if (people.length === this.size && this.all().every(isSame)) return;
     const before = this.#people;
+    const isUnchanged = people.length === before.size && this.all().every((known, n) => isSame(known, people[n]));
+    if (isUnchanged && !this.#partial) return;
     this.#people = new Map(people.map((person) => [keyOf(person.user), person]));
+    if (isUnchanged) return;
     for (const key of before.keys()) if (!this.#people.has(key)) this.#vanished.add(key);
     this.#labels = new Map(labelsOf(people).map((label, n) => [keyOf(people[n].user), label]));
     for (const { user } of people) this.#sought.delete(user);

@@ -1,3 +1,4 @@
+import { seekMentioned } from './mentions.js';
 import { withDisplayNames } from './tree.js';
 
 /**
@@ -5,6 +6,8 @@ import { withDisplayNames } from './tree.js';
  * @param {import('./client.js').Client} client @param {string} text @returns {Promise<import('./entry.js').TextNode[]>}
  */
 export async function treeOf({ connection, people, handles }, text) {
+  seekMentioned(people, text);
+  if (people.isPartial) await people.searched();
   const lower = text.toLowerCase();
   const isNamed = (name = '') => !!name && lower.includes(`@${name.split(' ')[0].toLowerCase()}`);
   const named = people.active().filter(({ user, display_name }) => isNamed(user) || isNamed(display_name));

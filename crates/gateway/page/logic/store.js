@@ -1,6 +1,7 @@
 import { hasContent, ofMessage } from './entry.js';
 import { Feed } from './feed.js';
 import { Journal } from './journal.js';
+import { addMember, removeMember } from './members.js';
 import { isolate } from './names.js';
 import { loadCounts, mergeCounts, saveCounts } from './offline/kept-counts.js';
 import { DELETED, isDeleted } from './people.js';
@@ -21,8 +22,8 @@ import { adopt, adoptMarker, counterOf, loadProgress, mergeProgress, newCounters
  * @property {boolean} isArchived
  * @property {import('./endings.js').Ending | null} ending
  * @property {(user: string) => string} nameOf  What to call a person.
- * @property {{subject: string | null, owner: string | null, users: string[], isDefault: boolean, posters?: string[]} | null} about  Only a channel
- *   for announcements has `posters`.
+ * @property {{subject: string | null, owner: string | null, users: string[], unlisted?: number, isDefault: boolean, posters?: string[]} | null} about
+ *   Only a channel for announcements has `posters`. `unlisted` counts the members that `users` lacks.
  * @property {{own: string[], others: string[], departed: string[], here: string[], index: number} | null} may  What the user may do,
  *   as of `index`.
  * @property {Journal} journal
@@ -320,10 +321,12 @@ export class Store {
   }
 
   /** Adopts the answer to `about`. @param {Conversation} conversation @param {ChatEvent} answer */
-  adoptDetails(conversation, { subject, owner, private: isPrivate, users, title = null, archived = false, group, default: isDefault = false, announcements, posters = [] }) {
+  adoptDetails(conversation, answer) {
+    const { subject, owner, private: isPrivate, users, title = null, archived = false, group, default: isDefault = false, announcements, posters = [] } = answer;
+    const unlisted = (answer.members ?? 0) - users.length;
     const others = group ? users.filter((/** @type {string} */ user) => user !== this.user).sort(byName.compare) : null;
     const members = others?.length === 0 ? [this.user] : others;
-    const about = { subject, owner, users, isDefault, ...(announcements && { posters }) };
+    const about = { subject, owner, users, isDefault, ...(unlisted > 0 && { unlisted }), ...(announcements && { posters }) };
     Object.assign(conversation, { isPrivate, title, isArchived: archived, group: members, about });
     // A new channel has the name of one that is gone.
     if (conversation.ending?.reason !== 'removed') conversation.ending = null;
@@ -412,6 +415,6 @@ function change(conversation, { service, from, user = from, subject, title, bot 
   if (service === 'subject') about.subject = subject ?? null;
   if (service === 'transfer') about.owner = user;
   // The signal of a join may be lost, but a user who writes is a member. A hook writes without being one.
-  if (service === 'remove' || service === 'leave') about.users = about.users.filter((other) => other !== user);
-  else if ((service ? ['invite', 'transfer', 'join'].includes(service) : !bot) && !about.users.includes(user)) about.users = [...about.users, user];
+  if (service === 'remove' || service === 'leave') removeMember(about, user);
+  else if (service ? ['invite', 'transfer', 'join'].includes(service) : !bot) addMember(about, user, service === 'invite' || service === 'join');
 }

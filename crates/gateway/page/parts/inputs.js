@@ -1,4 +1,5 @@
 import { button, h, icon, redraw } from '../dom.js';
+import { personIn } from '../logic/names.js';
 import { search } from '../logic/text.js';
 import { t } from '../settings.js';
 import { form } from './forms.js';
@@ -52,9 +53,14 @@ export function personInput({ people }, name, isSuggested) {
       .map(({ user, bot, guest }) => ({ value: user, label: people.markedAuthor({ from: user, bot }) + (guest ? ` · ${t.accounts.guest.mark}` : '') }));
     redraw(list, options.map((option) => h('option', option)));
   };
-  const input = h('input', { name, list: list.id, required: true, autocomplete: 'off', onfocus: suggest, oninput: suggest });
+  const update = () => {
+    suggest();
+    people.seek(personIn(input.value));
+    if (people.isPartial) people.searched().then(suggest);
+  };
+  const input = h('input', { name, list: list.id, required: true, autocomplete: 'off', onfocus: update, oninput: update });
   people.refresh();
-  suggest();
+  update();
   return [input, list];
 }
 

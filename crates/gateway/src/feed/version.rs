@@ -3,6 +3,7 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
 
+use papo_client::query::QueryReply;
 use papo_client::{Answer, Failure, Reason};
 
 /// The cluster version from which reads return full messages.
@@ -12,7 +13,7 @@ pub(crate) const FULL_PRESENCE: u32 = 5;
 /// The cluster version from which every servidor honours the extras of a request.
 pub(crate) const REQUEST_EXTRAS: u32 = 5;
 
-/// The version in the latest answer to `features`, or 0. Clones share it.
+/// The version in the latest answer that had it, or 0. Clones share it.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct KnownVersion(Arc<AtomicU32>);
 
@@ -22,9 +23,12 @@ impl KnownVersion {
     }
 
     pub(super) fn note_answer(&self, answer: &Answer) {
-        if let Answer::Features(features) = answer {
-            self.0.store(features.cluster_version, Ordering::Relaxed);
-        }
+        let version = match answer {
+            Answer::Features(features) => features.cluster_version,
+            Answer::Read(QueryReply::ChangedLists(changes)) => changes.cluster_version,
+            _ => return,
+        };
+        self.0.store(version, Ordering::Relaxed);
     }
 
     /// A restore can lower the version while the gateway runs.

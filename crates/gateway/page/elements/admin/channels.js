@@ -54,6 +54,7 @@ class ChannelsSection extends View {
     const abandoned = Object.assign(new AbandonedChannels(), { client });
     const handles = Object.assign(new AllHandles(), { client });
     this.#list.client = client;
+    client.directory.loadAll();
     this.replaceChildren(abandoned, handles, filterField(this.#list, t.browse.search), this.#filters, h('p', { class: 'hint' }, texts.hint), this.#list);
   }
 

@@ -114,6 +114,7 @@ class Links extends View {
     const create = async () => {
       const user = personIn(name.value);
       await people.fetch();
+      await people.learn([user]);
       const person = people.get(user);
       if (person?.bot) throw complaint(t.logins.refusals.not_a_person);
       // Whoever got the link could take over that account.

@@ -26,6 +26,7 @@ const FILTERS = {
 /** A row opens what administrators do with the account. */
 class AccountList extends PeopleList {
   includes = FILTERS.all;
+  needsAll = true;
 
   /** @type {Map<string, import('../../logic/invitation.js').Invitation['mail']>} */
   #mails = new Map();
@@ -70,13 +71,14 @@ class PeopleSection extends View {
     const refused = Object.assign(new RefusedLogins(), { client });
     const doubles = Object.assign(new Doubles(), { client });
     this.#list.client = client;
+    client.people.loadAll();
     this.replaceChildren(refused, doubles, filterField(this.#list, t.admin.people.search), this.#filters, this.#list);
   }
 
   update() {
     const { people } = this.client;
     // Counting a large company at every event would be slow.
-    if (this.#countedVersion === people.version) return;
+    if (this.#countedVersion === people.version || people.isPartial) return;
     this.#countedVersion = people.version;
     const everybody = people.all();
     const labels = t.admin.people.filters;

@@ -30,11 +30,12 @@ class Webhooks extends View {
   #failure;
 
   build() {
-    this.client.directory.refresh();
+    this.client.directory.loadAll();
   }
 
   update() {
-    if (!this.#hasBegun && this.client.directory.channels) this.#search();
+    const { channels, isPartial } = this.client.directory;
+    if (!this.#hasBegun && channels && !isPartial) this.#search();
     super.update();
   }
 

@@ -28,7 +28,7 @@ function labelOfValue({ client: { people, store, directory } }, { element: { typ
   const name = value.slice(1);
   if (value.startsWith('@')) return people.label(name);
   const known = store.find(value);
-  return known ? labelOf(known) : `#${directory.channels?.find(({ channel }) => channel === name)?.title ?? name}`;
+  return known ? labelOf(known) : `#${directory.get(name)?.title ?? name}`;
 }
 
 /** @param {Surface} surface @param {Field} field @returns {HTMLElement} */
@@ -67,9 +67,9 @@ function openShortMenu(surface, field, anchor) {
   rows.find((one) => one.hasAttribute('aria-current'))?.focus();
 }
 
-/** @param {Surface} surface @param {Field} field @param {Choice[]} [suggested] @returns {Offer[]} */
-function offersOf({ client }, { element }, suggested) {
-  if (element.type === 'conversations') return conversationsByKind(client, (kind) => includes(element, kind));
+/** @param {Surface} surface @param {Field} field @param {Choice[]} [suggested] @param {string} [typed] @returns {Offer[]} */
+function offersOf({ client }, { element }, suggested, typed = '') {
+  if (element.type === 'conversations') return conversationsByKind(client, (kind) => includes(element, kind), typed);
   return (suggested ?? element.options ?? []).map((option) => {
     const { label, value, proof, group } = option;
     return { key: suggested ? JSON.stringify({ label, value, proof }) : value, name: label, detail: descriptionOf(option), group };
@@ -86,7 +86,7 @@ function openPicker(surface, field, anchor) {
   const before = form.get(field);
   const chosen = new Map(before.map((value) => [identityOf(value), value]));
   const suggestions = type === 'external' ? new Suggestions(min_length, (query) => surface.host.suggest({ ...idsOf(field), query }), update) : undefined;
-  const list = () => offersOf(surface, field, suggestions?.options).map(({ key = '', ...offer }) => ({
+  const list = (typed = '') => offersOf(surface, field, suggestions?.options, typed).map(({ key = '', ...offer }) => ({
     ...offer, key, isChosen: chosen.has(identityOf(key)), keepsOpen: multiple,
     choose: () => (multiple ? toggle(key) : surface.choose(field, [key], { label: offer.name })),
   }));

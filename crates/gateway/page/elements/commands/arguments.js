@@ -13,13 +13,26 @@ import { complaint } from '../complaint.js';
 /** How long a command waits for a list of people, commands or emoji, in milliseconds. The connection may be dead without a sign. */
 export const PATIENCE = 5000;
 
+/** The most words of a name that are looked for in a large chat. */
+const NAME_WORDS = 5;
+
+/**
+ * The list of people may lack somebody who has just registered, and a partial one lacks most.
+ * @param {Destination['client']} client @param {string} text @returns {Promise<string[]>} accounts that the list may still lack
+ */
+async function fetchCandidates({ people, connection }, text) {
+  if (!people.isPartial) return (await connection.ask('users')).users;
+  await people.fetch();
+  const words = text.replace(/^@?["“]?@?/, '').split(/\s+/, NAME_WORDS);
+  for (let count = 1; count <= words.length; count++) people.seek(words.slice(0, count).join(' ').replace(/[,:"”]+$/, ''));
+  await people.searched();
+  return [];
+}
+
 /** The one person whose name begins a command's arguments. @param {Destination} destination @param {Command} command @returns {Promise<{user: string, rest: string}>} */
 export async function addressee({ client }, { kind, word, rest }) {
   if (!rest) throw complaint(t.commands.needsName(word));
-  // The list may lack somebody who has just registered.
-  const asking = client.connection.state === 'online' ? client.connection.ask('users') : undefined;
-  /** @type {string[]} */
-  const users = (await within(asking, PATIENCE))?.users ?? [];
+  const users = await within(client.connection.state === 'online' ? fetchCandidates(client, rest) : undefined, PATIENCE) ?? [];
   const found = addressees(rest, [...client.people.active(), ...users.filter((user) => !client.people.get(user)).map((user) => ({ user }))]);
   // Nothing follows the name of whom one adds, so `/invite Jo Lima` cannot mean Jo.
   const whole = kind === 'message' || kind === 'remind' ? [] : found.filter((one) => !one.rest);

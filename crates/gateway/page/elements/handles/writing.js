@@ -1,5 +1,6 @@
 /** Handles while a text is written. */
 import { icon } from '../../dom.js';
+import { memberCountOf } from '../../logic/members.js';
 import { isolate } from '../../logic/names.js';
 import { confirm } from '../../parts/dialog.js';
 import { t } from '../../settings.js';
@@ -18,7 +19,7 @@ export const handleSuggestion = ({ handle, members }) =>
 export async function confirmHandles({ client: { handles }, conversation }, text, before, most) {
   const earlier = handles.namedIn(before);
   const added = handles.namedIn(text).filter((one) => one.members && !earlier.includes(one));
-  const people = Math.min(added.reduce((sum, { members = 0 }) => sum + members, 0), conversation.about?.users.length ?? 0);
+  const people = Math.min(added.reduce((sum, { members = 0 }) => sum + members, 0), memberCountOf(conversation));
   const names = added.map(({ handle }) => isolate(`@${handle}`)).join(', ');
   return people <= most || confirm({ title: texts.callTitle, text: texts.callText(names, people), action: t.composer.send, isSafe: true });
 }

@@ -3,7 +3,7 @@ import { expecting, PLACE_CHANGES } from './expectation.js';
 
 /** @typedef {import('../store.js').Conversation} Conversation */
 /** @typedef {import('./expectation.js').Expectation} Expectation */
-/** A list of people, and the index that it reflects. @typedef {{all: {user: string}[], index?: number}} Roster */
+/** A list of people, and the index that it reflects. @typedef {{all: {user: string, asOf?: number}[], index?: number}} Roster */
 
 /** The writes that act on a channel or a person, and do not pass through the outbox. */
 const CHECKED = new Set([
@@ -106,7 +106,9 @@ export class Expectations {
   /** A name that the page has not listed was typed, and means whoever has it. @param {string[]} names @returns {number | undefined} */
   #whenSeen(names) {
     const { all, index } = this.#roster;
-    return names.every((name) => all.some(({ user }) => user.toLowerCase() === name.toLowerCase())) ? index : undefined;
+    const seen = names.map((name) => all.find(({ user }) => user.toLowerCase() === name.toLowerCase()));
+    // A partial list may have got an account that is newer than its index.
+    return index && seen.every(Boolean) ? Math.max(index, ...seen.map((person) => person?.asOf ?? 0)) : undefined;
   }
 
   /** A page of release 0.4.0 noted nothing with a private text, but the state that it saved shows which conversation it had. */

@@ -46,7 +46,7 @@ export class Handles {
   /** The same for a handle of theirs that was renamed or removed. @param {{mentions?: string[], former_handles?: number[]}} message @returns {boolean} */
   calledUser({ mentions = [], former_handles = [] }) {
     return former_handles.some((id) => this.#former.includes(id))
-      || mentions.some((name) => this.#ended.includes(name) && !this.#client.people.get(name));
+      || mentions.some((name) => this.#ended.includes(name) && this.#client.people.lacks(name));
   }
 
   /** @param {string} name @returns {Handle | undefined} */

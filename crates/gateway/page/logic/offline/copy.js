@@ -418,7 +418,7 @@ export class DeviceCopy {
 
   #writeChat() {
     const { features, team, people, saved, markers } = this.#client;
-    const named = [...this.#rows].flatMap(([{ name, group }, { entries }]) => [name, ...group ?? [], ...entries.map(({ from }) => from)]);
+    const named = [...this.#rows].flatMap(([{ name, group, isChannel }, { entries }]) => [...(isChannel ? group ?? [] : [name]), ...entries.flatMap(peopleIn)]);
     const { time } = this;
     if (!time) return;
     const row = {
@@ -429,7 +429,7 @@ export class DeviceCopy {
       team: team.name,
       saved: saved.snapshot(),
       reminders: markers.reminders,
-      people: people.saveSome([this.#client.user, ...named, ...this.inbox.entries.map(({ from }) => from)]),
+      people: people.saveSome([this.#client.user, ...named, ...this.inbox.entries.flatMap(peopleIn)]),
     };
     const text = JSON.stringify(row);
     if (text !== this.#written) this.#put(CHAT, row);
@@ -458,6 +458,10 @@ export class DeviceCopy {
     this.#device?.table.clear();
   }
 }
+
+/** A partial list notices the deletion of only those accounts that it holds. @param {Entry} entry @returns {string[]} */
+const peopleIn = ({ from, mentions = [], reactions = {}, repliers = [], last_reply }) =>
+  [from, ...mentions, ...Object.values(reactions).flat(), ...repliers, ...(last_reply ? [last_reply.user] : [])];
 
 /** @param {unknown[] | undefined} one @param {unknown[]} other @returns {boolean} */
 const isSameList = (one, other) => one?.length === other.length && one.every((item, n) => item === other[n]);

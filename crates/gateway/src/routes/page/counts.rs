@@ -5,12 +5,14 @@ use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher, RandomState};
 use std::sync::Arc;
 use std::time::Duration;
 
-use papo_client::query::{Advance, FullOnline, PackedTracker, QueryReply, UnreadConversation, UnreadTracker};
+use papo_client::query::{
+    Advance, FullOnline, HandleList, PackedTracker, QueryReply, UnreadConversation, UnreadTracker,
+};
 use papo_client::{
     Answer, Answered, ConversationName, Event, Operation, Record, RequestId, RequestOutcome, Signal,
 };
 use papo_core::log::{Index, Name};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use tokio::time::Instant;
 
 use crate::feed::Found;
@@ -229,8 +231,8 @@ impl Counts {
     }
 
     fn answered(&mut self, answered: &Answered) {
-        if let RequestOutcome::Stored(Answer::Read(QueryReply::ListHandles(list))) = &answered.outcome {
-            self.handles = list.handles.iter().filter(|it| it.joined).map(|it| it.handle.clone()).collect();
+        if let Some(list) = handles_in(&answered.outcome) {
+            self.handles = list.handles.into_iter().filter(|it| it.joined).map(|it| it.handle).collect();
         }
         let State::Reading(id, steps) = &mut self.state else { return };
         if *id != answered.request {
@@ -308,6 +310,16 @@ impl Counts {
 
     fn forget(&mut self) {
         (self.state, self.due) = (State::Stale, Some(self.next_read));
+    }
+}
+
+fn handles_in(outcome: &RequestOutcome) -> Option<HandleList> {
+    match outcome {
+        RequestOutcome::Stored(Answer::Read(QueryReply::ListHandles(list))) => Some(HandleList::clone(list)),
+        RequestOutcome::Stored(Answer::Read(QueryReply::ChangedLists(changes))) => {
+            HandleList::deserialize(changes.lists.get("handles")?.reply.as_ref()?).ok()
+        }
+        _ => None,
     }
 }
 
@@ -439,12 +451,16 @@ mod tests {
 
     #[test]
     fn counts_are_read_again_when_a_handle_of_the_user_is_mentioned() {
-        for is_joined in [true, false] {
-            let list = serde_json::json!({"handles": [{"handle": "designers", "joined": is_joined}]});
-            let reply = QueryReply::read("handles", list).expect("its keys").expect("a reply");
+        for (service, is_joined) in [("handles", true), ("handles", false), ("changed_lists", true)] {
+            let list = serde_json::json!([{"handle": "designers", "joined": is_joined}]);
+            let keys = serde_json::json!({
+                "handles": list, "lists": {"handles": {"tag": "07", "reply": {"handles": list}}},
+                "cluster_version": 5, "supported_version": 5,
+            });
+            let reply = QueryReply::read(service, keys).expect("its keys").expect("a reply");
             let handles = Event::Answered(Answered {
                 request: RequestId::random(),
-                service: Service::parse("handles").expect("it exists"),
+                service: Service::parse(service).expect("it exists"),
                 seen: 0,
                 index: ANSWERED_AT,
                 outcome: RequestOutcome::Stored(Answer::Read(reply)),

@@ -22,6 +22,7 @@ mod presence;
 mod relay;
 mod rendering;
 mod share;
+mod short_lists;
 mod shortening;
 mod socket;
 mod tree;

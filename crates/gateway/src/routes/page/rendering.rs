@@ -85,6 +85,9 @@ fn long_list(event: &Event) -> Option<String> {
     match answer {
         Answer::Read(QueryReply::People(people)) => encode(answered, people),
         Answer::Read(QueryReply::Directory(channels)) => encode(answered, channels),
+        Answer::Read(QueryReply::FindPeople(people)) => encode(answered, people),
+        Answer::Read(QueryReply::FindChannels(channels)) => encode(answered, channels),
+        Answer::Read(QueryReply::ShortAbout(channel)) => encode(answered, channel),
         Answer::Read(QueryReply::Unread(counts)) => encode(answered, counts),
         Answer::About(channel) => encode(answered, channel),
         Answer::Features(features) => encode(answered, features),

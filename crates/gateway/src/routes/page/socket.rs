@@ -41,7 +41,7 @@ use tungstenite::{Message, Utf8Bytes};
 use super::compatibility::{Filtered, Understands};
 use super::counts::Due;
 use super::relay::Relay;
-use super::{deadline, fan_out, manifest, tree};
+use super::{deadline, fan_out, manifest, short_lists, tree};
 use crate::admission::body::decoding;
 use crate::admission::meter::Meter;
 use crate::admission::visit::Visitor;
@@ -504,7 +504,7 @@ fn take(web: &Web, bearer: &str, person: &Person, relay: &mut Relay, text: &str)
                 person.backlog.await_answer(id.clone(), bytes, None);
                 let ask = match ask {
                     Ask::Read(query) if web.people.version.is_at_least(FULL_MESSAGES) => {
-                        Ask::Read(full_reads::upgrade(query))
+                        Ask::Read(short_lists::with_limit(full_reads::upgrade(query), text))
                     }
                     other => other,
                 };

@@ -1,0 +1,112 @@
+/** A chat with too many people and channels for a page to hold, in a chat of its own. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { inspect, inspectInBothSizes } from '../inspect.mjs';
+import { startAtTerminal, visit } from '../new-chat.mjs';
+import { eventually, go, join, request, say } from '../people.mjs';
+import { arrive, ask, gone, informed, message, openDetails } from '../stage.mjs';
+
+const ENGLISH = { locale: 'en' };
+const numbered = (count) => Array.from({ length: count }, (_, n) => String(n).padStart(3, '0'));
+
+/** Returns the page of Ana, who has made 520 people and 220 channels. Of the people, 250 are in `general`. */
+async function found(context) {
+  const ana = await visit(context, await startAtTerminal(context, ''), ENGLISH);
+  await ana.fill('[name=user]', 'Ana');
+  await ana.fill('[name=password]', 'uma senha comprida');
+  await ana.keyboard.press('Enter');
+  await ana.fill('[name=team-name]', 'Obras Lima');
+  await ana.keyboard.press('Enter');
+  await ana.click('[name=finish]');
+  await ana.waitForSelector('papo-conversation h1:has-text("general")');
+  await request(ana, numbered(520).map((n) => ({ service: 'provision', name: `p${n}` })));
+  await request(ana, [
+    ...numbered(220).map((n) => ({ service: 'channel', channel: `room-${n}` })),
+    ...numbered(250).map((n) => ({ service: 'invite', channel: 'general', user: `p${n}` })),
+    ...Object.entries({ p240: 'Zoé Prado', p510: 'Ulla Braga', p511: 'Rui Lima', p512: 'Rui L1ma' })
+      .map(([user, display_name]) => ({ service: 'display_name', user, display_name })),
+  ]);
+  await ask(ana, 'channel', { channel: 'zebras' });
+  return ana;
+}
+
+const options = (page) => page.locator('[role=option]:not([data-kind=search]) .name').allTextContents();
+
+test('in a large chat, a page finds everybody and every channel, but fetches only what it shows', async (context) => {
+  const ana = await found(context);
+  const bia = await arrive(context, 'Bia', ENGLISH, new URL(ana.url()).origin);
+  await join(bia, 'general');
+  await bia.waitForFunction(() => JSON.parse(Object.entries(localStorage).find(([key]) => key.endsWith('state'))[1]).hasManyPeople);
+  const asked = [];
+  bia.on('websocket', (socket) => socket.on('framesent', ({ payload }) => asked.push(JSON.parse(payload).service)));
+  await bia.reload();
+  await informed(bia);
+
+  await context.test('a message shows its author, its mentions and its channels', async () => {
+    await ask(ana, 'profile', { display_name: 'Ana Souza' });
+    await ask(ana, 'publish', { channel: 'general', message: 'Ask @p240 in #zebras, please' });
+    await bia.waitForSelector(`${message('Ask @Zoé Prado in')}:has(a.channel:text-is("#zebras"))`);
+    await bia.waitForSelector('article:has-text("Ana Souza"):has-text("Ask")');
+  });
+
+  await context.test('the switcher searches, forgives a slip, and Enter waits for its result', async () => {
+    await bia.keyboard.press('Control+k');
+    for (const [typed, names] of [['rui l', ['Rui L1ma (p512)', 'Rui Lima (p511)']], ['#zerbas', ['zebras']]]) {
+      await bia.fill('.picker input', typed);
+      await eventually(async () => assert.deepEqual(await options(bia), names));
+    }
+    await inspect(bia, 'large-switcher');
+    await bia.fill('.picker input', 'ulla');
+    await bia.keyboard.press('Enter');
+    await bia.waitForSelector('papo-conversation h1:has-text("Ulla Braga")');
+  });
+
+  await context.test('suggestions tell members from others, and commands take display names', async () => {
+    await join(bia, 'general');
+    for (const [typed, name, hint] of [['@zoe', 'Zoé Prado', '@p240'], ['@p519', 'p519', 'not in this conversation'], ['#zeb', 'zebras', '']]) {
+      await bia.fill('textarea', '');
+      await bia.type('textarea', typed);
+      await bia.waitForSelector(`.suggestions [role=option]:has-text("${name}"):has-text("${hint}")`);
+    }
+    await ask(ana, 'display_name', { user: 'p400', display_name: 'Olga de Faria' });
+    await say(bia, '/invite Olga de Faria');
+    await bia.waitForSelector('papo-conversation header [name=members]:has-text("253")');
+  });
+
+  await context.test('the members of a large channel come a page at a time', async () => {
+    await openDetails(bia, 'members');
+    for (const count of [100, 200, 253]) {
+      await eventually(async () => assert.equal(await bia.locator('.members li').count(), count));
+      if (count < 253) await bia.click('papo-members [name=more]');
+    }
+    await bia.fill('papo-members [name=filter]', 'prado');
+    await eventually(async () => assert.deepEqual(await bia.locator('.members .name').allTextContents(), ['Zoé Prado']));
+    await inspectInBothSizes(bia, 'large-members');
+    await bia.keyboard.press('Escape');
+    await gone(bia, 'dialog');
+  });
+
+  await context.test('the lists of people and channels count all, and search', async () => {
+    for (const [route, rest, typed, row] of [['#/pessoas', 372, 'p518', '[data-user=p518]'], ['#/canais', 22, 'room-219', '[data-channel=room-219]']]) {
+      await go(bia, route);
+      await bia.waitForSelector(`.list-note:text-is("and ${rest} more")`);
+      await bia.fill('main [name=filter]', typed);
+      await bia.waitForSelector(`main ul.row-list > ${row}:only-child`);
+      await inspectInBothSizes(bia, `large-${typed}`);
+    }
+  });
+
+  await context.test('a deleted account vanishes from a page that knew it', async () => {
+    await ask(ana, 'deactivate', { user: 'p240' });
+    await ask(ana, 'forget', { user: 'p240' });
+    await bia.waitForFunction(() => document.querySelector('papo-chat').client.people.lacks('p240'));
+    assert.deepEqual(asked.filter((service) => ['people', 'users'].includes(service)), []);
+    assert.ok(asked.includes('changed_lists'));
+  });
+
+  await context.test('an administrator still sees everybody', async () => {
+    await ana.reload();
+    await go(ana, '#/administracao/pessoas');
+    await ana.waitForSelector('.list-note:text-is("and 371 more")');
+  });
+});
