@@ -1,7 +1,10 @@
 //! What pages and bots read of a gateway's events.
 
+use std::collections::BTreeMap;
+
 use papo_core::log::Index;
 use serde::Deserialize;
+use serde::de::IgnoredAny;
 
 use super::staff::{Conversation, EVERYBODY};
 
@@ -16,11 +19,18 @@ pub(super) struct Event<'a> {
     pub(super) index: Index,
     pub(super) next: Option<Index>,
     pub(super) channel: Option<&'a str>,
-    from: &'a str,
+    pub(super) from: &'a str,
     to: &'a str,
     pub(super) reply_to: Option<Index>,
     pub(super) positions: Option<String>,
-    pub(super) messages: Vec<Listed>,
+    #[serde(borrow)]
+    pub(super) messages: Vec<Listed<'a>>,
+    #[serde(borrow)]
+    pub(super) people: Vec<Listed<'a>>,
+    pub(super) gaps: Option<IgnoredAny>,
+    pub(super) total: usize,
+    #[serde(borrow)]
+    pub(super) lists: BTreeMap<&'a str, Tagged<'a>>,
     pub(super) stale: bool,
     pub(super) deletions: bool,
     /// A part of a long event, and whether another follows.
@@ -29,9 +39,17 @@ pub(super) struct Event<'a> {
     pub(super) user: &'a str,
 }
 
-#[derive(Deserialize)]
-pub(super) struct Listed {
+/// A message or a person.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub(super) struct Listed<'a> {
     pub(super) index: Index,
+    pub(super) user: &'a str,
+}
+
+#[derive(Deserialize)]
+pub(super) struct Tagged<'a> {
+    pub(super) tag: &'a str,
 }
 
 /// The request id of the message with this number in the ledger.

@@ -6,7 +6,7 @@ use std::fmt;
 use hdrhistogram::Histogram;
 use serde::Serialize;
 
-use crate::rounds::Spread;
+use crate::rounds::{self, Spread};
 
 /// The same play at two sizes.
 #[derive(Debug, Serialize)]
@@ -28,6 +28,23 @@ pub(super) struct Previous {
     pub(super) back_s: Spread,
     /// The time of this build, divided by that of the release.
     pub(super) back_ratio: Spread,
+    /// The same for the p99 of usual messages, and for the processor time of all services.
+    pub(super) p99_ratio: Spread,
+    pub(super) processor_ratio: Spread,
+}
+
+impl Previous {
+    /// Both lists have the same rounds. Returns `None` if there are none.
+    pub(super) fn compare(current: &[Figures], previous: &[Figures]) -> Option<Self> {
+        let back_s = |figures: &Figures| figures.back_s;
+        Some(Self {
+            back_ratio: Spread::of_ratios(current, previous, back_s)?,
+            p99_ratio: Spread::of_ratios(current, previous, |figures: &Figures| figures.usual.p99_ms)?,
+            processor_ratio: Spread::of_ratios(current, previous, Figures::all_processor)?,
+            whole: rounds::middle(previous, back_s).clone(),
+            back_s: Spread::of(previous.iter().map(back_s)),
+        })
+    }
 }
 
 /// The requests of programs whose times are reported together.
@@ -84,6 +101,8 @@ pub(super) struct Figures {
     /// What the page of a member and that of a guest receive in a minute, in KiB.
     pub(super) member_kib: f64,
     pub(super) guest_kib: f64,
+    /// What a reloaded page sends and receives on its WebSocket until it is back, in KiB.
+    pub(super) reload_kib: f64,
     /// From killing one of two gateways until all its pages are back, in seconds.
     pub(super) back_s: f64,
     pub(super) failed: u64,
@@ -92,6 +111,12 @@ pub(super) struct Figures {
     pub(super) processor: BTreeMap<String, f64>,
     /// The peak memory of each service, in MiB.
     pub(super) memory: BTreeMap<String, f64>,
+}
+
+impl Figures {
+    fn all_processor(&self) -> f64 {
+        self.processor.values().sum()
+    }
 }
 
 /// The time from sending a message to its arrival at a page.
@@ -136,12 +161,14 @@ impl fmt::Display for Companies {
         row("KiB a minute to the page of a member, of a guest", &|it| {
             format!("{:.0}, {:.0}", it.member_kib, it.guest_kib)
         })?;
+        row("KiB of a reload", &|it| format!("{:.0}", it.reload_kib))?;
         for (work, what) in ALL_WORK {
             let cell = |it: &Figures| format!("{:.1} ({})", it.work[&work].p50_ms, it.work[&work].requests);
             row(&format!("{what}: p50 ms (requests)"), &cell)?;
         }
         row("from kill -9 of a gateway until its pages are back", &|it| format!("{:.2} s", it.back_s))?;
         row("repeated requests, dropped connections", &|it| format!("{}, {}", it.failed, it.dropped))?;
+        row("all services: % of a core", &|it| format!("{:.1}", it.all_processor()))?;
         self.whole.processor.keys().try_for_each(|name| {
             let cell = |it: &Figures| format!("{:.1}, {:.0}", it.processor[name], it.memory[name]);
             row(&format!("{name}: % of a core, peak MiB"), &cell)
@@ -150,11 +177,17 @@ impl fmt::Display for Companies {
         for failure in &self.previous_failures {
             writeln!(f, "  a round of the previous release failed: {failure}")?;
         }
-        self.previous.iter().try_for_each(|Previous { back_s, back_ratio, .. }| {
-            writeln!(
-                f,
-                "  with the previous release: {back_s:.2}; this build ÷ that release: {back_ratio:.2}"
-            )
-        })
+        self.previous.iter().try_for_each(
+            |Previous { back_s, back_ratio, p99_ratio, processor_ratio, .. }| {
+                writeln!(
+                    f,
+                    "  with the previous release: {back_s:.2}; this build ÷ that release: {back_ratio:.2}"
+                )?;
+                writeln!(
+                    f,
+                    "the same ratio for the p99: {p99_ratio:.2}; for processor time: {processor_ratio:.2}"
+                )
+            },
+        )
     }
 }

@@ -12,6 +12,7 @@ mod figures;
 mod habits;
 mod ledger;
 mod page;
+mod page_lists;
 mod past;
 mod play;
 mod program;
@@ -37,7 +38,7 @@ use self::page::Page;
 use self::play::{Deliveries, Phase, Play, Tally};
 use self::program::Program;
 use self::release::Release;
-use self::staff::{ADMINISTRATOR, Staff, is_guest, is_online};
+use self::staff::{ADMINISTRATOR, Staff, is_guest, is_online, reloads};
 use crate::generator::{channel, person};
 use crate::rounds::{self, Spread};
 use crate::{Bench, fill, footprint, old_chat, system};
@@ -75,11 +76,7 @@ pub(crate) fn measure(bench: &Bench) -> Result<Companies, Failure> {
         tenth,
         whole: rounds::middle(&current, back_s).clone(),
         back_s: Spread::of(current.iter().map(back_s)),
-        previous: Spread::of_ratios(&paired, &previous, back_s).map(|back_ratio| Previous {
-            whole: rounds::middle(&previous, back_s).clone(),
-            back_s: Spread::of(previous.iter().map(back_s)),
-            back_ratio,
-        }),
+        previous: Previous::compare(&paired, &previous),
         previous_failures,
     })
 }
@@ -153,6 +150,7 @@ impl<'a> Company<'a> {
         self.play.phase.set(Phase::Ending);
         self.until("every page has every message", PATIENCE, |tally| tally.ledger.missing() == 0).await?;
         memory.extend(self.of_each(footprint::peak)?);
+        let reload_kib = self.reload_pages().await? / 1024.0;
 
         let tally = self.play.tally.borrow();
         let latency = |kind| tally.latencies.get(&kind).map(Latency::from).unwrap_or_default();
@@ -173,6 +171,7 @@ impl<'a> Company<'a> {
             work: tally.work.iter().map(|(work, times)| (*work, times.into())).collect(),
             member_kib: kib(false),
             guest_kib: kib(true),
+            reload_kib,
             back_s,
             failed: tally.failed,
             dropped: tally.dropped,
@@ -243,6 +242,15 @@ impl<'a> Company<'a> {
         self.gateways[0].process().kill9();
         self.until("all pages are back", PATIENCE, |tally| tally.awaited.is_empty()).await?;
         Ok(killed.elapsed())
+    }
+
+    /// Returns the bytes that a reload transfers until the page is back.
+    async fn reload_pages(&self) -> Result<f64, Failure> {
+        let people = self.online.iter().map(|(person, _)| *person).filter(|person| reloads(*person));
+        self.play.tally.borrow_mut().awaited.extend(people.clone());
+        self.play.phase.set(Phase::Reloading);
+        self.until("the reloaded pages are back", PATIENCE, |tally| tally.awaited.is_empty()).await?;
+        Ok(self.play.tally.borrow().of_reloads as f64 / people.count() as f64)
     }
 
     /// Lets the pages work until `condition` holds.

@@ -5,26 +5,34 @@ use std::rc::Rc;
 use std::time::Duration;
 
 use fastrand::Rng;
-use papo_core::log::Index;
+use papo_core::log::{Index, Name};
 use serde_json::{Value, json};
 use tokio::time::Instant;
 
 use super::event::{Event, message_id};
 use super::habits::{self, ANNOUNCEMENTS, Action};
 use super::ledger::Screen;
+use super::page_lists::{Acquaintances, KeptLists};
 use super::play::{Phase, Play};
-use super::staff::{Conversation, EVERYBODY, is_guest};
+use super::staff::{Conversation, EVERYBODY, is_guest, reloads};
 use crate::generator::{channel, person};
 use crate::words::{sentence, word, zipf};
 
 /// A list of people or members is long beyond this, as in `long-lists.js`.
 const SHORT_LIST: usize = 500;
 const MOST_WATCHED: usize = 200;
+/// The limits of `members.js` and `directory.js`.
+const MOST_LISTED: usize = 200;
+const FIRST_CHANNELS: usize = 50;
+/// The letters that somebody types into a picker.
+const TYPED: usize = 3;
 const SECOND: Duration = Duration::from_secs(1);
 /// The conversations of which a device keeps a copy.
 const MOST_COPIED: usize = 20;
 /// The reads of `refreshExtras` in `client.js`. A page skips those that its release lacks.
-const EXTRAS: [&str; 6] = ["custom_emoji", "notices", "team", "handles", "scheduled", "own_mail"];
+const EXTRAS: [&str; 7] = ["custom_emoji", "notices", "team", "handles", "apps", "scheduled", "own_mail"];
+/// Those of them that nothing else repeats after a new connection.
+const AFTER_LOGIN: [&str; 3] = ["custom_emoji", "team", "own_mail"];
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Timer {
@@ -34,6 +42,9 @@ enum Timer {
     Retention,
     Marker,
     Person,
+    Owner,
+    /// Waits for the phase in which the page is reloaded.
+    Reload,
     Copy,
     /// The pause after a read has ended.
     Pause(&'static str),
@@ -44,7 +55,7 @@ pub(super) struct Page {
     play: Rc<Play>,
     person: usize,
     random: Rng,
-    pub(super) unsent: Vec<String>,
+    unsent: Vec<String>,
     pub(super) is_reloading: bool,
     /// The unanswered requests by id, which the next connection repeats.
     asked: BTreeMap<String, Value>,
@@ -66,6 +77,10 @@ pub(super) struct Page {
     known_people: usize,
     /// The index at which the page knows all people.
     people: Option<Index>,
+    /// `None` if the page holds all people.
+    acquaintances: Option<Acquaintances>,
+    lists: KeptLists,
+    has_many_channels: bool,
     shown: Conversation,
     /// The newest message of each conversation whose messages are loaded, or 0.
     newest: HashMap<Conversation, Index>,
@@ -79,10 +94,15 @@ impl Page {
     /// The page has been open for a while, so it knows the people and the channels up to `index`.
     pub(super) fn new(play: Rc<Play>, person: usize, index: Index) -> Self {
         let mut random = Rng::with_seed(person as u64);
+        let known_people = play.staff.seen_by(person);
+        let is_partial = known_people > SHORT_LIST && play.release.asks_on_demand();
         let mut page = Self {
             shown: play.staff.conversation(person, &mut random),
             screen: Screen::of(play.staff.conversations(person)),
-            known_people: play.staff.seen_by(person),
+            known_people,
+            acquaintances: is_partial.then(|| Acquaintances(play.staff.met_by(person))),
+            lists: KeptLists::default(),
+            has_many_channels: play.staff.members.len() > MOST_LISTED,
             play,
             person,
             random,
@@ -107,7 +127,22 @@ impl Page {
         if person == 0 {
             page.after(Duration::ZERO, Timer::Announce);
         }
+        if reloads(person) {
+            page.after(Duration::ZERO, Timer::Reload);
+        }
         page
+    }
+
+    pub(super) fn take_unsent(&mut self) -> Vec<String> {
+        self.count_reload(self.unsent.iter().map(String::len).sum());
+        std::mem::take(&mut self.unsent)
+    }
+
+    fn count_reload(&self, bytes: usize) {
+        let mut tally = self.play.tally.borrow_mut();
+        if self.play.phase.get() == Phase::Reloading && tally.awaited.contains(&self.person) {
+            tally.of_reloads += bytes;
+        }
     }
 
     pub(super) fn gateway(&self) -> u16 {
@@ -130,6 +165,7 @@ impl Page {
     }
 
     pub(super) fn count(&self, bytes: usize) {
+        self.count_reload(bytes);
         if self.play.phase.get() == Phase::Busy {
             *self.play.tally.borrow_mut().received.entry(self.person).or_default() += bytes;
         }
@@ -159,15 +195,28 @@ impl Page {
             }
             "message" | "happened" => self.hear_record(&event),
             "person" if event.user == person(self.person) => self.fetch(&["people", "notices"]),
-            "person" => self.after_spread(Timer::Person),
+            "person" => self.hear_person(event.user),
             "error" | "session_rejected" => self.play.fail(text.to_owned()),
             _ => self.hear_answer(&event),
         }
         if is_guest(self.person) && ["joined", "left", "caught_up"].contains(&event.event) {
             self.fetch(&["people", "directory"]);
         }
-        if self.caught_up.is_some() && self.has_counts && self.asked.is_empty() {
+        self.ask_for_lists();
+        let awaits_reload = self.play.phase.get() == Phase::Reloading && self.has_timer(Timer::Reload);
+        if self.caught_up.is_some() && self.has_counts && self.asked.is_empty() && !awaits_reload {
             self.play.note_back(self.person);
+        }
+    }
+
+    fn hear_person(&mut self, user: &str) {
+        let is_deleted = user == Name::DELETED_USER;
+        if is_deleted || self.acquaintances.as_ref().is_none_or(|known| known.has(user)) {
+            self.after_spread(Timer::Person);
+        }
+        let Conversation::Channel(shown) = self.shown else { return };
+        if is_deleted || !self.play.release.asks_on_demand() || user == person(self.play.staff.owner(shown)) {
+            self.after_spread(Timer::Owner);
         }
     }
 
@@ -187,7 +236,21 @@ impl Page {
     fn catch_up(&mut self) {
         self.caught_up.get_or_insert_with(Instant::now);
         self.attempts = 0;
-        self.fetch(&["preferences", "sidebar", "retention_policy", "notices", "handles", "scheduled"]);
+        self.fetch(&[
+            "preferences",
+            "sidebar",
+            "retention_policy",
+            "notices",
+            "handles",
+            "apps",
+            "scheduled",
+        ]);
+        if self.acquaintances.is_some() && !self.is_fresh {
+            self.fetch(&AFTER_LOGIN);
+        }
+        if self.play.release.asks_on_demand() {
+            self.ask_for_ids();
+        }
         self.check_members();
         if std::mem::take(&mut self.is_fresh) {
             self.after_spread(Timer::Copy);
@@ -195,9 +258,12 @@ impl Page {
     }
 
     fn logged_in(&mut self) {
-        self.fetch(&["people", "features"]);
-        self.after_features =
-            if self.awaits_catching_up() { &["custom_emoji", "team", "own_mail"] } else { &EXTRAS };
+        self.lists.forget("handles");
+        self.fetch(&["people"]);
+        if self.acquaintances.is_none() || self.is_fresh {
+            self.fetch(&["features"]);
+            self.after_features = if self.awaits_catching_up() { &AFTER_LOGIN } else { &EXTRAS };
+        }
         if self.is_fresh {
             self.fetch(&["directory"]);
         }
@@ -212,6 +278,7 @@ impl Page {
         if event.stale && self.newest.remove(&conversation).is_some() && conversation == self.shown {
             self.load_messages(200);
         }
+        self.meet([event.from].into_iter());
         let Some(message) = event.message_number().filter(|_| event.event == "message") else { return };
         self.play.receive(&mut self.screen, message, (conversation, event.index), self.caught_up);
         if event.reply_to.is_none() {
@@ -222,6 +289,7 @@ impl Page {
 
     fn hear_answer(&mut self, event: &Event<'_>) {
         let Some(request) = self.asked.remove(event.request_id) else { return };
+        self.meet(event.messages.iter().map(|message| message.user));
         match (event.event, event.outcome) {
             (_, Some("refused")) => self.play.fail(format!("{request} is refused: {}", event.reason)),
             (_, Some("unknown" | "failed")) => {
@@ -234,7 +302,21 @@ impl Page {
                 self.fetch(waiting);
             }
             ("retention_policy", _) => self.after(60 * SECOND, Timer::Retention),
+            ("changed_lists", _) => self.hear_lists(event, &request),
+            ("people_updates", _) if self.acquaintances.is_some() => {
+                self.people = Some(event.index);
+                self.look_up(|known| known.look_up_changed(event, &request["since"]));
+                return self.pause("people");
+            }
             ("people" | "people_updates" | "users", _) => return self.hear_people(event),
+            ("find_people", _) if self.people.is_none() && request["users"].is_array() => {
+                self.people = Some(event.index);
+                self.pause("people");
+            }
+            ("find_channels", _) if request["service"] == "directory" => {
+                self.has_many_channels = event.total > MOST_LISTED;
+                self.pause("directory");
+            }
             ("messages", _) if request["limit"] != 1 && self.is_about_shown(&request) => {
                 self.newest.insert(self.shown, event.messages.last().map_or(0, |last| last.index));
                 self.mark_unread(self.shown);
@@ -242,6 +324,28 @@ impl Page {
             _ => {}
         }
         self.pause(event.event);
+    }
+
+    fn hear_lists(&mut self, answer: &Event<'_>, request: &Value) {
+        self.lists.adopt(answer);
+        self.timers.retain(|(_, timer)| *timer != Timer::Features);
+        self.after(120 * SECOND, Timer::Features);
+        for service in request["known"].as_object().into_iter().flat_map(|known| known.keys()) {
+            if service == "retention_policy" {
+                self.after(60 * SECOND, Timer::Retention);
+            }
+            self.pause(service.trim_start_matches("full_"));
+        }
+    }
+
+    fn meet<'a>(&mut self, names: impl Iterator<Item = &'a str>) {
+        self.look_up(|known| known.meet(names));
+    }
+
+    fn look_up(&mut self, requests: impl FnOnce(&mut Acquaintances) -> Vec<Value>) {
+        for keys in self.acquaintances.as_mut().map(requests).unwrap_or_default() {
+            self.ask("find_people", keys);
+        }
     }
 
     fn hear_people(&mut self, event: &Event<'_>) {
@@ -287,12 +391,13 @@ impl Page {
                         self.fetch(&[service]);
                     }
                 }
-                Timer::Person => {
-                    self.fetch(&["people"]);
-                    self.check_members();
-                }
+                Timer::Person => self.fetch(&["people"]),
+                Timer::Owner => self.check_members(),
+                Timer::Reload if self.play.phase.get() == Phase::Reloading => self.act(Action::Reload),
+                Timer::Reload => self.after(SECOND, timer),
             }
         }
+        self.ask_for_lists();
     }
 
     fn act(&mut self, action: Action) {
@@ -313,7 +418,7 @@ impl Page {
                 self.fetch(&["people", "retention_policy", "preferences", "sidebar"]);
                 self.fetch(&EXTRAS);
             }
-            Action::Pick => self.fetch(&["people", "directory"]),
+            Action::Pick => self.pick(),
             Action::Search => {
                 let query = word(100 + zipf(&mut self.random, 10_000));
                 self.ask("search", json!({ "query": query, "limit": 20, "utc_offset": 0 }));
@@ -322,22 +427,43 @@ impl Page {
                 self.is_reloading = true;
                 self.is_fresh = true;
                 self.people = None;
+                self.lists = KeptLists::default();
+                self.has_many_channels = false;
                 (self.newest, self.described) = Default::default();
             }
             Action::SetStatus => self.ask("set_status", json!({ "text": "em reunião" })),
         }
     }
 
+    /// Opens a picker, and types the beginning of a name. A page without the whole lists lets the chat search for each letter.
+    fn pick(&mut self) {
+        self.fetch(&["people", "directory"]);
+        let name = word(100 + self.person % 500);
+        for letters in 0..=TYPED {
+            let keys = json!({ "query": name.chars().take(letters).collect::<String>(), "similar": true });
+            if self.acquaintances.is_some() {
+                self.ask("find_people", keys.clone());
+            }
+            if letters > 0 && self.has_many_channels && self.play.release.asks_on_demand() {
+                self.ask("find_channels", keys);
+            }
+        }
+    }
+
     fn switch(&mut self) {
         self.shown = self.play.staff.conversation(self.person, &mut self.random);
-        self.fetch(&["retention_policy"]);
+        if self.acquaintances.is_none() {
+            self.fetch(&["retention_policy"]);
+        }
         match self.shown {
             Conversation::Channel(_) => self.check_members(),
             Conversation::Private(_) => self.fetch(&["people"]),
         }
         // If the messages are loaded, the page asks only for the user's rights.
         self.load_messages(if self.newest.contains_key(&self.shown) { 1 } else { 60 });
-        self.watch();
+        if !self.play.release.asks_on_demand() {
+            self.watch();
+        }
         self.mark_read();
     }
 
@@ -383,7 +509,7 @@ impl Page {
         let is_recent = |at: &Instant| at.elapsed() < Duration::from_millis(60 * members as u64);
         if members <= SHORT_LIST || !self.described.get(&shown).is_some_and(is_recent) {
             self.described.insert(shown, Instant::now());
-            self.ask("about", json!({ "channel": channel(shown) }));
+            self.ask("about", json!({ "channel": channel(shown), "limit": MOST_LISTED }));
         }
     }
 
@@ -391,8 +517,26 @@ impl Page {
         let follows = self.known_people > SHORT_LIST || is_guest(self.person);
         match self.people.take().filter(|_| follows) {
             Some(since) => self.ask("people_updates", json!({ "since": since })),
+            None if self.acquaintances.is_some() => self.look_up(|known| known.look_up_all(None)),
             None => self.ask("people", json!({})),
         }
+    }
+
+    fn ask_for_lists(&mut self) {
+        if let Some(keys) = self.lists.take_request() {
+            self.ask("changed_lists", keys);
+        }
+    }
+
+    fn ask_for_ids(&mut self) {
+        let (mut channels, mut users) = (Vec::new(), Vec::new());
+        for conversation in self.play.staff.conversations(self.person) {
+            match conversation {
+                Conversation::Channel(number) => channels.push(channel(number)),
+                Conversation::Private(number) => users.push(person(number)),
+            }
+        }
+        self.ask("ids", json!({ "channels": channels, "users": users }));
     }
 
     /// Fetches the conversations that the device keeps for use without a network.
@@ -404,7 +548,9 @@ impl Page {
 
     fn watch(&mut self) {
         let mut users = self.play.staff.partners(self.person);
-        if let Conversation::Channel(shown) = self.shown {
+        if let Conversation::Channel(shown) = self.shown
+            && !self.play.release.asks_on_demand()
+        {
             users.extend(self.play.staff.members[shown].iter().take(MOST_WATCHED - users.len()));
         }
         self.signal("presence", json!({ "users": users.into_iter().map(person).collect::<Vec<_>>() }));
@@ -417,9 +563,13 @@ impl Page {
 
     /// Starts a timer, unless it runs.
     fn after(&mut self, wait: Duration, timer: Timer) {
-        if self.timers.iter().all(|(_, running)| *running != timer) {
+        if !self.has_timer(timer) {
             self.timers.push((Instant::now() + wait, timer));
         }
+    }
+
+    fn has_timer(&self, timer: Timer) -> bool {
+        self.timers.iter().any(|(_, running)| *running == timer)
     }
 
     /// Starts a timer that ends at another moment on each page, as `spreadFor` in `long-lists.js` has it.
@@ -436,12 +586,20 @@ impl Page {
                 *is_due = true;
             } else if self.play.release.offers(service) {
                 self.busy.insert(service, false);
-                if service == "people" {
-                    self.ask_for_people();
-                } else {
-                    self.ask(service, json!({}));
-                }
+                self.ask_for(service);
             }
+        }
+    }
+
+    /// Release 0.4.0 ignores `limit`.
+    fn ask_for(&mut self, service: &'static str) {
+        let joined = if service == "preferences" { "full_preferences" } else { service };
+        let limit = if self.has_many_channels { FIRST_CHANNELS } else { MOST_LISTED };
+        match service {
+            "people" => self.ask_for_people(),
+            "directory" => self.ask(service, json!({ "limit": limit })),
+            _ if self.acquaintances.is_some() && self.lists.join(joined) => {}
+            _ => self.ask(service, json!({})),
         }
     }
 

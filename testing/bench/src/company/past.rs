@@ -23,8 +23,7 @@ pub(super) fn make_up(staff: &Staff, cluster_version: u32) -> Founding {
     (0..staff.accounts()).for_each(|number| sign_on(&mut log, number));
     (0..staff.accounts()).for_each(|number| list(&mut log, number));
     for (number, members) in staff.members.iter().enumerate() {
-        let owner = members.iter().copied().find(|member| !is_guest(*member)).unwrap_or(ADMINISTRATOR);
-        gather(&mut log, &channel(number), is_private(number), owner, members.iter().copied());
+        gather(&mut log, &channel(number), is_private(number), staff.owner(number), members.iter().copied());
     }
     for (number, members) in staff.projects().enumerate() {
         gather(&mut log, &project(number), false, ADMINISTRATOR, members.clone());

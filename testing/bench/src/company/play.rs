@@ -21,6 +21,8 @@ pub(super) enum Phase {
     Outage,
     /// The last messages are on their way.
     Ending,
+    /// Some pages are reloaded, while nothing else happens.
+    Reloading,
 }
 
 /// The deliveries whose times are reported together.
@@ -47,6 +49,8 @@ pub(super) struct Tally {
     pub(super) work: BTreeMap<Work, Histogram<u64>>,
     /// The bytes that the page of each person has received while people were busy.
     pub(super) received: BTreeMap<usize, usize>,
+    /// The bytes that the reloaded pages have sent and received until they were back.
+    pub(super) of_reloads: usize,
     /// The people whose pages have yet to catch up, and to get their unread counts and all answers.
     pub(super) awaited: BTreeSet<usize>,
     /// The people whose pages have yet to notice that their gateway is dead.

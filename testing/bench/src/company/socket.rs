@@ -38,7 +38,7 @@ async fn converse(page: &mut Page, cookie: &str) -> Option<()> {
     let (mut socket, _) = client_async_with_config(request, stream, Some(config)).await.ok()?;
     page.connected();
     while !page.is_reloading {
-        for request in page.unsent.drain(..) {
+        for request in page.take_unsent() {
             socket.send(Message::text(request)).await.ok()?;
         }
         tokio::select! {

@@ -48,6 +48,11 @@ pub(super) const fn is_guest(person: usize) -> bool {
     person % 33 == 2
 }
 
+/// Whether this person reloads their page at the end of the play.
+pub(super) const fn reloads(person: usize) -> bool {
+    person < 100 && is_online(person) && !is_guest(person)
+}
+
 /// Whether the directory may take this person away. Nobody writes to them in private, because that could be refused.
 pub(super) const fn may_leave(person: usize) -> bool {
     person % 10 == 6
@@ -125,6 +130,17 @@ impl Staff {
     /// The members of each [project].
     pub(super) fn projects(&self) -> impl ExactSizeIterator<Item = Range<usize>> {
         (0..self.accounts()).step_by(PEOPLE_PER_PROJECT).map(|first| first..self.accounts().min(first + 10))
+    }
+
+    /// The people whom this person's page has shown by now: their partners, and whoever writes in their channels.
+    pub(super) fn met_by(&self, person: usize) -> BTreeSet<usize> {
+        let channels = self.channels[person].iter().filter(|channel| **channel != EVERYBODY);
+        let members = channels.flat_map(|channel| &self.members[*channel]).copied();
+        members.filter(|member| is_online(*member)).chain(self.partners(person)).chain([person]).collect()
+    }
+
+    pub(super) fn owner(&self, channel: usize) -> usize {
+        self.members[channel].iter().copied().find(|member| !is_guest(*member)).unwrap_or(ADMINISTRATOR)
     }
 
     /// The length of the list of people on this person's page.
