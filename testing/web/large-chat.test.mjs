@@ -133,7 +133,7 @@ test('a page that comes back checks all its lists in one request, and keeps thos
     page.gateway.tell({ event: 'connected' }, { event: 'login', user: 'ana' }, { event: 'joined', channel: 'geral' }, { event: 'caught_up', index: 110 });
     await page.wait(0);
   };
-  const lists = Object.fromEntries(LISTS.map((service) => [service, { tag: 'old', reply: { ...EMPTY, name: 'Obras', days: 30 } }]));
+  const lists = Object.fromEntries(LISTS.map((service) => [service, { tag: 'old', reply: JSON.stringify({ ...EMPTY, name: 'Obras', days: 30 }) }]));
   await answerAll(lists);
   await comeBack();
   await answerAll(lists);
@@ -142,7 +142,7 @@ test('a page that comes back checks all its lists in one request, and keeps thos
   const known = Object.fromEntries(LISTS.map((service) => [service, service === 'handles' ? '' : 'old']));
   assert.deepEqual(page.open('changed_lists').map((request) => request.known), [known]);
   assert.deepEqual([...LISTS, 'features'].flatMap((service) => page.open(service)), []);
-  const changed = { team: { tag: 'new', reply: { name: 'Obras Lima' } }, handles: { tag: 'too long' } };
+  const changed = { team: { tag: 'new', reply: '{"name": "Obras Lima"}' }, handles: { tag: 'too long' } };
   await page.answer('changed_lists', { ...VERSIONS, supported_version: 6, lists: changed, index: 110 });
   assert.deepEqual([page.client.team.name, page.client.retention.days], ['Obras Lima', 30]);
   assert.deepEqual([page.open('handles').length, page.open('features').length], [1, 1]);

@@ -352,7 +352,7 @@ pub fn query_reply(service: &str, channel: &str, user: &str, text: &str, index: 
             about
         }
         "changed_lists" => json!({
-            "lists": {"team": {"tag": "07", "reply": {"name": text, "has_admin": true}}, "scheduled": {"tag": "08"}},
+            "lists": {"team": {"tag": "07", "reply": r#"{"has_admin":true}"#}, "scheduled": {"tag": "08"}},
             "cluster_version": 5, "supported_version": 5,
         }),
         "people_updates" => {

@@ -84,12 +84,7 @@ export class ChatPage extends View {
       client.preview.isPaused = document.visibilityState !== 'visible';
       if (client.preview.isPaused) return;
       client.connection.start();
-      // Other devices' signals of what was read, and of names and roles, may be lost.
-      client.markers.refresh();
-      client.people.refresh();
-      client.refreshExtras();
-      client.retention.refresh();
-      client.changed();
+      client.wake();
     };
     addEventListener('hashchange', () => {
       const leavesSearch = isSearch(this.#hash) && router.isRevisit && this.#origin?.hash === (location.hash || HOME);

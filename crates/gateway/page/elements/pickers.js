@@ -21,6 +21,8 @@ import { isWithGuest, kindOf, pictureOf } from './symbol.js';
 const MOST_OTHERS = 19;
 /** How long Enter waits for a search in a large chat, in milliseconds. */
 const PATIENCE = 3000;
+/** So many known people fill a picker in which nothing is typed. */
+const ENOUGH_PEOPLE = 50;
 
 const byName = new Intl.Collator(t.locale, { numeric: true }).compare;
 
@@ -41,7 +43,8 @@ function itemOf(client, conversation) {
  * @param {Client} client @param {string} typed @returns {(Item & {alias: string})[]}
  */
 function peopleOf({ people }, typed) {
-  if (channelIn(typed) === typed.trim().normalize()) people.seek(personIn(typed), { similar: true });
+  const isWanted = typed.trim() ? channelIn(typed) === typed.trim().normalize() : people.all().length < ENOUGH_PEOPLE;
+  if (isWanted) people.seek(personIn(typed), { similar: true });
   return people.active().map(({ user, bot, guest, avatar: picture }) => {
     const name = people.label(user);
     /** @type {Item['kind']} */

@@ -132,10 +132,11 @@ export class Client extends EventTarget {
       this.copy.dropPeople(gone);
       this.endings.checkAccounts();
       this.#roles.check();
+      this.#checkForDeletedOwner();
     }, people, (service) => this.features.offers(service), user);
     if (hasManyPeople) this.people.assumeMany();
     this.#lists = new KeptLists((service, keys) => connection.askDirectly(service, keys), (answer) => this.features.confirm(answer));
-    connection.divert = (service, keys) => (this.#joinsReads ? this.#lists.ask(service, keys) : undefined);
+    connection.divert = (service, keys) => (this.#isLarge ? this.#lists.ask(service, keys) : undefined);
     this.#roles = new RoleWatcher(this, (id) => this.loadRights(id));
     this.directory = new Directory(chat);
     /** @type {CustomEmoji} */
@@ -223,8 +224,8 @@ export class Client extends EventTarget {
     return (this.people.hasAnswer && this.people.get(this.user)) || this.#firstRole;
   }
 
-  /** Whether the chat is so large that the page asks for its lists in one request. @returns {boolean} */
-  get #joinsReads() {
+  /** Whether the chat is so large that the page saves requests and events where it can. @returns {boolean} */
+  get #isLarge() {
     return this.people.isPartial && this.features.offers('changed_lists');
   }
 
@@ -340,19 +341,36 @@ export class Client extends EventTarget {
     if (!people.isPartial || isDeleted(user) || people.has(user)) this.#refreshPeopleWithin(spread);
     const about = store.shown ? store.get(store.shown).about : null;
     const keepsOwner = about?.owner && about.owner !== user && (about.unlisted || about.users.includes(about.owner));
-    if (!keepsOwner || isDeleted(user)) this.#checkShownWithin(spread);
+    if (!keepsOwner || (isDeleted(user) && !people.isPartial)) this.#checkShownWithin(spread);
+  }
+
+  /** A partial list learns by name that the owner of the shown channel was deleted. */
+  #checkForDeletedOwner() {
+    const { people, store } = this;
+    const owner = people.isPartial && store.shown ? store.get(store.shown).about?.owner : undefined;
+    if (owner && people.lacks(owner)) this.#checkOwner();
+  }
+
+  /** The user has come back to the page. Other devices' signals of what was read, and of names and roles, may be lost. */
+  wake() {
+    // The gateway's heartbeat makes up for lost markers within seconds, which must do in a large chat.
+    if (!this.#isLarge) this.markers.refresh();
+    this.people.refresh();
+    this.refreshExtras();
+    this.retention.refresh();
+    this.changed();
   }
 
   #refreshFeatures() {
     const { hasAnswer } = this.features;
     // The one request after `caught_up` confirms the version too.
-    if (hasAnswer && this.#joinsReads) return;
+    if (hasAnswer && this.#isLarge) return;
     // Once the services are known, `caught_up` fetches the other extras.
     this.features.refresh().then(hasAnswer ? () => this.#refreshAfterLogin() : () => this.refreshExtras());
   }
 
   #caughtUp() {
-    if (this.features.hasAnswer && this.#joinsReads) this.#refreshAfterLogin();
+    if (this.features.hasAnswer && this.#isLarge) this.#refreshAfterLogin();
     // Signals of joins and leaves are not repeated. A channel that was left on another device has just lost its details.
     const shown = this.store.shown && this.store.get(this.store.shown);
     if (shown && (shown.about || !shown.joined)) this.checkAbout(shown.id);
@@ -438,6 +456,7 @@ export class Client extends EventTarget {
       const shown = store.shown ? store.get(store.shown) : undefined;
       const people = [shown, ...store.list().people].flatMap((one) => (one && !one.isChannel && !isWithDeleted(one) ? one.name : []));
       this.presence.watch([...this.presence.featured, ...people, ...this.presence.listed]);
+      if (this.#isLarge || this.presence.hasFocus) this.presence.focusOn(shown);
       if (shown) for (const feed of store.feedsOf(shown)) feed.refresh();
       this.reading.update();
       this.markers.send();

@@ -12,9 +12,9 @@ const LISTS = new Set([
  * those that have changed. After a gap, all pages of a large chat check all these lists, and hardly any has changed.
  */
 export class KeptLists {
-  /** The latest reply to each read. @type {Map<string, {tag: string, reply: object}>} */
+  /** The latest reply to each read, as JSON. @type {Map<string, {tag: string, reply: string}>} */
   #kept = new Map();
-  /** The request that is being put together. @type {{services: Set<string>, replies: Promise<Map<string, ChatEvent>>} | undefined} */
+  /** The request that is being put together. @type {{services: Set<string>, replies: Promise<Map<string, string>>} | undefined} */
   #next;
   #ask;
   #answered;
@@ -39,10 +39,13 @@ export class KeptLists {
     if (!LISTS.has(service) || keys?.after || keys?.bot) return undefined;
     this.#next ??= { services: new Set(), replies: pause(0).then(() => this.#send()) };
     this.#next.services.add(service);
-    return this.#next.replies.then((replies) => structuredClone(replies.get(service)) ?? this.#ask(service, keys));
+    return this.#next.replies.then((replies) => {
+      const reply = replies.get(service);
+      return reply ? { ...JSON.parse(reply), event: service } : this.#ask(service, keys);
+    });
   }
 
-  /** @returns {Promise<Map<string, ChatEvent>>} */
+  /** @returns {Promise<Map<string, string>>} the replies that had room */
   async #send() {
     const services = [...this.#next?.services ?? []];
     this.#next = undefined;
@@ -54,7 +57,7 @@ export class KeptLists {
       const present = answer.lists[service] ?? before.get(service);
       if (!present?.reply) continue;
       this.#kept.set(service, present);
-      replies.set(service, { ...present.reply, event: service, index: answer.index });
+      replies.set(service, present.reply);
     }
     this.#answered(answer);
     return replies;

@@ -20,6 +20,8 @@ export class Presence {
   #typing = [];
   /** The people that this connection reports on, as JSON. */
   #watched = '';
+  /** The channel that this connection was told of, or null for none. @type {string | null | undefined} */
+  #shown;
   /** Where and when the user's typing was last signalled. */
   #typed = { place: '', at: 0 };
   #signal;
@@ -34,6 +36,7 @@ export class Presence {
   /** Forgets what belongs to the last connection. */
   reset() {
     this.#watched = '';
+    this.#shown = undefined;
     this.online = new Set();
   }
 
@@ -42,6 +45,17 @@ export class Presence {
     const users = [...new Set(people)].slice(0, MOST_WATCHED).sort();
     const watched = JSON.stringify(users);
     if (watched !== this.#watched && this.#signal('presence', { users })) this.#watched = watched;
+  }
+
+  /** Tells the gateway of a large chat whose typing to report. @param {Conversation} [conversation] */
+  focusOn(conversation) {
+    const channel = conversation?.isChannel ? conversation.name : null;
+    if (channel !== this.#shown && this.#signal('showing', { channel })) this.#shown = channel;
+  }
+
+  /** Whether this connection has got a focus, which it needs from then on. @returns {boolean} */
+  get hasFocus() {
+    return this.#shown !== undefined;
   }
 
   /** Signals that the user is typing. @param {Conversation} conversation @param {number} [thread] */

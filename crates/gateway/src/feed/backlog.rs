@@ -8,11 +8,14 @@ use std::time::{Duration, Instant};
 
 use papo_client::{Event, RequestId, Shown, Signal};
 
+use super::focus::{Focus, Need};
 use crate::memory::figures::{MOST_IF_SCARCE, MOST_OPEN, MOST_QUEUED};
 use crate::memory::{Held, Lease, Permit};
 
 /// A connection that has been behind for this long will be the last to hold its records, so they do not count as shared.
 const SLOW: Duration = Duration::from_secs(3);
+/// The most events that wait without waking the reader.
+const MOST_PUT_OFF: usize = 32;
 
 /// The queue of one connection. Unlike a channel, it has no buffer while it is empty.
 pub(crate) struct Backlog {
@@ -29,6 +32,7 @@ struct State {
     behind_since: Option<Instant>,
     has_overflowed: bool,
     reader: Option<Waker>,
+    focus: Option<Focus>,
 }
 
 /// It ends when its answer is queued, so a slow reader keeps no permit.
@@ -71,7 +75,9 @@ impl Backlog {
             state.open.clear();
             return None;
         }
+        let need = state.focus.as_ref().map_or(Need::Now, |focus| focus.need(&event));
         match event {
+            _ if need == Need::Never => return Some((0, None)),
             Event::Signal(Signal::Typing { .. }) if self.lease.is_scarce() => return Some((0, None)),
             Event::Progress(_) if self.lease.is_scarce() => {
                 state.has_overflowed = state.queued > MOST_IF_SCARCE;
@@ -84,7 +90,8 @@ impl Backlog {
             state.open.remove(place);
             state.open.shrink_to_fit();
         }
-        let is_slow = now.duration_since(*state.behind_since.get_or_insert(now)) >= SLOW;
+        let can_wait = need == Need::Later && state.queue.len() < MOST_PUT_OFF;
+        let is_slow = !can_wait && now.duration_since(*state.behind_since.get_or_insert(now)) >= SLOW;
         let (holders, event) = match event {
             Event::Message(shown) => (Arc::strong_count(&shown.record), Queued::Message(shown)),
             other => (1, Queued::Other(Box::new(other))),
@@ -93,7 +100,12 @@ impl Backlog {
         let share = 2 * size_of::<Entry>() + if is_slow { size } else { size / holders };
         state.queue.push_back(Entry { event, size, share: self.hold(share) });
         state.queued += size;
-        Some((share, state.reader.take()))
+        Some((share, state.reader.take_if(|_| !can_wait)))
+    }
+
+    /// From now on, drops or puts off the events that the page does not need at once.
+    pub(crate) fn focus_on(&self, focus: Focus) {
+        self.lock().focus = Some(focus);
     }
 
     /// Waits for the next event. Returns `None` after the last one before an overflow.
@@ -167,6 +179,32 @@ mod tests {
             assert_eq!([backlog.may_ask(), permits.used() == 0], [has_ended; 2]);
             assert_eq!(pool.used() < MOST_OPEN, has_ended);
         }
+    }
+
+    #[test]
+    fn a_page_with_a_focus_is_woken_only_by_what_it_needs_now() {
+        let backlog = backlog_in(&Pool::new(1 << 28));
+        backlog.focus_on(Focus { user: "ana".into(), channel: Some("geral".into()) });
+        let typing = |channel: Option<&str>| Signal::Typing {
+            user: "bia".into(),
+            channel: channel.map(Into::into),
+            thread: None,
+        };
+        let person = |user: &str| Signal::Person { user: user.into() };
+        let wakes =
+            |signal| backlog.push(Event::Signal(signal), 0, Instant::now()).is_some_and(|it| it.1.is_some());
+        for (signal, is_woken, is_queued) in [
+            (typing(Some("geral")), true, true),
+            (typing(None), true, true),
+            (typing(Some("obras")), false, false),
+            (person("ana"), true, true),
+            (person("bia"), false, true),
+        ] {
+            assert!(backlog.next().now_or_never().is_none());
+            assert_eq!((wakes(signal), backlog.next().now_or_never().is_some()), (is_woken, is_queued));
+        }
+        assert!(backlog.next().now_or_never().is_none());
+        assert_eq!((0..100).position(|_| wakes(person("bia"))), Some(MOST_PUT_OFF));
     }
 
     #[test]

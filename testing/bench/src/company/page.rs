@@ -215,7 +215,9 @@ impl Page {
             self.after_spread(Timer::Person);
         }
         let Conversation::Channel(shown) = self.shown else { return };
-        if is_deleted || !self.play.release.asks_on_demand() || user == person(self.play.staff.owner(shown)) {
+        let may_be_owner =
+            user == person(self.play.staff.owner(shown)) || is_deleted && self.acquaintances.is_none();
+        if may_be_owner || !self.play.release.asks_on_demand() {
             self.after_spread(Timer::Owner);
         }
     }
@@ -271,6 +273,13 @@ impl Page {
             self.load_messages(60);
         }
         self.watch();
+        self.focus();
+    }
+
+    fn focus(&mut self) {
+        if self.acquaintances.is_some() {
+            self.signal("showing", place(self.shown, "with", json!({})));
+        }
     }
 
     fn hear_record(&mut self, event: &Event<'_>) {
@@ -414,7 +423,9 @@ impl Page {
                 }
             }
             Action::Return => {
-                self.signal("unread", json!({}));
+                if self.acquaintances.is_none() {
+                    self.signal("unread", json!({}));
+                }
                 self.fetch(&["people", "retention_policy", "preferences", "sidebar"]);
                 self.fetch(&EXTRAS);
             }
@@ -439,12 +450,12 @@ impl Page {
     fn pick(&mut self) {
         self.fetch(&["people", "directory"]);
         let name = word(100 + self.person % 500);
-        for letters in 0..=TYPED {
+        for letters in 1..=TYPED {
             let keys = json!({ "query": name.chars().take(letters).collect::<String>(), "similar": true });
             if self.acquaintances.is_some() {
                 self.ask("find_people", keys.clone());
             }
-            if letters > 0 && self.has_many_channels && self.play.release.asks_on_demand() {
+            if self.has_many_channels && self.play.release.asks_on_demand() {
                 self.ask("find_channels", keys);
             }
         }
@@ -464,6 +475,7 @@ impl Page {
         if !self.play.release.asks_on_demand() {
             self.watch();
         }
+        self.focus();
         self.mark_read();
     }
 

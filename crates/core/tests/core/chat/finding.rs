@@ -143,6 +143,10 @@ fn a_short_description_differs_only_in_its_members() {
     assert_eq!(own(&mut chat, "short_about", json!({"channel": "geral", "limit": 2})), expected);
 }
 
+fn reply_in(list: &Value) -> Value {
+    serde_json::from_str(list["reply"].as_str().expect("a text")).expect("it is JSON")
+}
+
 #[test]
 fn lists_that_follow_changed_lists_equal_fresh_ones() {
     let services = [
@@ -163,9 +167,9 @@ fn lists_that_follow_changed_lists_equal_fresh_ones() {
     for _ in 0..300 {
         let Ok(changes) = chat.ask("bia", "changed_lists", json!({"known": known})) else { break };
         for (service, list) in changes["lists"].as_object().expect("a map") {
-            assert_ne!(kept[service], list["reply"], "{service} is sent again");
+            assert_ne!(kept[service], reply_in(list), "{service} is sent again");
             known[service] = list["tag"].clone();
-            kept[service] = list["reply"].clone();
+            kept[service] = reply_in(list);
         }
         for service in services {
             assert_eq!(kept[service], own(&mut chat, service, json!({"limit": 200})), "{service}");
@@ -183,5 +187,8 @@ fn only_the_list_that_has_changed_is_sent() {
         json!({"team": first["lists"]["team"]["tag"], "scheduled": first["lists"]["scheduled"]["tag"]});
     chat.must("eva", "team_name", json!({"name": "Obras Lima"}));
     let lists = own(&mut chat, "changed_lists", json!({"known": known}))["lists"].take();
-    assert_eq!((&lists["team"]["reply"]["name"], &lists["scheduled"]), (&json!("Obras Lima"), &Value::Null));
+    assert_eq!(
+        (&reply_in(&lists["team"])["name"], &lists["scheduled"]),
+        (&json!("Obras Lima"), &Value::Null)
+    );
 }

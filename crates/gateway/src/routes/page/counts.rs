@@ -12,7 +12,7 @@ use papo_client::{
     Answer, Answered, ConversationName, Event, Operation, Record, RequestId, RequestOutcome, Signal,
 };
 use papo_core::log::{Index, Name};
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 use tokio::time::Instant;
 
 use crate::feed::Found;
@@ -77,6 +77,8 @@ pub(super) struct Counts {
     markers_since: Index,
     /// The hash of the last heartbeat's markers.
     repeated: u64,
+    /// Whether the page asks for the counts itself when the other account of a private conversation is deleted.
+    notices_deletions: bool,
 }
 
 impl Counts {
@@ -96,6 +98,7 @@ impl Counts {
             has_caught_up: false,
             markers_since: 0,
             repeated: 0,
+            notices_deletions: false,
         }
     }
 
@@ -152,6 +155,11 @@ impl Counts {
         self.take(Step::Gap);
     }
 
+    /// Leaves deleted accounts to the page. In a large chat, each would otherwise make all pages read their counts.
+    pub(super) fn ignore_deletions(&mut self) {
+        self.notices_deletions = true;
+    }
+
     /// The `since` of the next heartbeat.
     pub(super) fn markers_since(&self) -> Index {
         self.markers_since
@@ -201,7 +209,9 @@ impl Counts {
             // Joining again moves the marker.
             Event::Signal(Signal::MemberJoined { user, .. }) if *user == self.user => Step::Gap,
             // The counts of a deleted account pass to another name. Nearly all pages hear of it at once, and few had such counts.
-            Event::Signal(Signal::Person { user }) if user == Name::DELETED_USER => {
+            Event::Signal(Signal::Person { user })
+                if user == Name::DELETED_USER && !self.notices_deletions =>
+            {
                 if !self.may_have_unread_private_messages() {
                     self.recheck.get_or_insert_with(|| Instant::now() + self.stagger);
                     return;
@@ -317,7 +327,7 @@ fn handles_in(outcome: &RequestOutcome) -> Option<HandleList> {
     match outcome {
         RequestOutcome::Stored(Answer::Read(QueryReply::ListHandles(list))) => Some(HandleList::clone(list)),
         RequestOutcome::Stored(Answer::Read(QueryReply::ChangedLists(changes))) => {
-            HandleList::deserialize(changes.lists.get("handles")?.reply.as_ref()?).ok()
+            serde_json::from_str(changes.lists.get("handles")?.reply.as_ref()?).ok()
         }
         _ => None,
     }
@@ -447,6 +457,11 @@ mod tests {
         assert!(reads_again(&[], &changed(Name::DELETED_USER)));
         assert!(reads_again(&changed(Name::DELETED_USER), &[]));
         assert!(!reads_again(&[], &changed("bia")));
+
+        let mut counts = counts_after(&[], &[]);
+        counts.ignore_deletions();
+        counts.hear(&changed(Name::DELETED_USER)[0], &Found::default());
+        assert!(!asks(&mut counts));
     }
 
     #[test]
@@ -454,7 +469,7 @@ mod tests {
         for (service, is_joined) in [("handles", true), ("handles", false), ("changed_lists", true)] {
             let list = serde_json::json!([{"handle": "designers", "joined": is_joined}]);
             let keys = serde_json::json!({
-                "handles": list, "lists": {"handles": {"tag": "07", "reply": {"handles": list}}},
+                "handles": list, "lists": {"handles": {"tag": "07", "reply": format!(r#"{{"handles": {list}}}"#)}},
                 "cluster_version": 5, "supported_version": 5,
             });
             let reply = QueryReply::read(service, keys).expect("its keys").expect("a reply");

@@ -76,6 +76,13 @@ impl Relay {
         true
     }
 
+    /// Notes that the page is one of a large chat.
+    pub(super) fn note_large_chat(&mut self) {
+        if let Some(counts) = &mut self.counts {
+            counts.ignore_deletions();
+        }
+    }
+
     /// Whether the chat may not know yet of something that the user has read.
     pub(super) fn awaits_markers(&self) -> bool {
         !self.markers.is_empty()

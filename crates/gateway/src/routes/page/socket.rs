@@ -10,6 +10,8 @@
 //! * The gateway asks for `unread` itself, and the page gets the answer. After that, `counts` has the conversations whose counts
 //!   have changed, each with its `index`. If the page asks for `unread`, a new answer follows, but not under the page's request id.
 //!
+//! A page of a large chat sends `showing`, with the `channel` that it shows, if any. That has no answer, and sets its [`Focus`].
+//!
 //! A page replaces a connection that is silent for two seconds after it has sent something. So the gateway pings while it reads no requests.
 //! A browser shows a page nothing of a message until all of it has arrived, so `resume` may have `parts_above`. An event of more bytes then
 //! comes as `part` events, whose `text`s it joins up to the one without `more`.
@@ -31,6 +33,7 @@ use papo_client::query::Unread;
 use papo_client::{Answered, Ask, Event, Expectation, RequestExtras, RequestId, RequestOutcome, Saved, json};
 use papo_service::Bucket;
 use papo_wire::json::Bounds;
+use papo_wire::limits::NAME_BYTES;
 use papo_wire::names;
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -48,7 +51,7 @@ use crate::admission::visit::Visitor;
 use crate::admission::websocket::WebSocket;
 use crate::feed::people::Person;
 use crate::feed::version::{FULL_MESSAGES, FULL_PRESENCE};
-use crate::feed::{Found, Lookahead, Turn, Upcoming};
+use crate::feed::{Focus, Found, Lookahead, Turn, Upcoming};
 use crate::memory::figures::{COPIES, UNSENT, USUAL_STATE};
 use crate::memory::{Admitted, Held, Lease};
 use crate::routes::login::cookie::{Cookies, Proof};
@@ -158,7 +161,7 @@ async fn serve(socket: &mut Socket, web: &Web, proof: &Proof, mut admitted: Admi
     };
     let end = match page {
         Ok(mut page) => {
-            let Err(end) = page.converse(socket, web, &proof.token, &mut admitted).await;
+            let Err(end) = page.converse(socket, web, proof, &mut admitted).await;
             if end.is_none() {
                 let _late = timeout(CLOSING, page.await_markers()).await;
             }
@@ -252,9 +255,10 @@ impl Page {
         &mut self,
         socket: &mut Socket,
         web: &Web,
-        bearer: &str,
+        proof: &Proof,
         admitted: &mut Admitted,
     ) -> Result<Infallible, End> {
+        let bearer = &proof.token;
         // Created once per connection, not once per message.
         let mut stopping = pin!(async { drop(web.stopping.clone().wait_for(|stopping| *stopping).await) });
         let mut timer = pin!(sleep_until(self.next_tick));
@@ -321,6 +325,11 @@ impl Page {
             let answer = match take(web, bearer, &self.person, &mut self.relay, &request) {
                 Taken::Forwarded => continue,
                 Taken::Answered(event) => event,
+                Taken::Showing(channel) => {
+                    self.person.backlog.focus_on(Focus { user: proof.user.as_str().into(), channel });
+                    self.relay.note_large_chat();
+                    continue;
+                }
                 Taken::Write(write) => match Box::pin(self.forward(web, bearer, *write)).await {
                     Ok(()) => continue,
                     Err(refusal) => refusal,
@@ -470,6 +479,8 @@ enum Taken {
     Write(Box<Write>),
     /// The keys of `link_preview`.
     Draft(Value),
+    /// The channel of `showing`.
+    Showing(Option<Box<str>>),
 }
 
 /// A write with additions or an expectation, which has yet to be forwarded.
@@ -514,7 +525,7 @@ fn take(web: &Web, bearer: &str, person: &Person, relay: &mut Relay, text: &str)
         }
         Err(mistake) => {
             let keys = Bounds {
-                keys: Some(&["request_id", "service", "text", "mentions", "manifest"]),
+                keys: Some(&["request_id", "service", "text", "mentions", "manifest", "channel"]),
                 ..Bounds::REQUEST
             };
             // A request that exceeds the bounds still has an id.
@@ -523,6 +534,10 @@ fn take(web: &Web, bearer: &str, person: &Person, relay: &mut Relay, text: &str)
             let request = parse(keys).or_else(|| parse(id)).unwrap_or_default();
             if request["service"] == manifest::NAME {
                 return Taken::Manifest(request);
+            }
+            if request["service"] == "showing" {
+                let channel = request["channel"].as_str().filter(|name| name.len() <= NAME_BYTES);
+                return Taken::Showing(channel.map(Box::from));
             }
             if request["service"] == drafts::NAME {
                 return Taken::Draft(request);

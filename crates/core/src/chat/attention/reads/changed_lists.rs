@@ -2,7 +2,7 @@ use std::collections::BTreeMap;
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
-use serde_json::{Value, json};
+use serde_json::json;
 
 use crate::chat::query::{
     Asker, Audience, BadKey, PAGE_BYTES, PAGE_ITEMS, Plan, Query, QueryHandler, QueryReply,
@@ -52,9 +52,9 @@ pub struct ListChanges {
 pub struct ChangedList {
     /// It changes with the reply.
     pub tag: String,
-    /// The keys of the reply, or of its first page. If they are missing for lack of room, ask that read itself.
+    /// The keys of the reply, or of its first page, as a JSON text. If it is missing for lack of room, ask that read itself.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub reply: Option<Value>,
+    pub reply: Option<String>,
 }
 
 impl QueryHandler for ChangedLists {
@@ -97,15 +97,14 @@ impl ChangedLists {
         let mut lists = BTreeMap::new();
         let mut room = PAGE_BYTES;
         for reply in replies {
-            let encoded = serde_json::to_vec(reply).expect("the keys of replies are texts");
-            let tag = blake3::hash(&encoded).to_hex()[..16].to_owned();
+            let encoded = serde_json::to_string(reply).expect("the keys of replies are texts");
+            let tag = blake3::hash(encoded.as_bytes()).to_hex()[..16].to_owned();
             if self.known.get(reply.wire_name()) == Some(&tag) {
                 continue;
             }
             let rest = room.checked_sub(encoded.len());
             room = rest.unwrap_or(room);
-            lists
-                .insert(reply.wire_name().to_owned(), ChangedList { tag, reply: rest.map(|_| json!(reply)) });
+            lists.insert(reply.wire_name().to_owned(), ChangedList { tag, reply: rest.map(|_| encoded) });
         }
         let cluster_version = chat.cluster_version();
         QueryReply::ChangedLists(Box::new(ListChanges {
