@@ -332,8 +332,9 @@ impl StatusSearch {
     }
 
     fn overview(mut self) -> Overview {
-        let newest =
-            self.answered.values().filter(|status| !status.coordinator.is_empty()).max_by_key(|s| s.epoch);
+        // A follower knows only since when it has followed.
+        let informed = self.answered.values().filter(|status| !status.coordinator.is_empty());
+        let newest = informed.max_by_key(|status| (status.epoch, status.name == status.coordinator));
         let (coordinator, coordinator_since) =
             newest.map(|s| (s.coordinator.clone(), s.coordinator_since.clone())).unwrap_or_default();
         let epoch = self.answered.values().map(|status| status.epoch).max().unwrap_or(0);

@@ -91,6 +91,14 @@ fn a_member_that_does_not_answer_is_listed_and_makes_the_status_unhealthy() {
 }
 
 #[test]
+fn a_restarted_follower_does_not_make_the_coordinator_look_new() {
+    let mut follower = status("servidor-4", Role::Follower, 9, 9, &[]);
+    follower.coordinator_since = "2025-11-03T22:00:00.000000Z".to_owned();
+    let overview = found(vec![status("servidor-3", Role::Coordinator, 9, 9, &[]), follower]).overview();
+    assert_eq!(overview.coordinator_since, "2025-11-03T21:14:07.000000Z");
+}
+
+#[test]
 fn before_the_founding_missing_founders_are_reported() {
     let founders = ["servidor-1", "servidor-2"].map(str::to_owned).to_vec();
     let alone = Status { members: Vec::new(), ..status("servidor-1", Role::Candidate, 0, 0, &[]) };
