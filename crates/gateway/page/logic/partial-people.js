@@ -5,13 +5,22 @@
  * @property {(user: string) => Person | undefined} find
  * @property {() => Person[]} all
  * @property {(found: Person[], missing: string[]) => void} merge
+ * @property {(since: number) => void} doubt  Is called if an account may have been deleted after that index.
  */
 
 /** The most names in one request. */
 const MOST_NAMES = 200;
+/** How long a person whom no screen shows may wait for a request that is needed anyway, in milliseconds. */
+const LATER = 60_000;
 
 /** @param {string} user @returns {string} */
 export const keyOf = (user) => user.normalize().toLowerCase();
+
+/** @param {string[]} users @returns {string[][]} */
+function inRequests(users) {
+  const distinct = [...new Set(users)];
+  return Array.from({ length: Math.ceil(distinct.length / MOST_NAMES) }, (_, n) => distinct.slice(n * MOST_NAMES, (n + 1) * MOST_NAMES));
+}
 
 /** In a large chat, fetches only the people whom the page shows, and keeps those current. */
 export class PartialPeople {
@@ -30,6 +39,8 @@ export class PartialPeople {
   #learning = Promise.resolve();
   /** Counts the restores. Answers from before one describe a lost history. */
   #history = 0;
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  #timer;
   #ask;
   #holder;
   #user;
@@ -48,11 +59,31 @@ export class PartialPeople {
 
   /** Fetches an unknown person, together with the others that the same redraw needs. @param {string} user */
   want(user) {
-    const key = keyOf(user);
-    if (!key.trim() || this.#missing.has(key) || this.#wanted.has(key)) return;
-    this.#wanted.set(key, user);
     // The first refresh fetches those who were wanted before it.
-    if (this.index) this.#learnSoon();
+    if (this.#note(user) && this.index) this.#learnSoon();
+  }
+
+  /** The same for somebody whom no screen shows. Otherwise each new author in a large channel would cost a request of every page. @param {string} user */
+  wantLater(user) {
+    if (!this.#note(user)) return;
+    this.#timer ??= setTimeout(() => {
+      this.#timer = undefined;
+      if (this.index) this.#learnSoon();
+    }, LATER);
+  }
+
+  /** Returns those of these names that are no accounts, and keeps nobody. @param {string[]} users @param {number} since @returns {Promise<string[]>} */
+  async findMissing(users, since) {
+    const answers = await Promise.all(inRequests(users).map((some) => this.#ask('find_people', { users: some, since })));
+    return answers.flatMap(({ missing = [] }) => missing);
+  }
+
+  /** @param {string} user @returns {boolean} whether a request is needed */
+  #note(user) {
+    const key = keyOf(user);
+    if (!key.trim() || this.#missing.has(key) || this.#asked.has(key)) return false;
+    if (!this.#wanted.has(key)) this.#wanted.set(key, user);
+    return true;
   }
 
   /** Waits until the wanted people have arrived, or their request has failed. @returns {Promise<unknown>} */
@@ -105,6 +136,7 @@ export class PartialPeople {
     const changed = people.map((/** @type {Person} */ { user }) => user);
     // The name of a deleted account is erased, so only the chat can tell whether it is known here.
     const checksAll = stale || !!gaps || changed.includes(this.#user);
+    if (stale || gaps) this.#holder.doubt(since);
     this.index = index;
     try {
       if (checksAll) await this.#lookUp(this.#known, since);
@@ -133,10 +165,7 @@ export class PartialPeople {
 
   /** @param {string[]} users @param {number} [since] @returns {Promise<number>} the lowest index of the answers */
   async #lookUp(users, since) {
-    const distinct = [...new Set(users)];
-    const requests = [];
-    for (let from = 0; from < distinct.length; from += MOST_NAMES) requests.push(this.#lookUpSome(distinct.slice(from, from + MOST_NAMES), since));
-    return Math.min(...await Promise.all(requests));
+    return Math.min(...await Promise.all(inRequests(users).map((some) => this.#lookUpSome(some, since))));
   }
 
   /** @param {string[]} users @param {number} [since] @returns {Promise<number>} the index of the answer */

@@ -1,4 +1,5 @@
 import { alarm } from './alarm.js';
+import { PASSING } from './connection.js';
 import { isLong } from './long-lists.js';
 import { isolate, labelsOf, personIn } from './names.js';
 import { keyOf, PartialPeople } from './partial-people.js';
@@ -55,6 +56,8 @@ export class People {
   version = 0;
   /** What to call deleted accounts, in the page's language. */
   deletedLabel = DELETED;
+  /** Names accounts that a partial list need not hold, but whose deletion it must report. @type {() => string[]} */
+  alsoWatched = () => [];
 
   /** @type {Map<string, Person>} */
   #people = new Map();
@@ -230,6 +233,7 @@ export class People {
       find: (/** @type {string} */ user) => this.#people.get(keyOf(user)),
       all: () => this.all(),
       merge: (/** @type {Person[]} */ found, /** @type {string[]} */ missing) => this.#merge(found, missing),
+      doubt: (/** @type {number} */ since) => this.#checkWatched(since),
     };
     this.#partial ??= new PartialPeople(this.#chat.ask, holder, this.#user);
   }
@@ -283,7 +287,9 @@ export class People {
   /** The same for some people of a list that is too long for `save`. @param {string[]} users @returns {Person[]} */
   saveSome(users) {
     if (!this.#isTooLongToSave) return [];
-    return [...new Set(users)].flatMap((user) => this.get(user) ?? []).map(toSave);
+    const distinct = [...new Set(users)].filter((user) => !isDeleted(user));
+    for (const user of distinct) if (!this.has(user)) this.#partial?.wantLater(user);
+    return distinct.flatMap((user) => this.#people.get(keyOf(user)) ?? []).map(toSave);
   }
 
   /** Shows people of an earlier visit, unless others are known. @param {Person[]} people */
@@ -339,6 +345,15 @@ export class People {
       throw failure;
     }
     this.#fetched([]);
+  }
+
+  /** @param {number} since @returns {Promise<void>} */
+  async #checkWatched(since) {
+    const unknown = this.alsoWatched().filter((user) => !this.has(user) && !isDeleted(user) && !this.#partial?.isMissing(user));
+    const gone = await this.#partial?.findMissing(unknown, since).catch(({ reason }) => {
+      if (PASSING.has(reason)) setTimeout(() => this.#checkWatched(since), RETRY);
+    });
+    if (gone?.length) this.#fetched(gone);
   }
 
   /** @param {object} keys @returns {Promise<Found>} */

@@ -43,6 +43,7 @@ enum Timer {
     Marker,
     Person,
     Owner,
+    Wanted,
     /// Waits for the phase in which the page is reloaded.
     Reload,
     Copy,
@@ -100,7 +101,7 @@ impl Page {
             shown: play.staff.conversation(person, &mut random),
             screen: Screen::of(play.staff.conversations(person)),
             known_people,
-            acquaintances: is_partial.then(|| Acquaintances(play.staff.met_by(person))),
+            acquaintances: is_partial.then(|| Acquaintances::new(play.staff.met_by(person))),
             lists: KeptLists::default(),
             has_many_channels: play.staff.members.len() > MOST_LISTED,
             play,
@@ -287,7 +288,13 @@ impl Page {
         if event.stale && self.newest.remove(&conversation).is_some() && conversation == self.shown {
             self.load_messages(200);
         }
-        self.meet([event.from].into_iter());
+        if conversation == self.shown {
+            self.meet([event.from].into_iter());
+        } else if event.event == "message"
+            && self.acquaintances.as_mut().is_some_and(|it| it.want(event.from))
+        {
+            self.after(60 * SECOND, Timer::Wanted);
+        }
         let Some(message) = event.message_number().filter(|_| event.event == "message") else { return };
         self.play.receive(&mut self.screen, message, (conversation, event.index), self.caught_up);
         if event.reply_to.is_none() {
@@ -315,6 +322,7 @@ impl Page {
             ("people_updates", _) if self.acquaintances.is_some() => {
                 self.people = Some(event.index);
                 self.look_up(|known| known.look_up_changed(event, &request["since"]));
+                self.look_up(Acquaintances::look_up_wanted);
                 return self.pause("people");
             }
             ("people" | "people_updates" | "users", _) => return self.hear_people(event),
@@ -401,6 +409,7 @@ impl Page {
                     }
                 }
                 Timer::Person => self.fetch(&["people"]),
+                Timer::Wanted => self.look_up(Acquaintances::look_up_wanted),
                 Timer::Owner => self.check_members(),
                 Timer::Reload if self.play.phase.get() == Phase::Reloading => self.act(Action::Reload),
                 Timer::Reload => self.after(SECOND, timer),

@@ -23,22 +23,43 @@ const JOINED: [&str; 10] = [
 ];
 
 /// The people whom a page holds, by number.
-pub(super) struct Acquaintances(pub(super) BTreeSet<usize>);
+pub(super) struct Acquaintances {
+    known: BTreeSet<usize>,
+    /// Those who are fetched with the next lookup.
+    wanted: BTreeSet<usize>,
+}
 
 impl Acquaintances {
+    pub(super) const fn new(known: BTreeSet<usize>) -> Self {
+        Self { known, wanted: BTreeSet::new() }
+    }
+
+    /// Notes somebody whom only the device's copy needs. Returns whether they are unknown.
+    pub(super) fn want(&mut self, name: &str) -> bool {
+        let unknown = number_of(name).filter(|number| !self.known.contains(number));
+        self.wanted.extend(unknown);
+        unknown.is_some()
+    }
+
     pub(super) fn has(&self, name: &str) -> bool {
-        number_of(name).is_some_and(|number| self.0.contains(&number))
+        number_of(name).is_some_and(|number| self.known.contains(&number))
     }
 
     /// Adds these people. Returns the keys of the `find_people` that fetch the new ones.
     pub(super) fn meet<'a>(&mut self, names: impl Iterator<Item = &'a str>) -> Vec<Value> {
-        let new = names.filter_map(number_of).filter(|number| self.0.insert(*number));
-        lookups(new.map(person), None)
+        let unknown = names.filter(|name| self.want(name)).count();
+        if unknown > 0 { self.look_up_wanted() } else { Vec::new() }
+    }
+
+    pub(super) fn look_up_wanted(&mut self) -> Vec<Value> {
+        let wanted = std::mem::take(&mut self.wanted);
+        self.known.extend(&wanted);
+        lookups(wanted.into_iter().map(person), None)
     }
 
     /// The same for all of them.
     pub(super) fn look_up_all(&self, since: Option<&Value>) -> Vec<Value> {
-        lookups(self.0.iter().copied().map(person), since)
+        lookups(self.known.iter().copied().map(person), since)
     }
 
     /// The same for those whom an answer to `people_updates` may concern.

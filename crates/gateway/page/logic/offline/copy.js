@@ -73,6 +73,7 @@ export class DeviceCopy {
     this.inbox = new Inbox(client);
     if (!device) return;
     if (device.rows) this.#adopt(device.rows);
+    client.people.alsoWatched = () => this.messages().flatMap(namedIn);
     client.addEventListener('heard', (event) => this.#hear(/** @type {CustomEvent} */ (event).detail));
     client.addEventListener('change', () => {
       this.#followPolicy();
@@ -418,7 +419,7 @@ export class DeviceCopy {
 
   #writeChat() {
     const { features, team, people, saved, markers } = this.#client;
-    const named = [...this.#rows].flatMap(([{ name, group, isChannel }, { entries }]) => [...(isChannel ? group ?? [] : [name]), ...entries.flatMap(peopleIn)]);
+    const named = [...this.#rows].flatMap(([{ name, group, isChannel }, { entries }]) => [...(isChannel ? group ?? [] : [name]), ...entries.flatMap(shownIn)]);
     const { time } = this;
     if (!time) return;
     const row = {
@@ -429,7 +430,7 @@ export class DeviceCopy {
       team: team.name,
       saved: saved.snapshot(),
       reminders: markers.reminders,
-      people: people.saveSome([this.#client.user, ...named, ...this.inbox.entries.flatMap(peopleIn)]),
+      people: people.saveSome([this.#client.user, ...named, ...this.inbox.entries.flatMap(shownIn)]),
     };
     const text = JSON.stringify(row);
     if (text !== this.#written) this.#put(CHAT, row);
@@ -459,8 +460,11 @@ export class DeviceCopy {
   }
 }
 
-/** A partial list notices the deletion of only those accounts that it holds. @param {Entry} entry @returns {string[]} */
-const peopleIn = ({ from, mentions = [], reactions = {}, repliers = [], last_reply }) =>
+/** The people whose display names a message shows. @param {Entry} entry @returns {string[]} */
+const shownIn = ({ from, mentions = [] }) => [from, ...mentions];
+
+/** The accounts that a message names. Its author or a replier may also be a hook. @param {Entry} entry @returns {string[]} */
+const namedIn = ({ from, mentions = [], reactions = {}, repliers = [], last_reply }) =>
   [from, ...mentions, ...Object.values(reactions).flat(), ...repliers, ...(last_reply ? [last_reply.user] : [])];
 
 /** @param {unknown[] | undefined} one @param {unknown[]} other @returns {boolean} */
