@@ -119,6 +119,17 @@ test('the administration gets the whole list', async () => {
   assert.deepEqual([page.client.people.isPartial, page.client.people.all()], [false, [{ user: 'ana' }, { user: 'bia' }]]);
 });
 
+test('a channel that a text names is searched for by as many words as it takes', async () => {
+  const page = await open();
+  await page.answer('directory', { channels: [{ channel: 'a' }], total: 2000 });
+  const names = () => page.client.directory.beginning('Projeto Zeta, and so on').map(({ channel }) => channel);
+  for (const [query, channel, total] of [['Projeto', 'Projeto', 40], ['Projeto Zeta', 'Projeto Zeta', 1]]) {
+    names();
+    assert.equal((await page.answer('find_channels', { channels: [{ channel }], total })).query, query);
+  }
+  assert.deepEqual([names(), page.open('find_channels')], [['a', 'Projeto', 'Projeto Zeta'], []]);
+});
+
 test('the count of a large channel follows members whom the page does not list', async () => {
   const page = await open();
   assert.equal((await page.answer('about', { users: ['ana', 'bia'], members: 9000, private: false })).limit, 200);

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { inspect, inspectInBothSizes } from '../inspect.mjs';
 import { startAtTerminal, visit } from '../new-chat.mjs';
-import { eventually, go, join, request, say } from '../people.mjs';
+import { eventually, go, join, LANGUAGES, request, say } from '../people.mjs';
 import { arrive, ask, gone, informed, message, openDetails } from '../stage.mjs';
 
 const ENGLISH = { locale: 'en' };
@@ -71,6 +71,17 @@ test('in a large chat, a page finds everybody and every channel, but fetches onl
     await ask(ana, 'display_name', { user: 'p400', display_name: 'Olga de Faria' });
     await say(bia, '/invite Olga de Faria');
     await bia.waitForSelector('papo-conversation header [name=members]:has-text("253")');
+  });
+
+  await context.test('without a connection, a command does not guess whom it means', async () => {
+    await bia.context().setOffline(true);
+    await bia.$eval('papo-chat', ({ client }) => client.connection.stop());
+    await say(bia, '/msg Ana Prado a secret');
+    await bia.waitForSelector(`text=${LANGUAGES.en.errorText({ reason: 'offline' })}`);
+    await bia.fill('textarea', '');
+    await bia.context().setOffline(false);
+    await bia.reload();
+    await informed(bia);
   });
 
   await context.test('the members of a large channel come a page at a time', async () => {

@@ -34,9 +34,6 @@ const drawWords = (text, client, isInLink) => (isInLink && text.includes('/') ? 
 
 /** The words that have caused a search for a new channel. @type {Set<string>} */
 const sought = new Set();
-/** The words that a chat with many channels was asked about. A pasted log must not cause thousands of requests. @type {Set<string>} */
-const searched = new Set();
-const MOST_SEARCHED = 300;
 
 /** @param {string} text @param {Client} client @returns {(Node | string)[]} */
 function withChannels(text, { directory }) {
@@ -46,12 +43,7 @@ function withChannels(text, { directory }) {
     if (!sought.has(word) && !isNumber(word) && !directory.isPartial) directory.refresh();
     sought.add(word);
   };
-  const channelsFor = (/** @type {string} */ word) => {
-    const isAffordable = searched.has(word) || searched.size < MOST_SEARCHED;
-    if (!directory.isPartial || isNumber(word) || !isAffordable) return directory.channels ?? [];
-    searched.add(word);
-    return directory.around(word);
-  };
+  const channelsFor = (/** @type {string} */ rest) => (isNumber(rest.split(/\s/, 1)[0]) ? directory.channels ?? [] : directory.beginning(rest));
   return splitAtChannels(text, channelsFor, seek).map((part) =>
     (typeof part === 'string' ? part : h('a', { href: routeTo(`#${part.channel}`), class: 'channel', dir: 'auto' }, part.text)));
 }

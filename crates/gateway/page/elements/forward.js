@@ -93,7 +93,9 @@ const drawExcerpt = ({ people }, entry) => h('blockquote', { class: 'excerpt' },
 /** Without a connection, what the page knows must do. @param {Client} client @param {Conversation} source @param {Conversation} target @returns {Promise<void>} */
 async function refreshRights(client, source, target) {
   const details = [source, target].map((one) => one.isChannel && client.loadAbout(one.id));
-  const refreshing = Promise.all([client.store.fetch(target.id, { limit: 1 }), ...details]);
+  // The warning depends on who of the readers is a guest.
+  const learnReaders = () => client.people.learn(target.isChannel ? target.about?.users ?? [] : [target.name]);
+  const refreshing = Promise.all([client.store.fetch(target.id, { limit: 1 }), ...details]).then(learnReaders);
   const patience = client.connection.state === 'online' ? PATIENCE : 0;
   await within(refreshing, patience);
 }

@@ -66,9 +66,7 @@ export function pick({ title, placeholder, nothing, items, more, extra = () => [
       if (event.isComposing || event.keyCode === 229) return;
       const step = { ArrowDown: 1, ArrowUp: -1, PageDown: 8, PageUp: -8 }[event.key];
       if (step) choose(Math.max(0, Math.min(list.children.length - 1, chosen + step)));
-      // The best item may still be on its way.
-      else if (event.key === 'Enter' && fetching && !chosen) fetching.then(() => dialog.open && take(chosen));
-      else if (event.key === 'Enter') take(chosen);
+      else if (event.key === 'Enter') enter();
       else return;
       event.preventDefault();
     },
@@ -81,6 +79,13 @@ export function pick({ title, placeholder, nothing, items, more, extra = () => [
     },
   });
   const note = h('p', { class: 'note', role: 'status' });
+
+  /** The best item may still be on its way. @returns {Promise<void>} */
+  async function enter() {
+    const typed = input.value;
+    if (fetching && !chosen) await fetching;
+    if (dialog.open && input.value === typed) take(chosen);
+  }
 
   /** @param {number} index */
   function take(index) {

@@ -4,14 +4,12 @@
 
 /** A `#` that begins a word, and so is not part of an address or of `C#`. */
 const SIGN = /(?<![^\s(["'“])#(?=[^\s#])/g;
-/** The first word of a name, without the punctuation that may follow it. */
-const BEGINNING = /^.(?:[-_.]?[\p{L}\p{M}\p{N}]){0,60}/u;
 /** No name is longer. */
 const LONGEST = 512;
 
 /**
  * Splits a text at the channels that it names. Names may have spaces, so the longest one that fits wins.
- * @param {string} text @param {(word: string) => Listing[]} channelsFor returns those whose names may begin with a word
+ * @param {string} text @param {(rest: string) => Listing[]} channelsFor returns those whose names may begin the rest of the text
  * @param {(word: string) => void} miss is told of each other word after a `#`
  * @returns {(string | {text: string, channel: string})[]}
  */
@@ -23,7 +21,7 @@ export function splitAtChannels(text, channelsFor, miss) {
     const after = text.slice(index + 1, index + LONGEST);
     const fits = (/** @type {string} */ name) =>
       after.slice(0, name.length).toLowerCase() === name.toLowerCase() && !/^[-_.]?[\p{L}\p{N}]/u.test(after.slice(name.length));
-    const channels = channelsFor(BEGINNING.exec(after)?.[0] ?? '');
+    const channels = channelsFor(after);
     const found = channels.flatMap(({ channel, title }) => [title ?? channel, channel].filter(fits).map(({ length }) => ({ channel, length })));
     const [longest] = found.sort((a, b) => b.length - a.length);
     if (!longest) {

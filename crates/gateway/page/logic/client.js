@@ -127,8 +127,8 @@ export class Client extends EventTarget {
     /** @type {Endings} */
     this.endings = new Endings(this);
     /** @type {People} */
-    this.people = new People(chat, (gone) => {
-      this.store.dropMembers(gone);
+    this.people = new People(chat, (gone, missing = []) => {
+      this.store.dropMembers([...gone, ...missing]);
       this.copy.dropPeople(gone);
       this.endings.checkAccounts();
       this.#roles.check();

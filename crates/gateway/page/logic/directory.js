@@ -16,6 +16,13 @@ const MOST_HELD = 200;
 const FIRST_FEW = 50;
 /** Enough results to contain the channel that has a name, or whose name begins with a word. */
 const NAMESAKES = 10;
+/** A word of a name, without the punctuation that may follow it. */
+const WORD = /\S(?:[-_.]?[\p{L}\p{M}\p{N}])*/gu;
+/** The most letters of a name that are searched for. */
+const LONGEST_QUERY = 64;
+/** The most searches for the channels that texts name, and within how many milliseconds. A pasted log must not cause thousands. */
+const MOST_FOR_TEXTS = 300;
+const PERIOD = 60_000;
 
 /** The channels that the user can see. No event announces a new one, so elements refresh the list while they show it. */
 export class Directory {
@@ -38,6 +45,8 @@ export class Directory {
   #needsAll = false;
   /** @type {Searches<Found>} */
   #searches = new Searches((keys) => this.#search(keys), (isNew) => this.#found(isNew));
+  /** What was searched for texts in the present period. */
+  #forTexts = { since: 0, queries: /** @type {Set<string>} */ (new Set()) };
   #chat;
 
   /** @param {import('./people.js').Chat} chat */
@@ -79,6 +88,24 @@ export class Directory {
   /** Channels among which are those whose names begin with a text, as far as they have arrived. @param {string} text @returns {Listing[]} */
   around(text) {
     return (this.isPartial ? this.search({ query: text, limit: NAMESAKES })?.channels : this.channels) ?? [];
+  }
+
+  /** Channels among which are those whose names begin a text. @param {string} text @returns {Listing[]} */
+  beginning(text) {
+    if (!this.isPartial) return this.channels ?? [];
+    if (Date.now() - this.#forTexts.since > PERIOD) this.#forTexts = { since: Date.now(), queries: new Set() };
+    const { queries } = this.#forTexts;
+    const found = [...this.channels ?? []];
+    for (const { 0: word, index = 0 } of [...text].slice(0, LONGEST_QUERY).join('').matchAll(WORD)) {
+      const query = text.slice(0, index + word.length);
+      if (!queries.has(query) && queries.size >= MOST_FOR_TEXTS) break;
+      queries.add(query);
+      const { channels = [], total = 0 } = this.search({ query, limit: NAMESAKES }) ?? {};
+      found.push(...channels);
+      // Names may have spaces, so further words narrow down a search that has found too many.
+      if (total <= NAMESAKES) break;
+    }
+    return found;
   }
 
   /** @param {string} name a channel's first name @returns {Listing | undefined} */

@@ -88,7 +88,8 @@ export class People {
   #user;
 
   /**
-   * @param {Chat} chat @param {(gone: string[]) => void} fetched is called when a list has arrived, with the names that it has lost
+   * @param {Chat} chat @param {(gone: string[], missing?: string[]) => void} fetched is called when a list has arrived, with the names
+   *   that it has lost, and those that a partial list has asked for in vain
    * @param {Person[]} [saved]
    * @param {(service: string) => boolean} [offers] whether the chat has a service @param {string} [user] whose list it is
    */
@@ -349,7 +350,7 @@ export class People {
 
   /** @param {number} since @returns {Promise<void>} */
   async #checkWatched(since) {
-    const unknown = this.alsoWatched().filter((user) => !this.has(user) && !isDeleted(user) && !this.#partial?.isMissing(user));
+    const unknown = this.alsoWatched().filter((user) => !this.has(user) && !isDeleted(user));
     const gone = await this.#partial?.findMissing(unknown, since).catch(({ reason }) => {
       if (PASSING.has(reason)) setTimeout(() => this.#checkWatched(since), RETRY);
     });
@@ -371,15 +372,15 @@ export class People {
       const known = people.get(keyOf(person.user));
       if (!known?.asOf || (known.asOf <= (person.asOf ?? 0) && !isSame(known, person))) people.set(keyOf(person.user), person);
     }
-    this.#replace([...people.values()]);
+    this.#replace([...people.values()], missing);
     this.#chat.changed();
   }
 
-  /** @param {Person[]} people */
-  #replace(people) {
+  /** @param {Person[]} people @param {string[]} [missing] */
+  #replace(people, missing) {
     const before = this.#people;
     this.#adopt(people);
-    this.#fetched([...before].flatMap(([key, { user }]) => (this.#people.has(key) ? [] : user)));
+    this.#fetched([...before].flatMap(([key, { user }]) => (this.#people.has(key) ? [] : user)), missing);
   }
 
   #forgetIndexes() {

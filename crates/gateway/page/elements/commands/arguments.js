@@ -18,22 +18,26 @@ const NAME_WORDS = 5;
 
 /**
  * The list of people may lack somebody who has just registered, and a partial one lacks most.
- * @param {Destination['client']} client @param {string} text @returns {Promise<string[]>} accounts that the list may still lack
+ * @param {Destination['client']} client @param {string} text @returns {Promise<string[] | undefined>} accounts that the list may still
+ *   lack, or nothing if a search has failed
  */
 async function fetchCandidates({ people, connection }, text) {
   if (!people.isPartial) return (await connection.ask('users')).users;
   await people.fetch();
   const words = text.replace(/^@?["“]?@?/, '').split(/\s+/, NAME_WORDS);
-  for (let count = 1; count <= words.length; count++) people.seek(words.slice(0, count).join(' ').replace(/[,:"”]+$/, ''));
+  const searches = words.map((_, n) => ({ query: words.slice(0, n + 1).join(' ').replace(/[,:"”]+$/, '') }));
+  for (const keys of searches) people.search(keys);
   await people.searched();
-  return [];
+  return searches.every((keys) => people.search(keys)) ? [] : undefined;
 }
 
 /** The one person whose name begins a command's arguments. @param {Destination} destination @param {Command} command @returns {Promise<{user: string, rest: string}>} */
 export async function addressee({ client }, { kind, word, rest }) {
   if (!rest) throw complaint(t.commands.needsName(word));
-  const users = await within(client.connection.state === 'online' ? fetchCandidates(client, rest) : undefined, PATIENCE) ?? [];
-  const found = addressees(rest, [...client.people.active(), ...users.filter((user) => !client.people.get(user)).map((user) => ({ user }))]);
+  const users = await within(client.connection.state === 'online' ? fetchCandidates(client, rest) : undefined, PATIENCE);
+  // Among the few people of a partial list, `/msg Ana Silva …` could find only Ana.
+  if (!users && client.people.isPartial) throw Object.assign(new Error('offline'), { reason: 'offline' });
+  const found = addressees(rest, [...client.people.active(), ...(users ?? []).filter((user) => !client.people.get(user)).map((user) => ({ user }))]);
   // Nothing follows the name of whom one adds, so `/invite Jo Lima` cannot mean Jo.
   const whole = kind === 'message' || kind === 'remind' ? [] : found.filter((one) => !one.rest);
   if (whole.length === 1) return whole[0];

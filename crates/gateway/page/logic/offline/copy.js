@@ -73,7 +73,7 @@ export class DeviceCopy {
     this.inbox = new Inbox(client);
     if (!device) return;
     if (device.rows) this.#adopt(device.rows);
-    client.people.alsoWatched = () => this.messages().flatMap(namedIn);
+    client.people.alsoWatched = () => this.messages().flatMap(namedIn).filter((name) => !client.handles.find(name));
     client.addEventListener('heard', (event) => this.#hear(/** @type {CustomEvent} */ (event).detail));
     client.addEventListener('change', () => {
       this.#followPolicy();
@@ -463,9 +463,9 @@ export class DeviceCopy {
 /** The people whose display names a message shows. @param {Entry} entry @returns {string[]} */
 const shownIn = ({ from, mentions = [] }) => [from, ...mentions];
 
-/** The accounts that a message names. Its author or a replier may also be a hook. @param {Entry} entry @returns {string[]} */
-const namedIn = ({ from, mentions = [], reactions = {}, repliers = [], last_reply }) =>
-  [from, ...mentions, ...Object.values(reactions).flat(), ...repliers, ...(last_reply ? [last_reply.user] : [])];
+/** The people and handles that a message names. @param {Entry} entry @returns {string[]} */
+const namedIn = ({ from, bot, mentions = [], reactions = {}, repliers = [], last_reply }) =>
+  [...(bot ? [] : [from]), ...mentions, ...Object.values(reactions).flat(), ...repliers, ...(last_reply ? [last_reply.user] : [])];
 
 /** @param {unknown[] | undefined} one @param {unknown[]} other @returns {boolean} */
 const isSameList = (one, other) => one?.length === other.length && one.every((item, n) => item === other[n]);
