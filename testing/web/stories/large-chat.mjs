@@ -93,6 +93,7 @@ test('in a large chat, a page finds everybody and every channel, but fetches onl
     await bia.fill('papo-members [name=filter]', 'prado');
     await eventually(async () => assert.deepEqual(await bia.locator('.members .name').allTextContents(), ['Zoé Prado']));
     await inspectInBothSizes(bia, 'large-members');
+    await bia.fill('papo-members [name=filter]', '');
     await bia.keyboard.press('Escape');
     await gone(bia, 'dialog');
   });

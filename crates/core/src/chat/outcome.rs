@@ -190,7 +190,7 @@ refusals! {
     TooManyCodes = 51, "too_many_codes", "Houve códigos errados demais. Espere um minuto, ou até uma hora se foram muitos.",
         "Too many codes were wrong. Wait a minute, or up to an hour if there were many.";
     /// The author needs a second factor first.
-    SecondFactorRequired = 52, "second_factor_required", "Ative antes um segundo fator, no aplicativo web.",
+    SecondFactorRequired = 52, "second_factor_required", "Ative antes um segundo fator, na página do chat.",
         "Turn on a second factor first, in the web app.";
     /// Only some people may post in the channel.
     AnnouncementsOnly = 53, "announcements_only", "Só algumas pessoas publicam neste canal de anúncios. Você pode reagir e responder.",

@@ -285,8 +285,8 @@ export class Client extends EventTarget {
     switch (event.event) {
       case 'login':
         this.presence.reset();
-        this.people.refresh();
         this.#refreshFeatures();
+        this.people.refresh();
         if (!this.directory.channels) this.directory.refresh();
         break;
       case 'offline':

@@ -434,8 +434,10 @@ export class People {
       const page = await ask('people', { after });
       people.push(...page.people);
       index ??= page.index;
+      // On a first visit, the first page may arrive before the chat has listed its services.
+      const isTooLong = page.next != null || isLong(people.length);
+      if (isTooLong && this.#offers('find_people') && !this.#needsAll && !isLong(this.#people.size)) return undefined;
       if (page.next == null) return { people, index, isOrdered: true };
-      if (this.#offers('find_people') && !this.#needsAll && !isLong(this.#people.size)) return undefined;
       after = page.next;
     }
   }

@@ -51,7 +51,7 @@ fn each_flaw_has_a_description() {
     assert_eq!(of("s-1", |status| status.role = Role::Learner), "s-1 is a learner, not a follower");
     assert_eq!(of("s-1", |status| status.disk = "new".into()), "s-0 does not count s-1 as a member");
     assert_eq!(of("s-1", |status| status.applied = 14), "s-1 is 6 entries behind");
-    assert_eq!(of("s-1", |status| status.name = "x".into()), "what should be s-1 calls itself \"x\"");
+    assert_eq!(of("s-1", |status| status.name = "x".into()), "what should be s-1 names itself \"x\"");
 }
 
 #[test]
