@@ -99,7 +99,8 @@ test('a text that cannot be a name does not keep other people away', async () =>
   const bad = 'x'.repeat(300);
   for (const user of [bad, 'bia']) page.client.people.get(user);
   await page.wait(0);
-  for (const _ of ['both', 'the bad one']) await page.answer('find_people', { event: 'answer', outcome: 'refused', reason: 'bad_request' });
+  const refuse = async () => (await page.answer('find_people', { event: 'answer', outcome: 'refused', reason: 'bad_request' })).users;
+  assert.deepEqual([await refuse(), await refuse()], [[bad, 'bia'], [bad]]);
   await answerLookup(page);
   assert.deepEqual([page.client.people.label('bia'), page.client.people.lacks(bad), page.open('find_people')], ['bia Lima', true, []]);
 });

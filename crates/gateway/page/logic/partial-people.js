@@ -39,8 +39,7 @@ export class PartialPeople {
   #learning = Promise.resolve();
   /** Counts the restores. Answers from before one describe a lost history. */
   #history = 0;
-  /** @type {ReturnType<typeof setTimeout> | undefined} */
-  #timer;
+  #awaitsLater = false;
   #ask;
   #holder;
   #user;
@@ -65,9 +64,10 @@ export class PartialPeople {
 
   /** The same for somebody whom no screen shows. Otherwise each new author in a large channel would cost a request of every page. @param {string} user */
   wantLater(user) {
-    if (!this.#note(user)) return;
-    this.#timer ??= setTimeout(() => {
-      this.#timer = undefined;
+    if (!this.#note(user) || this.#awaitsLater) return;
+    this.#awaitsLater = true;
+    setTimeout(() => {
+      this.#awaitsLater = false;
       if (this.index) this.#learnSoon();
     }, LATER);
   }
