@@ -14,7 +14,7 @@ async function pretendVersion(page, version) {
   await page.routeWebSocket('**/chat', (socket) => socket.connectToServer().onMessage((text) => {
     const { event, request_id } = JSON.parse(text);
     if (isFinished) socket.send(text);
-    else if (version === 1 && ['messages', 'unread', 'people', 'directory'].includes(event)) {
+    else if (version === 1 && ['messages', 'unread', 'people', 'directory', 'find_channels'].includes(event)) {
       socket.send(JSON.stringify({ event: 'answer', request_id, outcome: 'refused', reason: 'unknown_service' }));
     } else socket.send(text.replace(/"cluster_version":\d+/, `"cluster_version":${version}`));
   }));
