@@ -21,7 +21,7 @@ test('a handle is set, completed and removed, and calls only the members of its 
   await inspectInBothSizes(owner, 'handles-setting');
   await owner.fill('[name=handle]', '@ilustra');
   await conclude(owner);
-  await owner.waitForSelector('papo-conversation-settings :text("@ilustra calls")');
+  await owner.waitForSelector('papo-conversation-settings :text("@ilustra mentions")');
   await owner.keyboard.press('Escape');
   await say(owner, '@ilustra everybody');
   await owner.click('dialog:has-text("up to 11 people") :text("Cancel")');
