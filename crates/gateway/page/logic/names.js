@@ -46,3 +46,6 @@ export const channelIn = (typed) => typed.replace(/^[#＃\s]+/, '').trim().norma
 
 /** People write a person's name with or without its sign. @param {string} typed @returns {string} */
 export const personIn = (typed) => typed.replace(/^[@＠\s]+/, '').trim().normalize();
+
+/** The chat ignores case in names. @param {string} name @returns {string} */
+export const keyOf = (name) => name.normalize().toLowerCase();

@@ -1,3 +1,5 @@
+import { keyOf } from './names.js';
+
 /** @typedef {import('./people.js').Person} Person */
 /**
  * What `PartialPeople` needs of the list that it fills.
@@ -12,9 +14,6 @@
 const MOST_NAMES = 200;
 /** How long a person whom no screen shows may wait for a request that is needed anyway, in milliseconds. */
 const LATER = 60_000;
-
-/** @param {string} user @returns {string} */
-export const keyOf = (user) => user.normalize().toLowerCase();
 
 /** @param {string[]} users @returns {string[][]} */
 function inRequests(users) {

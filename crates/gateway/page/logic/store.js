@@ -2,7 +2,7 @@ import { hasContent, ofMessage } from './entry.js';
 import { Feed } from './feed.js';
 import { Journal } from './journal.js';
 import { addMember, removeMember } from './members.js';
-import { isolate } from './names.js';
+import { isolate, keyOf } from './names.js';
 import { loadCounts, mergeCounts, saveCounts } from './offline/kept-counts.js';
 import { DELETED, isDeleted } from './people.js';
 import { adopt, adoptMarker, counterOf, loadProgress, mergeProgress, newCounters, saveProgress } from './unread.js';
@@ -398,9 +398,6 @@ export class Store {
     }
   }
 }
-
-/** @param {string} id */
-const keyOf = (id) => id.normalize().toLowerCase();
 
 /** Release 0.2.0 saved one conversation for all deleted accounts, which cannot be read. @param {Conversation} conversation */
 export const isListed = ({ isChannel, name, joined, last, ending }) => (isChannel ? joined : last > 0 && !ending && name !== DELETED);

@@ -1,5 +1,6 @@
 /** Finds the people and the conversations that commands name. */
 import { addressees } from '../../logic/commands.js';
+import { RequestError } from '../../logic/connection.js';
 import { channelIn } from '../../logic/names.js';
 import { titleOf } from '../../logic/store.js';
 import { within } from '../../logic/waits.js';
@@ -36,7 +37,7 @@ export async function addressee({ client }, { kind, word, rest }) {
   if (!rest) throw complaint(t.commands.needsName(word));
   const users = await within(client.connection.state === 'online' ? fetchCandidates(client, rest) : undefined, PATIENCE);
   // Among the few people of a partial list, `/msg Ana Silva …` could find only Ana.
-  if (!users && client.people.isPartial) throw Object.assign(new Error('offline'), { reason: 'offline' });
+  if (!users && client.people.isPartial) throw new RequestError({ reason: 'offline' });
   const found = addressees(rest, [...client.people.active(), ...(users ?? []).filter((user) => !client.people.get(user)).map((user) => ({ user }))]);
   // Nothing follows the name of whom one adds, so `/invite Jo Lima` cannot mean Jo.
   const whole = kind === 'message' || kind === 'remind' ? [] : found.filter((one) => !one.rest);
