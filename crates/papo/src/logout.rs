@@ -23,6 +23,7 @@ const PATIENCE: Duration = Duration::from_secs(60);
 ///
 /// With a name, all sessions, tokens, pushes, invitations and scheduled messages of that person end. The addresses and logins that they
 /// have set in the last 30 days are suspended, and `papo review NAME` lists them. They keep their account and their password.
+/// A link that resets the password ends too, so make one afterwards.
 ///
 /// Without a name, the sessions of all users end, and the key that signs them is replaced. At a terminal, it asks first.
 /// Users log in again with their passwords. A name without a password is proven by its session only: `papo invite NAME`
@@ -64,6 +65,7 @@ fn end_sessions(operator: &mut Operator, name: &str) -> Result<(), Failure> {
         _ => Some(about_account(name, refusal)),
     })?;
     print_line(stdout(), format_args!("All sessions, tokens and pushes of {name} have ended."));
+    print_line(stderr(), "A password still works. If a thief may know it, reset it with `papo invite NAME`.");
     if !operator.offers("review")? {
         print_line(
             stderr(),

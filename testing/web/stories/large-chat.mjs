@@ -17,8 +17,6 @@ async function found(context) {
   await ana.keyboard.press('Enter');
   await ana.fill('[name=team-name]', 'Obras Lima');
   await ana.keyboard.press('Enter');
-  // Finishing leads to the first channel only once the directory has it.
-  await ana.waitForFunction(() => [...document.querySelectorAll('*')].some(({ client }) => client?.directory.get('general')?.joined));
   await ana.click('[name=finish]');
   await ana.waitForSelector('papo-conversation h1:has-text("general")');
   await request(ana, numbered(520).map((n) => ({ service: 'provision', name: `p${n}` })));

@@ -12,8 +12,9 @@ import { complaint } from './complaint.js';
  * @param {import('../logic/client.js').Client} client @param {string} name
  */
 export function openCreation(client, name) {
-  const { people, directory } = client;
-  const mayChoose = client.admin || (!people.isPartial && !people.all().some(({ admin }) => admin));
+  const { people, directory, team } = client;
+  const hasAdmin = people.isPartial ? team.hasAdmin : people.all().some(({ admin }) => admin);
+  const mayChoose = client.admin || !hasAdmin;
   const input = h('input', { name: 'channel', value: name, required: true, autofocus: !name, autocomplete: 'off', maxLength: 100 });
   const isDefault = h('input', { type: 'checkbox', name: 'default', checked: mayChoose && directory.channels?.length === 0 });
   const isPrivate = h('input', { type: 'checkbox', name: 'private', onchange: () => Object.assign(isDefault, { checked: false, disabled: isPrivate.checked }) });

@@ -38,6 +38,8 @@ export class SetupSteps extends View {
   #askForMissing = throttle(() => this.#fetchMissing(), RETRY);
   /** Whether the first answers have come. A later change must not take a form away. */
   #isReady = false;
+  /** The channel that the setup has made, which the directory may not have yet. @type {string | undefined} */
+  #firstChannel;
 
   update() {
     const { client } = this;
@@ -100,6 +102,7 @@ export class SetupSteps extends View {
     });
     await connection.ask('join', { channel });
     await connection.ask('default_channel', { channel });
+    this.#firstChannel = channel;
     directory.refresh();
   }
 
@@ -120,8 +123,9 @@ export class SetupSteps extends View {
   }
 
   #leave() {
-    const first = this.client.directory.channels?.find((listing) => listing.default && listing.joined);
-    redirect(routeTo(first ? `#${first.channel}` : null));
+    const listed = this.client.directory.channels?.find((listing) => listing.default && listing.joined);
+    const first = listed?.channel ?? this.#firstChannel;
+    redirect(routeTo(first ? `#${first}` : null));
   }
 }
 

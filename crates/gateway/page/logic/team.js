@@ -9,6 +9,8 @@ export class Team {
   picture;
   /** Whether an administrator has turned off the copy of messages that devices keep. */
   areCopiesOff = false;
+  /** Whether the chat had an administrator at the last fetch. */
+  hasAdmin = true;
   /** Whether the chat has answered. It does not while an upgrade is unfinished. */
   hasAnswer = false;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
@@ -57,10 +59,11 @@ export class Team {
   /** @returns {Promise<void>} */
   async #fetch() {
     if (!this.client.features.offers('team')) return;
-    const { name, picture, device_copies_off } = await this.client.connection.ask('team');
+    const { name, picture, device_copies_off, has_admin } = await this.client.connection.ask('team');
     this.name = name;
     this.picture = picture;
     this.areCopiesOff = !!device_copies_off;
+    this.hasAdmin = !!has_admin;
     this.hasAnswer = true;
     this.client.changed();
   }

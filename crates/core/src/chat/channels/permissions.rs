@@ -192,11 +192,8 @@ impl ChatState {
     /// Describes a channel; `None` if it does not exist or the user may not see it.
     pub fn channel_info(&self, user: Option<&Name>, channel: &Name) -> Option<ChannelInfo> {
         let user = user.and_then(|user| self.id_of(NameKind::User, user));
-        Some(self.describe_channel(user, self.readable_channel(user, channel)?, usize::MAX))
-    }
-
-    pub(super) fn readable_channel(&self, user: Option<Index>, channel: &Name) -> Option<Index> {
-        self.channels.names.find(channel).filter(|channel| self.may_read(user, *channel))
+        let channel = self.channels.names.find(channel).filter(|channel| self.may_read(user, *channel))?;
+        Some(self.describe_channel(user, channel, usize::MAX))
     }
 
     pub(super) fn describe_channel(

@@ -79,15 +79,16 @@ impl QueryHandler for FindPeople {
 
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, me) = (asker.chat, asker.user()?);
-        let mut reply = FoundPeople::default();
-        let found = if self.users.is_empty() {
+        let Matches { users, total, missing } = if self.users.is_empty() {
             let results = self.search(&asker, me)?;
-            reply.total = results.len() as u64;
-            page_of(results, self.offset, self.limit.get()).map(|(.., user)| user).collect()
+            let total = results.len();
+            let users = page_of(results, self.offset, self.limit.get()).map(|(.., user)| user).collect();
+            Matches { users, total, missing: Vec::new() }
         } else {
-            self.look_up(chat, me, &mut reply)
+            self.look_up(chat, me)
         };
-        for user in found {
+        let mut reply = FoundPeople { total: total as u64, missing, ..FoundPeople::default() };
+        for user in users {
             let person = Person::seen_by(&asker, user);
             reply.ambiguous.extend(chat.has_lookalike(me, user).then(|| person.user.clone()));
             reply.people.push(person);
@@ -97,23 +98,30 @@ impl QueryHandler for FindPeople {
     }
 }
 
+/// The users to describe, with the `total` and the `missing` of the reply.
+struct Matches {
+    users: Vec<Index>,
+    total: usize,
+    missing: Vec<String>,
+}
+
 impl FindPeople {
-    /// Returns the users to describe, and notes how many exist and which do not.
-    fn look_up(&self, chat: &ChatState, me: Index, reply: &mut FoundPeople) -> Vec<Index> {
+    fn look_up(&self, chat: &ChatState, me: Index) -> Matches {
         let mut found = BTreeSet::new();
+        let mut missing = Vec::new();
         for name in &self.users {
             match chat.named_user(name).ok().filter(|user| chat.may_see(me, *user)) {
                 Some(user) => _ = found.insert(user),
-                None => reply.missing.push(name.display().to_owned()),
+                None => missing.push(name.display().to_owned()),
             }
         }
-        reply.total = found.len() as u64;
+        let total = found.len();
         // With another role, the asker sees other things about everybody.
         let changed = self.since.and_then(|since| chat.people_changed_since(since));
         if let Some(changed) = changed.filter(|changed| !changed.contains(&me)) {
             found.retain(|user| changed.contains(user));
         }
-        found.into_iter().collect()
+        Matches { users: found.into_iter().collect(), total, missing }
     }
 
     /// Returns all results, each after the keys by which they are sorted.

@@ -3,7 +3,7 @@ use serde::{Deserialize, Serialize};
 
 use super::about::About;
 use crate::chat::query::{Asker, Audience, Limit, Plan, QueryHandler, QueryReply};
-use crate::chat::{ChannelInfo, Refusal};
+use crate::chat::{ChannelInfo, ConversationId, Refusal};
 use crate::log::{NameKind, NameRef};
 
 /// Like `about`, but lists only the first members. `find_people` finds the others.
@@ -46,8 +46,9 @@ impl QueryHandler for ShortAbout {
 
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, user) = (asker.chat, Some(asker.user()?));
-        let channel = self.channel.name().and_then(|name| chat.readable_channel(user, name));
-        let channel = channel.ok_or(Refusal::NoSuchChannel)?;
+        let ConversationId::Channel(channel) = asker.conversation(Some(&self.channel), None)? else {
+            return Err(Refusal::NoSuchChannel);
+        };
         let about = chat.describe_channel(user, channel, self.limit.get());
         let members = chat.channels.memberships.count(channel) as u64;
         Ok(Plan::Reply(QueryReply::ShortAbout(Box::new(ShortChannelInfo { about, members }))))
