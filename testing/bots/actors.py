@@ -78,6 +78,7 @@ class Program:
         return ended.returncode, ended.stderr
 
     def stop(self, how: signal.Signals = signal.SIGTERM) -> None:
+        """Bots must be stopped gracefully, because Bolt acknowledges an event before its listeners run."""
         self.process.send_signal(how)
         self.process.wait(PATIENCE_S)
 

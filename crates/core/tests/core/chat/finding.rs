@@ -1,6 +1,9 @@
 //! The reads by which a client asks only for what it shows.
 
+use std::time::Duration;
+
 use papo_core::chat::Refusal;
+use papo_core::clock::timestamp;
 
 use super::*;
 
@@ -191,4 +194,20 @@ fn only_the_list_that_has_changed_is_sent() {
         (&reply_in(&lists["team"])["name"], &lists["scheduled"]),
         (&json!("Obras Lima"), &Value::Null)
     );
+}
+
+#[test]
+fn a_list_that_has_no_room_is_only_named() {
+    let mut chat = company(&[]);
+    let at = timestamp::format(chat.time.plus(Duration::from_hours(1)));
+    // As JSON, a quotation mark takes two bytes.
+    let message = "\"".repeat(8000);
+    for _ in 0..40 {
+        chat.must("bia", "schedule", json!({"channel": "geral", "at": at, "message": message}));
+    }
+    let lists =
+        own(&mut chat, "changed_lists", json!({"known": {"scheduled": "", "team": ""}}))["lists"].take();
+    assert!(lists["scheduled"]["tag"].is_string());
+    assert_eq!(lists["scheduled"]["reply"], Value::Null);
+    assert_eq!(reply_in(&lists["team"])["has_admin"], true);
 }
