@@ -9,6 +9,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { inviteAdmin } from './chat.mjs';
 import { Account } from './live/account.mjs';
 import { compare } from './live/compare.mjs';
+import { addNamesakes, compareLabels, compareSearches } from './live/names.mjs';
 import { Tab } from './live/tab.mjs';
 import { Team } from './live/team.mjs';
 import { lookAt } from './stand-ins.mjs';
@@ -345,4 +346,11 @@ test('after random operations and lost connections, the page equals a fresh fetc
   const rare = [...compared.map((kind) => `compared: ${kind}`), ...done].filter((kind) => !(tallies[kind] >= SEEDS.length));
   assert.deepEqual(rare, [], `too rare to count as tested: ${rare.join(', ')}`);
   assert.ok(tallies.calm >= SEEDS.length * ROUNDS / 2, 'too few stretches were without a fetch');
+});
+
+test('the page and the servidor take the same names for each other, and find the same people', async () => {
+  const admin = await Account.registerWith({ user: 'registrar', invitation: inviteAdmin() });
+  await addNamesakes(admin);
+  await compareLabels(admin);
+  await compareSearches(admin);
 });

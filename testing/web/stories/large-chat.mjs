@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { inspect, inspectInBothSizes } from '../inspect.mjs';
 import { startAtTerminal, visit } from '../new-chat.mjs';
-import { eventually, go, join, LANGUAGES, request, say } from '../people.mjs';
-import { arrive, ask, gone, informed, message, openDetails } from '../stage.mjs';
+import { eventually, go, join, LANGUAGES, PHONE, request, say } from '../people.mjs';
+import { act, arrive, ask, gone, informed, message, openDetails } from '../stage.mjs';
 
 const ENGLISH = { locale: 'en' };
 const numbered = (count) => Array.from({ length: count }, (_, n) => String(n).padStart(3, '0'));
@@ -108,6 +108,44 @@ test('in a large chat, a page finds everybody and every channel, but fetches onl
     }
   });
 
+  await context.test('typing shows in the channel that a page has moved to', async () => {
+    for (const channel of ['zebras', 'general']) {
+      await join(bia, channel);
+      await join(ana, channel);
+      await eventually(async () => {
+        await ana.type('textarea', 'a');
+        assert.match(await bia.textContent('.typing'), /Ana Souza/);
+      });
+      await ana.fill('textarea', '');
+    }
+  });
+
+  await context.test('a message is forwarded to somebody whom the page has never shown', async () => {
+    await act(bia, message('Ask @Zoé Prado in'), 'forward');
+    await bia.fill('[role=combobox]', 'p333');
+    await bia.click('[role=option]:has-text("p333")');
+    await bia.click('.forward .primary');
+    await eventually(async () => assert.equal((await ask(bia, 'messages', { with: 'p333' })).messages.length, 1));
+  });
+
+  await context.test('a guest finds only the members of their channel, and nobody finds a deactivated account', async () => {
+    const { invitation } = await ask(ana, 'invitation_link', { guest_of: ['general'] });
+    const guest = await arrive(context, 'Cliente', PHONE, `${new URL(ana.url()).origin}/#convite=${invitation}`);
+    await ask(ana, 'deactivate', { user: 'p249' });
+    await guest.waitForSelector('article:has-text("Ana Souza"):has-text("Ask")');
+    await guest.keyboard.press('Control+k');
+    await guest.fill('.picker input', 'ulla');
+    await guest.$eval('papo-chat', ({ client }) => client.people.searched());
+    assert.deepEqual(await options(guest), []);
+    await bia.keyboard.press('Control+k');
+    for (const page of [guest, bia]) {
+      await page.fill('.picker input', 'p24');
+      await eventually(async () => assert.equal((await options(page)).length, 9));
+      await page.keyboard.press('Escape');
+    }
+    await ask(ana, 'reactivate', { user: 'p249' });
+  });
+
   await context.test('a deleted account vanishes from a page that knew it', async () => {
     await ask(ana, 'deactivate', { user: 'p240' });
     await ask(ana, 'forget', { user: 'p240' });
@@ -119,6 +157,6 @@ test('in a large chat, a page finds everybody and every channel, but fetches onl
   await context.test('an administrator still sees everybody', async () => {
     await ana.reload();
     await go(ana, '#/administracao/pessoas');
-    await ana.waitForSelector('.list-note:text-is("and 371 more")');
+    await ana.waitForSelector('.list-note:text-is("and 372 more")');
   });
 });

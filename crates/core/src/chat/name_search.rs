@@ -29,7 +29,9 @@ pub(super) fn fold(text: &str) -> String {
     if text.is_ascii() {
         return text.to_ascii_lowercase();
     }
-    text.nfd().filter(|c| !is_combining_mark(*c)).flat_map(char::to_lowercase).collect()
+    let letters = text.nfd().filter(|c| !is_combining_mark(*c)).flat_map(char::to_lowercase);
+    // Greek has a second small sigma for the end of a word.
+    letters.map(|c| if c == 'ς' { 'σ' } else { c }).collect()
 }
 
 /// What somebody has typed.

@@ -1,5 +1,5 @@
-/** Normalizes text for searching: removes accents and case. @param {string} text */
-export const fold = (text) => text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase();
+/** Normalizes text for searching: removes accents and case, and the form that a sigma has at the end of a word. @param {string} text */
+export const fold = (text) => text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase().replaceAll('ς', 'σ');
 
 /**
  * Returns the items whose name contains the typed text: first names that begin with it, then names with a word that does, then the rest.
