@@ -107,7 +107,7 @@ test('a phone offers the start of the working hours, schedules once after an out
 test('a message that is scheduled to oneself is unread until it is seen', async (context) => {
   const me = await Account.register('Honorina');
   const page = await comeBack(context, me.user, { locale: 'en' });
-  await meet('lembretes', page);
+  await meet('recados-para-mim', page);
   await scheduleForTomorrow(page, '@nobody-at-all hello');
   await page.waitForSelector('.uncalled :text("will notify nobody")');
   await me.ask('schedule', { dst: me.user, message: 'Water the plants', now: true });
