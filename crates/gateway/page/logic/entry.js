@@ -85,7 +85,7 @@ export function ofHappening({ index, timestamp, service, by, from = by, user, su
 }
 
 /**
- * Whether an event has changed messages that it does not bring. So it is with those that the page has missed, and with records of `history`.
+ * Whether an event has changed messages that it does not bring. So it is with those that the page missed long ago, and with records of `history`.
  * @param {ChatEvent} event @returns {boolean}
  */
 export const isIncomplete = ({ changed, stale, service, target }) => (changed ? !!stale : !service || !!target);

@@ -18,6 +18,7 @@ use tokio::time::{Instant, timeout};
 
 use super::changes::Read;
 use super::people::People;
+use super::position::wall_time;
 use super::version::FULL_MESSAGES;
 use super::{Changes, Upcoming};
 use crate::memory::figures::MOST_KEPT;
@@ -26,6 +27,8 @@ use crate::memory::figures::MOST_KEPT;
 const PATIENCE: Duration = Duration::from_secs(2);
 /// How long a read is kept at least, for sessions that get its record late.
 const KEPT: Duration = Duration::from_secs(2);
+/// The age up to which a missed record is read. It covers the time that a gateway's pages need to move to another one.
+const RECENT: Duration = Duration::from_secs(60);
 
 type Reading = Shared<BoxFuture<'static, Option<Arc<Read>>>>;
 
@@ -147,10 +150,12 @@ impl Lookups {
     }
 }
 
-/// Missed records cause no read: they may be of weeks, and of conversations that the page has not opened.
+/// Old missed records cause no read: they may be of weeks, and of conversations that the page has not opened. A recent one does,
+/// because the page would otherwise fetch its whole conversation again.
 pub(super) fn record_to_look_up(event: &Event) -> Option<&Arc<Record>> {
     let Event::Message(shown) = event else { return None };
-    (!shown.missed && shown.record.changed_messages().next().is_some()).then_some(&shown.record)
+    let is_old = shown.missed && shown.record.time.plus(RECENT) < wall_time();
+    (!is_old && shown.record.changed_messages().next().is_some()).then_some(&shown.record)
 }
 
 /// A reply is read too, for its followers.
@@ -186,5 +191,28 @@ impl Found {
         let read = &self.read_for(reply)?.reply;
         let found = read.message(reply).map(|found| found.followers.iter().any(|follower| follower == user));
         found.or(read.removal(reply).map(|_| false))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use papo_client::operation::Pin;
+    use papo_client::{ConversationName, Shown};
+    use papo_core::clock::Lamport;
+
+    use super::*;
+
+    fn is_read(time: WallTime, missed: bool) -> bool {
+        let (clock, from, operation) = (Lamport::default(), "ana".to_owned(), Pin::new(5, false).into());
+        let record = Arc::new(Record { index: 9, time, clock, from, operation, request_id: None });
+        let to = ConversationName::Channel("geral".to_owned());
+        record_to_look_up(&Event::Message(Shown { record, to, missed, own: None })).is_some()
+    }
+
+    #[test]
+    fn only_a_record_that_is_both_missed_and_old_causes_no_read() {
+        assert!(is_read(wall_time(), true));
+        assert!(is_read(WallTime::UNIX_EPOCH, false));
+        assert!(!is_read(WallTime::UNIX_EPOCH, true));
     }
 }

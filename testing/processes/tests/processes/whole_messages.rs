@@ -109,6 +109,34 @@ fn a_change_costs_one_read_for_all_pages_and_counts_cost_none() {
 }
 
 #[test]
+fn a_page_that_comes_back_soon_gets_the_messages_that_have_changed_meanwhile() {
+    let cluster = small_cluster();
+    let gateway = Gateway::start(&cluster, "gateway", &[]);
+    let ana = gateway.session("ana");
+    let write = |service, mut keys: Value| {
+        keys["channel"] = json!("geral");
+        gateway.call(&ana, service, &keys).ok()["index"].take()
+    };
+    write("channel", json!({}));
+    let bia = member(&gateway, "bia");
+    let target = write("publish", json!({ "message": "oi" }));
+    let positions = gateway.open(&bia, &Value::Null).event("progress")["positions"].take();
+    let reaction = write("react", json!({ "target": target, "emoji": "👍" }));
+    let edit = write("edit", json!({ "target": target, "message": "olá" }));
+
+    let understands = json!({ "operations": ["publish", "react", "edit"], "events": ["changed"] });
+    let resume = json!({ "service": "resume", "positions": positions, "understands": understands });
+    let mut page = gateway.resume(&bia, &resume);
+    let [reacted, edited] = [reaction, edit].map(|index| record(&mut page, &index));
+    for event in [&reacted, &edited] {
+        assert_eq!((&event["missed"], event.get("stale")), (&json!(true), None), "{event}");
+    }
+    assert_eq!(reacted["changed"], json!([]), "the edit's text comes only with the edit");
+    assert_eq!(edited["changed"][0]["message"], "olá");
+    assert_eq!(edited["changed"][0]["reactions"], json!({ "👍": ["ana"] }));
+}
+
+#[test]
 fn a_bot_gets_whole_messages_only_if_it_asks_and_also_of_what_it_has_missed() {
     let cluster = small_cluster();
     let gateway = Gateway::start(&cluster, "gateway", &[]);
