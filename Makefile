@@ -58,6 +58,8 @@ lint: setup ## Check formatting, lints, documentation and dependencies
 	scripts/lint-workflows
 	go=$$(scripts/tool go) && CGO_ENABLED=0 "$$go" -C testing/bench/nats vet .
 	cargo clippy --workspace --all-targets -- -D warnings
+	@# `make sim` builds the simulator alone, so it cannot rely on the features that other crates ask for.
+	cargo check -p papo-simulator
 	RUSTDOCFLAGS="-D warnings" cargo doc --workspace --no-deps --quiet
 	testing/mutants/run --check
 	scripts/audit

@@ -172,9 +172,10 @@ impl Run {
     /// Checks P17: files are served during an operator's check, which also repairs the copies that were given up.
     fn everything_is_mended(&mut self) {
         let cluster = &mut self.cluster;
-        let chunks: Vec<_> = cluster.reference_log.files.chunks().collect();
+        let mut chunks: Vec<_> = cluster.reference_log.files.chunks().collect();
         cluster.check_all_copies();
-        for chunk in cluster.rng.choose_multiple(chunks, 4) {
+        cluster.rng.shuffle(&mut chunks);
+        for chunk in chunks.into_iter().take(4) {
             let serving: Vec<usize> = (0..cluster.nodes.len()).filter(|node| cluster.serves(*node)).collect();
             if let Some(node) = cluster.rng.choice(serving) {
                 cluster.check_served(node, chunk);
