@@ -2,6 +2,7 @@
 
 use papo_core::chat::operation::AcceptClock;
 use papo_core::chat::{ChunkId, Operation, SESSION_LIFETIME};
+use papo_core::replica::Availability;
 
 use super::Cluster;
 use super::disk::Harm;
@@ -39,6 +40,7 @@ impl Cluster {
         self.reference_log.may_end_sessions |= u128::from(nanos.unsigned_abs()) > SESSION_LIFETIME.as_nanos();
         for node in &mut self.nodes {
             node.clocks.offset += nanos;
+            node.has_served |= node.runs() && node.availability == Availability::Serving;
         }
     }
 

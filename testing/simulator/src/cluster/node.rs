@@ -93,7 +93,7 @@ pub struct Node {
     pub(super) ends: bool,
     /// The availability that it announced last.
     pub availability: Availability,
-    /// Whether this process has ever served.
+    /// Whether this process has ever served while a coordinator ran, or while the clocks moved.
     pub(super) has_served: bool,
     /// Kills the process before it carries out this many more outputs.
     pub dies_after: Option<usize>,

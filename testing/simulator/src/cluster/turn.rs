@@ -235,7 +235,9 @@ impl Cluster {
             Output::Announce { .. } => {}
             Output::Availability(availability) => {
                 self.nodes[node].availability = availability;
-                self.nodes[node].has_served |= availability == Availability::Serving;
+                // The last heartbeat of a dead coordinator lets a new process serve, but does not tell it the time.
+                self.nodes[node].has_served |=
+                    availability == Availability::Serving && self.coordinator().is_some();
                 self.announced.push((self.now, node, availability));
                 self.tell_brokers(node);
             }
