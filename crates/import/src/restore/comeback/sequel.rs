@@ -218,7 +218,10 @@ impl Reader {
         }
         let Some(course) = self.courses.get_mut(&channel) else { return Ok(()) };
         course.reached = course.reached.max(index.unwrap_or(0));
-        self.sequel.unerased.extend(files_in(&here.old.operation).pop().map(|file| (channel, file)));
+        // A scheduled message names its files for good, although they have ended with it or have gone on to a message.
+        if !matches!(here.old.operation, Operation::ScheduleMessage(_)) {
+            self.sequel.unerased.extend(files_in(&here.old.operation).pop().map(|file| (channel, file)));
+        }
         let channel = course.in_backup.clone();
         if index.is_none()
             && !self.added.contains(&key(&here))

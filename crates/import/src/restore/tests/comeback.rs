@@ -133,6 +133,27 @@ fn withdrawn_texts_reach_no_disk_and_files_are_awaited_and_outlive_an_edit() {
 }
 
 #[test]
+fn the_file_of_a_scheduled_message_that_has_returned_is_not_taken_for_one_being_erased() {
+    let mut chat = team();
+    let file = chat.upload("caio", "planta", b"linhas", true).expect("it is stored");
+    chat.must(
+        "caio",
+        "schedule",
+        json!({"channel": "cofre", "message": "vai", "now": true, "files": [file]}),
+    );
+    let due = chat.state.due_messages(chat.time).expect("one is due").run(&chat.tables).remove(0);
+    let message = due.message(&chat.state).expect("it waits");
+    let (id, payload) = due.attempt(&chat.state, message, papo_core::log::Salt([1; 16]));
+    chat.append(Some(&name("caio")), true, Some(id), payload).expect("it is sent");
+    let (backup, files) = (stream(exported(&mut chat)), chat.files());
+    delete(&mut chat, "bia", "cofre");
+    bring_back(&mut chat, &backup, "cofre").expect("it returns");
+    assert_eq!(chat.files(), files);
+    let notes = bring_back(&mut chat, &backup, "cofre").expect("it can be repeated");
+    assert!(notes.contains("lacks nothing"), "{notes}");
+}
+
+#[test]
 fn those_who_joined_by_default_are_members_and_an_heir_stays_the_owner() {
     let mut chat = team();
     chat.must("ana", "default_channel", json!({"channel": "geral"}));
