@@ -35,6 +35,8 @@ struct Foreseen {
     applied: (LoggedClock, u32),
     clock: LoggedClock,
     version: u32,
+    /// Whether the timestamps take a large jump that is not applied yet.
+    has_jump: bool,
 }
 
 impl Replica {
@@ -50,7 +52,10 @@ impl Replica {
     /// The time by which things are erased for their age. One wrong clock does not move it, nor does a step that has not lasted.
     pub fn erasing_time(&self, now: Now) -> WallTime {
         let (clock, timestamp) = self.clock_at(now);
-        clock.erasing_time(timestamp).min(self.confirmed_time(now))
+        // Only by applying a jump does the state learn which timestamps before it are too early.
+        let awaits_jump = self.clock_watch.foreseen.is_some_and(|foreseen| foreseen.has_jump);
+        let latest = if awaits_jump { self.chat().time() } else { WallTime::NEVER };
+        clock.erasing_time(timestamp).min(self.confirmed_time(now)).min(latest)
     }
 
     /// What an operator should know of the clock. Only a coordinator has anything to say.
@@ -141,12 +146,14 @@ impl Replica {
         let foreseen = known.unwrap_or_else(|| {
             let (mut clock, mut version) = applied;
             let mut previous = chat.time();
+            let mut has_jump = false;
             for entry in self.unapplied() {
-                clock.follow(entry, previous, version);
+                let reading = clock.follow(entry, previous, version);
+                has_jump |= reading.is_some_and(|reading| reading.jump > LARGE_STEP_NANOS);
                 version = version.max(entry.payload.sets_version().unwrap_or(0));
                 previous = entry.time;
             }
-            Foreseen { applied, clock, version }
+            Foreseen { applied, clock, version, has_jump }
         });
         self.clock_watch.foreseen.insert(foreseen)
     }
