@@ -23,7 +23,7 @@ pub(crate) fn message(message: &Message) -> String {
         Message::Election { rank, .. } => format!("Election rank={rank}"),
         Message::ElectionOk { .. } => "ElectionOk".to_owned(),
         Message::RequestVote { epoch, last } => format!("RequestVote epoch={epoch} last={}", position(*last)),
-        Message::VoteGranted(vote) => {
+        Message::VoteGranted(vote) | Message::VoteWithTime { vote, .. } => {
             format!("VoteGranted epoch={} last={}", vote.epoch, position(vote.last))
         }
         Message::EpochRejected { epoch } => format!("EpochRejected epoch={epoch}"),

@@ -36,7 +36,7 @@ const SMALL_LEAD_NANOS: i64 = 10_000_000_000;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct ClockNews {
-    /// It was taken over from the log, because this servidor has known no coordinator since its start, and seen no step.
+    /// It was taken over from the log, because neither this servidor nor its voters knew it, and it has seen no step.
     pub is_start: bool,
     /// It has jumped ahead by this many nanoseconds.
     pub jump: i64,
@@ -127,6 +127,16 @@ impl AgreedClock {
     /// Records the coordinator's answer to a request.
     pub fn observe(&mut self, sent: Instant, received: Instant, time: WallTime) {
         self.coordinator_clock.observe(sent, received, time);
+    }
+
+    /// The agreed time as this servidor has heard it, if it has heard it since its start.
+    pub fn known_time(&self, now: Instant) -> Option<WallTime> {
+        self.estimate(now).map(|estimate| estimate.time)
+    }
+
+    /// Continues from a voter's estimate, unless this servidor has its own.
+    pub fn inherit(&mut self, now: Instant, time: WallTime) {
+        self.inherited.get_or_insert(Estimate { time, at: now, bound: MAX_DISAGREEMENT });
     }
 
     /// Begins to coordinate. `walls` are the known wall clocks of the other voters. The agreed time does not

@@ -132,6 +132,14 @@ pub enum Message<S: StateMachine> {
         /// The sender has never applied a later entry.
         applied: Index,
     },
+    /// [`Message::VoteGranted`] from a voter that knows the agreed time. A candidate that has just started
+    /// does not, and would take a step of all clocks for the time that has passed while it was down.
+    VoteWithTime {
+        /// The vote.
+        vote: VoteGranted,
+        /// The voter's estimate of the agreed time.
+        time: WallTime,
+    },
 }
 
 impl<S: StateMachine> Message<S> {
@@ -160,6 +168,7 @@ impl<S: StateMachine> Message<S> {
             | Self::TransferLeadership { .. }
             | Self::DiskRolledBack { .. } => 1,
             Self::ExtentRequest { .. } | Self::ExtentReply { .. } => 3,
+            Self::VoteWithTime { .. } => 5,
         }
     }
 }

@@ -336,6 +336,10 @@ impl<S: StateMachine> Replica<S> {
             }
             (Message::RequestVote { epoch, last }, _) => self.on_request_vote(now, from, epoch, last),
             (Message::VoteGranted(vote), _) => role_change = self.on_vote_granted(now, from, vote),
+            (Message::VoteWithTime { vote, time }, _) => {
+                shared.clock.inherit(now.instant, time);
+                role_change = self.on_vote_granted(now, from, vote);
+            }
             (Message::EpochRejected { epoch }, _) => role_change = self.on_epoch_rejected(now, from, epoch),
             (Message::Batch(batch), _) => self.on_batch(now, from, batch),
             (Message::Heartbeat(heartbeat), _) => self.on_heartbeat(now, from, heartbeat),

@@ -82,7 +82,11 @@ impl<S: StateMachine> SharedState<S> {
         // The bootstrap entry may have been appended after the vote and not be durable yet.
         let last = self.log.position_at(self.durable_index());
         let published = self.publishing.published();
-        self.send(to, Message::VoteGranted(VoteGranted { epoch, last, wall: now.wall, published }));
+        let vote = VoteGranted { epoch, last, wall: now.wall, published };
+        let with_time =
+            self.clock.known_time(now.instant).map(|time| Message::VoteWithTime { vote: vote.clone(), time });
+        let readable = with_time.filter(|message| message.since_version() <= self.cluster_version());
+        self.send(to, readable.unwrap_or(Message::VoteGranted(vote)));
     }
 
     /// Records that a disk has stored the committed log up to `index`.

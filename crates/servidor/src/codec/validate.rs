@@ -24,7 +24,8 @@ pub(super) fn is_sound(message: &Message) -> bool {
         }
         Message::Election { last, .. } => is_a_position(*last),
         Message::RequestVote { epoch, last } => are_sane([*epoch]) && is_a_position(*last),
-        Message::VoteGranted(VoteGranted { epoch, last, published, .. }) => {
+        Message::VoteGranted(VoteGranted { epoch, last, published, .. })
+        | Message::VoteWithTime { vote: VoteGranted { epoch, last, published, .. }, .. } => {
             are_sane([*epoch, *published]) && is_a_position(*last)
         }
         Message::Batch(Batch { epoch, previous, entries, commit }) => {

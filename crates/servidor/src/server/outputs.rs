@@ -45,7 +45,10 @@ impl<N: Net> Server<N> {
         match output {
             Output::Send { to, message } => {
                 // These say what is published, and a successor would not publish that again.
-                if matches!(message, Message::Heartbeat(_) | Message::VoteGranted(_)) {
+                if matches!(
+                    message,
+                    Message::Heartbeat(_) | Message::VoteGranted(_) | Message::VoteWithTime { .. }
+                ) {
                     self.proxies.flush(&mut self.net);
                 }
                 if !self.links.send(&mut self.net, &to, &self.header.bytes, &message) {

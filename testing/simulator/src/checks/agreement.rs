@@ -58,10 +58,14 @@ impl Agreement {
                 ),
             ),
             Message::Ack(ack) => is_stored(by, "acknowledges", ack.match_index, last.index),
-            Message::VoteGranted(granted) if granted.epoch > vote.epoch => {
+            Message::VoteGranted(granted) | Message::VoteWithTime { vote: granted, .. }
+                if granted.epoch > vote.epoch =>
+            {
                 broken(P, format!("{by} votes in epoch {} before that is on its disk", granted.epoch))
             }
-            Message::VoteGranted(granted) => is_stored(by, "votes with", granted.last.index, last.index),
+            Message::VoteGranted(granted) | Message::VoteWithTime { vote: granted, .. } => {
+                is_stored(by, "votes with", granted.last.index, last.index)
+            }
             Message::Batch(batch) if batch.epoch < vote.epoch => broken(
                 P,
                 format!("{by} appends in the old epoch {}, and has voted in {}", batch.epoch, vote.epoch),

@@ -92,6 +92,51 @@ fn brief_jumps_with_a_failover_leave_no_trace() {
 }
 
 #[test]
+fn a_coordinator_that_restarts_during_a_brief_jump_learns_the_time_from_its_voters() {
+    let mut cluster = chat_with_timed_work(57);
+    let coordinator = cluster.coordinator().expect("there is one");
+    cluster.crash(coordinator);
+    cluster.set_clock_error(YEAR);
+    cluster.start(coordinator);
+    cluster.settle();
+    assert_eq!(cluster.coordinator(), Some(coordinator));
+    cluster.set_clock_error(0);
+    cluster.pass(3 * S);
+    assert_all_waits(&cluster);
+    assert!(error_of_timestamp(&mut cluster) < 2);
+}
+
+#[test]
+fn a_clock_that_wanders_back_to_the_right_time_delays_by_ten_minutes_at_most() {
+    let mut cluster = chat_with_timed_work(58);
+    cluster.skip(119 * MINUTE);
+    for error in [-3 * HOUR, YEAR, 0] {
+        cluster.set_clock_error(error);
+        cluster.pass(2 * S);
+    }
+    assert_all_waits(&cluster);
+    wait(&mut cluster, 11);
+    assert!(is_sent(&cluster) && !is_erased(&cluster));
+}
+
+/// The sweeper may look at any moment, also while the timestamps' jump is in the log and not yet applied.
+#[test]
+fn what_was_written_during_a_wait_never_counts_as_old_when_the_wait_ends() {
+    let mut cluster = chat_with_timed_work(59);
+    step(&mut cluster, 3 * DAY);
+    say(&mut cluster, 1);
+    let written = cluster.reference_log.stamps().0;
+    cluster.accept_clock();
+    cluster.until("the older message is erased", 5 * S, |cluster| {
+        let node = &cluster.nodes[cluster.coordinator().expect("there is one")];
+        let replica = node.replica.as_ref().expect("it runs");
+        let a_day_ago = replica.erasing_time(node.read_clocks(cluster.now)).shifted(-DAY);
+        assert!(replica.chat().timestamp_before(a_day_ago) <= written, "the new message counts as old");
+        is_erased(cluster)
+    });
+}
+
+#[test]
 fn after_starts_with_a_wrong_clock_everything_happens_at_its_true_time() {
     let mut cluster = chat_with_timed_work(51);
     for error in [-YEAR, 3 * HOUR, YEAR, YEAR] {

@@ -32,6 +32,7 @@ pub(super) fn messages() -> Vec<(&'static str, Message)> {
         known_durable,
         applied: Some((12, Default::default())),
     };
+    let vote = VoteGranted { epoch, last, wall: TIME, published: 11 };
     vec![
         ("hello", Message::Hello(hello)),
         ("found", Message::BootstrapEntry(entries(1).swap_remove(0))),
@@ -40,7 +41,7 @@ pub(super) fn messages() -> Vec<(&'static str, Message)> {
         ("election", Message::Election { round, rank: 3, last }),
         ("election-ok", Message::ElectionOk { round }),
         ("request-vote", Message::RequestVote { epoch, last }),
-        ("vote-granted", Message::VoteGranted(VoteGranted { epoch, last, wall: TIME, published: 11 })),
+        ("vote-granted", Message::VoteGranted(vote.clone())),
         ("refused", Message::EpochRejected { epoch: 4 }),
         (
             "batch",
@@ -60,5 +61,6 @@ pub(super) fn messages() -> Vec<(&'static str, Message)> {
         ("submit-v2", Message::Submit(Submission { sequence: 2, writes: write_requests(2) })),
         ("extent-request-v3", Message::ExtentRequest { sent }),
         ("extent-reply-v3", Message::ExtentReply { sent, durable: 13, applied: 12 }),
+        ("vote-with-time-v5", Message::VoteWithTime { vote, time: TIME.shifted(-7) }),
     ]
 }

@@ -103,6 +103,11 @@ fn of_the_election() -> BoxedStrategy<Message> {
         (number(), position(), wall(), number()).prop_map(|(epoch, last, wall, published)| {
             Message::VoteGranted(VoteGranted { epoch, last, wall, published })
         }),
+        (number(), position(), [wall(), wall()], number()).prop_map(
+            |(epoch, last, [wall, time], published)| {
+                Message::VoteWithTime { vote: VoteGranted { epoch, last, wall, published }, time }
+            }
+        ),
         number().prop_map(|epoch| Message::EpochRejected { epoch }),
         Just(Message::RequestTransfer),
         number().prop_map(|epoch| Message::TransferLeadership { epoch }),
