@@ -7,12 +7,15 @@ use papo_core::clock::WallTime;
 use papo_core::log::Entry;
 
 use super::{Check, broken};
-use crate::cluster::time::{START, Time};
+use crate::cluster::time::{S, START, Time};
 
 const P: &str = "P9 clock";
 
 /// More than the small jumps of a run add up to. The chat may follow those at once.
 const TOLERANCE: Duration = Duration::from_mins(30);
+
+/// How long a majority may take to tell the coordinator of a step, and to commit what it has dated meanwhile.
+const HEARING: Time = S;
 
 /// The time that a right clock shows.
 #[derive(Clone, Copy, Debug, Default)]
@@ -22,6 +25,8 @@ pub struct TrueTime {
     /// The sum of the lasting steps, and the highest value that it has had.
     steps: i64,
     furthest: i64,
+    /// When the last step was, and how large.
+    last_step: (Time, i64),
     is_lead_excused: bool,
 }
 
@@ -29,6 +34,12 @@ impl TrueTime {
     /// Returns the present time.
     pub fn now(&self) -> WallTime {
         WallTime::from_nanos(START + self.elapsed.cast_signed() + self.steps)
+    }
+
+    /// Returns the present time without a step ahead that a coordinator may not have heard of from a majority yet.
+    pub fn heard(&self) -> WallTime {
+        let (at, nanos) = self.last_step;
+        if self.elapsed < at + HEARING { self.now().shifted(-nanos.max(0)) } else { self.now() }
     }
 
     /// Returns the latest time by which the chat may have acted so far.
@@ -39,6 +50,7 @@ impl TrueTime {
     /// Records a lasting step.
     pub fn step(&mut self, nanos: i64) {
         self.steps += nanos;
+        self.last_step = (self.elapsed, nanos);
         self.furthest = self.furthest.max(self.steps);
     }
 

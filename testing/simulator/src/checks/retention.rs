@@ -26,7 +26,7 @@ pub struct Ages {
 impl Ages {
     /// Records the true time of the next entry.
     pub fn written(&mut self, time: &TrueTime) {
-        self.written.push(time.now());
+        self.written.push(time.heard());
     }
 
     /// Records an entry that took effect. `log` holds the entries before it.

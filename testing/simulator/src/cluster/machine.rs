@@ -19,6 +19,7 @@ impl Cluster {
     pub fn set_clock_error(&mut self, nanos: i64) {
         let before = std::mem::replace(&mut self.clock_error, nanos);
         self.was_clock_ahead |= nanos > 0;
+        self.has_clock_wandered |= before < 0 && nanos != before && nanos != 0;
         self.move_all_clocks(nanos - before);
         self.age_letters(-nanos);
         match nanos {

@@ -31,6 +31,9 @@ const PROMISED: Time = S;
 /// ([`crate::campaign::Findings::is_slow`]).
 const SPLIT: Time = 20 * S;
 
+/// How long timed work waits after a jump of the clocks.
+const WAIT_AFTER_STEP: Time = 600 * S;
+
 /// A clock that is off by more than this must not be believed.
 const BELIEVABLE: i64 = 3_600 * S as i64;
 
@@ -186,16 +189,16 @@ impl Run {
 
     /// Waits for the mails, and for the scheduled messages that are due by every clock.
     fn everything_is_sent(&mut self) {
-        // Only a lasting step may leave a wait behind.
         if self.cluster.coverage.of(Happening::AllClocksStepped) > 0 {
             self.cluster.accept_clock();
         }
+        // A correction that the chat can recognise leaves no wait behind.
+        let limit = if self.cluster.has_clock_wandered { RECOVERY + WAIT_AFTER_STEP } else { RECOVERY };
         let now = self.cluster.now;
         let time = self.cluster.nodes.iter().map(|node| node.clocks.read(now).wall).min().unwrap_or_default();
         let what = "every scheduled message that is due is sent or returned";
-        self.cluster.until(what, RECOVERY, |cluster| !cluster.reference_log.scheduled.is_overdue(time));
-        self.cluster
-            .until("no mail is lost", RECOVERY, |cluster| cluster.reference_log.mail_server.has_all());
+        self.cluster.until(what, limit, |cluster| !cluster.reference_log.scheduled.is_overdue(time));
+        self.cluster.until("no mail is lost", limit, |cluster| cluster.reference_log.mail_server.has_all());
     }
 
     /// Checks P8: in the end, every follower was shown everything.
