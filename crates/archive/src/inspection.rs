@@ -6,7 +6,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
 
-use papo_core::chat::ChatState;
 use papo_core::clock::WallTime;
 use papo_core::log::{ErasableData, Index};
 
@@ -16,6 +15,7 @@ use crate::format::{Head, PieceRef, parse_chunk_name, take_entry};
 use crate::objects::{Sizes, or_damage};
 use crate::place::UNFINISHED;
 use crate::reader::Reader;
+use crate::replay::Replay;
 use crate::{Archive, ChunkRef, Damage, Error, Fault, Source};
 
 /// Each chunk is read by one of at most this many verifications in a row. For the others, its size must do.
@@ -168,14 +168,14 @@ impl Inspection {
         source: &mut dyn Source,
         found: &mut Findings,
     ) -> Result<BTreeMap<Index, ChunkRef>, Error> {
-        let mut chat = ChatState::new();
+        let mut replay = Replay::after(self.head.erased_upto);
         let mut chunks = BTreeMap::new();
         while let Some(entry) = reader.next()? {
-            let result = chat.apply(&entry);
-            reader.compare(&chat)?;
+            let erasures = replay.apply(&entry);
+            reader.compare(&replay.chat)?;
             found.last = (entry.index, entry.time);
             chunks.extend(ChunkRef::of(&entry).map(|chunk| (chunk.index, chunk)));
-            for what in result.erasures().filter(|_| entry.index > self.head.erased_upto) {
+            for what in erasures {
                 if entry.time <= self.erase_before {
                     found.due.erasures.insert(what);
                     found.due.upto = Some(found.last);
@@ -185,8 +185,11 @@ impl Inspection {
                 }
             }
         }
+        if replay.has_undated() {
+            found.next_erasure.get_or_insert(found.last.1);
+        }
         if self.reads_ahead {
-            self.read_ahead(chat, source, |what| found.due.chunks.extend(take_chunk(&mut chunks, what)))?;
+            self.read_ahead(replay, source, |what| found.due.chunks.extend(take_chunk(&mut chunks, what)))?;
         }
         Ok(chunks)
     }
@@ -194,19 +197,19 @@ impl Inspection {
     /// Passes on the erasures that are due of the entries which only the chat has.
     fn read_ahead(
         &self,
-        mut chat: ChatState,
+        mut replay: Replay,
         source: &mut dyn Source,
         mut each: impl FnMut(ErasableData),
     ) -> Result<(), Error> {
         let mut last = self.head.last;
-        while chat.last_applied() == last.index {
+        while replay.chat.last_applied() == last.index {
             let fetched = fetch(source, last.index, Index::MAX, FULL_PIECE)?;
             let is_same_chat =
-                fetched.piece.previous == last.fingerprint && fetched.page.history == chat.history();
+                fetched.piece.previous == last.fingerprint && fetched.page.history == replay.chat.history();
             let Some(end) = fetched.end.filter(|_| is_same_chat) else { break };
             let mut rest = &fetched.piece.entries[..];
             while let Some(entry) = take_entry(&mut rest)?.filter(|entry| entry.time <= self.erase_before) {
-                chat.apply(&entry).erasures().for_each(&mut each);
+                replay.apply(&entry).into_iter().for_each(&mut each);
             }
             last = end;
         }

@@ -24,6 +24,7 @@ mod key;
 mod objects;
 mod place;
 mod reader;
+mod replay;
 mod restore;
 
 pub use archiver::{Archiver, Job, JobResult, Policy, Source, Turn};

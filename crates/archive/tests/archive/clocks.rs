@@ -1,5 +1,7 @@
 //! The chat's clock jumps.
 
+use papo_core::chat::ClockReading;
+use papo_core::log::Payload;
 use serde_json::json;
 
 use crate::harness::{DAY, World};
@@ -33,6 +35,27 @@ fn a_step_erases_nothing_until_the_chat_vouches_for_it() {
     }
     world.settle();
     world.settled = None;
+    world.settle();
+    assert_eq!(secrets(&world), 0);
+}
+
+#[test]
+fn a_deletion_while_a_step_is_doubted_stays_for_the_whole_time() {
+    let mut world = World::new();
+    let target = world.say("texto secreto");
+    world.settle();
+    let step = i64::try_from((40 * DAY).as_nanos()).unwrap();
+    world.chat.append(None, false, None, Payload::Clock(ClockReading::new(step, 0))).unwrap();
+    world.chat.must("ana", "delete", json!({ "target": target }));
+    world.settle();
+
+    world.chat.time = world.chat.time.shifted(step);
+    world.chat.append(None, false, None, Payload::Clock(ClockReading::new(0, step))).unwrap();
+    world.settle();
+    world.pass(29 * DAY);
+    world.settle();
+    assert_eq!(secrets(&world), 1);
+    world.pass(2 * DAY);
     world.settle();
     assert_eq!(secrets(&world), 0);
 }
