@@ -5,6 +5,7 @@
 mod queue;
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 use std::time::Duration;
 
 use self::queue::{Priority, Queue};
@@ -80,9 +81,8 @@ impl MailFailure {
 #[derive(Debug)]
 pub struct MailRead {
     people: Vec<Absentee>,
-    now: WallTime,
-    /// How long a call must have waited.
-    age: Duration,
+    /// The timestamps of the calls that have waited long enough, but not too long.
+    written: Range<WallTime>,
     /// The letter whose content is read, unless this looks for people who need one.
     letter: Option<LetterId>,
 }
@@ -98,12 +98,9 @@ pub struct MailReadDone {
 impl MailRead {
     /// Reads the views.
     pub fn run(self, tables: &dyn Tables) -> MailReadDone {
-        let younger_than = |age: Duration| {
-            let age = u64::try_from(age.as_micros()).unwrap_or(u64::MAX);
-            first_since(tables, self.now.as_micros().saturating_sub(age))
-        };
-        let upto = if self.letter.is_some() { tables.applied() } else { younger_than(self.age) - 1 };
-        let entries = younger_than(self.age.saturating_add(LETTER_LIFETIME))..=upto;
+        let since = |time: WallTime| first_since(tables, time.as_micros());
+        let upto = if self.letter.is_some() { tables.applied() } else { since(self.written.end) - 1 };
+        let entries = since(self.written.start)..=upto;
         let calls =
             self.people.into_iter().map(|person| (person.user, person.calls(tables, &entries))).collect();
         MailReadDone { calls, upto, letter: self.letter }
@@ -240,7 +237,16 @@ impl Mailer {
             return None;
         }
         self.next_search = instant + PATIENCE;
-        Some(MailStep::Read(MailRead { people, now: now.certain_timestamp(), age: self.delay, letter: None }))
+        Some(MailStep::Read(MailRead { people, written: self.due_timestamps(chat, now), letter: None }))
+    }
+
+    /// What was written while a jump of the clock was doubted is younger than its timestamp says.
+    fn due_timestamps(&self, chat: &ChatState, now: DueTime) -> Range<WallTime> {
+        let older_than = |age: Duration| {
+            let age = i64::try_from(age.as_nanos()).unwrap_or(i64::MAX);
+            chat.timestamp_before(now.certain_timestamp().shifted(-age))
+        };
+        older_than(self.delay.saturating_add(LETTER_LIFETIME))..older_than(self.delay)
     }
 
     fn pause_search(&mut self, instant: Instant) {
@@ -287,8 +293,7 @@ impl Mailer {
             let people = vec![Absentee::new(chat, live, id.user)];
             return Some(MailStep::Read(MailRead {
                 people,
-                now: now.certain_timestamp(),
-                age: self.delay,
+                written: self.due_timestamps(chat, now),
                 letter: Some(id),
             }));
         }
