@@ -96,8 +96,11 @@ impl Replica {
         let is_expected = news.is_start && clock.offset() <= 0 || self.has_slept_for(now, offset);
         let is_outdated = clock.wall_at(timestamp).nanos_after(wall).saturating_abs() > TOLERANCE_NANOS
             || offset == 0 && clock.offset() != 0;
+        // A predecessor may have told the time after a jump, and died before its reading of that jump was in this log.
+        let has_inherited_jump = offset == 0 && clock.offset().min(news.gap) > LARGE_STEP_NANOS;
+        let jump = if has_inherited_jump { news.gap } else { news.jump };
         if is_outdated || clock.has_ended_wait(timestamp) || self.is_idle_for_long(timestamp, wall) {
-            self.log_reading(now, ClockReading::new(offset, news.jump));
+            self.log_reading(now, ClockReading::new(offset, jump));
             clock = self.foresee().clock;
         }
         if offset > LARGE_STEP_NANOS && (is_expected || !clock.is_doubted(timestamp)) {

@@ -101,7 +101,9 @@ fn a_vote_is_queued_behind_the_entries_that_it_reports() {
     assert_eq!(entries.len(), 1);
     let (outputs, _) = given(&mut replica, Input::Durable(*vote));
     let last = |output: &Output| match output {
-        Output::Send { message: Message::VoteGranted(vote), .. } => Some(vote.last),
+        Output::Send { message: Message::VoteGranted(vote) | Message::VoteWithTime { vote, .. }, .. } => {
+            Some(vote.last)
+        }
         _ => None,
     };
     assert_eq!(outputs.iter().find_map(last), Some(Position { epoch: 2, index: 3 }));
@@ -157,7 +159,9 @@ fn a_restarted_servidor_reports_nothing_as_published() {
     let (_, writes) = asked(&mut replica, "a", 5);
     let (outputs, _) = given(&mut replica, Input::Durable(last(&writes)));
     let published = |output: &Output| match output {
-        Output::Send { message: Message::VoteGranted(vote), .. } => Some(vote.published),
+        Output::Send { message: Message::VoteGranted(vote) | Message::VoteWithTime { vote, .. }, .. } => {
+            Some(vote.published)
+        }
         _ => None,
     };
     assert_eq!(outputs.iter().find_map(published), Some(0), "{outputs:?}");
@@ -296,7 +300,9 @@ fn given(replica: &mut Replica, input: Input) -> (Vec<Output>, Vec<(WriteId, Dis
 
 fn voted(outputs: &[Output]) -> Vec<Epoch> {
     let epoch = |output: &Output| match output {
-        Output::Send { message: Message::VoteGranted(vote), .. } => Some(vote.epoch),
+        Output::Send { message: Message::VoteGranted(vote) | Message::VoteWithTime { vote, .. }, .. } => {
+            Some(vote.epoch)
+        }
         _ => None,
     };
     outputs.iter().filter_map(epoch).collect()

@@ -40,6 +40,8 @@ pub struct ClockNews {
     pub is_start: bool,
     /// It has jumped ahead by this many nanoseconds.
     pub jump: i64,
+    /// It was taken over this many nanoseconds after the timestamp of the last entry.
+    pub gap: i64,
 }
 
 /// One servidor's idea of the agreed time.
@@ -155,6 +157,7 @@ impl AgreedClock {
         self.news = ClockNews {
             is_start: previous.is_none() && !self.has_seen_step,
             jump: time.nanos_after(reached).max(0),
+            gap: time.nanos_after(min_time),
         };
         self.time_base = Some(TimeBase { since: now.instant, time, is_slewing: false });
         self.coordinator_clock.reset();

@@ -4,6 +4,7 @@
 
 use papo_core::chat::operation::{ScheduleMessage, SetRetention};
 use papo_core::clock::WallTime;
+use papo_core::replica::Message;
 use papo_fuzz::samples::name;
 use papo_simulator::cluster::Cluster;
 use papo_simulator::cluster::time::{HOUR, S, Time};
@@ -134,6 +135,25 @@ fn what_was_written_during_a_wait_never_counts_as_old_when_the_wait_ends() {
         assert!(replica.chat().timestamp_before(a_day_ago) <= written, "the new message counts as old");
         is_erased(cluster)
     });
+}
+
+#[test]
+fn a_jump_that_a_successor_knows_only_from_a_time_reply_makes_no_message_old() {
+    let mut cluster = chat_with_timed_work(60);
+    step(&mut cluster, 3 * DAY);
+    say(&mut cluster, 1);
+    let written = cluster.reference_log.stamps().0;
+    let coordinator = cluster.coordinator().expect("there is one");
+    let from = cluster.nodes[coordinator].replica.as_ref().expect("it runs").me().clone();
+    for follower in (0..3).filter(|node| *node != coordinator) {
+        let now = cluster.nodes[follower].read_clocks(cluster.now);
+        let reply = Message::TimeReply { sent: now.instant.as_nanos(), time: now.wall, replied_at: 0 };
+        cluster.inject(follower, &from, reply);
+    }
+    fail_over(&mut cluster);
+    assert!(error_of_timestamp(&mut cluster) < 2, "the successor has not taken the jump");
+    let a_day_ago = cluster.reference_log.true_time.now().shifted(-DAY);
+    assert!(cluster.reference_log.chat.timestamp_before(a_day_ago) <= written);
 }
 
 #[test]

@@ -352,7 +352,7 @@ impl Harness {
     /// An answer as the replica receives it, with its sender.
     fn received(&self, from: &str, message: Message) -> Input {
         let mut from = voter(from).id;
-        if self.new_disks_vote && matches!(message, Message::VoteGranted(_)) {
+        if self.new_disks_vote && matches!(message, Message::VoteGranted(_) | Message::VoteWithTime { .. }) {
             from.disk = DiskId(1_000 + from.disk.0);
         }
         Input::Received { from, cluster: Some(CLUSTER), message }

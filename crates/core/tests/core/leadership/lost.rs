@@ -71,7 +71,12 @@ fn a_vote_for_the_loser_is_not_repeated_after_entries_of_the_winner() {
     harness.outputs.clear();
     harness.take(received("a", Message::RequestVote { epoch: EPOCH, last: MESSAGE }));
     let says = |wanted: fn(&Message) -> bool| move |output: &Output| matches!(output, Output::Send { to, message } if to == "a" && wanted(message));
-    assert!(!harness.outputs.iter().any(says(|message| matches!(message, Message::VoteGranted(_)))));
+    assert!(
+        !harness
+            .outputs
+            .iter()
+            .any(says(|message| matches!(message, Message::VoteGranted(_) | Message::VoteWithTime { .. })))
+    );
     assert!(harness.outputs.iter().any(says(|message| matches!(message, Message::EpochRejected { .. }))));
 }
 
