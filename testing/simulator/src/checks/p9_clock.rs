@@ -7,7 +7,7 @@ use papo_core::clock::WallTime;
 use papo_core::log::Entry;
 
 use super::{Check, broken};
-use crate::cluster::time::{S, START, Time};
+use crate::cluster::time::{MS, START, Time};
 
 const P: &str = "P9 clock";
 
@@ -15,7 +15,7 @@ const P: &str = "P9 clock";
 const TOLERANCE: Duration = Duration::from_mins(30);
 
 /// How long a majority may take to tell the coordinator of a step, and to commit what it has dated meanwhile.
-const HEARING: Time = S;
+const HEARING: Time = 250 * MS;
 
 /// The time that a right clock shows.
 #[derive(Clone, Copy, Debug, Default)]
@@ -49,8 +49,13 @@ impl TrueTime {
 
     /// Records a lasting step.
     pub fn step(&mut self, nanos: i64) {
-        self.steps += nanos;
         self.last_step = (self.elapsed, nanos);
+        self.skip(nanos);
+    }
+
+    /// Records time that passes in an instant, for the monotonic clocks too.
+    pub fn skip(&mut self, nanos: i64) {
+        self.steps += nanos;
         self.furthest = self.furthest.max(self.steps);
     }
 

@@ -19,6 +19,7 @@ impl Cluster {
     pub fn set_clock_error(&mut self, nanos: i64) {
         let before = std::mem::replace(&mut self.clock_error, nanos);
         self.was_clock_ahead |= nanos > 0;
+        // A further step back counts too, because a late reading of a peer's clock can split its correction in two.
         self.has_clock_wandered |= before < 0 && nanos != before && nanos != 0;
         self.move_all_clocks(nanos - before);
         self.age_letters(-nanos);
@@ -54,7 +55,7 @@ impl Cluster {
 
     /// Lets `span` pass in an instant, as if all servidores were frozen meanwhile.
     pub fn skip(&mut self, span: Time) {
-        self.reference_log.true_time.step(span.cast_signed());
+        self.reference_log.true_time.skip(span.cast_signed());
         for node in &mut self.nodes {
             node.clocks.skip(span);
         }

@@ -217,7 +217,7 @@ pub struct Cluster {
     /// How far all wall clocks are ahead of the true time, and whether they have ever been.
     clock_error: i64,
     was_clock_ahead: bool,
-    /// Whether clocks that were behind have gone on to another wrong time. The chat then cannot recognise their correction.
+    /// Whether clocks that were behind have gone on to another wrong time. The chat then may not recognise their correction.
     pub(crate) has_clock_wandered: bool,
     /// The packets that wait on jammed links.
     jammed: BTreeMap<Link, VecDeque<Packet>>,

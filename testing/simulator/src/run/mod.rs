@@ -189,15 +189,19 @@ impl Run {
 
     /// Waits for the mails, and for the scheduled messages that are due by every clock.
     fn everything_is_sent(&mut self) {
+        // A correction that the chat can recognise leaves no wait behind.
+        let mut wait_ends = self.cluster.now;
         if self.cluster.coverage.of(Happening::AllClocksStepped) > 0 {
             self.cluster.accept_clock();
+        } else if self.cluster.has_clock_wandered {
+            wait_ends += WAIT_AFTER_STEP;
         }
-        // A correction that the chat can recognise leaves no wait behind.
-        let limit = if self.cluster.has_clock_wandered { RECOVERY + WAIT_AFTER_STEP } else { RECOVERY };
         let now = self.cluster.now;
         let time = self.cluster.nodes.iter().map(|node| node.clocks.read(now).wall).min().unwrap_or_default();
         let what = "every scheduled message that is due is sent or returned";
+        let limit = RECOVERY + wait_ends.saturating_sub(now);
         self.cluster.until(what, limit, |cluster| !cluster.reference_log.scheduled.is_overdue(time));
+        let limit = RECOVERY + wait_ends.saturating_sub(self.cluster.now);
         self.cluster.until("no mail is lost", limit, |cluster| cluster.reference_log.mail_server.has_all());
     }
 
