@@ -62,8 +62,9 @@ impl Received {
     pub(crate) fn before_takeout(&self, chat: &ChatState, takeout: &Takeout) -> Result<Option<Step>, Reason> {
         self.require_version(chat)?;
         let Some(note) = takeout.note(chat).filter(|_| !self.has_had_prelude) else { return Ok(None) };
-        let prelude =
-            Prelude { author: None, operation: note.into(), subject: String::new().into(), refusal: None };
+        // A read is not refused for reusing a request id, so an export with other limits needs a note of its own.
+        let subject = format!("{note:?}").into();
+        let prelude = Prelude { author: None, operation: note.into(), subject, refusal: None };
         Ok(Some(Step::Prelude(Box::new(prelude))))
     }
 
