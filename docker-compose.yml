@@ -282,7 +282,7 @@ services:
       - |
         case $$WEB_BESIDE_HTTPS in
           '' | 127.* | '[::1]':*) ;;
-          *) echo "PAPO_WEB=$$WEB_BESIDE_HTTPS would serve the page without HTTPS, although PAPO_DOMAIN is set: remove it from .env" >&2; exit 78 ;;
+          *) echo "PAPO_WEB=$$WEB_BESIDE_HTTPS would serve the web app without HTTPS, although PAPO_DOMAIN is set: remove it from .env" >&2; exit 78 ;;
         esac
         # The page shows this instead of links that only this computer can open.
         case $$PAPO_BEHIND_PROXY,$$WEB in

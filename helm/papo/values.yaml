@@ -212,7 +212,7 @@ gateway:
   proxyHops: 1
   # -- (int) Logins that one client address may make at once, for example from an office. 0 means no limit; null means the default in `gateway --help`
   loginsPerAddress: null
-  # -- Address of a meeting service such as Jitsi. A random name replaces `{room}` in it, or is added at its end. Empty means no calls
+  # -- Address of a meeting service such as Jitsi. A random name replaces `{room}` in it, or is added at its end. Empty means no such links. For built-in calls, see `calls.enabled`
   callUrl: ""
   # -- Fetch the titles of links in messages (docs/operating/previews.md). Gateways may then connect to ports 80 and 443 of public IPv4 addresses
   linkPreviews: false
@@ -255,7 +255,7 @@ gateway:
   existingConfigMap: ""
   # -- Secret to read the settings file from (key `settings.yaml`), instead of `settings`
   existingSecret: ""
-  # -- CPU and memory requests and limits. The memory limit decides how many open pages a gateway accepts (docs/choosing/performance.md)
+  # -- CPU and memory requests and limits. The memory limit decides how many open tabs a gateway accepts (docs/choosing/performance.md)
   resources:
     requests: { cpu: 50m, memory: 32Mi }
     limits: { memory: 320Mi }

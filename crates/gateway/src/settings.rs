@@ -10,9 +10,9 @@ use papo_wire::request::Registration;
 use crate::CallUrl;
 use crate::routes::OidcSettings;
 
-/// Serves the chat as a web page
+/// Serves the web app
 ///
-/// Run any number of gateways behind one address: if one stops, its pages continue at another one and lose nothing.
+/// Run any number of gateways behind one address: if one stops, its tabs continue at another one and lose nothing.
 ///
 /// Without a certificate the web app is served unencrypted. Do that only on this machine, or behind a proxy that has a certificate.
 #[derive(Clone, Debug, clap::Parser)]
@@ -36,7 +36,7 @@ pub struct GatewaySettings {
     /// Private key of the certificate (PEM)
     #[arg(long, value_name = "FILE", requires = "certificate")]
     pub certificate_key: Option<PathBuf>,
-    /// Maximum number of connections. Further clients are asked to retry later [default: what the memory limit holds, up to 10000 pages]
+    /// Maximum number of connections. Further clients are asked to retry later [default: what the memory limit holds, up to 10000 tabs]
     #[arg(long, value_name = "N")]
     #[arg(value_parser = clap::value_parser!(u32).range(1..=1_000_000))]
     pub connections: Option<u32>,

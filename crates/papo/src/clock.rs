@@ -8,7 +8,7 @@ use papo_service::{Boot, Failure, Settings};
 
 use crate::operator::{Operator, Servidores};
 
-/// End the wait after the servidores' clocks have stepped ahead
+/// End the wait after the servidores' clocks have jumped ahead
 ///
 /// After a step of over five minutes, and at a start after such a pause, the chat waits before it erases anything for its age or
 /// sends what has become due. `papo status` shows the wait, which also ends by itself.

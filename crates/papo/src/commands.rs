@@ -101,7 +101,7 @@ enum Papo {
 
     /// Show whether an upgrade is finished, and finish it
     Upgrade,
-    /// End the wait after the servidores' clocks have stepped ahead
+    /// End the wait after the servidores' clocks have jumped ahead
     Clock,
     /// List, add, remove or replace servidores (for accounts, see `people`)
     Members,

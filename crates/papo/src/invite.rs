@@ -26,8 +26,8 @@ const PATIENCE: Duration = Duration::from_secs(15);
 ///
 /// Send the printed line to that person. They enter it in `cliente` instead of a password, and then choose a new password.
 ///
-/// For a whole team, an administrator makes one link that several people can use: `/invitation-link` in `cliente`, or on the
-/// page. To become the first administrator, use `papo setup`.
+/// For a whole team, an administrator makes one link that several people can use: `/invitation-link` in `cliente`, or in the
+/// web app. To become the first administrator, use `papo setup`.
 ///
 /// After an import from another chat: `papo invite --all --page-url https://chat.example.com > invitations.csv`
 ///

@@ -27,7 +27,7 @@ impl Notices {
             tracing::info!(
                 seconds = clock.step.as_secs(),
                 wait_seconds = clock.erasing_waits.as_secs(),
-                "the clocks have stepped ahead, or the chat was stopped: what that has made due waits, see `papo clock --help`"
+                "the clocks have jumped ahead, or the chat was stopped: what that has made due waits, see `papo clock --help`"
             );
         }
     }
