@@ -10,8 +10,8 @@ use papo_core::chat::query::{Asker, FilePart, Plan, Query, QueryReply};
 use papo_core::chat::search::NoIndex;
 use papo_core::chat::views::{List, Rows, Tables, was_accepted};
 use papo_core::chat::{
-    CHUNK_BYTES, CLUSTER_VERSION, ChatState, FileId, Invitation, Live, Media, NameResolver, Operation,
-    Outcome, PasswordHash, Record, Refusal, Sweeper, Timeline, TokenDigest, ViewUpdate,
+    CHUNK_BYTES, CLUSTER_VERSION, ChatState, ClockReading, FileId, Invitation, Live, Media, NameResolver,
+    Operation, Outcome, PasswordHash, Record, Refusal, Sweeper, Timeline, TokenDigest, ViewUpdate,
 };
 use papo_core::clock::{Instant, Lamport, WallTime, timestamp};
 use papo_core::log::{Bootstrap, ClusterId, Entry, Index, Name, NameKind, Payload, RequestId, Salt};
@@ -218,6 +218,26 @@ impl MemoryChat {
                 .expect("markers are never refused");
         }
         self.live.saved();
+    }
+
+    /// Logs that the wall clock is that far ahead of the timestamps.
+    pub fn read_clock(&mut self, offset: i64) {
+        self.append(None, false, None, Payload::Clock(ClockReading::new(offset, 0))).expect("it is logged");
+    }
+
+    /// Lets the timestamps jump ahead, and logs that.
+    pub fn jump(&mut self, nanos: i64) {
+        self.time = self.time.shifted(nanos);
+        self.append(None, false, None, Payload::Clock(ClockReading::new(0, nanos))).expect("it is logged");
+    }
+
+    /// Sends the first scheduled message that is due, as a coordinator would.
+    pub fn send_due_message(&mut self) {
+        let due = self.state.due_messages(self.time).expect("one is due").run(&self.tables).remove(0);
+        let message = due.message(&self.state).expect("it waits");
+        let (id, payload) = due.attempt(&self.state, message, self.salt());
+        let author = self.state.account_name(due.author());
+        self.append(Some(&author), true, Some(id), payload).expect("it is sent");
     }
 
     /// Logs the reminders that are due, as a coordinator does.

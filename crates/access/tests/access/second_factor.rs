@@ -2,8 +2,7 @@
 
 use std::time::Duration;
 
-use papo_core::chat::{ClockReading, Refusal};
-use papo_core::log::Payload;
+use papo_core::chat::Refusal;
 use papo_fuzz::MemoryChat;
 use papo_wire::reply::Reason;
 use serde_json::{Value, json};
@@ -54,12 +53,12 @@ fn a_day_has_few_guesses_even_under_one_request_id_and_then_the_owner_gets_in() 
 fn codes_that_failed_under_a_wrong_clock_lock_nobody_out_once_it_is_corrected() {
     const DAY: i64 = 86_400_000_000_000;
     let (mut chat, recovery) = protected();
-    chat.append(None, false, None, Payload::Clock(ClockReading::new(DAY, 0))).unwrap();
+    chat.read_clock(DAY);
     for _ in 0..5 {
         log_in(&mut chat, &json!("000000"), None);
     }
     assert_eq!(log_in(&mut chat, &recovery[0], None), Some(Refusal::TooManyCodes.into()));
-    chat.append(None, false, None, Payload::Clock(ClockReading::new(0, 0))).unwrap();
+    chat.read_clock(0);
     assert_eq!(log_in(&mut chat, &recovery[0], None), None);
 }
 

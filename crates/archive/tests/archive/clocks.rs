@@ -1,7 +1,5 @@
 //! The chat's clock jumps.
 
-use papo_core::chat::ClockReading;
-use papo_core::log::Payload;
 use serde_json::json;
 
 use crate::harness::{DAY, World};
@@ -45,12 +43,11 @@ fn a_deletion_while_a_step_is_doubted_stays_for_the_whole_time() {
     let target = world.say("texto secreto");
     world.settle();
     let step = i64::try_from((40 * DAY).as_nanos()).unwrap();
-    world.chat.append(None, false, None, Payload::Clock(ClockReading::new(step, 0))).unwrap();
+    world.chat.read_clock(step);
     world.chat.must("ana", "delete", json!({ "target": target }));
     world.settle();
 
-    world.chat.time = world.chat.time.shifted(step);
-    world.chat.append(None, false, None, Payload::Clock(ClockReading::new(0, step))).unwrap();
+    world.chat.jump(step);
     world.settle();
     world.pass(29 * DAY);
     world.settle();

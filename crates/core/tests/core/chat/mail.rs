@@ -8,8 +8,7 @@ use std::time::Duration;
 use papo_core::chat::operation::{KeepInvitedEmail, Login, NoteMail};
 use papo_core::chat::query::{ForgotPassword, StopMail};
 use papo_core::chat::{
-    ClockReading, ForkStep, Mail, MailContent, MailFailure, MailStep, Mailer, Operation, PasswordHash,
-    Refusal,
+    ForkStep, Mail, MailContent, MailFailure, MailStep, Mailer, Operation, PasswordHash, Refusal,
 };
 use papo_core::log::{ClusterId, Payload};
 use papo_fuzz::samples::name;
@@ -127,10 +126,9 @@ fn a_mention_from_the_wait_after_a_jump_of_the_clock_is_mailed_neither_early_nor
     for step in [Duration::from_hours(3), Duration::from_hours(72)] {
         let step = i64::try_from(step.as_nanos()).unwrap();
         let mut office = Office::new();
-        office.chat.append(None, false, None, Payload::Clock(ClockReading::new(step, 0))).unwrap();
+        office.chat.read_clock(step);
         office.mention_bia();
-        office.chat.time = office.chat.time.shifted(step);
-        office.chat.append(None, false, None, Payload::Clock(ClockReading::new(0, step))).unwrap();
+        office.chat.jump(step);
         assert!(office.after(DELAY / 2).is_empty());
         office.only_mail(DELAY / 2);
     }

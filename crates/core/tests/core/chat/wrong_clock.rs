@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use papo_core::chat::{ClockReading, Refusal};
+use papo_core::chat::Refusal;
 use papo_core::clock::{WallTime, timestamp};
 use papo_core::log::{Payload, RequestId};
 
@@ -10,16 +10,6 @@ use super::*;
 
 const HOUR: i64 = 3_600_000_000_000;
 const YEAR: i64 = 365 * 24 * HOUR;
-
-/// Logs that the wall clock is that far ahead of the timestamps.
-fn read_clock(chat: &mut MemoryChat, offset: i64) {
-    chat.append(None, false, None, Payload::Clock(ClockReading::new(offset, 0))).unwrap();
-}
-
-fn jump(chat: &mut MemoryChat, nanos: i64) {
-    chat.time = chat.time.shifted(nanos);
-    chat.append(None, false, None, Payload::Clock(ClockReading::new(0, nanos))).unwrap();
-}
 
 fn schedule(chat: &mut MemoryChat, at: WallTime) -> Option<Refusal> {
     chat.tries("bia", "schedule", json!({"channel": "geral", "message": "oi", "at": timestamp::format(at)}))
@@ -30,10 +20,10 @@ fn schedule(chat: &mut MemoryChat, at: WallTime) -> Option<Refusal> {
 fn chosen_dates_follow_the_wall_clock_while_timestamps_are_behind_or_ahead() {
     let chat = &mut team();
     let in_an_hour = chat.time.shifted(HOUR);
-    read_clock(chat, 8 * HOUR);
+    chat.read_clock(8 * HOUR);
     assert_eq!(schedule(chat, in_an_hour), Some(Refusal::TimeHasPassed));
-    jump(chat, 8 * HOUR);
-    read_clock(chat, -8 * HOUR);
+    chat.jump(8 * HOUR);
+    chat.read_clock(-8 * HOUR);
     assert_eq!(schedule(chat, in_an_hour), None);
     // Timestamps that are ahead run at a tenth of the speed.
     chat.time = chat.time.plus(Duration::from_mins(12));
@@ -47,7 +37,7 @@ fn a_jump_makes_the_chat_forget_no_request() {
         chat.append(None, false, Some(RequestId::Operator("1".into())), Payload::Noop)
     };
     let first = send(chat);
-    jump(chat, YEAR);
+    chat.jump(YEAR);
     assert_eq!(send(chat), first);
     chat.time = chat.time.shifted(26 * HOUR);
     assert_ne!(send(chat), first);
@@ -58,9 +48,9 @@ fn a_message_from_the_wait_is_not_as_old_as_its_timestamp() {
     let chat = &mut team();
     chat.must("ana", "publish", json!({"channel": "geral", "message": "antes"}));
     chat.time = chat.time.shifted(HOUR);
-    read_clock(chat, YEAR);
+    chat.read_clock(YEAR);
     chat.must("ana", "publish", json!({"channel": "geral", "message": "durante"}));
-    jump(chat, YEAR);
+    chat.jump(YEAR);
     chat.must("ana", "retention", json!({"channel": "geral", "days": 7}));
     chat.time = chat.time.shifted(6 * 24 * HOUR);
     chat.expire();

@@ -141,10 +141,7 @@ fn the_file_of_a_scheduled_message_that_has_returned_is_not_taken_for_one_being_
         "schedule",
         json!({"channel": "cofre", "message": "vai", "now": true, "files": [file]}),
     );
-    let due = chat.state.due_messages(chat.time).expect("one is due").run(&chat.tables).remove(0);
-    let message = due.message(&chat.state).expect("it waits");
-    let (id, payload) = due.attempt(&chat.state, message, papo_core::log::Salt([1; 16]));
-    chat.append(Some(&name("caio")), true, Some(id), payload).expect("it is sent");
+    chat.send_due_message();
     let (backup, files) = (stream(exported(&mut chat)), chat.files());
     delete(&mut chat, "bia", "cofre");
     bring_back(&mut chat, &backup, "cofre").expect("it returns");

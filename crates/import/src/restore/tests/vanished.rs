@@ -35,10 +35,7 @@ fn a_scheduled_message_that_was_sent_waits_no_longer_and_keeps_its_file() {
     );
     let older = stream(exported(&mut original));
     let mut chat = restore(&mut original);
-    let due = original.state.due_messages(original.time).expect("one is due").run(&original.tables).remove(0);
-    let message = due.message(&original.state).expect("it waits");
-    let (id, payload) = due.attempt(&original.state, message, papo_core::log::Salt([1; 16]));
-    original.append(Some(&samples::name("caio")), true, Some(id), payload).expect("it is sent");
+    original.send_due_message();
     merge(&mut chat, &mut original);
     import(&mut chat, &older).expect("it is imported");
     assert_same(&chat, &original);
@@ -49,10 +46,7 @@ fn a_scheduled_message_that_was_sent_waits_no_longer_and_keeps_its_file() {
 fn a_message_that_was_scheduled_to_oneself_stays_unread() {
     let mut original = team();
     original.must("caio", "schedule", json!({"dst": "caio", "message": "lembre", "now": true}));
-    let due = original.state.due_messages(original.time).expect("one is due").run(&original.tables).remove(0);
-    let message = due.message(&original.state).expect("it waits");
-    let (id, payload) = due.attempt(&original.state, message, papo_core::log::Salt([1; 16]));
-    original.append(Some(&samples::name("caio")), true, Some(id), payload).expect("it is sent");
+    original.send_due_message();
     let unread = restore(&mut original).ask("caio", "activity", json!({"unread": true})).expect("a page");
     assert_eq!(unread["messages"][0]["message"], "lembre");
 }
