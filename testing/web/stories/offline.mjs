@@ -134,6 +134,8 @@ test('a closed page sends what waits once and in order, and a refused text comes
   await meet('estação', other, page);
   await request(other, [{ service: 'message', dst: 'Odair', message: 'Já chegou?' }]);
   await holds(page, 'Já chegou?');
+  // The worker sends no marker beyond the counts, which arrive after the message.
+  await page.waitForFunction(() => document.querySelector('papo-chat').client.store.get('@Olinda').report.listed.length);
   net.cut();
   await page.reload();
   await say(page, 'Primeira');
