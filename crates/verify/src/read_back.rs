@@ -3,7 +3,8 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use crate::audit::{ExportPage, HistoryDump, Ledger, StateDigest};
-use papo_core::chat::FileId;
+use papo_client::transfer::TransferError;
+use papo_core::chat::{FileId, Refusal};
 use papo_transport::{OpenError, ZmqContext};
 use papo_wire::limits::{self, Limits, PAGE_ITEMS};
 use papo_wire::reply::{Answer, Failure, Reason, Reply};
@@ -149,8 +150,16 @@ impl Reader {
 
     fn file(&mut self, file: FileId) -> Result<(), String> {
         self.deadline = Instant::now() + self.patience;
-        let content = download(&mut |body| self.answer(&Request::new(body)), file, true)
-            .map_err(|why| format!("file {file} could not be read from {}: {why}", self.dump.servidor))?;
+        let content = match download(&mut |body| self.answer(&Request::new(body)), file, true) {
+            Ok(content) => content,
+            Err(TransferError::Chat(failure)) if failure.reason == Refusal::FileLost.into() => {
+                self.dump.lost_files.insert(file);
+                None
+            }
+            Err(why) => {
+                return Err(format!("file {file} could not be read from {}: {why}", self.dump.servidor));
+            }
+        };
         self.dump.files.insert(file, content);
         Ok(())
     }

@@ -1,4 +1,4 @@
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use papo_core::chat::{FileId, Operation};
 use serde::Deserialize;
@@ -24,6 +24,8 @@ pub struct HistoryDump {
     pub records: Vec<Record>,
     /// The files that were read from the servidor. `None` if it has no such file.
     pub files: BTreeMap<FileId, Option<FileContent>>,
+    /// The files without content that the servidor still lists, and calls lost.
+    pub lost_files: BTreeSet<FileId>,
 }
 
 /// The records that a [`HistoryDump`] contains.
@@ -112,7 +114,16 @@ impl HistoryDump {
     /// Returns an empty dump of everything that `servidor` has after index `after`.
     pub fn everything(servidor: impl Into<String>, after: u64) -> Self {
         let (records, files) = Default::default();
-        Self { servidor: servidor.into(), scope: Scope::Everything, after, upto: after, records, files }
+        let lost_files = BTreeSet::new();
+        Self {
+            servidor: servidor.into(),
+            scope: Scope::Everything,
+            after,
+            upto: after,
+            records,
+            files,
+            lost_files,
+        }
     }
 
     /// Returns an empty dump of the messages of `topics` after index `after`.

@@ -43,7 +43,8 @@ impl<'a> Loss<'a> {
         let entries = trial.load.ledger.entries();
         let (old, new) = entries.split_at(entries.partition_point(|it| time(trial, it) < restore.between));
         let loss = Self { trial, restore, old, new, requests: BTreeSet::new(), files: BTreeSet::new() };
-        Self { requests: loss.lost_requests(), files: loss.lost_files(), ..loss }
+        let files = loss.lost_files().into_iter().chain(loss.files_without_bytes()).collect();
+        Self { requests: loss.lost_requests(), files, ..loss }
     }
 
     fn lost_requests(&self) -> BTreeSet<&'a str> {
@@ -92,6 +93,17 @@ impl<'a> Loss<'a> {
             })
         };
         last.into_values().flatten().filter(is_missing).map(|(id, _)| id).collect()
+    }
+
+    /// The archive copies the bytes of files beside the log. So a file can lack them although later writes were restored.
+    fn files_without_bytes(&self) -> impl Iterator<Item = FileId> {
+        let histories = &self.trial.read.histories;
+        let is_lost = |file: &FileId| histories.iter().all(|history| history.lost_files.contains(file));
+        let confirmed = self.old.iter().filter_map(|entry| match entry.event {
+            Event::FileConfirmed { file, .. } => Some(file),
+            _ => None,
+        });
+        confirmed.filter(move |file| !histories.is_empty() && is_lost(file))
     }
 
     /// The ledger as if the old chat had fallen silent where its archive ends.

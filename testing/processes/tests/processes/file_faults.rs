@@ -8,8 +8,9 @@ use papo_client::operation::{SendToChannel, StartUpload};
 use papo_client::transfer::{self, Chunks, TransferError};
 use papo_client::{Answer, Refusal};
 use papo_core::chat::{CHUNK_BYTES, FileId};
+use papo_kit::audit::{Entry, Event, FileContent, Ledger};
 use papo_kit::cluster::{Cluster, PATIENCE, ProcessExit, local};
-use papo_kit::{Asker, User, Verdict, Volume, metric, until};
+use papo_kit::{Asker, User, Verdict, Volume, metric, read_back, until};
 use papo_processes::Load;
 use papo_wire::reply::Reply;
 use papo_wire::request::{Body, Request};
@@ -326,6 +327,18 @@ fn a_file_that_nobody_has_stops_no_start_or_catch_up_and_is_named_until_it_is_de
     let mut message = SendToChannel::new("geral".into(), "".into());
     message.extensions.files = vec![unsent.into()];
     assert_eq!(ana.call(Body::Write(message.into())).expect_err("P1").reason, Refusal::FileLost.into());
+
+    let mut ledger = Ledger::default();
+    for file in [sent, kept] {
+        let event = Event::FileConfirmed { file, content: FileContent::of(b"") };
+        ledger.push(Entry { at: 0, client: "ana".to_owned(), event });
+    }
+    let read = read_back(cluster.reach(), 0, &[ledger], PATIENCE).expect("there are sockets left");
+    assert_eq!((read.histories.len(), &read.missing), (3, &Vec::new()), "a drill reads on after a lost file");
+    for history in &read.histories {
+        assert_eq!(history.lost_files, [sent].into());
+        assert!(history.files[&sent].is_none() && history.files[&kept].is_some());
+    }
 
     operate(&cluster, &["files", "delete", &kept.to_string()]).expect_err("it is not lost");
     operate(&cluster, &["files", "delete", "--all"]).expect("they are lost");

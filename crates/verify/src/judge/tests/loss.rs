@@ -66,6 +66,23 @@ fn only_the_end_of_the_old_chat_may_be_lost() {
 }
 
 #[test]
+fn a_file_of_the_last_five_seconds_may_return_without_its_bytes() {
+    let calling_it_lost = |confirmed: u64, servidores: usize| {
+        let mut story = with_missing_file(story(7000), "ana", confirmed);
+        for lost in &mut story.lost_files[..servidores] {
+            lost.insert(FILE);
+        }
+        story.judged()
+    };
+    let evidence = calling_it_lost(6950, 3);
+    assert_passes(&evidence);
+    assert_eq!(evidence.figures.lost_ms, Some(1050));
+    assert_fails(&calling_it_lost(2950, 3), "P15");
+    assert_fails(&calling_it_lost(6950, 2), "P1");
+    assert_fails(&calling_it_lost(BACK + 50, 3), "P1");
+}
+
+#[test]
 fn the_last_upload_may_be_cut_but_not_changed() {
     let giving = |confirmed: u64, bytes: &[u8]| {
         let mut story = with_missing_file(story(7000), "ana", confirmed);

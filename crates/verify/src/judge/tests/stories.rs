@@ -1,6 +1,6 @@
 //! Hand-made evidence: the load of a drill, and the histories of the servidores.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use crate::audit::{Act, Entry, Event, FileContent, HistoryDump, Record, StateDigest};
@@ -39,6 +39,8 @@ pub(super) struct Story {
     pub(super) corrupt: Corruption,
     /// What each servidor gives for files.
     pub(super) files: [BTreeMap<FileId, Option<FileContent>>; 3],
+    /// The files that each servidor calls lost.
+    pub(super) lost_files: [BTreeSet<FileId>; 3],
 }
 
 /// The outcome of a message.
@@ -74,6 +76,7 @@ impl Story {
             end: END,
             corrupt: Box::new(|_| {}),
             files: Default::default(),
+            lost_files: Default::default(),
         }
     }
 
@@ -144,6 +147,7 @@ impl Story {
             dump.upto = self.end;
             dump.records = self.records.clone();
             dump.files = self.files[number].clone();
+            dump.lost_files = self.lost_files[number].clone();
             if number == 2 {
                 (self.corrupt)(&mut dump.records);
             }
