@@ -35,6 +35,11 @@ pub(crate) fn measure(chat: &mut OldChat, bench: &Bench) -> Result<Retention, Fa
     let coordinator = system.coordinator();
     let mut client = system.plain_client(&coordinator);
     let (first, last) = written_until(&mut client, bench, newest)?;
+    // The generated history ends two days ago, and the chat would wait before it erases what has expired since.
+    let answer = client.settle("accept_clock", &json!({"request_id": "clock"}));
+    if !answer.is_ok() {
+        return Err(Failure::failed(format!("`accept_clock` failed: {answer:?}")));
+    }
     let began = Instant::now();
     let answer = client.settle("retention", &request);
     if !answer.is_ok() {
