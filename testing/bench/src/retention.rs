@@ -12,6 +12,7 @@ use serde_json::{Value, json};
 use crate::Bench;
 use crate::fill::{DAY, SPAN};
 use crate::old_chat::{OldChat, patience};
+use crate::room::must;
 use crate::system::CHANNEL;
 
 /// The results for retention.
@@ -36,15 +37,9 @@ pub(crate) fn measure(chat: &mut OldChat, bench: &Bench) -> Result<Retention, Fa
     let mut client = system.plain_client(&coordinator);
     let (first, last) = written_until(&mut client, bench, newest)?;
     // The generated history ends two days ago, and the chat would wait before it erases what has expired since.
-    let answer = client.settle("accept_clock", &json!({"request_id": "clock"}));
-    if !answer.is_ok() {
-        return Err(Failure::failed(format!("`accept_clock` failed: {answer:?}")));
-    }
+    must(&mut client, "accept_clock", &json!({"request_id": "clock"}))?;
     let began = Instant::now();
-    let answer = client.settle("retention", &request);
-    if !answer.is_ok() {
-        return Err(Failure::failed(format!("`retention` failed: {answer:?}")));
-    }
+    must(&mut client, "retention", &request)?;
     // Entries are erased in the order of the log. The metric would miss a step whose coordinator is deposed meanwhile.
     bench.until("the old messages are erased", patience(expiring), || {
         let page = client.settle("history", &json!({"channel": CHANNEL, "before": last + 1, "limit": 1}));

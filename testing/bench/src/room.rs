@@ -100,7 +100,8 @@ fn expire(system: &Cluster, bench: &Bench, last: Index) -> Result<(), Failure> {
     })
 }
 
-fn must(client: &mut PlainClient, service: &str, request: &Value) -> Result<PlainReply, Failure> {
+/// Sends a request, and fails if it is refused.
+pub(crate) fn must(client: &mut PlainClient, service: &str, request: &Value) -> Result<PlainReply, Failure> {
     let answer = client.settle(service, request);
     if answer.is_ok() { Ok(answer) } else { Err(Failure::failed(format!("`{service}` failed: {answer:?}"))) }
 }

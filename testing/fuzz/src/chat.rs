@@ -231,13 +231,13 @@ impl MemoryChat {
         self.append(None, false, None, Payload::Clock(ClockReading::new(0, nanos))).expect("it is logged");
     }
 
-    /// Sends the first scheduled message that is due, as a coordinator would.
-    pub fn send_due_message(&mut self) {
+    /// Sends the first scheduled message that is due, as a coordinator would. Returns its index.
+    pub fn send_due_message(&mut self) -> Index {
         let due = self.state.due_messages(self.time).expect("one is due").run(&self.tables).remove(0);
         let message = due.message(&self.state).expect("it waits");
         let (id, payload) = due.attempt(&self.state, message, self.salt());
         let author = self.state.account_name(due.author());
-        self.append(Some(&author), true, Some(id), payload).expect("it is sent");
+        self.append(Some(&author), true, Some(id), payload).expect("it is sent")
     }
 
     /// Logs the reminders that are due, as a coordinator does.

@@ -4,9 +4,9 @@ use std::time::Duration;
 
 use papo_core::chat::{KeywordIndex, Operation};
 use papo_core::clock::timestamp;
-use papo_core::log::{Index, Salt};
+use papo_core::log::Index;
 use papo_fuzz::MemoryChat;
-use papo_fuzz::samples::{TIME, name};
+use papo_fuzz::samples::TIME;
 use papo_wire::check::{self, Origin};
 use serde_json::{Value, json};
 
@@ -161,9 +161,7 @@ fn a_scheduled_message_calls_by_the_keywords_of_the_moment_it_is_sent() {
     write(chat, "schedule", json!({"channel": "geral", "message": "deploy", "at": timestamp::format(at)}));
     set(chat, "bia", &["deploy"]);
     chat.time = at;
-    let due = chat.state.due_messages(at).unwrap().run(&chat.tables).remove(0);
-    let (id, payload) = due.attempt(&chat.state, due.message(&chat.state).unwrap(), Salt([1; 16]));
-    let sent = chat.append(Some(&name("ana")), true, Some(id), payload).unwrap();
+    let sent = chat.send_due_message();
     assert_eq!(mentions(chat, "bia"), [sent]);
 }
 
