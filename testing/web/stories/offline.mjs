@@ -223,9 +223,10 @@ test('somebody who takes the name of a deleted account gets nothing that it has 
 });
 
 test('a device forgets what its user may no longer see as a guest, and the whole copy after a deactivation', async (context) => {
+  // Osvaldo shares no channel with Olívia, so no signal would tell her page of a later registration.
+  await arrive(context, 'Osvaldo');
   const { net, page } = await travel(context, 'Olívia');
   const admin = await arriveAsAdmin(context, 'Onofre');
-  await arrive(context, 'Osvaldo');
   await meet('diretoria-geral', admin, page);
   await say(admin, 'Vamos vender a fábrica');
   await meet('canteiro', admin, page);
