@@ -1,7 +1,6 @@
-//! Measures what checking files costs writers. The previous release has the same files, and its writers are the yardstick.
+//! Measures what checking files costs writers. The yardstick is a system without files, which has nothing to check.
 
 use std::fmt;
-use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread;
 
@@ -28,35 +27,34 @@ pub(crate) struct Checking {
 #[derive(Debug, Serialize)]
 struct Rate {
     rate: Spread,
-    /// Relative to the previous release in the same round.
-    to_previous: Option<Spread>,
+    /// Relative to the rate without files in the same round.
+    ratio: Spread,
 }
 
-enum Contender<'a> {
+enum Contender {
     Background,
     OnDemand,
-    Previous(&'a Path),
+    WithoutFiles,
 }
 
 pub(crate) fn measure(bench: &Bench) -> Result<Checking, Failure> {
     let settings = &bench.settings;
     let clients = settings.clients.iter().copied().max().unwrap_or(1);
-    let mut contenders = vec![Contender::Background, Contender::OnDemand];
-    contenders.extend(settings.previous.as_deref().map(Contender::Previous));
-    let (mut background, mut on_demand, mut previous) = (Vec::new(), Vec::new(), Vec::new());
+    let contenders = [Contender::Background, Contender::OnDemand, Contender::WithoutFiles];
+    let (mut background, mut on_demand, mut without_files) = (Vec::new(), Vec::new(), Vec::new());
     for round in 0..settings.rounds.unwrap_or(writes::ROUNDS) {
         eprintln!("papo bench: writes while files are checked, round {}", round + 1);
-        let rate = |programs| writes::rate(bench, start(bench, programs)?, clients);
+        let rate = |system| writes::rate(bench, system, clients);
         for contender in rounds::rotated(&contenders, round) {
-            match *contender {
-                Contender::Background => background.push(rate(None)?),
+            match contender {
+                Contender::Background => background.push(rate(start_with_file(bench)?)?),
                 Contender::OnDemand => on_demand.push(rate_on_demand(bench, clients)?),
-                Contender::Previous(programs) => previous.push(rate(Some(programs))?),
+                Contender::WithoutFiles => without_files.push(rate(restart(system::start(bench)?))?),
             }
         }
     }
     let compare = |rates: Vec<f64>| Rate {
-        to_previous: Spread::of_ratios(&rates, &previous, |rate| *rate),
+        ratio: Spread::of_ratios(&rates, &without_files, |rate| *rate).expect("there is a round"),
         rate: Spread::of(rates),
     };
     Ok(Checking {
@@ -67,20 +65,24 @@ pub(crate) fn measure(bench: &Bench) -> Result<Checking, Failure> {
     })
 }
 
-/// Returns a system that has a file. Its servidores have just started, which ends the rest between two passes over their files.
-fn start(bench: &Bench, programs: Option<&Path>) -> Result<Cluster, Failure> {
-    let mut system = system::start_from(bench, programs, 3, &files::limits(bench))?;
+fn start_with_file(bench: &Bench) -> Result<Cluster, Failure> {
+    let system = system::start_with(bench, 3, &files::limits(bench))?;
     files::upload_one(bench, &system)?;
+    Ok(restart(system))
+}
+
+/// Restarts the servidores, which ends the rest between two passes over their files.
+fn restart(mut system: Cluster) -> Cluster {
     for servidor in system.servidores() {
         system.process(&servidor).terminate();
     }
     system.start_all();
     system.wait_until_whole();
-    Ok(system)
+    system
 }
 
 fn rate_on_demand(bench: &Bench, clients: usize) -> Result<f64, Failure> {
-    let system = start(bench, None)?;
+    let system = start_with_file(bench)?;
     let from: Vec<_> = system.servidores().iter().map(|name| local(system.port(name)).to_string()).collect();
     let arguments = [
         "check".to_owned(),
@@ -110,13 +112,11 @@ fn repeat(bench: &Bench, mut check: Process, stop: &AtomicBool) -> Result<(), Fa
 impl fmt::Display for Checking {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { clients, size, background, on_demand } = self;
-        for (how, Rate { rate, to_previous }) in [("in the background", background), ("on demand", on_demand)]
-        {
-            let ratio =
-                to_previous.map(|ratio| format!(", {ratio:.2} of the previous release")).unwrap_or_default();
+        for (how, Rate { rate, ratio }) in [("in the background", background), ("on demand", on_demand)] {
             writeln!(
                 f,
-                "{clients} clients while {size} MiB of files are checked {how}: {rate:.0} writes a second{ratio}"
+                "{clients} clients while {size} MiB of files are checked {how}: {rate:.0} writes a second, \
+                 {ratio:.2} of the rate without files"
             )?;
         }
         Ok(())
