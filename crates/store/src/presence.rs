@@ -31,6 +31,23 @@ impl LogFiles {
     }
 }
 
+/// Asks only for the inode. Once a file's times were read, Linux updates them at the next write, which makes its sync slower.
+#[cfg(target_os = "linux")]
 fn file_id(path: &Path) -> io::Result<FileId> {
+    use rustix::fs::{AtFlags, CWD, StatxFlags, makedev, statx};
+
+    match statx(CWD, path, AtFlags::empty(), StatxFlags::INO) {
+        Ok(file) => Ok((makedev(file.stx_dev_major, file.stx_dev_minor), file.stx_ino)),
+        Err(rustix::io::Errno::NOSYS) => portable_file_id(path),
+        Err(errno) => Err(errno.into()),
+    }
+}
+
+#[cfg(not(target_os = "linux"))]
+fn file_id(path: &Path) -> io::Result<FileId> {
+    portable_file_id(path)
+}
+
+fn portable_file_id(path: &Path) -> io::Result<FileId> {
     fs::metadata(path).map(|file| (file.dev(), file.ino()))
 }
