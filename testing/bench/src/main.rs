@@ -156,6 +156,9 @@ fn measure(bench: &Bench) -> Result<Report, Failure> {
     if only.only_api {
         report.api = Some(api::measure(&system::start(bench)?, bench)?);
     }
+    if only.only_flood {
+        report.flood = Some(flood::measure(&system::start(bench)?, bench)?);
+    }
     if only.only_pages && settings.pages > 0 {
         report.pages = Some(pages::measure(&system::start(bench)?, bench)?);
     }
@@ -171,7 +174,7 @@ fn measure(bench: &Bench) -> Result<Report, Failure> {
     if all || only.only_checking {
         report.checking = Some(checking::measure(bench)?);
     }
-    if all {
+    if all || only.only_outages {
         report.outages = outage::measure(bench)?;
     }
     if all || only.only_company {

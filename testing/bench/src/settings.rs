@@ -89,6 +89,12 @@ pub(crate) struct Parts {
     /// Measure only the HTTP API, compared with ZeroMQ
     #[arg(long)]
     pub(crate) only_api: bool,
+    /// Measure only how much one client that floods a broker slows down the others
+    #[arg(long)]
+    pub(crate) only_flood: bool,
+    /// Measure only the pauses after a process is killed
+    #[arg(long)]
+    pub(crate) only_outages: bool,
     /// Measure only the open pages
     #[arg(long)]
     pub(crate) only_pages: bool,
@@ -101,7 +107,7 @@ pub(crate) struct Parts {
     /// Measure only uploads: their rate, their effect on messages, and the memory that they take
     #[arg(long)]
     pub(crate) only_files: bool,
-    /// Measure only the most --clients while a file of --file-size is checked, compared with the previous release
+    /// Measure only the most --clients while a file of --file-size is checked, compared with a chat without files
     #[arg(long)]
     pub(crate) only_checking: bool,
     /// Measure only the busiest minutes of a company, and of a tenth of it

@@ -173,6 +173,17 @@ fn json_can_be_the_only_output() {
 }
 
 #[test]
+fn a_flood_and_the_outages_can_be_measured_alone() {
+    let _turn = take_turn();
+    let home = tempfile::tempdir().expect("a directory");
+    let output = finish(bench(home.path(), &["--only-flood", "--only-outages", "--json"]));
+    let report: Value = serde_json::from_slice(&output.stdout).expect("JSON");
+    assert!(report["flood"]["rate"].as_f64() > Some(0.0), "{report:#}");
+    assert_eq!(report["outages"].as_array().map(Vec::len), Some(4), "{report:#}");
+    assert_eq!(report["throughput"], Value::Array(vec![]), "{report:#}");
+}
+
+#[test]
 fn the_previous_release_runs_its_own_programs() {
     let _turn = take_turn();
     let home = tempfile::tempdir().expect("a directory");
