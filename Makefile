@@ -5,11 +5,6 @@ ARGS ?=
 # A tool is built in one command with the programs that it starts. Two commands would compile the libraries twice, with other features.
 BUILD_WITH_SERVICES := cargo build --release -p papo $(addprefix -p papo-,broker gateway proxy referencia servidor)
 
-# A first build is quicker without the data for incremental builds. Whoever has run cargo directly has that data, and keeps using it.
-ifeq ($(wildcard $(or $(CARGO_TARGET_DIR),target)/debug/incremental/*),)
-export CARGO_INCREMENTAL ?= 0
-endif
-
 .PHONY: help
 help: ## List the targets
 	@sed -n 's/^\([a-z0-9-]*\):.*## \(.*\)/  make \1\t\2/p' $(MAKEFILE_LIST) | expand -t 21
@@ -34,6 +29,10 @@ dist: ## Make an archive, a Debian package and the packaged chart in dist/, and 
 .PHONY: test
 test: setup ## Run the crates' tests, and each promise on real processes (ALL_SEEDS=1 draws as many cases as test-all)
 	@scripts/test short
+
+.PHONY: test-quick
+test-quick: setup ## Run some tests while you change the rules, which it does not optimise (ARGS="--test core pins")
+	cargo --config .cargo/quick.toml test --workspace $(ARGS)
 
 .PHONY: test-all
 test-all: setup ## Run all tests that need no browser, container or cluster (ONLY_LONG=1 leaves out those of make test)
