@@ -137,6 +137,7 @@ pub fn operation_at(version: u32, service: &str, channel: &str, user: &str, text
             "guarded": true, "off": false, "key": service, "replaces": 2, "place": "/mnt/papo",
         }),
         json!({"repeats": 2, "letter": 2, "mail": 2}),
+        json!({}),
     ];
     let own = own_keys(service, user, text);
     let fields: Value = added[..version as usize]

@@ -32,7 +32,7 @@ use crate::clock::{Lamport, WallTime};
 use crate::log::{Bootstrap, Entry, ErasableData, Index, Name, NameKind, NameRef, RequestId};
 
 /// The newest cluster version that this build supports. It cannot apply a log that needs a newer one.
-pub const CLUSTER_VERSION: u32 = 5;
+pub const CLUSTER_VERSION: u32 = 6;
 
 /// The state of the chat after some number of entries.
 ///
