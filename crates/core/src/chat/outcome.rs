@@ -31,7 +31,7 @@ macro_rules! refusals {
                 match self { $(Self::$Refusal => $english,)* }
             }
 
-            const fn code(self) -> u8 {
+            const fn code(self) -> u16 {
                 match self { $(Self::$Refusal => $code,)* }
             }
         }
@@ -392,8 +392,8 @@ refusals! {
         "This call has ended, or you may not take part in it.";
 }
 
-/// An outcome as one byte. It is part of the state's digest.
-pub(super) const fn code(outcome: Outcome) -> u8 {
+/// An outcome as a number. It is part of the state's digest.
+pub(super) const fn code(outcome: Outcome) -> u16 {
     match outcome {
         Outcome::Done => 0,
         Outcome::Refused(refusal) => refusal.code(),
@@ -401,7 +401,7 @@ pub(super) const fn code(outcome: Outcome) -> u8 {
 }
 
 /// The outcome that has this [`code`].
-pub(super) fn from_code(code: u8) -> Option<Outcome> {
+pub(super) fn from_code(code: u16) -> Option<Outcome> {
     let refusal = || Refusal::ALL.iter().find(|refusal| refusal.code() == code);
     if code == 0 { Some(Outcome::Done) } else { refusal().copied().map(Outcome::Refused) }
 }

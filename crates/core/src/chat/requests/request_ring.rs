@@ -20,7 +20,7 @@ pub(in crate::chat) const BLOCK: usize = 4096;
 /// Several tables, so that growing one causes neither a pause nor a second copy of everything.
 const SHARDS: usize = 64;
 
-/// The key of a request, then its index with the outcome in the lowest byte.
+/// The key of a request, then its index with the outcome in the lowest two bytes.
 type Slot = [u8; 24];
 
 /// A full block of remembered requests. A snapshot's state holds only its name.
@@ -77,8 +77,8 @@ impl Slots {
 
     fn recorded(&self, number: u32) -> RecordedOutcome {
         let value = u64::from_le_bytes(*self.get(number).last_chunk().expect("a slot ends with its outcome"));
-        let outcome = outcome::from_code(value as u8).expect("only codes of outcomes are stored");
-        RecordedOutcome { index: value >> 8, outcome }
+        let outcome = outcome::from_code(value as u16).expect("only codes of outcomes are stored");
+        RecordedOutcome { index: value >> 16, outcome }
     }
 }
 
@@ -121,10 +121,10 @@ impl RequestRing {
         key: RequestKey,
         RecordedOutcome { index, outcome }: RecordedOutcome,
     ) {
-        assert!(index < 1 << 56, "an index fits in 56 bits");
+        assert!(index < 1 << 48, "an index fits in 48 bits");
         let open = &mut self.slots.open;
         open.extend(key.bits().to_le_bytes());
-        open.extend((index << 8 | u64::from(outcome::code(outcome))).to_le_bytes());
+        open.extend((index << 16 | u64::from(outcome::code(outcome))).to_le_bytes());
         if open.len() == BLOCK * size_of::<Slot>() {
             self.slots.full.push_back(Arc::new(RequestBlock::new(open.clone())));
             open.clear();
