@@ -22,6 +22,7 @@ use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
 use rusqlite::Connection;
+use rusqlite::hooks::Wal;
 
 use crate::disk_error::DiskError;
 use crate::event::Reporter;
@@ -105,12 +106,13 @@ impl Checkpoints {
         })
     }
 
-    /// Makes SQLite report the length of the WAL to this thread after each commit on `connection`.
-    pub(crate) fn watch(&self, connection: &Connection) {
-        connection.wal_hook(Some(|_, frames| {
+    /// Makes SQLite report the length of the WAL to the committing thread after each commit on `connection`.
+    pub(crate) fn watch(&self, connection: &mut Connection) {
+        let note = |_: &mut Wal, frames: i32| {
             WAL_FRAMES.set(frames.unsigned_abs());
             Ok(())
-        }));
+        };
+        connection.wal_hook(Some(note)).expect("there is memory for a hook");
     }
 
     /// Records that the last commit erased something.

@@ -58,7 +58,7 @@ fn sqlite_severity(error: &rusqlite::Error) -> Severity {
         // A missing row, a column of another type, a number out of range: the file does not hold what was written.
         return Severity::Fatal(DiskErrorKind::Corrupt);
     };
-    match (failure.code, failure.extended_code) {
+    match (failure.code, failure.extended_code.get()) {
         // On a full disk, growing the index of the WAL (`-shm`) reports this instead of "full".
         (ErrorCode::DiskFull, _) | (_, ffi::SQLITE_IOERR_SHMSIZE) => Severity::Full,
         (ErrorCode::ReadOnly | ErrorCode::PermissionDenied, _) => Severity::Fatal(DiskErrorKind::ReadOnly),

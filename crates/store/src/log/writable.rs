@@ -38,7 +38,8 @@ pub(crate) enum Replacement {
 }
 
 impl WritableLog {
-    pub(crate) const fn new(checkpoints: Checkpoints, connection: Connection) -> Self {
+    pub(crate) fn new(checkpoints: Checkpoints, mut connection: Connection) -> Self {
+        checkpoints.watch(&mut connection);
         Self(Some(Connections { checkpoints, connection }))
     }
 
@@ -76,7 +77,6 @@ impl WritableLog {
             let connection = sqlite::open_writable(&dir.log(), Durability::Synced)?;
             let checkpoints = Checkpoints::start(&dir.log(), Durability::Synced, reporter.clone())?;
             *open_log = Some(LogFiles::at(&dir.log())?);
-            checkpoints.watch(&connection);
             dir.sync()?;
             *self = Self::new(checkpoints, connection);
             Ok(replacement)

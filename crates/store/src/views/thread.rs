@@ -98,7 +98,7 @@ impl ViewsThread {
     }
 
     pub(super) fn run(mut self, jobs: &Receiver<Job>) {
-        self.checkpoints.watch(&self.connection);
+        self.checkpoints.watch(&mut self.connection);
         loop {
             let first = match self.receive(jobs) {
                 Ok(job) => Some(job),

@@ -67,8 +67,6 @@ impl WriterThread {
     }
 
     pub(super) fn run(mut self, mut inbox: Inbox) {
-        let log = self.log.get();
-        log.checkpoints.watch(&log.connection);
         while let Some(taken) = inbox.next(self.patience()) {
             if let Some(end) = taken.rewrite_until {
                 self.rewriter.begin_turn(end);
