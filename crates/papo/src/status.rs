@@ -13,6 +13,7 @@ use std::time::{Duration, Instant, SystemTime};
 use papo_archive::in_parallel;
 use papo_core::chat::Refusal;
 use papo_core::chat::operation::SendToChannel;
+use papo_core::clock::{Lamport, WallTime};
 use papo_core::log::Index;
 use papo_service::{Boot, Failure, LocalChat, Settings};
 pub(crate) use papo_status::place_name;
@@ -22,6 +23,7 @@ use papo_wire::names;
 use papo_wire::reply::{Answer, Reason, Role, Status, StatusDetails};
 use papo_wire::request::{Body, Request};
 use serde::Serialize;
+use uuid::Uuid;
 
 use self::archive::Archiving;
 use self::findings::Finding;
@@ -206,10 +208,20 @@ impl StatusSettings {
 
 /// Stores an entry that changes nothing. It publishes in a channel whose name is invalid, which is only refused when
 /// the entry is applied. It does not register its author's name either.
+///
+/// The message is sent as an import, because that is the only write through a broker that needs a key and no account.
 fn write(context: &ZmqContext, settings: &StatusSettings) -> Result<Index, Failure> {
     let name = |text| names::refer(text).expect("it is short");
     let publish = SendToChannel::new(name(":").into(), "papo status --write".into());
-    let request = Request { author: Some(name("papo")), ..Request::new(Body::Write(publish.into())) };
+    let import =
+        Body::Import { operation: publish.into(), time: WallTime::UNIX_EPOCH, clock: Lamport::default() };
+    let request = Request {
+        author: Some(name("papo")),
+        request_id: Some(Uuid::new_v4().simple().to_string()),
+        // No part of the log has this message, so the servidor need not search for it.
+        known: Some(Index::MAX),
+        ..Request::new(import)
+    };
     let reply = Client::new(context, &settings.brokers(), settings.timeout)?.reply(&request)?;
     match reply.answer {
         Err(failure) if failure.reason == Reason::Refused(Refusal::NoSuchChannel) => Ok(reply.index),
