@@ -147,6 +147,17 @@ fn a_request_that_took_effect_twice_is_duplicated() {
 }
 
 #[test]
+fn other_programs_may_use_one_id_once_for_each_author() {
+    let mut run = talk();
+    for author in ["deploy", "alerts"] {
+        run.order("1", &private(author, "dora", "done"));
+    }
+    assert_eq!(run.audit().of(Promise::Once).count(), 0);
+    run.order("1", &private("deploy", "dora", "done"));
+    assert_broken(&run.audit(), Promise::Once, &["request 1 took effect twice"]);
+}
+
+#[test]
 fn a_retry_without_its_id_is_still_a_duplicate() {
     let mut run = talk();
     run.order("an id the broker made up", &publish("ana", "message 6"));
@@ -425,6 +436,17 @@ fn a_history_with_one_channel_twice_is_found() {
     let mut run = talk();
     run.order("theirs", &create("ana", "Geral"));
     assert_only_broken(&run.audit(), Promise::Names, &["one name twice", "channel geral", "channel Geral"]);
+}
+
+#[test]
+fn two_hooks_of_a_team_may_share_a_name() {
+    let mut run = talk();
+    let keys = serde_json::json!({"channel": "geral", "name": "alerts"});
+    let hook = Operation::read("hook", keys).expect("its keys").expect("an operation");
+    for id in ["first", "second"] {
+        run.order(id, &Act::new("ana", hook.clone()));
+    }
+    assert_eq!(run.audit().of(Promise::Names).count(), 0);
 }
 
 #[test]

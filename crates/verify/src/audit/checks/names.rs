@@ -23,6 +23,9 @@ pub(super) fn check(facts: &Facts<'_>) -> Vec<Violation> {
 
 /// Returns the names that an act takes if it succeeds.
 fn claims(act: &Act) -> Vec<Claim> {
+    if may_reuse_a_name(&act.operation) {
+        return Vec::new();
+    }
     let mut operation = act.operation.clone();
     let own = matches!(operation, Operation::Login(_)).then(|| (NameKind::User, key(&act.author)));
     let taken = operation.fields_mut().into_iter().filter_map(|part| match part {
@@ -32,6 +35,17 @@ fn claims(act: &Act) -> Vec<Claim> {
     // Erased names are all shown alike, although they were different.
     let erased = key(Name::DELETED_USER);
     own.into_iter().chain(taken).filter(|(_, name)| *name != erased).collect()
+}
+
+/// Hooks share names, a channel can return to an earlier name or handle, and an invitation for a name resets its password.
+fn may_reuse_a_name(operation: &Operation) -> bool {
+    match operation {
+        Operation::Login(login) => login.grant.is_some_and(|grant| grant.is_named()),
+        _ => matches!(
+            operation,
+            Operation::CreateHook(_) | Operation::RenameChannel(_) | Operation::SetHandle(_)
+        ),
+    }
 }
 
 fn two_winners(facts: &Facts<'_>) -> Vec<Violation> {

@@ -11,7 +11,7 @@ use crate::audit::history::Record;
 pub(super) fn check(facts: &Facts<'_>) -> Vec<Violation> {
     let said_once = said_once(facts);
     let mut found: Vec<_> =
-        facts.histories.iter().flat_map(|history| twice_in_history(history, &said_once)).collect();
+        facts.histories.iter().flat_map(|history| twice_in_history(facts, history, &said_once)).collect();
     for (id, case) in &facts.cases {
         found.extend(two_answers(id, case));
     }
@@ -28,13 +28,19 @@ fn said_once<'a>(facts: &Facts<'a>) -> HashMap<Act, &'a str> {
     asked.into_iter().filter(|(_, ids)| ids.len() == 1).map(|(act, ids)| (act, ids[0])).collect()
 }
 
-fn twice_in_history(history: &History<'_>, said_once: &HashMap<Act, &str>) -> Vec<Violation> {
-    let mut first_of: HashMap<&str, &Record> = HashMap::new();
+fn twice_in_history(
+    facts: &Facts<'_>,
+    history: &History<'_>,
+    said_once: &HashMap<Act, &str>,
+) -> Vec<Violation> {
+    let mut first_of: HashMap<(&str, Option<&str>), &Record> = HashMap::new();
     let mut found = Vec::new();
     for record in &history.dump.records {
         let asked = said_once.get(&record.act.meaning()).copied();
         let Some(id) = asked.or(record.request_id.as_deref()) else { continue };
-        let Some(first) = first_of.insert(id, record) else { continue };
+        // The ids in ledgers are unique. Other programs may choose the same id for different authors.
+        let author = (!facts.cases.contains_key(id)).then_some(record.act.author.as_str());
+        let Some(first) = first_of.insert((id, author), record) else { continue };
         let sentence = format!(
             "request {id} took effect twice in the history of {}: {}, and {}",
             history.dump.servidor,
