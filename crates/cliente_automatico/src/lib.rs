@@ -52,6 +52,9 @@ fn talk(boot: Boot<BotSettings>) -> Result<(), Failure> {
             pulse.beat();
             if counters.users.get() > 0 {
                 health.set_ready();
+            } else if let Some(trouble) = sessions.first_trouble() {
+                // A refused login is final, as where everybody needs an invitation.
+                return Err(Failure::failed(trouble));
             }
             if Instant::now() >= next_tell {
                 next_tell += TELL;

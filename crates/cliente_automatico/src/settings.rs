@@ -16,6 +16,9 @@ use papo_transport::HostPort;
 ///   P2  nothing took effect twice            P8  every user was shown everything, once, in order
 ///   P4  causes come before their effects
 ///
+/// Its users and messages stay in the chat, and it cannot run where everybody needs an invitation.
+/// `drill run control-none` works there too, and leaves nothing behind.
+///
 /// Without --duration the bot runs until it is stopped (SIGTERM, Ctrl-C), and logs a line every
 /// 10 s. With --duration it prints a summary at the end. Exit code 0: every promise held; 1: one
 /// was broken, or (with --duration) not everything could be checked.

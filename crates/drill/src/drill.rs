@@ -17,14 +17,14 @@ use kube::api::{DeleteParams, Preconditions};
 use papo_core::clock::{Lamport, WallTime};
 use papo_service::print_line;
 use papo_verify::evidence::{Broken, MomentKind};
-use papo_verify::{Asker, Load, LoadSettings, Timeline, View, Watch};
+use papo_verify::{Asker, Fixtures, Load, LoadSettings, Timeline, View, Watch};
 use papo_wire::admin::{self, AdminReply, Change};
 use papo_wire::reply::Status;
 use serde_json::Value;
 
 use crate::cluster::Cluster;
 use crate::faults::Fault;
-use crate::journal::{self, Journal, Undo};
+use crate::journal::{self, CHAT_REQUEST, Journal, Undo};
 use crate::options::Options;
 use crate::pod::Pod;
 use crate::stop::Stop;
@@ -62,6 +62,8 @@ pub struct Drill<'a> {
 /// What has happened so far. Times are relative to the start of the timeline.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Course {
+    /// Everything that the load says comes after this index.
+    pub(crate) load_after: u64,
     /// Whether the coordinator is one of the lost pods.
     pub(crate) loses_coordinator: bool,
     pub(crate) caused: Option<Duration>,
@@ -135,14 +137,18 @@ impl Drill<'_> {
                 "--allow-majority-loss, since {servidores} of {all} servidores are lost at once"
             )));
         }
-        let Some(settings) = &self.settings else { return Err(Stop::Rehearsed(will.to_string())) };
+        if self.view().answering().any(|status| status.cluster_version < Fixtures::SINCE_VERSION) {
+            return Err(Stop::Needs("a finished upgrade: see `papo upgrade`".to_owned()));
+        }
+        let Some(settings) = self.settings.clone() else { return Err(Stop::Rehearsed(will.to_string())) };
         print_line(stdout(), format_args!("{}: {will} (seed {})", self.fault.name, self.options.seed()));
         if let Some(folder) = settings.ledger.as_ref().and_then(|file| file.parent()) {
             let made = std::fs::create_dir_all(folder);
             made.map_err(|error| Stop::Usage(format!("--report {}: {error}", folder.display())))?;
         }
-        let load = Load::start(&self.cluster.reach, settings, &self.timeline);
-        self.load = Some(load.map_err(|error| Stop::Unknown(format!("the load cannot start: {error}")))?);
+        let settings = self.create_bots(&settings).await?;
+        self.course.load_after = settings.bots.as_ref().map_or(0, |bots| bots.created);
+        self.load = Some(self.start_load(&settings)?);
         self.flow().await?;
         if let Some(pod) = lost.iter().find(|pod| !self.cluster.pods.has(&pod.uid)) {
             return Err(Stop::NotHealthy(format!("{pod} disappeared before the fault")));
@@ -150,6 +156,26 @@ impl Drill<'_> {
         let coordinator = self.view().coordinator().map(|leader| leader.coordinator);
         self.course.loses_coordinator = lost.iter().any(|pod| Some(&pod.name) == coordinator.as_ref());
         Ok(())
+    }
+
+    /// Creates bots and private channels for a load, after recording how to remove them. Returns the load that uses them.
+    pub(crate) async fn create_bots(&mut self, load: &LoadSettings) -> Result<LoadSettings, Stop> {
+        let cluster = self.cluster;
+        let removal = |fixtures| Undo::Remove { release: cluster.release.clone(), fixtures };
+        let mut fixtures = Fixtures::plan(load);
+        if let Err(stop) = self.journal.add(removal(fixtures.clone())).await {
+            // Nothing was created, and the first error says more than a second one.
+            self.journal.cancel_last().await.ok();
+            return Err(stop);
+        }
+        let created = tokio::task::block_in_place(|| fixtures.create(&cluster.reach, load, CHAT_REQUEST));
+        self.journal.amend_last(removal(fixtures)).await?;
+        created.map_err(|error| Stop::NotHealthy(format!("cannot create the drill's bots: {error}")))
+    }
+
+    pub(crate) fn start_load(&self, settings: &LoadSettings) -> Result<Load, Stop> {
+        Load::start(&self.cluster.reach, settings, &self.timeline)
+            .map_err(|error| Stop::Unknown(format!("the load cannot start: {error}")))
     }
 
     /// Marks the time of an action.

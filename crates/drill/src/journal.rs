@@ -10,10 +10,12 @@ use std::time::{Duration, Instant};
 use http::Request;
 use k8s_openapi::api::core::v1::ConfigMap;
 use kube::api::{DeleteParams, ObjectMeta, Patch, PatchParams};
+use papo_verify::Fixtures;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use tokio::process::Command;
 
+use crate::cluster::Cluster;
 use crate::connection::Connection;
 use crate::stop::Stop;
 
@@ -22,6 +24,8 @@ const NAME: &str = "papo-drill-journal";
 const MANAGER: &str = "papo-drill";
 const KEY: &str = "journal.json";
 const PATIENCE: Duration = Duration::from_secs(120);
+/// Timeout for each request that creates or removes fixtures.
+pub(crate) const CHAT_REQUEST: Duration = Duration::from_secs(30);
 const BETWEEN_TRIES: Duration = Duration::from_secs(1);
 
 /// A step that undoes a change. It can be repeated safely.
@@ -53,6 +57,13 @@ pub enum Undo {
     NodeOn {
         /// The node's name.
         node: String,
+    },
+    /// Deletes the bots and channels of a load from the chat, by their ids.
+    Remove {
+        /// The Helm release that runs the chat.
+        release: String,
+        /// The bots and channels.
+        fixtures: Fixtures,
     },
 }
 
@@ -94,6 +105,15 @@ impl Journal {
         self.write().await
     }
 
+    /// Replaces the last step, because more is known about its change now.
+    ///
+    /// # Errors
+    /// Fails if the journal cannot be written.
+    pub async fn amend_last(&mut self, undo: Undo) -> Result<(), Stop> {
+        self.left[0] = undo;
+        self.write().await
+    }
+
     /// Removes the last step, because the change was refused or needs no undoing any more.
     ///
     /// # Errors
@@ -105,14 +125,36 @@ impl Journal {
 
     /// Undoes everything, latest change first. Returns one sentence for each step that failed. These steps stay in the journal.
     pub async fn undo(&mut self, node_on: Option<&str>) -> Vec<String> {
+        let mut failures = self.undo_faults(node_on).await;
+        failures.extend(self.remove_fixtures().await);
+        failures
+    }
+
+    /// Whether a change to the cluster remains to be undone.
+    pub fn has_faults(&self) -> bool {
+        self.left.iter().any(Undo::is_of_fault)
+    }
+
+    /// Like [`Journal::undo`], but leaves the bots and their messages, which the verdict needs.
+    pub async fn undo_faults(&mut self, node_on: Option<&str>) -> Vec<String> {
+        self.undo_where(Undo::is_of_fault, node_on).await
+    }
+
+    /// Like [`Journal::undo`], for only the bots and their channels.
+    pub async fn remove_fixtures(&mut self) -> Vec<String> {
+        self.undo_where(|undo| !undo.is_of_fault(), None).await
+    }
+
+    async fn undo_where(&mut self, is_meant: fn(&Undo) -> bool, node_on: Option<&str>) -> Vec<String> {
         let deadline = Instant::now() + self.patience;
         let mut failures = Vec::new();
-        while failures.len() < self.left.len() {
-            let undo = &self.left[failures.len()];
+        loop {
+            let mut meant = self.left.iter_mut().enumerate().filter(|(_, undo)| is_meant(undo));
+            let Some((position, undo)) = meant.nth(failures.len()) else { return failures };
             match undo.run(&self.connection, node_on).await {
                 Ok(()) => {
                     tracing::info!("undone: {undo}");
-                    self.left.remove(failures.len());
+                    self.left.remove(position);
                 }
                 // The cause may be temporary, such as a container that is restarting.
                 Err(_) if Instant::now() < deadline => {
@@ -125,7 +167,6 @@ impl Journal {
                 tracing::warn!(%stop, "the journal is not up to date");
             }
         }
-        failures
     }
 
     async fn write(&self) -> Result<(), Stop> {
@@ -142,15 +183,24 @@ impl Journal {
 }
 
 impl Undo {
-    async fn run(&self, connection: &Connection, node_on: Option<&str>) -> Result<(), Stop> {
+    fn is_of_fault(&self) -> bool {
+        !matches!(self, Self::Remove { .. })
+    }
+
+    async fn run(&mut self, connection: &Connection, node_on: Option<&str>) -> Result<(), Stop> {
         match self {
             Self::Set { object, field, value } => found(restore(connection, object, field, value).await),
             Self::Delete { object } => {
-                let request = Request::delete(object).body(Vec::new()).expect("it is a path");
+                let request = Request::delete(object.as_str()).body(Vec::new()).expect("it is a path");
                 found(connection.client.request::<Value>(request).await.map(drop))
             }
             Self::Shell { pod, script } => connection.shell(pod, script).await.map(drop),
             Self::NodeOn { node } => switch_node(node_on, "--node-on", node).await,
+            Self::Remove { release, fixtures } => {
+                let cluster = Cluster::of(connection.clone(), release.clone()).await?;
+                tokio::task::block_in_place(|| fixtures.remove(&cluster.reach, CHAT_REQUEST))
+                    .map_err(|error| Stop::Unknown(error.to_string()))
+            }
         }
     }
 }
@@ -216,6 +266,7 @@ impl fmt::Display for Undo {
             Self::Delete { object } => write!(f, "delete {object}"),
             Self::Shell { pod, script } => write!(f, "run in {pod}: {script}"),
             Self::NodeOn { node } => write!(f, "bring node {node} back (--node-on)"),
+            Self::Remove { release, fixtures } => write!(f, "delete from release {release} {fixtures}"),
         }
     }
 }

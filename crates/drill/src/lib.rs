@@ -5,7 +5,8 @@
 //! 2. [`faults`] has one file per fault: an `async fn` that chooses a victim, announces what it will do, does it, and
 //!    waits for proof. All of them act through [`drill::Drill`].
 //! 3. [`journal`] stores in the cluster how to undo each change, before the change is made.
-//! 4. [`trial`] runs one drill: load, fault, undo, recovery, verdict. [`report`] formats the results.
+//! 4. [`trial`] runs one drill: bots, load, fault, undo, recovery, verdict, removal of the bots.
+//!    [`report`] formats the results.
 //!
 //! In addition, [`rollout`] detects stuck rollouts for `drill repair`, [`diagnosis`] explains a broken installation for
 //! `drill status`, and [`rotation`] replaces its keys for `drill keys`.

@@ -1,4 +1,5 @@
-//! Runs one drill from beginning to end: the fault, the undo, the recovery, and the verdict on every message.
+//! Runs one drill from beginning to end: the fault, the undo, the recovery, the verdict on every message, and the removal of
+//! its bots.
 
 use std::path::Path;
 use std::time::Duration;
@@ -41,7 +42,7 @@ pub async fn run(
     cluster.pods.were_out_of_sight();
     let timeline = Timeline::start();
     let watch = cluster.look(&timeline)?;
-    let before = cluster.settle(&watch, FIRST_LOOK).await?;
+    cluster.settle(&watch, FIRST_LOOK).await?;
     let load = options.load();
     let plain = if fault.promise == Promise::Requests { 0 } else { load.plain };
     let mut drill = Drill {
@@ -59,22 +60,19 @@ pub async fn run(
         journal: Journal::new(&cluster.connection),
         course: Course::default(),
     };
-    let caused = unless(interrupted, (fault.cause)(&mut drill)).await;
-    if *interrupted.borrow() {
-        drill.may_not_have_happened();
+    let outcome = drill.carry_out(folder, interrupted).await;
+    // A drill that was not judged still has its load.
+    drill.load = None;
+    let not_removed = drill.journal.remove_fixtures().await;
+    match outcome {
+        Ok(mut evidence) => {
+            evidence.not_undone.extend(not_removed);
+            Ok(evidence)
+        }
+        Err(stop) if not_removed.is_empty() => Err(stop),
+        Err(Stop::NotUndone(faults)) => Err(Stop::NotUndone(format!("{faults}; {}", not_removed.join("; ")))),
+        Err(stop) => Err(Stop::NotUndone(format!("{} (after: {stop})", not_removed.join("; ")))),
     }
-    let not_undone = drill.undo().await;
-    if let Err(stop) = &caused
-        && not_undone.is_empty()
-        && drill.is_void(stop)
-    {
-        return Err(stop.clone());
-    }
-    let recovered = unless(interrupted, drill.recover()).await;
-    let doubt = caused.and(recovered).err().map(|stop| stop.to_string());
-    let from = before.answering().map(|status| status.applied).min().unwrap_or_default();
-    let judged = drill.judge(from, doubt, &not_undone, folder).await;
-    judged.map_err(|stop| if not_undone.is_empty() { stop } else { Stop::NotUndone(not_undone.join("; ")) })
 }
 
 /// Does the work, unless the drill is interrupted first.
@@ -90,16 +88,40 @@ pub(crate) async fn unless<T>(
 }
 
 impl Drill<'_> {
+    /// Causes the fault, undoes it, and judges what the load has seen.
+    async fn carry_out(
+        &mut self,
+        folder: Option<&Path>,
+        interrupted: &mut Receiver<bool>,
+    ) -> Result<Evidence, Stop> {
+        let caused = unless(interrupted, (self.fault.cause)(self)).await;
+        if *interrupted.borrow() {
+            self.may_not_have_happened();
+        }
+        let not_undone = self.undo().await;
+        if let Err(stop) = &caused
+            && not_undone.is_empty()
+            && self.is_void(stop)
+        {
+            return Err(stop.clone());
+        }
+        let recovered = unless(interrupted, self.recover()).await;
+        let doubt = caused.and(recovered).err().map(|stop| stop.to_string());
+        let judged = self.judge(doubt, &not_undone, folder).await;
+        judged
+            .map_err(|stop| if not_undone.is_empty() { stop } else { Stop::NotUndone(not_undone.join("; ")) })
+    }
+
     /// Whether there is nothing to judge.
     fn is_void(&self, stop: &Stop) -> bool {
         self.course.caused.is_none() || matches!(stop, Stop::Needs(_) | Stop::Rights(_))
     }
 
     async fn undo(&mut self) -> Vec<String> {
-        if self.journal.left.is_empty() {
+        if !self.journal.has_faults() {
             return Vec::new();
         }
-        let not_undone = self.journal.undo(self.options.node_on.as_deref()).await;
+        let not_undone = self.journal.undo_faults(self.options.node_on.as_deref()).await;
         let at = self.timeline.mark(MomentKind::Undone, "undone");
         self.course.over.get_or_insert(at);
         not_undone
@@ -114,15 +136,14 @@ impl Drill<'_> {
     }
 
     async fn judge(
-        mut self,
-        from: u64,
+        &mut self,
         doubt: Option<String>,
         not_undone: &[String],
         folder: Option<&Path>,
     ) -> Result<Evidence, Stop> {
         let load = self.load.take().expect("only drills that have begun are judged");
         let lost = |error: &dyn std::fmt::Display| Stop::Unknown(format!("the evidence is lost: {error}"));
-        let reach = &self.cluster.reach;
+        let (reach, from) = (&self.cluster.reach, self.course.load_after);
         let (record, read) = tokio::task::block_in_place(|| {
             let record = load.finish(PATIENCE).map_err(|error| lost(&error))?;
             let read = read_back(reach, from, std::slice::from_ref(&record.ledger), PATIENCE);

@@ -20,7 +20,7 @@ ROOT = Path(__file__).resolve().parents[3]
 sys.path[:0] = [str(ROOT / "testing" / "interop" / "python"), str(ROOT / "testing" / "e2e")]
 
 from checks import SHORT, Checks  # noqa: E402
-from kubernetes import archive, keys, operations  # noqa: E402
+from kubernetes import archive, keys, operations, team  # noqa: E402
 from kubernetes.bots import Bots  # noqa: E402
 from kubernetes.cluster import Release, drill_program, provide_image, restarts  # noqa: E402
 from stack import PREBUILT, SLOW_DEADLINE_S, until  # noqa: E402
@@ -524,6 +524,7 @@ def long_parts(check, scene):
     check.part("growth", growth, scene)
     check.part("drill Job", drill_job, scene)
     check.part("drills", drills, scene)
+    check.part("a team's install", team.story, scene, values(scene), LENIENT)
     check.part("full disk", full_disk, scene)
     with Reports("cluster-loss") as reports:
         check.part("cluster loss", archive.story, IMAGE, values(scene), reports)

@@ -8,7 +8,7 @@ use crate::journal::Journal;
 use crate::lease::Lease;
 use crate::stop::{Ending, Stop};
 
-/// Undoes the changes of a drill that died, using its journal in the cluster
+/// Undoes the changes of a drill that died, and deletes its bots and channels, using its journal in the cluster
 ///
 /// Without --yes it only shows what it would do.
 ///

@@ -28,12 +28,7 @@ async fn cause(drill: &mut Drill<'_>) -> Result<(), Stop> {
 }
 
 /// Sets the number of a Deployment's pods, and waits until they are ready.
-pub(super) async fn scale(
-    drill: &mut Drill<'_>,
-    name: &str,
-    component: &str,
-    replicas: i32,
-) -> Result<(), Stop> {
+async fn scale(drill: &mut Drill<'_>, name: &str, component: &str, replicas: i32) -> Result<(), Stop> {
     let deployment = drill.cluster.connection.path::<Deployment>(name);
     drill.set(&deployment, "/spec/replicas", json!(replicas)).await?;
     let scaled = |drill: &Drill<'_>| {

@@ -5,6 +5,7 @@
 mod archives;
 mod backups;
 mod calls;
+mod drills;
 mod files;
 mod folders;
 mod invitations;

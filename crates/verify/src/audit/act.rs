@@ -65,9 +65,10 @@ impl Act {
                 *name = key(name.display()).as_str().into();
             }
         }
-        // A request names its files, and a record also describes them.
-        for file in operation.extensions_mut().into_iter().flat_map(|extensions| &mut extensions.files) {
-            file.info = None;
+        // Only a record describes its files, and says that its author is a bot.
+        if let Some(extensions) = operation.extensions_mut() {
+            extensions.files.iter_mut().for_each(|file| file.info = None);
+            extensions.bot = false;
         }
         let anonymous = operation.handler().requester() == Requester::Anybody;
         Self { author: if anonymous { String::new() } else { key(&self.author) }, operation }

@@ -46,7 +46,7 @@ pub(super) enum Stage {
 /// A step before a client talks. Channels are identified by their number.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Step {
-    /// Logs in under a fresh name.
+    /// Logs in as its bot, or under a fresh name.
     LogIn,
     /// Creates a channel.
     Create(usize),

@@ -28,7 +28,8 @@ use uploader::Uploader;
 
 pub use record::{FailedRequest, LoadRecord};
 pub use sessions::{Rest, Sessions};
-pub use settings::LoadSettings;
+pub(crate) use settings::Bot;
+pub use settings::{Bots, LoadSettings};
 pub use shared::Counters;
 pub use workload::Conversation;
 
@@ -77,7 +78,7 @@ pub struct NotServed {
 }
 
 impl Load {
-    /// Starts the clients. Each logs in under a fresh name, and talks as soon as the channels exist.
+    /// Starts the clients. Each logs in, and talks as soon as the channels exist.
     ///
     /// # Errors
     /// If the system has no sockets or threads left, or the ledger cannot be created.

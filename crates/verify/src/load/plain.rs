@@ -12,7 +12,7 @@ use papo_client::operation::{Login, SendToChannel};
 use papo_transport::{HostPort, OpenError, ZmqContext};
 
 use super::shared::Shared;
-use super::{LoadSettings, words};
+use super::{Bot, LoadSettings, words};
 use crate::ask::Asker;
 use crate::audit::{Act, Event as Note};
 use crate::notes;
@@ -78,6 +78,8 @@ pub(super) fn repeat(
 /// A client that behaves like those of the old system.
 pub(super) struct Plain {
     name: String,
+    /// The token, if it is a bot. Otherwise it registers its name, and has no session.
+    session: Option<String>,
     attempts: Attempts,
     settings: LoadSettings,
     rng: fastrand::Rng,
@@ -92,9 +94,10 @@ impl Plain {
         shared: Arc<Shared>,
     ) -> Result<Self, OpenError> {
         let mut rng = words::rng(!settings.seed, number);
-        let name = words::name(PREFIX, &mut rng);
+        let bot = settings.bots.as_ref().map(|bots| &bots.plain[number]);
+        let name = bot.map_or_else(|| words::name(PREFIX, &mut rng), |bot| bot.name.clone());
         let attempts = Attempts::new(context, brokers, shared)?;
-        Ok(Self { name, attempts, settings: settings.clone(), rng })
+        Ok(Self { name, session: bot.map(Bot::session), attempts, settings: settings.clone(), rng })
     }
 
     /// Talks until the load stops, and then until the last request is settled or given up.
@@ -105,7 +108,9 @@ impl Plain {
             }
             thread::sleep(BREATH);
         }
-        while let Note::Refused { .. } = self.settle(&Act::new(&self.name, Login::default())) {
+        while self.session.is_none()
+            && let Note::Refused { .. } = self.settle(&Act::new(&self.name, Login::default()))
+        {
             self.name = words::name(PREFIX, &mut self.rng);
         }
         let mut number = 0;
@@ -130,7 +135,7 @@ impl Plain {
         let began = Instant::now();
         let mut failed = !act.is_said();
         loop {
-            let note = self.attempts.attempt(&self.name, id.as_str(), act, None);
+            let note = self.attempts.attempt(&self.name, id.as_str(), act, self.session.clone());
             let (Note::Refused { reason, .. }
             | Note::TurnedAway { reason, .. }
             | Note::Unknown { reason, .. }) = &note

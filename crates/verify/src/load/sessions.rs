@@ -51,7 +51,7 @@ enum Command {
 }
 
 impl Sessions {
-    /// Starts the clients. Each logs in under a fresh name, and talks as soon as the channels exist.
+    /// Starts the clients. Each logs in, and talks as soon as the channels exist.
     ///
     /// # Errors
     /// If the system has no sockets or threads left, or the ledger cannot be created.
@@ -149,6 +149,11 @@ impl Sessions {
         records.sort_by_key(|record: &Record| record.index);
         let upto = if topics.is_empty() { after } else { upto };
         (HistoryDump { upto, records, ..HistoryDump::of_topics("the chat", topics, after) }, unread)
+    }
+
+    /// Returns the first problem since the last rest, such as a refused login.
+    pub fn first_trouble(&self) -> Option<String> {
+        self.shared.first_trouble()
     }
 
     /// Returns the load's counters.

@@ -1,6 +1,8 @@
 use std::path::PathBuf;
 use std::time::Duration;
 
+use papo_wire::Secret;
+
 /// The number of clients, and how much they say.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LoadSettings {
@@ -23,7 +25,9 @@ pub struct LoadSettings {
     pub private_share: f64,
     /// The share of messages that are sent a second time under the same id, through another broker, from 0 to 1.
     pub duplicate_share: f64,
-    /// The prefix of clients' names.
+    /// The accounts of the clients, from [`crate::Fixtures::create`]. Without them, each client registers a name.
+    pub bots: Option<Bots>,
+    /// The prefix of the names that clients register.
     pub prefix: String,
     /// The seed of names and texts. Request ids are random, because the cluster remembers those of earlier loads.
     pub seed: u64,
@@ -33,6 +37,30 @@ pub struct LoadSettings {
     pub retry: Duration,
     /// The time after which a message counts as failed. The client still retries it, to learn the outcome.
     pub deadline: Duration,
+}
+
+/// The accounts of a load's clients. All are members of its channels, so all follow them.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Bots {
+    /// They and their channels exist from this index on.
+    pub created: u64,
+    pub(crate) clients: Vec<Bot>,
+    pub(crate) plain: Vec<Bot>,
+    /// The uploader, and the channel that only it uses.
+    pub(crate) uploader: Option<(Bot, String)>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Bot {
+    pub(crate) name: String,
+    pub(crate) token: Secret,
+}
+
+impl Bot {
+    /// The token, as requests carry it.
+    pub(crate) fn session(&self) -> String {
+        self.token.reveal().to_owned()
+    }
 }
 
 impl Default for LoadSettings {
@@ -48,6 +76,7 @@ impl Default for LoadSettings {
             channels: vec!["ensaio-1".to_owned(), "ensaio-2".to_owned()],
             private_share: 0.25,
             duplicate_share: 0.05,
+            bots: None,
             prefix: "testemunha".to_owned(),
             seed: 0,
             ledger: None,

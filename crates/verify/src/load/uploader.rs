@@ -43,6 +43,8 @@ type Attached = (FileId, u64);
 pub(super) struct Uploader {
     name: String,
     session: Option<String>,
+    /// The channel for large files, and for those that it deletes.
+    own_channel: String,
     /// The highest index in an answer.
     seen: u64,
     /// The first one is in use.
@@ -62,10 +64,16 @@ impl Uploader {
         shared: Arc<Shared>,
     ) -> Result<Self, OpenError> {
         let brokers: Result<_, _> = brokers.iter().map(|at| Asker::new(context, at.clone())).collect();
+        let bots = settings.bots.as_ref();
+        let (name, session, own_channel) = match bots.and_then(|bots| bots.uploader.as_ref()) {
+            Some((bot, channel)) => (bot.name.clone(), Some(bot.session()), channel.clone()),
+            None => (String::new(), None, format!("{}-arquivos", settings.channels[0])),
+        };
         Ok(Self {
-            name: String::new(),
-            session: None,
-            seen: 0,
+            name,
+            session,
+            own_channel,
+            seen: bots.map_or(0, |bots| bots.created),
             brokers: brokers?,
             large: VecDeque::new(),
             settings: settings.clone(),
@@ -92,11 +100,9 @@ impl Uploader {
         {
             self.sleep_until(Instant::now() + BETWEEN_LOOKS)?;
         }
-        self.log_in()?;
-        let create = CreateChannel { private: false, channel: self.own_channel().as_str().into() };
-        match self.call(Body::Write(create.into())) {
-            Err(failure) if failure.reason != Refusal::ChannelExists.into() => return Err(failure),
-            _ => {}
+        if self.session.is_none() {
+            self.log_in()?;
+            self.create_own_channel()?;
         }
         let period = Duration::from_secs_f64(1.0 / self.settings.files.max(0.01));
         for number in 0.. {
@@ -133,6 +139,14 @@ impl Uploader {
         }
     }
 
+    fn create_own_channel(&mut self) -> Result<(), Failure> {
+        let create = CreateChannel { private: false, channel: self.own_channel.as_str().into() };
+        match self.call(Body::Write(create.into())) {
+            Err(failure) if failure.reason != Refusal::ChannelExists.into() => Err(failure),
+            _ => Ok(()),
+        }
+    }
+
     /// Uploads the file with this number, and decides what becomes of it. Any eight numbers in a row cover all cases.
     fn share(&mut self, number: u64) -> Result<(), Failure> {
         let is_large = number.is_multiple_of(8);
@@ -142,13 +156,13 @@ impl Uploader {
         let Some(file) = self.upload(number, &bytes)? else { return Ok(()) };
         match number % 8 {
             0 => {
-                let attached = self.attach(number, file, &self.own_channel())?;
+                let attached = self.attach(number, file, &self.own_channel.clone())?;
                 self.large.push_back(attached);
                 let oldest = (self.large.len() > LARGE_KEPT).then(|| self.large.pop_front()).flatten();
                 oldest.map_or(Ok(()), |(file, index)| self.erase(file, DeleteMessage::new(index)))
             }
             2 => {
-                let (file, index) = self.attach(number, file, &self.own_channel())?;
+                let (file, index) = self.attach(number, file, &self.own_channel.clone())?;
                 self.erase(file, DeleteMessage::new(index))
             }
             5 => self.erase(file, CancelUpload { file }),
@@ -200,10 +214,6 @@ impl Uploader {
         let (_, index) = self.settle(&self.request(Body::Write(operation.into())), None)?;
         self.record(Note::FileErased { file, index });
         Ok(())
-    }
-
-    fn own_channel(&self) -> String {
-        format!("{}-arquivos", self.settings.channels[0])
     }
 
     fn record(&self, note: Note) {

@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use papo_client::operation::{CreateChannel, Join, Login, SendMessage, SendToChannel};
 use papo_client::{
-    Answer, Answered, Ask, ConversationName, Event, PageRange, Reason, RequestId, RequestOutcome,
+    Answer, Answered, Ask, ConversationName, Event, PageRange, Reason, RequestId, RequestOutcome, Saved,
 };
 use papo_wire::Secret;
 
@@ -311,14 +311,13 @@ impl Workload {
 
     fn write(&mut self, client: usize, open: Open, replies_to: Option<String>) {
         let Open { id, act, .. } = &open;
-        let request_id = id.as_str().to_owned();
-        let attempted = Note::Attempted { request_id, act: act.clone(), replies_to };
-        self.shared.recorder.record(&self.clients[client].name, attempted);
-        self.actions.push(Action::Ask {
-            client,
-            id: id.clone(),
-            ask: notes::ask(act, self.password.as_ref()),
+        let ask = self.bot_login(client, &open).unwrap_or_else(|| {
+            let request_id = id.as_str().to_owned();
+            let attempted = Note::Attempted { request_id, act: act.clone(), replies_to };
+            self.shared.recorder.record(&self.clients[client].name, attempted);
+            notes::ask(act, self.password.as_ref())
         });
+        self.actions.push(Action::Ask { client, id: id.clone(), ask });
         self.clients[client].open = Some(open);
     }
 
@@ -344,9 +343,13 @@ impl Workload {
         if let Some(read) = self.reads.remove(&answered.request) {
             return self.read(client, read, answered);
         }
+        let Some(mut open) = self.clients[client].open.take_if(|open| open.id == answered.request) else {
+            return;
+        };
+        if self.bot_login(client, &open).is_none() {
+            self.shared.recorder.record(&self.clients[client].name, notes::end(answered));
+        }
         let one = &mut self.clients[client];
-        let Some(mut open) = one.open.take_if(|open| open.id == answered.request) else { return };
-        self.shared.recorder.record(&one.name, notes::end(answered));
         match &answered.outcome {
             RequestOutcome::Stored(_) => {
                 self.acknowledged = self.acknowledged.max(answered.index);
@@ -456,7 +459,9 @@ impl Workload {
 impl Workload {
     fn enter(&mut self, client: usize, create: Vec<Step>) {
         let joins = if client < self.settings.followers { self.settings.channels.len() } else { 0 };
-        let steps = create.into_iter().chain((0..joins).map(Step::Join));
+        // Bots are members of their channels already.
+        let steps =
+            create.into_iter().chain((0..joins).map(Step::Join)).filter(|_| self.settings.bots.is_none());
         self.clients[client].stage = Stage::Entering(steps.collect());
         self.take_step(client, Step::LogIn, Duration::ZERO);
     }
@@ -466,7 +471,13 @@ impl Workload {
         let channel = |number: usize| self.settings.channels[number].as_str().into();
         let act = match step {
             Step::LogIn => {
-                one.name = words::name(&self.settings.prefix, &mut one.rng);
+                match &self.settings.bots {
+                    Some(bots) => {
+                        one.name.clone_from(&bots.clients[client].name);
+                        one.session = Some(bots.clients[client].session());
+                    }
+                    None => one.name = words::name(&self.settings.prefix, &mut one.rng),
+                }
                 Act::new(&one.name, Login::default())
             }
             Step::Create(number) => {
@@ -477,6 +488,20 @@ impl Workload {
         let id = RequestId::random();
         let open = Open { id, act, step: Some(step), began: now, repeat: false, failed: false };
         self.write(client, open, None);
+    }
+
+    /// Returns the request if `open` is the login of a bot. That writes nothing, so it is not in the ledger.
+    fn bot_login(&self, client: usize, open: &Open) -> Option<Ask> {
+        let bots = self.settings.bots.as_ref().filter(|_| matches!(open.step, Some(Step::LogIn)))?;
+        let saved = Saved { token: bots.clients[client].session(), seen: bots.created, ..Saved::default() };
+        // Without a name, the login of a deleted bot cannot register one.
+        Some(Ask::Login {
+            user: String::new(),
+            saved: Some(saved),
+            password: None,
+            invitation: None,
+            register: false,
+        })
     }
 
     fn step_done(&mut self, client: usize, now: Duration) {
