@@ -1,9 +1,9 @@
 //! Which releases may run beside this one.
 
 /// The oldest release from which a rolling upgrade works. `helm/papo/templates/_upgrade.tpl` names it too.
-const OLDEST_RELEASE: &str = "0.4.0";
+const OLDEST_RELEASE: &str = "0.5.0";
 /// The newest cluster version that it supports. Servidores tell each other only this number.
-pub const OLDEST_PEER_VERSION: u32 = 4;
+pub const OLDEST_PEER_VERSION: u32 = 5;
 
 /// Says in English that a servidor does not support [`OLDEST_PEER_VERSION`], and what to do.
 pub fn too_old(servidor: &str) -> String {

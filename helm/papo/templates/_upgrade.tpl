@@ -20,7 +20,7 @@ Refuses a roll from a release that is too old, which would stop at its first ser
 nothing of its release, so this goes by the chart that made the live StatefulSet, which it takes.
 */ -}}
 {{- define "papo.checkRelease" -}}
-{{- $oldest := "0.4.0" -}}
+{{- $oldest := "0.5.0" -}}
 {{- $running := dig "metadata" "labels" "helm.sh/chart" "" . | regexFind "[0-9]+[.][0-9]+[.][0-9]+" -}}
 {{- if and $running (semverCompare (print "<" $oldest) $running) -}}
 {{- fail (printf "The chat runs release %s, and a rolling upgrade works only from %s. Either upgrade to %s first, or stop the chat and repeat this command (docs/operating/earlier-releases.md). If only the chart is that old, and not the image, use --set upgrade.force=true." $running $oldest $oldest) -}}

@@ -68,16 +68,16 @@ class OldReleases(unittest.TestCase):
         return ended.stderr if ended.returncode else ""
 
     def test_a_roll_from_before_the_last_release_is_refused_with_both_ways(self):
-        for release in ("0.1.0", "0.2.0", "0.3.0", "0.3.0_abc"):
-            self.assertRegex(self.refusal(f"papo-{release}"), f"runs release {release[:5]}.*upgrade to 0.4.0 first, or stop the chat")
+        for release in ("0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.4.0_abc"):
+            self.assertRegex(self.refusal(f"papo-{release}"), f"runs release {release[:5]}.*upgrade to 0.5.0 first, or stop the chat")
 
     def test_a_later_or_unknown_release_rolls(self):
-        for label in ("papo-0.4.0", "papo-0.5.0-rc.1", "papo-0.10.0", ""):
+        for label in ("papo-0.5.0", "papo-0.6.0-rc.1", "papo-0.10.0", ""):
             self.assertEqual(self.refusal(label), "")
 
     def test_a_stopped_chat_and_a_forced_upgrade_pass(self):
-        self.assertEqual(self.refusal("papo-0.3.0", replicas=0), "")
-        self.assertEqual(self.refusal("papo-0.3.0", setting="upgrade.force=true"), "")
+        self.assertEqual(self.refusal("papo-0.4.0", replicas=0), "")
+        self.assertEqual(self.refusal("papo-0.4.0", setting="upgrade.force=true"), "")
 
 
 @unittest.skipUnless(cluster_answers(), "no cluster answers")

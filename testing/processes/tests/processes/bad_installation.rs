@@ -119,7 +119,7 @@ fn a_servidor_of_a_release_that_is_too_old_is_named_and_does_no_harm() {
     let header = [vec![1], rmp_serde::to_vec(&(id, (), ())).expect("it can be encoded")].concat();
     let wall = papo_service::wall_time();
     let hello =
-        Hello { rank: 9, last: Position::default(), epoch: 0, cluster_version: 3, incarnation: 1, wall };
+        Hello { rank: 9, last: Position::default(), epoch: 0, cluster_version: 4, incarnation: 1, wall };
     let greeting = rmp_serde::to_vec(&BTreeMap::from([("Hello", hello)])).expect("it can be encoded");
 
     let mut net = ZmqNet::new(&cluster.reach().context).expect("there are sockets left");
@@ -128,7 +128,7 @@ fn a_servidor_of_a_release_that_is_too_old_is_named_and_does_no_harm() {
     until("the coordinator names the old servidor", LIMIT, || {
         net.send(socket, vec![header.clone(), greeting.clone()]).ok()?;
         net.flush(socket);
-        cluster.log_tail(&coordinator, 50).contains("esquecido runs a release before 0.4.0").then_some(())
+        cluster.log_tail(&coordinator, 50).contains("esquecido runs a release before 0.5.0").then_some(())
     });
 
     let status = until("the coordinator answers", LIMIT, || cluster.status(&coordinator));
