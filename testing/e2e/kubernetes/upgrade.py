@@ -24,8 +24,8 @@ from kubernetes.page import Page  # noqa: E402
 from kubernetes.threads import Threads  # noqa: E402
 from stack import until  # noqa: E402
 
-PREVIOUS = "f5c4fc9"
-PREVIOUS_RELEASE, PREVIOUS_CLUSTER_VERSION = "0.4.0", 4
+PREVIOUS = "2339d91"
+PREVIOUS_RELEASE, PREVIOUS_CLUSTER_VERSION = "0.5.0", 5
 OLD, NEW = "papo:e2e-previous", story.IMAGE
 CHANNEL = "cozinha"
 
@@ -93,9 +93,6 @@ def install(check, scene):
         images = release.run("docker", "image", "inspect", "--format={{.Id}}", OLD, NEW).split()
         check.that("the two releases have different images", len(set(images)) == 2, images)
         values = story.values(scene, **{"image.tag": OLD.split(":")[1], "gateway.settings.registration": "open"})
-        if story.PREBUILT:
-            # An unoptimised referencia maps more code than the 16 MiB of that chart could cache.
-            values = [*values, "--set=referencia.resources.limits.memory=64Mi"]
         release.helm("install", release.name, f"{source}/{story.CHART}", *values, "--wait", "--timeout=5m", timeout=400)
     until("somebody coordinates", lambda: release.status()["healthy"])
     version = scene.papo("--version")

@@ -46,9 +46,6 @@ impl Capabilities {
             FaultKind::Release if !self.has_previous => {
                 Some("there are no programs of a previous release: --previous DIR".to_owned())
             }
-            FaultKind::Files(_) | FaultKind::Clock(_) if self.has_previous => {
-                Some("release 0.4.0 neither mends files nor waits after a jump of the clock".to_owned())
-            }
             FaultKind::Clock(_) if !self.has_faketime => Some("libfaketime is not installed".to_owned()),
             _ => None,
         }

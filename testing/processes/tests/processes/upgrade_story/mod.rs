@@ -90,6 +90,7 @@ fn an_upgrade_a_rollback_and_a_finished_upgrade_lose_nothing() {
 fn a_chat_whose_last_upgrade_was_never_finished_rolls_too() {
     roll_unfinished(Release("6275897"), 2, ["lia", "mauro"]);
     roll_unfinished(Release("2a59ace"), 3, ["paula", "paula"]);
+    roll_unfinished(Release("f5c4fc9"), 4, ["paula", "paula"]);
 }
 
 /// Starts the previous release on the disks of an older one, which have that cluster version, and upgrades it.
@@ -142,6 +143,7 @@ struct Written {
     handle: String,
     /// The index and the text of a message for tomorrow.
     scheduled: (Value, String),
+    keyword: String,
 }
 
 /// An edited message with a reaction, and a reply with a file.
@@ -232,17 +234,23 @@ impl Story {
         let index =
             self.call("schedule", &json!({ "channel": TEAM, "message": text, "at": at }))["index"].take();
         self.wait_for_disks(&text, true);
-        Written { thread: self.write_thread(when), handle, scheduled: (index, text) }
+        let keyword = format!("palavra {when}");
+        self.call("keywords", &json!({ "keywords": [keyword] }));
+        self.wait_for_disks(&keyword, true);
+        Written { thread: self.write_thread(when), handle, scheduled: (index, text), keyword }
     }
 
-    fn read_and_delete(&mut self, Written { thread, handle, scheduled: (index, text) }: &Written) {
+    fn read_and_delete(&mut self, Written { thread, handle, scheduled: (index, text), keyword }: &Written) {
         self.read_and_delete_thread(thread);
         assert_eq!(self.call("handles", &json!({}))["handles"][0]["handle"], *handle);
         assert_eq!(self.call("scheduled", &json!({}))["messages"][0]["message"], *text);
+        assert_eq!(self.call("full_preferences", &json!({}))["keywords"], json!([keyword]));
+        self.call("keywords", &json!({ "keywords": [] }));
         self.call("handle", &json!({ "channel": TEAM, "remove": true }));
         self.call("unschedule", &json!({ "target": index }));
-        self.wait_for_disks(handle, false);
-        self.wait_for_disks(text, false);
+        for erased in [handle, text, keyword] {
+            self.wait_for_disks(erased, false);
+        }
     }
 
     fn write_thread(&mut self, when: &str) -> Thread {
