@@ -20,7 +20,7 @@ pub use members::{expected_names, known_peers};
 pub use notes::{Note, notes};
 pub use places::{Flaw, Place, is_live, places, worst};
 pub use problems::{Problem, judge, lacks_key};
-pub use reach::{GATEWAY_SILENCE_MS, running_gateways};
+pub use reach::running_gateways;
 pub use releases::{OLDEST_PEER_VERSION, too_old};
 pub use report::report;
 pub use sentences::{place_name, sentence};

@@ -7,7 +7,7 @@ use papo_wire::reply::{HeardGateway, Reachability};
 use crate::{Note, Problem, Servidor, coordinator};
 
 /// A gateway reports every second.
-pub const GATEWAY_SILENCE_MS: u64 = 10_000;
+const GATEWAY_SILENCE_MS: u64 = 10_000;
 /// So many reports in a row must show a fault, because restarts and bursts of work cause short ones.
 const LASTING_REPORTS: u32 = 10;
 /// After this long, a silent gateway beside working ones counts as removed.
@@ -30,8 +30,7 @@ pub(crate) fn problems(servidores: &[Servidor<'_>]) -> Vec<Problem> {
         let last = gateways.iter().min_by_key(|gateway| gateway.silent_ms);
         let has_vanished = last.is_some_and(|gateway| !gateway.report.has_stopped);
         let is_expected = reach.expects_gateway && version >= REPORTS_VERSION;
-        let is_missed = (has_vanished || is_expected) && !reach.has_old_gateway;
-        return Vec::from_iter(is_missed.then_some(Problem::NoGateway));
+        return Vec::from_iter((has_vanished || is_expected).then_some(Problem::NoGateway));
     }
     let has_proxy = running.iter().any(|report| report.missed_echoes < LASTING_REPORTS);
     let mut problems = Vec::new();

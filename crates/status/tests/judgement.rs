@@ -244,7 +244,6 @@ fn a_gateway_that_never_came_is_missed_only_if_it_should_and_could_have_reported
     assert_eq!(after(|chat| chat.statuses[0].role = Role::Candidate), [Problem::NoCoordinator]);
     assert_eq!(after(|chat| chat.reach().expects_gateway = false), []);
     assert_eq!(after(|chat| chat.reach().listening_ms = 1000), []);
-    assert_eq!(after(|chat| chat.reach().has_old_gateway = true), []);
     assert_eq!(after(|chat| chat.statuses[0].cluster_version = 4), []);
     assert_eq!(after(|chat| chat.details[0].reach = None), []);
 }

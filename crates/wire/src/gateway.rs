@@ -1,7 +1,6 @@
 //! The report with which a gateway tests the way of a message: through a broker to the coordinator, and back through a proxy.
 //!
-//! It travels in a request for `features`, and its echo is a tip. So brokers and proxies of release 0.4.0 pass both on, and its
-//! servidores ignore the report.
+//! It travels in a request for `features`, and its echo is a tip. So brokers and proxies pass both on like any other.
 
 use papo_core::chat::{ConversationName, ConversationTopic};
 use papo_core::clock::{Lamport, WallTime};

@@ -6,7 +6,6 @@ use std::time::Duration;
 use papo_core::chat::ConversationTopic;
 use papo_core::clock::{Instant, Now};
 use papo_core::replica::Replica;
-use papo_status::GATEWAY_SILENCE_MS;
 use papo_wire::Service;
 use papo_wire::envelope::Trust;
 use papo_wire::gateway::GatewayReport;
@@ -17,8 +16,6 @@ use crate::bugs::decoding;
 
 /// A broker answers ten heartbeats a second.
 const BROKER_SILENCE: Duration = Duration::from_secs(2);
-/// A gateway that does not report counts as working for this long after its last request.
-const OLD_GATEWAY_SILENCE: Duration = Duration::from_secs(3600);
 const MAX_REPORTS: usize = 128;
 const NAME_BYTES: usize = 128;
 
@@ -29,9 +26,6 @@ pub struct Gateways {
     broker_heard: Option<Instant>,
     listening_since: Option<Instant>,
     reports: BTreeMap<u32, (Instant, GatewayReport)>,
-    /// When the first request of a gateway came that no report has followed.
-    unreported_since: Option<Instant>,
-    old_gateway_heard: Option<Instant>,
     echoes: Vec<ConversationTopic>,
 }
 
@@ -45,7 +39,6 @@ impl Gateways {
         reach.has_broker = self.has_broker(now);
         reach.listening_ms = self.listening_since.map_or(0, |since| age_ms(now, since));
         reach.expects_gateway = self.is_expected;
-        reach.has_old_gateway = self.old_gateway_heard.is_some_and(|heard| now < heard + OLD_GATEWAY_SILENCE);
         for (heard, report) in self.reports.values() {
             let mut gateway = HeardGateway::default();
             gateway.report.clone_from(report);
@@ -61,26 +54,17 @@ impl Gateways {
 
     fn hear_broker(&mut self, now: Instant, coordinates: bool) {
         let unbroken = self.listening_since.filter(|_| self.has_broker(now));
-        self.unreported_since = self.unreported_since.filter(|_| unbroken.is_some());
         self.listening_since = coordinates.then_some(unbroken.unwrap_or(now));
         self.broker_heard = Some(now);
     }
 
     /// Looks at every request from a broker. Only a key makes it count, so strangers cannot report.
     pub(super) fn hear_request(&mut self, now: Instant, trust: Trust, service: Service, payload: &[u8]) {
-        if !matches!(trust, Trust::Gateway | Trust::Key) {
-            return;
-        }
-        if service == Service::FEATURES
+        if matches!(trust, Trust::Gateway | Trust::Key)
+            && service == Service::FEATURES
             && let Some(report) = decoding(|| GatewayReport::decode(payload)).flatten()
         {
             self.hear_report(now, report);
-        } else if trust == Trust::Gateway && self.listening_since.is_some() {
-            // A new gateway may send requests just before its first report arrives, so one request proves nothing.
-            let since = *self.unreported_since.get_or_insert(now);
-            if age_ms(now, since) > GATEWAY_SILENCE_MS {
-                self.old_gateway_heard = Some(now);
-            }
         }
     }
 
@@ -91,8 +75,6 @@ impl Gateways {
         if self.listening_since.is_some() {
             self.echoes.push(report.echo_topic());
         }
-        self.unreported_since = None;
-        self.old_gateway_heard = None;
         self.reports.insert(report.id, (now, report));
         if self.reports.len() > MAX_REPORTS
             && let Some((&oldest, _)) = self.reports.iter().min_by_key(|(_, (heard, _))| *heard)
@@ -140,18 +122,6 @@ mod tests {
             assert_eq!(gateways.reachability(at(1)).gateways.len(), count, "{trust:?}");
             assert_eq!(gateways.echoes.len(), count, "{trust:?}");
         }
-    }
-
-    #[test]
-    fn requests_without_reports_reveal_an_old_gateway() {
-        let mut gateways = listening();
-        for (second, is_old) in [(20, false), (21, false), (60, true)] {
-            gateways.hear_request(at(second), Trust::Gateway, Service::SYNC, &[]);
-            assert_eq!(gateways.reachability(at(second)).has_old_gateway, is_old);
-        }
-        assert!(!gateways.reachability(at(60) + OLD_GATEWAY_SILENCE).has_old_gateway);
-        gateways.hear_report(at(61), GatewayReport::default());
-        assert!(!gateways.reachability(at(61)).has_old_gateway);
     }
 
     #[test]

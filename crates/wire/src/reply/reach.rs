@@ -15,8 +15,6 @@ pub struct Reachability {
     pub listening_ms: u64,
     /// Whether its settings say that a gateway is deployed.
     pub expects_gateway: bool,
-    /// Whether a gateway has sent requests while none reported, as those of release 0.4.0 do.
-    pub has_old_gateway: bool,
     /// The gateways that have reported to it.
     pub gateways: Vec<HeardGateway>,
 }

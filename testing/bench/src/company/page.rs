@@ -20,7 +20,6 @@ use crate::words::{sentence, word, zipf};
 
 /// A list of people or members is long beyond this, as in `long-lists.js`.
 const SHORT_LIST: usize = 500;
-const MOST_WATCHED: usize = 200;
 /// The limits of `members.js` and `directory.js`.
 const MOST_LISTED: usize = 200;
 const FIRST_CHANNELS: usize = 50;
@@ -96,7 +95,7 @@ impl Page {
     pub(super) fn new(play: Rc<Play>, person: usize, index: Index) -> Self {
         let mut random = Rng::with_seed(person as u64);
         let known_people = play.staff.seen_by(person);
-        let is_partial = known_people > SHORT_LIST && play.release.asks_on_demand();
+        let is_partial = known_people > SHORT_LIST;
         let mut page = Self {
             shown: play.staff.conversation(person, &mut random),
             screen: Screen::of(play.staff.conversations(person)),
@@ -218,7 +217,7 @@ impl Page {
         let Conversation::Channel(shown) = self.shown else { return };
         let may_be_owner =
             user == person(self.play.staff.owner(shown)) || is_deleted && self.acquaintances.is_none();
-        if may_be_owner || !self.play.release.asks_on_demand() {
+        if may_be_owner {
             self.after_spread(Timer::Owner);
         }
     }
@@ -251,9 +250,7 @@ impl Page {
         if self.acquaintances.is_some() && !self.is_fresh {
             self.fetch(&AFTER_LOGIN);
         }
-        if self.play.release.asks_on_demand() {
-            self.ask_for_ids();
-        }
+        self.ask_for_ids();
         self.check_members();
         if std::mem::take(&mut self.is_fresh) {
             self.after_spread(Timer::Copy);
@@ -464,7 +461,7 @@ impl Page {
             if self.acquaintances.is_some() {
                 self.ask("find_people", keys.clone());
             }
-            if self.has_many_channels && self.play.release.asks_on_demand() {
+            if self.has_many_channels {
                 self.ask("find_channels", keys);
             }
         }
@@ -481,9 +478,6 @@ impl Page {
         }
         // If the messages are loaded, the page asks only for the user's rights.
         self.load_messages(if self.newest.contains_key(&self.shown) { 1 } else { 60 });
-        if !self.play.release.asks_on_demand() {
-            self.watch();
-        }
         self.focus();
         self.mark_read();
     }
@@ -568,12 +562,7 @@ impl Page {
     }
 
     fn watch(&mut self) {
-        let mut users = self.play.staff.partners(self.person);
-        if let Conversation::Channel(shown) = self.shown
-            && !self.play.release.asks_on_demand()
-        {
-            users.extend(self.play.staff.members[shown].iter().take(MOST_WATCHED - users.len()));
-        }
+        let users = self.play.staff.partners(self.person);
         self.signal("presence", json!({ "users": users.into_iter().map(person).collect::<Vec<_>>() }));
     }
 
@@ -612,7 +601,6 @@ impl Page {
         }
     }
 
-    /// Release 0.4.0 ignores `limit`.
     fn ask_for(&mut self, service: &'static str) {
         let joined = if service == "preferences" { "full_preferences" } else { service };
         let limit = if self.has_many_channels { FIRST_CHANNELS } else { MOST_LISTED };

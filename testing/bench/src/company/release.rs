@@ -28,11 +28,6 @@ impl Release {
             .map_err(|error| Failure::failed(format!("`features` has a wrong answer: {error}")))
     }
 
-    /// Whether its page asks only for what it shows, as it does since 0.5.0.
-    pub(super) fn asks_on_demand(&self) -> bool {
-        self.offers("find_people")
-    }
-
     pub(super) fn offers(&self, service: &str) -> bool {
         self.services.iter().any(|offered| offered == service)
     }

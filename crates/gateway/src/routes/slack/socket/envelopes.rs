@@ -23,33 +23,12 @@ pub(super) struct Translation<'a> {
 impl Translation<'_> {
     /// Returns the payload of each envelope, and the part by which its retries know it.
     pub(super) fn payloads(&self, context: &Context) -> Vec<(u32, Value)> {
-        let events = self.subscriptions().into_iter().flat_map(|name| self.events(name, context));
+        let events = self.event.subscriptions.iter().flat_map(|name| self.events(name, context));
         let with_part = |event| {
             let [a, b, c, d, ..] = *self.id_of(&event).as_bytes();
             (u32::from_be_bytes([a, b, c, d]), self.callback(event))
         };
         events.map(with_part).collect()
-    }
-
-    /// A servidor of 0.4.0 names none.
-    fn subscriptions(&self) -> Vec<&str> {
-        let BotEvent { service, subscriptions, channel, about, .. } = self.event;
-        if !subscriptions.is_empty() {
-            return subscriptions.iter().map(String::as_str).collect();
-        }
-        let own = self.names.own();
-        let calls =
-            |about: &PresentMessage| about.user != own && about.mentions.iter().any(|user| user == own);
-        let is_mentioned = channel.is_some() && about.as_ref().is_some_and(calls);
-        match service {
-            Kind::Message if is_mentioned => vec!["message", "app_mention"],
-            Kind::Mention if is_mentioned => vec!["app_mention"],
-            Kind::Message | Kind::Edit | Kind::Delete => vec!["message"],
-            Kind::ReactionAdded => vec!["reaction_added"],
-            Kind::ReactionRemoved => vec!["reaction_removed"],
-            Kind::Join => vec!["member_joined_channel"],
-            _ => Vec::new(),
-        }
     }
 
     /// Returns the events for one subscription.
