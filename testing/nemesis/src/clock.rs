@@ -6,7 +6,7 @@ use std::{fs, io};
 use papo_kit::cluster::Process;
 
 /// Returns the path of libfaketime, if it is installed.
-pub(crate) fn library() -> Option<PathBuf> {
+pub fn library() -> Option<PathBuf> {
     let debian = format!("/usr/lib/{}-linux-gnu", std::env::consts::ARCH);
     let folders = [debian.as_str(), "/usr/lib64", "/usr/lib", "/usr/local/lib"];
     let paths = folders.map(|folder| Path::new(folder).join("faketime/libfaketimeMT.so.1"));
@@ -15,23 +15,26 @@ pub(crate) fn library() -> Option<PathBuf> {
 
 /// A shifted wall clock.
 #[derive(Debug)]
-pub(crate) struct Clock {
+pub struct Clock {
     file: PathBuf,
     offset: i64,
     /// The ids of the processes that may have read it.
-    pub(crate) readers: Vec<u32>,
+    pub readers: Vec<u32>,
 }
 
 impl Clock {
     /// Returns a clock that is right, and keeps its offset in `folder`.
-    pub(crate) fn new(folder: &Path) -> io::Result<Self> {
+    ///
+    /// # Errors
+    /// If the folder cannot be written.
+    pub fn new(folder: &Path) -> io::Result<Self> {
         let mut clock = Self { file: folder.join("clock"), offset: 0, readers: Vec::new() };
         clock.set(0)?;
         Ok(clock)
     }
 
     /// Makes a process read this clock from its next start on.
-    pub(crate) fn install(&self, library: &Path, process: &mut Process) {
+    pub fn install(&self, library: &Path, process: &mut Process) {
         process.set_variable("LD_PRELOAD", &library.to_string_lossy());
         process.set_variable("FAKETIME_TIMESTAMP_FILE", &self.file.to_string_lossy());
         process.set_variable("FAKETIME_CACHE_DURATION", "1");
@@ -41,12 +44,15 @@ impl Clock {
     }
 
     /// Returns how many seconds the clock is ahead of the machine's.
-    pub(crate) fn offset(&self) -> i64 {
+    pub fn offset(&self) -> i64 {
         self.offset
     }
 
     /// Changes the offset. Processes notice that within two seconds.
-    pub(crate) fn set(&mut self, offset: i64) -> io::Result<()> {
+    ///
+    /// # Errors
+    /// If its folder cannot be written.
+    pub fn set(&mut self, offset: i64) -> io::Result<()> {
         // No process may read half of the file.
         let draft = self.file.with_extension("new");
         fs::write(&draft, format!("{offset:+}\n"))?;

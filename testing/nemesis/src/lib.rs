@@ -22,7 +22,7 @@
 //! system (the drills cover them); and servidores that join later.
 
 pub mod capabilities;
-mod clock;
+pub mod clock;
 pub mod cluster;
 pub mod coverage;
 mod error;

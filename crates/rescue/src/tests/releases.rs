@@ -28,7 +28,7 @@ fn substance(backup: &str) -> Vec<String> {
 
 #[test]
 fn each_disk_gives_the_messages_and_files_that_its_release_exported() {
-    for release in ["2ec15c8", "6275897", "2a59ace", "f5c4fc9"] {
+    for release in ["2ec15c8", "6275897", "2a59ace", "f5c4fc9", "2339d91"] {
         let exported = fs::read_to_string(released(release, "backup.jsonl"))
             .or_else(|_| std::io::read_to_string(unzipped(release, "backup.jsonl.gz")))
             .expect("a backup");

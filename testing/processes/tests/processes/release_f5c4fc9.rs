@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use crate::releases::{
     OldChat, Release, assert_archive_continues, assert_archive_gives_the_digest, assert_as_left,
     assert_browser_continues, assert_code_of_app, assert_recovery_codes_and_guests, assert_restored,
-    cluster_versions, finish_upgrade, text,
+    cluster_versions, each, finish_upgrade, text,
 };
 
 const RELEASE: Release = Release("f5c4fc9");
@@ -105,12 +105,6 @@ fn assert_backup_is_restored(backup: &str) {
     assert_restored(&mut chat);
     assert_overdue_is_returned(&mut chat);
     assert_usable(&mut chat);
-}
-
-/// Returns one key of each item of a list.
-#[track_caller]
-fn each(list: &Value, key: &str) -> Vec<Value> {
-    list.as_array().expect("a list").iter().map(|item| item[key].clone()).collect()
 }
 
 fn sent_to_dora(chat: &mut OldChat) -> Vec<Value> {

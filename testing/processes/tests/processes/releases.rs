@@ -25,6 +25,8 @@ pub(crate) struct RecordedRead {
     pub(crate) service: String,
     pub(crate) data: Value,
     pub(crate) answer: Value,
+    /// Whether a restored backup gives this answer too.
+    pub(crate) is_restored: bool,
 }
 
 impl Release {
@@ -44,7 +46,14 @@ impl Release {
             let mut read: Value = serde_json::from_str(line).expect("JSON");
             let [user, service] =
                 ["user", "service"].map(|key| read[key].as_str().expect("a text").to_owned());
-            RecordedRead { user, service, data: read["data"].take(), answer: read["answer"].take() }
+            let is_restored = read["restored"] != false;
+            RecordedRead {
+                user,
+                service,
+                data: read["data"].take(),
+                answer: read["answer"].take(),
+                is_restored,
+            }
         };
         lines.lines().map(read).collect()
     }
@@ -209,14 +218,16 @@ impl OldChat {
     #[track_caller]
     pub(crate) fn assert_answers(&mut self, reads: impl IntoIterator<Item = RecordedRead>) {
         let mut found = Vec::new();
-        for RecordedRead { user, service, data, mut answer } in reads {
+        for RecordedRead { user, service, data, mut answer, .. } in reads {
             let mut today = match service.as_str() {
-                "search" => self.search(&user, data.clone()),
+                "search" | "full_search" => self.search(&user, &service, data.clone()),
                 _ => self.ask(&user, &service, &data).data,
             };
             if let Some(Value::Array(rights)) = today.pointer_mut("/may/here") {
-                // No release had calls, and these had no handles. So they had no rights for them.
-                rights.retain(|right| right != "call" && right != "join_call");
+                // A release without calls or handles had no rights for them.
+                if ["2ec15c8", "6275897", "2a59ace", "f5c4fc9"].contains(&self.release.0) {
+                    rights.retain(|right| right != "call" && right != "join_call");
+                }
                 if ["2ec15c8", "6275897", "2a59ace"].contains(&self.release.0) {
                     rights.retain(|right| right != "handle");
                 }
@@ -231,11 +242,10 @@ impl OldChat {
 
     /// Returns all hits as one page. A busy servidor ends a page early, and one that has just started may still be indexing.
     #[track_caller]
-    fn search(&mut self, user: &str, mut data: Value) -> Value {
+    fn search(&mut self, user: &str, service: &str, mut data: Value) -> Value {
         let mut hits = Vec::new();
         let mut last = until("the search ends", PATIENCE, || {
-            let mut page =
-                Some(self.must(user, "search", &data)).filter(|page| page["indexing"].is_null())?;
+            let mut page = Some(self.must(user, service, &data)).filter(|page| page["indexing"].is_null())?;
             hits.append(page["messages"].as_array_mut().expect("a list"));
             data["before"] = page["next"].clone();
             (page["more"] == false).then_some(page)
@@ -303,6 +313,7 @@ pub(crate) fn assert_restored(chat: &mut OldChat) {
     }
 
     let mut reads = chat.release.reads();
+    reads.retain(|read| read.is_restored);
     // Sessions end with a restore, and `gil` has no password.
     reads.retain(|read| read.user != "gil" && read.data["thread"].is_null() && read.data["around"].is_null());
     // A backup lacks parts of the audit trail, such as the acts in deleted channels.
@@ -436,6 +447,12 @@ pub(crate) fn assert_recovery_codes_and_guests(chat: &mut OldChat) {
     let login = json!({ "user": "convidada", "password": "um bom segredo", "invitation": invitation });
     let reply = chat.client.settle("login", &login);
     assert_eq!(reply.data["guest"], true, "{reply:?}");
+}
+
+/// Returns one key of each item of a list.
+#[track_caller]
+pub(crate) fn each(list: &Value, key: &str) -> Vec<Value> {
+    list.as_array().expect("a list").iter().map(|item| item[key].clone()).collect()
 }
 
 #[track_caller]

@@ -16,6 +16,11 @@ use crate::small_chat::Chat;
 #[path = "../../../../crates/client/examples/ping.rs"]
 mod ping;
 
+#[rustfmt::skip]
+#[allow(warnings, clippy::all, reason = "it must only compile, and no new lint may force a change to it")]
+#[path = "../../../releases/2339d91/ping.rs"]
+mod released_ping;
+
 const CHANNEL: &str = "lobby";
 
 /// Reads a file of the repository, without its indentation.
