@@ -15,7 +15,8 @@ PRINTED_PAGES = """
     archive backups calls files how-to kubernetes kubernetes-recovery metrics performance proxies security single-sign-on upgrading
     choosing/performance choosing/security managing/single-sign-on operating/archive operating/backups operating/calls operating/everyday
     operating/files operating/https operating/kubernetes operating/mail operating/metrics operating/previews operating/proxies
-    operating/restore operating/upgrading
+    operating/restore operating/upgrading operating/clock operating/earlier-releases operating/plain-http operating/rescue operating/status
+    choosing/promises integrating/api integrating/clients integrating/rust managing/audit runbooks/damaged-disk runbooks/folder-gone
 """.split()
 """The pages that released programs, charts and Compose files name. Installed copies go on naming them, so this list only grows."""
 
@@ -23,7 +24,7 @@ RELEASED_ALERTS = """
     PapoArchiveBehind PapoArchiveNotVerified PapoBackupOld PapoBrokerOverloaded PapoCoordinatorChanges PapoDiskFillsUp PapoDiskFull
     PapoDiskStuck PapoDrillHooksEnabled PapoFilesFillUp PapoNoBroker PapoNoCoordinator PapoNoProxy PapoNoReferencia PapoNoServidorToSpare
     PapoProcessRestarts PapoPromiseBroken PapoRehearsal PapoRequestsFail PapoRequestsSlow PapoRivalCoordinators PapoServidorBehind
-    PapoServidorCutOff PapoServidorLearns PapoArchivePlaceFails
+    PapoServidorCutOff PapoServidorLearns PapoArchivePlaceFails PapoFilesDamaged
 """.split()
 """The alerts of all releases. Each one links to its runbook."""
 
@@ -77,7 +78,7 @@ class Manual(unittest.TestCase):
     maxDiff = None
 
     def test_links_and_their_anchors_exist(self) -> None:
-        pages = [*ROOT.glob("README*.md"), *DOCS.rglob("*.md")]
+        pages = [*ROOT.glob("README*.md"), ROOT / "CHANGELOG.md", *DOCS.rglob("*.md")]
         broken = [f"{page.relative_to(ROOT)}: {link}" for page in pages for link in links_of(page) if not works(link, page)]
         self.assertEqual(broken, [])
 
