@@ -37,24 +37,33 @@ pub fn to_mrkdwn(
     user_id: &dyn Fn(&str) -> Option<String>,
     channel_id: &dyn Fn(&str) -> Option<String>,
 ) -> String {
-    convert(markdown, "", false, Ids { user: user_id, handle: &|_| None, channel: channel_id })
+    convert(markdown, "", false, Ids { user: user_id, handle: &|_| None, channel: channel_id }, &|_| None)
 }
 
 /// The same for an app, which also gets the ids of handles, and the names of the emoji outside code.
 pub fn to_app_mrkdwn(markdown: &str, ids: Ids<'_>) -> String {
-    convert(markdown, "", true, ids)
+    convert(markdown, "", true, ids, &|_| None)
 }
 
 /// The same for an export. Importers hand code blocks to Markdown, which needs their fences on lines of their own.
+///
+/// They recognise the mention of a channel only under the name in the export's list, which `listed_name` returns.
 pub fn to_exported_mrkdwn(
     markdown: &str,
     user_id: &dyn Fn(&str) -> Option<String>,
     channel_id: &dyn Fn(&str) -> Option<String>,
+    listed_name: &dyn Fn(&str) -> Option<String>,
 ) -> String {
-    convert(markdown, "\n", false, Ids { user: user_id, handle: &|_| None, channel: channel_id })
+    convert(markdown, "\n", false, Ids { user: user_id, handle: &|_| None, channel: channel_id }, listed_name)
 }
 
-fn convert(markdown: &str, fence_gap: &str, names_emoji: bool, ids: Ids<'_>) -> String {
+fn convert(
+    markdown: &str,
+    fence_gap: &str,
+    names_emoji: bool,
+    ids: Ids<'_>,
+    listed_name: &dyn Fn(&str) -> Option<String>,
+) -> String {
     if is_plain(markdown) && (!names_emoji || emoji::with_names(markdown) == markdown) {
         return encode(markdown);
     }
@@ -68,6 +77,7 @@ fn convert(markdown: &str, fence_gap: &str, names_emoji: bool, ids: Ids<'_>) -> 
         is_in_link: false,
         names_emoji,
         channel_id: ids.channel,
+        listed_name,
         lookups: 0,
     };
     writer.blank_lines();
@@ -137,6 +147,7 @@ struct Writer<'a> {
     is_in_link: bool,
     names_emoji: bool,
     channel_id: &'a dyn Fn(&str) -> Option<String>,
+    listed_name: &'a dyn Fn(&str) -> Option<String>,
     lookups: usize,
 }
 
@@ -232,7 +243,8 @@ impl<'a> Writer<'a> {
             self.lookups += 1;
             if let Some(id) = (self.channel_id)(name) {
                 self.words(&text[done..at]);
-                self.mrkdwn.extend(["<#", &id, "|", name, ">"]);
+                let listed = (self.listed_name)(name);
+                self.mrkdwn.extend(["<#", &id, "|", listed.as_deref().unwrap_or(name), ">"]);
                 done = at + 1 + name.len();
             }
         }

@@ -21,16 +21,18 @@ const LISTS: [(&str, Kind); 4] = [
     ("dms.json", Kind::Direct),
 ];
 /// Mattermost takes 64, and a key may be added.
-const USER_NAME_LETTERS: usize = 50;
+const NAME_LETTERS: usize = 50;
 /// Mattermost gives these to nobody.
 const RESERVED_USER_NAMES: [&str; 5] = ["all", "channel", "here", "matterbot", "system"];
+/// Every team of Mattermost begins with these channels, and all its people are in them.
+const DEFAULT_CHANNEL_NAMES: [&str; 2] = ["town-square", "off-topic"];
 
 pub(super) struct Directory<'a> {
     pub(super) contents: &'a Contents,
     /// In the order of the conversations.
     pub(super) places: Vec<Place>,
-    /// The ids of the public channels, by the keys of their names.
-    channels: HashMap<String, String>,
+    /// The positions of the public channels, by the keys of their names.
+    channels: HashMap<String, usize>,
 }
 
 pub(super) struct Place {
@@ -51,13 +53,15 @@ impl<'a> Directory<'a> {
     pub(super) fn new(contents: &'a Contents) -> Self {
         let mut places: Vec<_> = contents.conversations.iter().map(place).collect();
         let mut taken: HashSet<_> = places.iter().map(|place| place.id.to_lowercase()).collect();
+        let mut named: Vec<_> = contents.conversations.iter().enumerate().collect();
+        named.retain(|(_, conversation)| conversation.kind != Kind::Direct);
+        // A name that needs no change stays with its channel.
+        named.sort_by_cached_key(|(position, listed)| places[*position].folder != listed.name.to_lowercase());
         let mut channels = HashMap::new();
-        for (place, conversation) in places.iter_mut().zip(&contents.conversations) {
-            if conversation.kind != Kind::Direct {
-                make_unique(&mut place.folder, &conversation.key, &mut taken);
-            }
+        for (position, conversation) in named {
+            make_unique(&mut places[position].folder, &conversation.key, &mut taken);
             if conversation.kind == Kind::Public {
-                channels.insert(names::key(&conversation.name), place.id.clone());
+                channels.insert(names::key(&conversation.name), position);
             }
         }
         Self { contents, places, channels }
@@ -71,8 +75,8 @@ impl<'a> Directory<'a> {
         people.iter().map(|person| self.user_id(*person)).collect()
     }
 
-    pub(super) fn channel_id(&self, name: &str) -> Option<String> {
-        self.channels.get(&names::key(name)).cloned()
+    pub(super) fn public_channel(&self, name: &str) -> Option<&Place> {
+        self.channels.get(&names::key(name)).map(|position| &self.places[*position])
     }
 
     pub(super) fn write(&self, out: &mut dyn Output) -> io::Result<()> {
@@ -168,13 +172,8 @@ fn listed_kind(conversation: &Conversation) -> Kind {
 }
 
 fn place(conversation @ Conversation { key, kind, name, .. }: &Conversation) -> Place {
-    let mut folder = safe_name(name);
-    // The folder must not pass for `__uploads`, `__MACOSX` or a list.
-    if folder.starts_with("__") || folder.to_lowercase().ends_with(".json") {
-        folder = format!("channel-{}", folder.replace('.', "-"));
-    }
     match kind {
-        Kind::Public | Kind::Private => Place { id: format!("C{key}"), folder },
+        Kind::Public | Kind::Private => Place { id: format!("C{key}"), folder: channel_name(name, *kind) },
         Kind::Group if listed_kind(conversation) == Kind::Private => {
             Place { id: format!("G{key}"), folder: "group".to_owned() }
         }
@@ -185,10 +184,29 @@ fn place(conversation @ Conversation { key, kind, name, .. }: &Conversation) -> 
 
 /// The nearest name that Slack and Mattermost allow.
 fn user_name(name: &str) -> String {
-    let lower = name.to_lowercase().replace(' ', ".");
-    let allowed = lower.nfd().filter(|c| c.is_ascii_alphanumeric() || "._-".contains(*c));
-    let name: String = allowed.take(USER_NAME_LETTERS).collect();
+    let name = reduced(&name.replace(' ', "."));
     if name.starts_with(char::is_alphanumeric) { name } else { "user".to_owned() }
+}
+
+/// The nearest name that importers leave as it is. Mattermost merges the channels whose names become equal, private ones too.
+fn channel_name(name: &str, kind: Kind) -> String {
+    let name = reduced(&name.replace(' ', "-")).replace('.', "-");
+    let name = name.trim_matches(['_', '-']);
+    let would_open = kind != Kind::Public && DEFAULT_CHANNEL_NAMES.contains(&name);
+    if name.is_empty() {
+        "channel".to_owned()
+    } else if name.len() == 1 || safe_name(name) != name || would_open {
+        format!("channel-{name}")
+    } else {
+        name.to_owned()
+    }
+}
+
+/// Keeps the lower-case letters without their accents, the digits, and `._-`.
+fn reduced(name: &str) -> String {
+    let lower = name.to_lowercase();
+    let allowed = lower.nfd().filter(|c| c.is_ascii_alphanumeric() || "._-".contains(*c));
+    allowed.take(NAME_LETTERS).collect()
 }
 
 /// Case does not count, because some file systems ignore it.
@@ -205,4 +223,59 @@ fn write_list(out: &mut dyn Output, name: &str, records: impl Iterator<Item = Va
         write!(out, "{}\n{record}", if number == 0 { "" } else { "," })?;
     }
     out.write_all(b"\n]\n")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::model::Message;
+    use crate::slack::messages::record;
+
+    fn chat_with(channels: &[(&str, Kind)]) -> Contents {
+        let conversation = |(number, (name, kind)): (usize, &(&str, Kind))| Conversation {
+            key: format!("K{number}"),
+            kind: *kind,
+            name: (*name).to_owned(),
+            ..Conversation::default()
+        };
+        Contents {
+            conversations: channels.iter().enumerate().map(conversation).collect(),
+            people: [(0, Person::default())].into(),
+            ..Contents::default()
+        }
+    }
+
+    #[test]
+    fn no_importer_merges_two_channels() {
+        let long = "x".repeat(NAME_LETTERS);
+        let names = [
+            ("_ops", Kind::Private, "ops-k0"),
+            ("ops_", Kind::Public, "ops-k1"),
+            ("Ops", Kind::Public, "ops"),
+            ("Operações Sul", Kind::Public, "operacoes-sul"),
+            ("__uploads", Kind::Public, "uploads"),
+            ("users.json", Kind::Public, "users-json"),
+            ("会議", Kind::Public, "channel"),
+            ("会計", Kind::Private, "channel-k7"),
+            ("a", Kind::Private, "channel-a"),
+            ("slack-channel-a", Kind::Public, "slack-channel-a"),
+            ("con", Kind::Public, "channel-con"),
+            ("Off Topic", Kind::Private, "channel-off-topic"),
+            ("town-square", Kind::Public, "town-square"),
+            (&format!("{long}1"), Kind::Public, &long),
+            (&format!("{long}2"), Kind::Private, &format!("{long}-k14")),
+        ];
+        let contents = chat_with(&names.map(|(name, kind, _)| (name, kind)));
+        let folders: Vec<_> = Directory::new(&contents).places.into_iter().map(|it| it.folder).collect();
+        assert_eq!(folders, names.map(|(_, _, folder)| folder));
+    }
+
+    #[test]
+    fn a_mention_has_the_name_under_which_its_channel_is_listed() {
+        let contents = chat_with(&[("operações", Kind::Public), ("sigilo", Kind::Private)]);
+        let message = Message { text: "#Operações e #sigilo".to_owned(), ..Message::default() };
+        let record = record(&message, &Directory::new(&contents));
+        assert_eq!(record["text"], "<#CK0|operacoes> e #sigilo");
+        assert_eq!(record["papo"]["text"], message.text);
+    }
 }

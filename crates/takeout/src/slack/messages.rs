@@ -53,7 +53,9 @@ pub(super) fn record(message: &Message, directory: &Directory<'_>) -> Value {
 /// A text that makes the parser panic goes as it was typed, or no export would get past it.
 fn mrkdwn(text: &str, directory: &Directory<'_>) -> String {
     let person = |word: &str| directory.contents.mentioned(word).map(user_id);
-    let convert = || papo_slack::to_exported_mrkdwn(text, &person, &|word| directory.channel_id(word));
+    let channel_id = |word: &str| directory.public_channel(word).map(|place| place.id.clone());
+    let listed_name = |word: &str| directory.public_channel(word).map(|place| place.folder.clone());
+    let convert = || papo_slack::to_exported_mrkdwn(text, &person, &channel_id, &listed_name);
     contain_panic("markdown", AssertUnwindSafe(convert)).unwrap_or_else(|| papo_slack::encode(text))
 }
 
