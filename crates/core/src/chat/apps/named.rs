@@ -3,7 +3,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::layout::{ConversationKind, Pick};
+use crate::chat::layout::{ConversationKind, Element, ElementKind, Pick};
 use crate::chat::{ChatState, ConversationId};
 use crate::log::{Index, Name, NameKind};
 
@@ -36,6 +36,14 @@ impl ChatState {
         };
         let named = NamedId { name: format!("{sign}{given}"), id: self.lasting_id(kind, index)? };
         is_visible.then_some((found, named))
+    }
+
+    /// Whether the element is a button that its bot shows only to other people.
+    pub(super) fn is_hidden_from(&self, user: Index, element: &Element) -> bool {
+        let find = |viewer: &String| Some(self.find_pick(user, Pick::parse(viewer)?)?.0);
+        element.kind == ElementKind::Button
+            && !element.visible_to.is_empty()
+            && element.visible_to.iter().all(|viewer| find(viewer) != Some(ConversationId::User(user)))
     }
 
     /// The part of a menu that offers this person or channel. No menu offers a deactivated account.

@@ -10,7 +10,7 @@ use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Policy
 use crate::chat::messages::operations::target;
 use crate::chat::operation::invalid::require;
 use crate::chat::operation::{ApplyContext, Field, InvalidKey, OperationHandler, Requester};
-use crate::chat::{ChatState, Control, ConversationId, Operation, Record, Refusal};
+use crate::chat::{ChatState, Control, ConversationId, Layout, Operation, Record, Refusal};
 use crate::log::{Index, Name, NameKind, NameRef, Text};
 
 /// Presses a button of a bot's message, or chooses in its menu. Only that bot learns of it, and only within two minutes.
@@ -138,6 +138,20 @@ impl Press {
     }
 }
 
+/// Leaves out the buttons that the message's layout hides from the user.
+fn shown_to(
+    chat: &ChatState,
+    user: Index,
+    mut controls: Vec<Control>,
+    layout: Option<&Layout>,
+) -> Vec<Control> {
+    controls.retain(|control| {
+        let element = layout.and_then(|layout| layout.element(&control.block_id, &control.action_id));
+        !element.is_some_and(|element| chat.is_hidden_from(user, element))
+    });
+    controls
+}
+
 impl OperationHandler for Press {
     fn since_version(&self) -> u32 {
         if self.menus.is_some() { 5 } else { 4 }
@@ -187,7 +201,8 @@ impl OperationHandler for Press {
     fn check_texts(&self, chat: &ChatState, author: Index) -> Result<(), Refusal> {
         let Some(proof) = &self.proof else { return Ok(()) };
         let offer = chat.verify_offer(proof).filter(|offer| offer.user == author);
-        self.choose(offer.ok_or(Refusal::NoSuchControl)?.controls).map(drop)
+        let offer = offer.ok_or(Refusal::NoSuchControl)?;
+        self.choose(shown_to(chat, author, offer.controls, offer.layout.as_ref())).map(drop)
     }
 
     fn use_state(&mut self, chat: &ChatState) {
@@ -206,7 +221,7 @@ impl OperationHandler for Press {
         self.thread = offer.thread;
         self.ephemeral = Some(offer.id);
         self.note_menus(chat, offer.user, offer.id, &offer.controls);
-        self.control = self.choose(offer.controls).ok();
+        self.control = self.choose(shown_to(chat, offer.user, offer.controls, offer.layout.as_ref())).ok();
     }
 
     fn target_entry(&self) -> Option<Index> {
@@ -227,7 +242,7 @@ impl OperationHandler for Press {
         match &entry.operation {
             Operation::SetControls(set) if Some(set.target) == self.target => {
                 let user = chat.user_names().find(author).ok_or(Refusal::NotAuthenticated)?;
-                let controls = set.parsed();
+                let controls = shown_to(chat, user, set.parsed(), set.parsed_layout().as_ref());
                 self.note_menus(chat, user, set.target, &controls);
                 self.control = Some(self.choose(controls)?);
                 self.bot = Some(entry.from.as_str().into());

@@ -35,7 +35,7 @@ pub struct Element {
     /// Whether that question warns of a danger.
     #[serde(default, skip_serializing_if = "is_default")]
     pub warns: bool,
-    /// If there are any, clients show a button only to these people, such as `@ana`. The bot must still check who has pressed.
+    /// If there are any, only these people, such as `@ana`, see a button and can press it.
     #[serde(default, skip_serializing_if = "is_default")]
     pub visible_to: Vec<String>,
     /// Whether it gets the focus when its form opens.

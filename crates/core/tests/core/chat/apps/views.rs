@@ -363,6 +363,31 @@ fn an_element_that_is_also_a_control_reaches_its_bot_as_a_press() {
 }
 
 #[test]
+fn a_button_for_some_people_is_refused_to_the_others() {
+    let chat = &mut team_with_bot();
+    let target = say(chat, "robo", "geral", "Ir?");
+    let controls = json!([{"block_id": "row", "action_id": "go", "label": "Ir"}]).to_string();
+    for (viewers, refusal) in [
+        (json!(["@ana", "@bia"]), None),
+        (json!([]), None),
+        (json!(["@ana"]), Some(Refusal::NoSuchControl)),
+        (json!(["@ninguém", "#geral", "U0"]), Some(Refusal::NoSuchControl)),
+    ] {
+        let button = json!({"type": "button", "action_id": "go", "label": "Ir", "visible_to": viewers});
+        let layout = json!([{"type": "actions", "block_id": "row", "elements": [button]}]).to_string();
+        let keys = json!({"target": target, "to": "bia", "controls": controls, "layout": layout});
+        chat.must("robo", "controls", keys.clone());
+        chat.ask("robo", "show_ephemeral", keys).unwrap();
+        let proof = signal_for(chat, "bia")["proof"].take();
+        for mut place in [json!({"target": target}), json!({"proof": proof})] {
+            assert_eq!(press(chat, place.clone()).err(), refusal, "{viewers} {place}");
+            place["action_id"] = "go".into();
+            assert_eq!(request(chat, "bia", "press", place).err(), refusal, "{viewers}");
+        }
+    }
+}
+
+#[test]
 fn a_press_brings_that_persons_choice_in_each_menu_or_else_the_initial_one() {
     let chat = &mut team_with_bot();
     let target = say(chat, "robo", "geral", "Onde?");

@@ -108,7 +108,8 @@ impl Interact {
         let check = |occasion| layout.check_values(&values, occasion).map_err(|_| Refusal::InvalidValues);
         match self.kind {
             Kind::Action => {
-                layout.action(block_id, action_id).ok_or(Refusal::NoSuchControl)?;
+                let element = layout.action(block_id, action_id);
+                element.filter(|it| !chat.is_hidden_from(user, it)).ok_or(Refusal::NoSuchControl)?;
                 check(Occasion::Action { block_id, action_id })?;
             }
             Kind::Suggest => {
