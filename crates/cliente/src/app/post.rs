@@ -25,7 +25,7 @@ pub(super) struct Message {
 }
 
 impl Message {
-    /// Reads it before anything is sent, so that bad input registers no name and creates no channel.
+    /// Reads it before anything is sent, so that bad input registers no name.
     pub(super) fn read(settings: &ClienteSettings, has_token: bool) -> Result<Self, Failure> {
         let channel = settings.channel.clone().map(ConversationName::Channel);
         let to =

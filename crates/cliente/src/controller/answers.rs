@@ -84,10 +84,8 @@ impl<C: Chat> Controller<C> {
                 Pending::Visit(new_channel(&channel).to_owned())
             }
             // A channel whose name really begins with `#` was tried first.
-            Pending::Enter { channel, create: true, created }
-                if absent && new_channel(&channel) != channel =>
-            {
-                Pending::Enter { channel: new_channel(&channel).to_owned(), create: true, created }
+            Pending::Enter { channel, create, created } if absent && new_channel(&channel) != channel => {
+                Pending::Enter { channel: new_channel(&channel).to_owned(), create, created }
             }
             Pending::Enter { channel, create: true, .. } if absent => {
                 Pending::Create { channel, private: false }

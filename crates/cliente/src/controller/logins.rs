@@ -324,6 +324,8 @@ impl<C: Chat> Controller<C> {
     pub(super) fn is_at_home(&mut self) {
         let Some(me) = &self.me else { return };
         let user = me.name.clone();
+        // Nobody would notice that a mistyped or deleted channel was made anew, where everybody can read what is posted.
+        let is_program = self.post.is_some() || me.token == Some(TokenSource::Settings);
         if let Some(dir) = self.resumed_from()
             && me.file.as_ref().is_some_and(|file| !file.is_shared())
             && me.token != Some(TokenSource::Settings)
@@ -339,7 +341,7 @@ impl<C: Chat> Controller<C> {
         self.ask(Pending::Background(Users {}.into()));
         self.ask(Pending::Background(Channels {}.into()));
         match self.options.channel.take() {
-            Some(channel) => self.enter(channel, true),
+            Some(channel) => self.enter(channel, !is_program),
             None => self.come_back_to_channel(),
         }
     }

@@ -79,6 +79,20 @@ fn a_bot_posts_its_input_to_a_channel_and_to_a_person() {
 }
 
 #[test]
+fn a_program_makes_no_public_channel_of_a_missing_one() {
+    let cluster = cluster();
+    let mut ana = script(&cluster, "ana", "ana");
+    store(&mut ana, "/bot ci");
+    let token = secret(&ana.event("answer"));
+    for (token, flags) in [(&*token, &["--post"][..]), (&token, &[]), ("", &["--post", "--user=bia"])] {
+        let (printed, succeeded) =
+            run(&cluster, token, &[flags, &["--channel=#sigilo"]].concat(), "segredo\n");
+        assert!(!succeeded && printed.contains("/channel sigilo"), "{flags:?}: {printed}");
+    }
+    assert_eq!(ask(&mut ana, "/channels", "channels")["channels"], json!(["geral"]));
+}
+
+#[test]
 fn a_pasted_token_is_saved_privately_and_never_shown() {
     let cluster = cluster();
     let mut other_device = script(&cluster, "ana", "desktop");
