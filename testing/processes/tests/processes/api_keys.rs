@@ -135,6 +135,35 @@ fn values_without_effect_are_warned_of() {
 }
 
 #[test]
+fn a_misspelt_limit_gives_no_access() {
+    let chat = crate::small_chat::Chat::start();
+    let ana = chat.administrator("ana");
+    let lists = || {
+        ["channels", "tokens", "invitations"]
+            .map(|list| chat.gateway.call(&ana, list, &json!({})).ok()[list].take())
+    };
+    let before = lists();
+    for (service, data, key) in [
+        ("channel", json!({ "channel": "sigilo", "is_private": true }), "is_private"),
+        ("channel", json!({ "channel": "sigilo", "private": "yes" }), "private"),
+        ("channel?private=true", json!({ "channel": "sigilo" }), "private"),
+        ("token", json!({ "name": "leitura", "read_only": true }), "read_only"),
+        ("read_token", json!({ "name": "leitura", "bots": "robo" }), "bots"),
+        ("invitation", json!({ "guest_of": ["geral"] }), "guest_of"),
+        ("invitation_link", json!({ "guest": true }), "guest"),
+        ("invitation_link", json!({ "max_uses": 1 }), "max_uses"),
+        ("mail_invitation", json!({ "email": "bia@example.org", "guest": true }), "guest"),
+    ] {
+        let refused = chat.gateway.call(&ana, service, &data);
+        assert_eq!(refused.refusal(), (400, "bad_request"), "{service} {data}");
+        assert!(refused.body["description"].to_string().contains(key), "{refused:?}");
+    }
+    assert_eq!(lists(), before);
+    let usual = json!({ "channel": "sigilo", "private": true, "user": "ana", "request_id": "r", "seen": 1, "clock": 1, "timestamp": "2027-01-01T00:00:00Z" });
+    chat.gateway.call(&ana, "channel", &usual).ok();
+}
+
+#[test]
 fn deleting_the_messages_of_a_missing_account_names_the_right_order() {
     let chat = crate::small_chat::Chat::start();
     let refused = chat.gateway.call(&chat.administrator("ana"), "delete_messages", &json!({ "user": "bia" }));

@@ -57,10 +57,18 @@ struct Coverage<'a> {
 impl Coverage<'_> {
     #[track_caller]
     fn call(&mut self, bearer: &str, service: &str, data: &Value) -> Value {
-        let mut data = data.clone();
-        data["mistyped"] = true.into();
-        let answer =
-            self.note(&format!("post /api/v1/{service}"), self.gateway.call(bearer, service, &data)).body;
+        let operation = format!("post /api/v1/{service}");
+        let mut mistyped = data.clone();
+        mistyped["mistyped"] = true.into();
+        let answer = self.gateway.call(bearer, service, &mistyped);
+        if ["channel", "token", "read_token", "invitation", "invitation_link", "mail_invitation"]
+            .contains(&service)
+        {
+            assert_eq!(answer.refusal(), (400, "bad_request"), "{service}");
+            let answer = self.gateway.call(bearer, service, data);
+            return self.note(&operation, answer).body;
+        }
+        let answer = self.note(&operation, answer).body;
         let warning = "`mistyped` was ignored: this service takes no such key.";
         assert_eq!(answer["warnings"], json!([warning]), "{service}");
         answer

@@ -103,6 +103,7 @@ pub(super) async fn answer(
             }
         };
         let request = &attempt.request;
+        warnings::refuse_unknown(head, body, request)?;
         // Hashing a password costs as much as a login, and a code can be guessed like one.
         if request.new.is_some() || request.password.is_some() || request.code.is_some() {
             web.limits.admit_login(visitor.home)?;

@@ -1,4 +1,4 @@
-//! Tells a program which of its keys had no effect. Refusing them would break programs that work with earlier releases.
+//! Tells a program which of its keys had no effect. Where such a key may have been meant to limit access, the request is refused.
 //!
 //! Services need no code here: their schemas name the keys, and the request that went to the chat shows what became of the values.
 
@@ -6,18 +6,23 @@ use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use axum::http::request::Parts;
-use papo_client::Expectation;
+use papo_client::{Expectation, Reason};
 use papo_wire::request::Request;
 use papo_wire::{json, schema};
 use serde_json::{Map, Value};
 
-use super::calls::{LOGIN, OFFERED};
+use super::calls::{self, LOGIN, OFFERED};
 use super::search_order;
 use crate::routes::language::Language;
 use crate::routes::posting;
+use crate::routes::refused::Refused;
 
 /// The most keys that an answer names, and the most characters of each.
 const MOST: usize = 50;
+
+/// Without a misspelt key, these make a public channel, a token that writes, or an invitation for any number of full members.
+const GIVE_ACCESS: [&str; 6] =
+    ["channel", "token", "read_token", "invitation", "invitation_link", "mail_invitation"];
 
 static KEYS: LazyLock<BTreeMap<&str, Vec<String>>> = LazyLock::new(|| {
     let keys =
@@ -54,9 +59,44 @@ pub(super) fn add(answer: &mut Value, head: &Parts, given: &Map<String, Value>, 
 
 /// The same for the keys in the address, except those that its route reads.
 pub(super) fn add_of_query(answer: &mut Value, head: &Parts, known: &[&str]) {
-    let keys = head.uri.query().unwrap_or_default().split('&').filter_map(|pair| pair.split('=').next());
-    let ignored = keys.filter(|key| !key.is_empty() && !known.contains(key)).take(MOST);
+    let ignored = query_keys(head).filter(|key| !known.contains(key)).take(MOST);
     append(answer, head, ignored.map(|key| (key, Cause::InAddress)).collect());
+}
+
+/// Refuses a request that gives access, if it has a key that its service does not read.
+pub(super) fn refuse_unknown(head: &Parts, body: &[u8], request: &Request) -> Result<(), Refused> {
+    let service = request.service().as_str();
+    if !GIVE_ACCESS.contains(&service) {
+        return Ok(());
+    }
+    if let Some(key) = query_keys(head).next().map(shortened) {
+        return Err(Refused::new(
+            Reason::BadRequest,
+            format!("`{service}` reads its keys from the body, but `{key}` is in the address."),
+            format!("`{service}` lê os campos do corpo, mas `{key}` está no endereço."),
+        ));
+    }
+    let given = calls::keys(body)?;
+    // Some clients add these to every request.
+    let is_usual = |key: &str| ["password", "timestamp"].contains(&key);
+    let is_unknown = |(key, cause): &(&str, Cause)| matches!(cause, Cause::Unknown) && !is_usual(key);
+    match ignored(&given, Some(request)).into_iter().find(is_unknown).map(|(key, _)| shortened(key)) {
+        Some(key) => Err(Refused::new(
+            Reason::BadRequest,
+            format!("`{service}` takes no key `{key}`. /api/v1/openapi.json lists its keys."),
+            format!("`{service}` não aceita o campo `{key}`. /api/v1/openapi.json lista os campos."),
+        )),
+        None => Ok(()),
+    }
+}
+
+fn query_keys(head: &Parts) -> impl Iterator<Item = &str> {
+    let pairs = head.uri.query().unwrap_or_default().split('&');
+    pairs.filter_map(|pair| pair.split('=').next()).filter(|key| !key.is_empty())
+}
+
+fn shortened(key: &str) -> String {
+    key.escape_debug().take(MOST).collect()
 }
 
 fn append(answer: &mut Value, head: &Parts, ignored: Vec<(&str, Cause)>) {
@@ -140,7 +180,7 @@ fn is_empty(value: &Value) -> bool {
 
 /// No value is quoted, since it may be a secret and programs log warnings.
 fn sentence(key: &str, cause: &Cause, language: Language) -> String {
-    let key: String = key.escape_debug().take(MOST).collect();
+    let key = shortened(key);
     let why = match cause {
         Cause::Unknown => language.pick("this service takes no such key", "este serviço não aceita esse campo"),
         Cause::InAddress => language.pick("it is not read from the address", "ele não é lido do endereço"),
