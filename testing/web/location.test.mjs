@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { deflateSync } from 'node:zlib';
 import { withoutLocation } from '../../crates/gateway/page/logic/files/location.js';
-import { bytes, chunk, exif, exifSegment, heif, jpeg, motion, png, riff, SECONDS, segment, webp, xmp, xmpSegment } from './photos.mjs';
+import { box, bytes, chunk, exif, exifSegment, heif, jpeg, motion, png, riff, SECONDS, segment, webp, xmp, xmpSegment } from './photos.mjs';
 
 const PLACE = { gps: 'place' };
 const IN_XMP = 'exif:GPSLatitude="23,33.03S" exif:GPSLongitude="46,38.0W">';
@@ -48,7 +48,24 @@ const IN_PLACE = {
   'a JPEG without its end': jpeg(exifSegment(PLACE)).subarray(0, -3),
 };
 
+const free = ({ length }) => box('free', Buffer.alloc(length - 8));
+const track = (kind, ...more) => box('trak', box('tkhd', 'turned'), box('mdia', box('minf', box('stbl', box('stsd', box(kind, '....'))))), ...more);
+const movie = (...boxes) => bytes(box('ftyp', 'qt  '), box('mdat', 'frames +23.55-046.63'), box('moov', track('avc1'), ...boxes));
+const ANDROID = box('udta', box('\xa9xyz', '\0\x12\x15\xc7-23.5505-046.6333/'));
+
+/** The boxes in which videos name a place, and what puts each into a file. */
+const MOVIES = {
+  Android: [ANDROID, movie],
+  iPhone: [box('meta', box('keys', box('mdta', 'com.apple.quicktime.location.name')), box('ilst', 'Recife')), movie],
+  '3GPP': [box('udta', box('loci', '\0\0\0\0\x15\xc7\0\0WHHWWHHW')), movie],
+  'in a track, and after it': [ANDROID, (place) => movie(track('mp4a', place), place)],
+  XMP: [box('uuid', '0123456789abcdef', xmp(IN_XMP)), (place) => bytes(movie(), place)],
+  'after frames with a size of 64 bits': [ANDROID, (place) => bytes(box('ftyp', 'mp42'), '\0\0\0\x01mdat\0\0\0\0\0\0\0\x16frames', box('moov', place))],
+  'before frames that are cut off': [ANDROID, (place) => bytes(box('ftyp', 'mp42'), box('moov', place), '\x7f\0\0\0mdatframes')],
+};
+
 const WITHOUT = [
+  movie(), bytes(movie(), 'bytes that are no box'), movie(box('udta', box('\xa9nam', '\0\0\0\0velocity'), '\0\0\0\0')),
   jpeg(), jpeg(exifSegment({ orientation: 6 }), xmpSegment('photoshop:City="" xmp:Rating="5">')), jpeg(exifSegment({ gps: 'zeros' })), bytes(jpeg(), jpeg(exifSegment())),
   png(2, 2, chunk('eXIf', exif()), rawProfile(exif()), chunk('tEXt', 'Software\0paint')), webp(8, riff('EXIF', exif())), heif('heic', exif()), exif(),
   bytes('PK\x03\x04', jpeg(exifSegment(PLACE))), bytes(xmp(IN_XMP)), bytes(''), bytes('\xff\xd8\xff'),
@@ -68,6 +85,10 @@ test('in other formats a location is overwritten, and nothing moves', async () =
   }
 });
 
+test('in a video the box with the location becomes padding, and nothing else changes', async () => {
+  for (const [name, [place, build]] of Object.entries(MOVIES)) assert.deepEqual(await clean(build(place)), { location: 'removed', result: build(free(place)) }, name);
+});
+
 test('a file without a location is not touched', async () => {
   for (const [n, content] of WITHOUT.entries()) {
     const file = new Blob([content]);
@@ -78,14 +99,16 @@ test('a file without a location is not touched', async () => {
 
 test('a location that cannot be removed is reported', async () => {
   const files = [heif('crx '), bytes('II+\0 big'), heif('heic', 'mime\0application/rdf+xml\0deflate\0'), exif(PLACE).subarray(0, 130),
-    bytes(exif(), '\x1c\x02\x5a\0\x06Recife\x1c\x02\0\0\x02\0\x04')];
+    bytes(exif(), '\x1c\x02\x5a\0\x06Recife\x1c\x02\0\0\x02\0\x04'),
+    movie(track('gpmd'), ANDROID), movie(box('gps ', '....')), movie(ANDROID).subarray(0, -4)];
   for (const [n, file] of files.entries()) assert.equal((await clean(file)).location, 'possible', `file ${n}`);
 });
 
 test('no damage breaks the parser, and what it calls clean stays as it is when it is sent again', async () => {
   let seed = Number(process.env.SEED ?? 1);
   const below = (n) => (seed = (seed * 48271) % 2147483647) % n;
-  const samples = [...Object.values(REWRITTEN).map(([file]) => file), ...Object.values(IN_PLACE), ...WITHOUT].filter(({ length }) => length > 0 && length < 2000);
+  const samples = [...Object.values(REWRITTEN).map(([file]) => file), ...Object.values(IN_PLACE), ...Object.values(MOVIES).map(([place, build]) => build(place)), ...WITHOUT]
+    .filter(({ length }) => length > 0 && length < 2000);
   const damages = [
     (file, at) => bytes(file.subarray(0, at), [[0, 1, 0x7f, 0xff, below(256)][below(5)]], file.subarray(at + 1)),
     (file, at) => bytes(file.subarray(0, at), ['\xff\xff\xff\xff', '\0\0\0\x08', '\x08\0\0\0', '\0\0\0\0'][below(4)], file.subarray(at + 4)),

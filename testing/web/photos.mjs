@@ -43,7 +43,7 @@ export const png = (width, height, ...chunks) => bytes('\x89PNG\r\n\x1a\n', chun
 export const riff = (type, ...content) => bytes(type, number(bytes(...content).length, 4, true), ...content, bytes(...content).length % 2 ? '\0' : '');
 export const webp = (flags, ...chunks) => riff('RIFF', 'WEBP', riff('VP8X', [flags], '.........'), riff('VP8 ', 'odd'), ...chunks);
 
-const box = (type, ...content) => bytes(number(bytes(...content).length + 8, 4), type, ...content);
+export const box = (type, ...content) => bytes(number(bytes(...content).length + 8, 4), type, ...content);
 export const heif = (brand, ...items) => bytes(box('ftyp', brand, '\0\0\0\0mif1'), box('meta', '....'), box('mdat', ...items, 'pixels'));
 /** The video of a motion photo. */
 export const motion = bytes(box('ftyp', 'mp42'), box('moov', box('udta', box('\xa9xyz', '\0\x12\x15\xc7-23.5505-046.6333/'))));

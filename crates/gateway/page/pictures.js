@@ -80,7 +80,7 @@ const scaleFor = (pixels, most) => Math.min(1, Math.sqrt(most / pixels));
 /** JPEG has no transparency. @param {Format | undefined} format @returns {string} */
 const typeFor = (format) => (format === 'jpeg' || format === 'heic' ? 'image/jpeg' : 'image/webp');
 
-/** Removes a picture's location, and makes its thumbnail. Other files stay as they are. @param {File} file @returns {Promise<import('./logic/files/uploads.js').Prepared>} */
+/** Removes the location from a picture or a video, and makes a picture's thumbnail. @param {File} file @returns {Promise<import('./logic/files/uploads.js').Prepared>} */
 export async function prepare(file) {
   const { blob, location, format } = await withoutLocation(file);
   const { name } = file;

@@ -1,6 +1,7 @@
 import { CONTAINERS } from './containers.js';
 import { formatOf, HEAD } from './format.js';
 import { blankLocation, hasLocation, orientationOnly } from './metadata.js';
+import { isMovie, movieWithoutLocation } from './movies.js';
 
 /** `possible`: the file may still say where it was made. @typedef {'none' | 'removed' | 'possible'} Location */
 
@@ -8,14 +9,15 @@ import { blankLocation, hasLocation, orientationOnly } from './metadata.js';
 const MOST_BYTES = 256 << 20;
 
 /**
- * Removes from a picture where it was taken, without encoding it again. A file that names no place is returned as it is.
+ * Removes from a picture or a video where it was taken, without encoding it again. A file that names no place is returned as it is.
  *
  * Makers also note the place in formats of their own. So where the structure allows it, all metadata goes, except the orientation.
  * @param {Blob} file @returns {Promise<{blob: Blob, location: Location, format?: import('./format.js').Format}>}
  */
 export async function withoutLocation(file) {
-  const format = formatOf(new Uint8Array(await file.slice(0, HEAD).arrayBuffer()));
-  if (!format) return { blob: file, location: 'none' };
+  const head = new Uint8Array(await file.slice(0, HEAD).arrayBuffer());
+  const format = formatOf(head);
+  if (!format) return isMovie(head) ? movieWithoutLocation(file) : { blob: file, location: 'none' };
   if (format === 'sealed' || file.size > MOST_BYTES) return { blob: file, location: 'possible', format };
   const bytes = new Uint8Array(await file.arrayBuffer());
   const container = CONTAINERS[format];

@@ -16,7 +16,7 @@ const reasons = {
   interrupted: () => 'The page was closed before the upload ended.',
   evicted: () => 'This device no longer has the file.',
   unreadable: () => 'I could not read the file. It has changed or moved, or it is a folder.',
-  location: () => 'This picture may reveal where it was taken, and I cannot remove that.',
+  location: () => 'This file may reveal where it was made, and I cannot remove that.',
   canvas: ({ limit }) => `This browser’s protection against fingerprinting keeps me from scaling the picture. Allow this site to read canvas data, or choose a JPEG or PNG of at most ${size(limit)}.`,
   proxy_limit: () => 'A proxy refuses requests of 512 KiB. The chat’s operator can fix that (docs/operating/proxies.md).',
 };

@@ -16,7 +16,7 @@ const reasons = {
   interrupted: () => 'A página foi fechada antes do fim do envio.',
   evicted: () => 'Este aparelho não tem mais o arquivo.',
   unreadable: () => 'Não consegui ler o arquivo. Ele mudou, foi movido ou é uma pasta.',
-  location: () => 'Esta imagem pode revelar onde foi feita, e não consigo remover essa informação.',
+  location: () => 'Este arquivo pode revelar onde foi feito, e não consigo remover essa informação.',
   canvas: ({ limit }) => `A proteção deste navegador contra rastreamento me impede de reduzir a imagem. Permita que este site leia dados de canvas, ou escolha um JPEG ou PNG de até ${size(limit)}.`,
   proxy_limit: () => 'Um proxy recusa pedidos de 512 KiB. Quem opera o chat pode resolver (docs/operating/proxies.md).',
 };
