@@ -1,8 +1,9 @@
 /** Draws the tree that the gateway makes of a message's Markdown. */
 import { h, icon } from '../dom.js';
+import { reachableLink } from '../logic/addresses.js';
 import { splitAtChannels } from '../logic/channels.js';
 import { isTable, splitAtAddresses } from '../logic/tree.js';
-import { routeTo } from '../route.js';
+import { addressOfPage, routeTo } from '../route.js';
 import { t } from '../settings.js';
 import { drawCode, drawTokens } from './code-block.js';
 import { drawEmoji } from './picture.js';
@@ -54,9 +55,10 @@ function directed(block) {
   return block;
 }
 
-/** @param {string | undefined} href @param {(Node | string)[]} content @returns {HTMLElement} */
-export function drawLink(href, content) {
-  const target = href?.startsWith(`${location.origin}${location.pathname}#/`) ? null : '_blank';
+/** @param {string | undefined} written @param {(Node | string)[]} content @returns {HTMLElement} */
+export function drawLink(written, content) {
+  const href = written && reachableLink(written, addressOfPage());
+  const target = href?.startsWith(`${addressOfPage()}#/`) ? null : '_blank';
   // The text of a link may differ from where it leads.
   return h('a', { href, title: href, target, dir: 'auto', rel: 'noopener noreferrer nofollow' }, content);
 }

@@ -39,3 +39,16 @@ export function shellWord(name) {
   const word = /^[\p{L}\p{N}_.-]+$/u.test(name) ? name : `'${name.replaceAll("'", "'\\''")}'`;
   return name.startsWith('-') ? `-- ${word}` : word;
 }
+
+/** The address of a message at any port, or of a channel at the usual one. Other programs on a developer's computer may have such routes too. */
+const OWN_LINK = /^https?:\/\/(?:(?:127\.0\.0\.1|localhost|\[::1\])(?::\d+)?\/(#\/m\/[\da-f]+-[\da-f]+)|127\.0\.0\.1:8080\/(#\/c\/.+))$/;
+
+/**
+ * Where a link in a text leads. One that was copied or imported on the chat's own computer would lead every other computer to itself.
+ * @param {string} link @param {string} page the address of this page @returns {string}
+ */
+export function reachableLink(link, page) {
+  const [, message, channel] = OWN_LINK.exec(link) ?? [];
+  const route = message ?? channel;
+  return route && !isLoopback(new URL(page).hostname) ? page + route : link;
+}

@@ -9,7 +9,7 @@ use papo_exports::records::Destination;
 use papo_exports::{Format, MessageId};
 use papo_service::Failure;
 use papo_wire::limits::MESSAGE_BYTES;
-use url::{Host, Url, form_urlencoded};
+use url::{Url, form_urlencoded};
 
 use super::Run;
 use super::conversations::Place;
@@ -18,7 +18,6 @@ use super::conversations::Place;
 pub(super) struct Page {
     /// Without a `/` at its end.
     address: String,
-    is_loopback: bool,
 }
 
 impl Page {
@@ -29,12 +28,7 @@ impl Page {
         let url = Url::parse(address).ok().filter(is_page).ok_or_else(|| {
             Failure::usage("--page-url is not the address of a web app, such as https://chat.example.com")
         })?;
-        let is_loopback = match url.host() {
-            Some(Host::Ipv4(ip)) => ip.is_loopback(),
-            Some(Host::Ipv6(ip)) => ip.is_loopback(),
-            host => host == Some(Host::Domain("localhost")),
-        };
-        Ok(Self { address: url.as_str().trim_end_matches('/').to_owned(), is_loopback })
+        Ok(Self { address: url.as_str().trim_end_matches('/').to_owned() })
     }
 }
 
@@ -89,14 +83,8 @@ impl Run<'_> {
     }
 
     fn count_redirected(&mut self, label: &str) {
-        let Page { address, is_loopback } = &self.job.page;
-        let what = format!("links to messages and channels that now lead to {address}");
-        if *is_loopback {
-            let what = format!("{what}, which only this machine can open (--page-url sets another address)");
-            self.report.warnings.add(&what, label);
-        } else {
-            self.report.notes.changed.add(&what, label);
-        }
+        let what = format!("links to messages and channels that now lead to {}", self.job.page.address);
+        self.report.notes.changed.add(&what, label);
     }
 
     /// `None` if the link leads to another site after all.

@@ -30,7 +30,7 @@ fn links_lead_to_the_imported_messages_or_are_reported() {
     slack.say("geral", "ana", &full);
 
     let chat = Chat::start();
-    chat.import(slack.zip(), &["--check"]).notes("Warnings", "only this machine", "--page-url");
+    chat.import(slack.zip(), &["--check"]).notes("Changed", "now lead to", "http://127.0.0.1:");
     chat.import(slack.zip(), &["--page-url", PAGE])
         .notes("Changed", "4  links", PAGE)
         .notes("Warnings", "still lead to Slack", "private")
