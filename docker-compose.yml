@@ -198,6 +198,8 @@ services:
         if [ "$$RESTORE" != false ] && ! ls /data/[0-9] >/dev/null 2>&1; then
           echo "PAPO_RESTORE is set, but nothing is restored yet: see docker compose logs restore" >&2; exit 78
         fi
+        # The default would put links to 127.0.0.1 into mails. Without it, the servidor asks for the address.
+        if [ -n "$$PAPO_SMTP_URL" ] && [ -z "$$GIVEN_ADDRESS" ]; then unset PAPO_PAGE_URL; fi
         exec servidor --slots=/data --slot-prefix=servidor --genesis=servidor-1,servidor-2,servidor-3 --peers=servidor:5570
     environment:
       <<: [*environment, *s3]
@@ -213,6 +215,7 @@ services:
       PAPO_PUSH_ALLOW: ${PAPO_PUSH_ALLOW:-}
       # The address at which people open the page, for links in mails, links to files and the setup link. Set it if you set PAPO_WEB.
       PAPO_PAGE_URL: *page-url
+      GIVEN_ADDRESS: ${PAPO_PAGE_URL:-${PAPO_DOMAIN:-}}
       # E-mail: docs/operating/mail.md. Without PAPO_SMTP_URL, none is sent.
       PAPO_SMTP_URL: ${PAPO_SMTP_URL:-}
       PAPO_SMTP_PASSWORD: ${PAPO_SMTP_PASSWORD:-}

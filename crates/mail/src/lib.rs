@@ -18,3 +18,4 @@ mod words;
 
 pub use sender::{ATTEMPT_LIMIT, Sender};
 pub use settings::MailSettings;
+pub use smtp_url::is_remote_server;

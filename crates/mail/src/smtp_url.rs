@@ -54,6 +54,11 @@ impl SmtpUrl {
     }
 }
 
+/// Whether this is the valid URL of a mail server on another machine.
+pub fn is_remote_server(url: &str) -> bool {
+    SmtpUrl::parse(url).is_ok_and(|url| !url.is_loopback)
+}
+
 pub(crate) fn is_loopback(host: &Host) -> bool {
     match host {
         Host::Domain(name) => name == "localhost",

@@ -176,6 +176,7 @@ fn local(boot: Boot<Local>) -> Result<(), Failure> {
     let ports = Ports::new(settings.ports);
     let home = Home::open(&settings.data)?;
     let web = settings.web.unwrap_or_else(|| ports.web());
+    settings.files.check_for_mail(web.ip(), &std::env::var("PAPO_SMTP_URL").unwrap_or_default())?;
     let certificate = settings.certificate.as_deref().zip(settings.certificate_key.as_deref());
     let page = system::page_address(web, certificate.is_some());
     let calls = settings.calls.prepare(home.path(), ports, web.ip(), settings.files.page_url.as_deref())?;

@@ -1,6 +1,9 @@
 //! The servidores' settings for files. They are passed on as text, and the servidores check them.
 
+use std::net::IpAddr;
+
 use papo_bucket::BucketSettings;
+use papo_service::Failure;
 
 #[derive(Clone, Debug, Default, clap::Args)]
 pub(super) struct FileSettings {
@@ -27,6 +30,17 @@ pub(super) struct FileSettings {
 }
 
 impl FileSettings {
+    /// Fails if mails would go to other machines with links that only this one can open.
+    pub(super) fn check_for_mail(&self, web: IpAddr, smtp_url: &str) -> Result<(), Failure> {
+        let is_default_local = self.page_url.is_none() && (web.is_loopback() || web.is_unspecified());
+        if is_default_local && papo_mail::is_remote_server(smtp_url) {
+            return Err(Failure::config(
+                "mails link to the web app, so set PAPO_PAGE_URL or --page-url, such as https://chat.example.org",
+            ));
+        }
+        Ok(())
+    }
+
     /// The flags with their values. A setting that was not given has an empty one. `page` is the address of --web.
     pub(super) fn flags(self, page: String) -> Vec<(&'static str, String)> {
         let own = [
@@ -41,5 +55,35 @@ impl FileSettings {
             .into_iter()
             .chain(self.bucket.flags())
             .collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use clap::Parser;
+
+    use super::*;
+
+    #[derive(Parser)]
+    struct Flags {
+        #[command(flatten)]
+        files: FileSettings,
+    }
+
+    #[test]
+    fn mails_get_no_links_to_this_machine_unless_that_is_asked_for() {
+        let remote = "smtp://mail.example.org";
+        for (flags, web, smtp_url, is_fine) in [
+            (None, [127, 0, 0, 1], remote, false),
+            (None, [0, 0, 0, 0], remote, false),
+            (None, [192, 0, 2, 3], remote, true),
+            (Some("--page-url=http://127.0.0.1:8080"), [127, 0, 0, 1], remote, true),
+            (None, [127, 0, 0, 1], "smtp://localhost:1025", true),
+            (None, [127, 0, 0, 1], "", true),
+        ] {
+            let settings = Flags::parse_from(["papo"].into_iter().chain(flags)).files;
+            let checked = settings.check_for_mail(web.into(), smtp_url);
+            assert_eq!(checked.is_ok(), is_fine, "{flags:?} {web:?} {smtp_url}");
+        }
     }
 }
