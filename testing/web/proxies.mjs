@@ -111,6 +111,15 @@ test('the page sends large files although nginx keeps its limit of 1 MB', async 
   await talk(context, await nginx(context, changed(NGINX, /client_max_body_size .*/, '')));
 });
 
+test('nginx logs no address of a webhook, also while the gateway is down', async (context) => {
+  const down = changed(NGINX, `127.0.0.1:${gatewayPort}`, `127.0.0.1:${await freePort()}`);
+  for (const [recipe, status] of [[NGINX, /404/], [down, /502/]]) {
+    const origin = await nginx(context, recipe);
+    assert.throws(() => curl(`${origin}/hooks/the-secret`, '--data', '{"text": "hello"}'), status);
+  }
+  for (const log of ['access.log', 'error.log']) assert.doesNotMatch(readFileSync(`${folder}/${log}`, 'utf8'), /the-secret/, log);
+});
+
 test('the page adds the last slash of its path if the proxy does not', async (context) => {
   const origin = await caddy(context, changed(changed(CADDY_UNDER_PATH, /redir .*/, ''), '/team/*', '/team*'));
   const { page } = await arrive(context, `${origin}/team#/servidores`);

@@ -58,11 +58,11 @@ async function run(context, [program, ...options], port) {
 /** @param {object} context @param {string} servers @returns {Promise<string>} the origin for browsers */
 export async function nginx(context, servers) {
   const ports = { 80: await freePort(), 443: await freePort() };
-  const local = servers.replace(/listen (80|443)/g, (_, port) => `listen 127.0.0.1:${ports[port]}`).replaceAll('/etc/ssl/papo', folder);
+  const local = servers.replace(/listen (80|443)/g, (_, port) => `listen 127.0.0.1:${ports[port]}`).replace(/\/etc\/ssl\/papo|\/var\/log\/nginx/g, folder);
   const paths = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map((kind) => `${kind}_temp_path ${folder}/${kind};`);
   const file = join(folder, 'nginx.conf');
   writeFileSync(file, `daemon off; master_process off; pid ${folder}/nginx.pid; error_log stderr; events {}
-    http { access_log off; ${paths.join(' ')} ${local} }`);
+    http { access_log ${folder}/access.log; ${paths.join(' ')} ${local} }`);
   await run(context, ['nginx', '-e', 'stderr', '-c', file], ports[443]);
   return `https://${NAME}:${ports[443]}`;
 }
