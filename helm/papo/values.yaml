@@ -227,7 +227,7 @@ gateway:
     enabled: false
     # -- Ingress class. Empty means the cluster's default
     className: ""
-    # -- Extra Ingress annotations. The chart adds those that enable WebSockets in Contour and F5 NGINX, long responses in Contour and Cilium, and large uploads in NGINX
+    # -- Extra Ingress annotations. The chart adds those that enable WebSockets in Contour and F5 NGINX, long responses in Contour and Cilium, and large uploads in NGINX. It turns off the access log of ingress-nginx, which would have the addresses of webhooks
     annotations: {}
   httpRoute:
     # -- Create an HTTPRoute for `host` (Gateway API). Its parent Gateway handles TLS
@@ -245,7 +245,7 @@ gateway:
     type: ClusterIP
     # -- (int) Port on each node, for type NodePort. null lets Kubernetes choose
     nodePort: null
-    # -- For NodePort and LoadBalancer. `Local` shows pods the client's address instead of a node's. Empty means Kubernetes' default, `Cluster`
+    # -- For NodePort and LoadBalancer. `Local` shows pods the client's address instead of a node's. Empty means `Local` for a LoadBalancer without an Ingress or HTTPRoute, and otherwise `Cluster`
     externalTrafficPolicy: ""
     # -- Service annotations, for example for a load balancer
     annotations: {}
@@ -773,9 +773,9 @@ s3:
     # -- Ports of the server. Empty means the endpoint's port. Inside the cluster, give the pod's port, not the Service's
     ports: []
 
-# Upgrades (docs/operating/upgrading.md). Helm remembers `finish` and `force`, so set them back to false afterwards.
+# Upgrades (docs/operating/upgrading.md). Helm remembers `force`, so set it back to false afterwards.
 upgrade:
-  # -- Run `papo upgrade finish` in a Job, with the pod values of `members`. New features start to work, and rolling back to the old release is no longer possible
+  # -- Run `papo upgrade finish` in a Job, with the pod values of `members`. New features start to work, and rolling back to the old release is no longer possible. While it is true, a new image is refused
   finish: false
   # -- Seconds that this Job waits until every servidor runs the new release
   timeoutSeconds: 240

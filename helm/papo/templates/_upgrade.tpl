@@ -5,6 +5,10 @@ and a rollback, which renders nothing, never meets it. Takes a dict of root, and
 {{- define "papo.checkUpgrade" -}}
 {{- $root := .root -}}
 {{- $live := lookup "apps/v1" "StatefulSet" $root.Release.Namespace (include "papo.name" (dict "root" $root "component" "servidor")) -}}
+{{- /* Helm remembers `finish` from the last release's upgrade, and it would take the rollback of this one away. */ -}}
+{{- if and $live $root.Values.upgrade.finish (ne .image (first $live.spec.template.spec.containers).image) -}}
+{{- fail "upgrade.finish is true, so the new image could not be rolled back. Add --set upgrade.finish=false, and finish once the chat works." -}}
+{{- end -}}
 {{- if and (dig "spec" "replicas" 0 $live) (include "papo.hasKeys" $live) (not $root.Values.upgrade.force) -}}
 {{- include "papo.checkRelease" $live -}}
 {{- $sameValues := eq .checksum (dig "metadata" "annotations" "papo/pod-checksum" "" $live) -}}

@@ -123,7 +123,12 @@ kind: Service
 metadata:
   {{- include "papo.metadata" (set (omit $gateway "own") "annotations" .Values.gateway.service.annotations) | nindent 2 }}
 spec:
-  {{- include "papo.serviceType" .Values.gateway.service | nindent 2 }}
+  {{- $service := .Values.gateway.service }}
+  {{- /* With the addresses of nodes, all browsers would share one limit on logins. A load balancer finds the nodes that answer. */}}
+  {{- if and (eq $service.type "LoadBalancer") (not (include "papo.gateway.isBehindProxy" .)) }}
+  {{- $service = merge (dict) $service (dict "externalTrafficPolicy" "Local") }}
+  {{- end }}
+  {{- include "papo.serviceType" $service | nindent 2 }}
   selector:
     {{- include "papo.selectorLabels" $gateway | nindent 4 }}
   ports:
@@ -155,11 +160,13 @@ spec:
 {{- $timeouts := dict "projectcontour.io/response-timeout" "infinity" "ingress.cilium.io/request-timeout" "0s" }}
 {{- /* These two refuse bodies over 1 MB, but tools for Slack send a file in one request. The gateway has limits of its own. */}}
 {{- $bodies := dict "nginx.ingress.kubernetes.io/proxy-body-size" "1g" "nginx.org/client-max-body-size" "1g" }}
+{{- /* This one logs every path, and that of a webhook is its secret. */}}
+{{- $logs := dict "nginx.ingress.kubernetes.io/enable-access-log" "false" }}
 ---
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
-  {{- include "papo.metadata" (set (omit $gateway "own") "annotations" (merge (dict) (.ingress.annotations | default dict) $webSockets $timeouts $bodies)) | nindent 2 }}
+  {{- include "papo.metadata" (set (omit $gateway "own") "annotations" (merge (dict) (.ingress.annotations | default dict) $webSockets $timeouts $bodies $logs)) | nindent 2 }}
 spec:
   {{- with .ingress.className }}
   ingressClassName: {{ quote . }}

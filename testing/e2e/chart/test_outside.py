@@ -10,6 +10,7 @@ ROUTE = ("gateway.host=chat.example", "gateway.httpRoute.enabled=true", "gateway
 TLS = "gateway.tlsSecret=page"
 NO_TIME_LIMIT = {"projectcontour.io/response-timeout": "infinity", "ingress.cilium.io/request-timeout": "0s"}
 LARGE_BODIES = {"nginx.ingress.kubernetes.io/proxy-body-size": "1g", "nginx.org/client-max-body-size": "1g"}
+NO_ACCESS_LOG = {"nginx.ingress.kubernetes.io/enable-access-log": "false"}
 
 
 def reaches(objects, component, address, port):
@@ -33,7 +34,7 @@ class Browsers(unittest.TestCase):
     def test_the_ingress_asks_for_websockets_and_keeps_the_operators_annotations(self):
         own = {"projectcontour.io/websocket-routes": "/,/chat", "mine": "yes"}
         ingress = render(*INGRESS, {"gateway.ingress.annotations": own}).one("Ingress", "papo-gateway")
-        self.assertEqual(ingress["metadata"]["annotations"], {"nginx.org/websocket-services": "papo-gateway", **NO_TIME_LIMIT, **LARGE_BODIES, **own})
+        self.assertEqual(ingress["metadata"]["annotations"], {"nginx.org/websocket-services": "papo-gateway", **NO_TIME_LIMIT, **LARGE_BODIES, **NO_ACCESS_LOG, **own})
         self.assertEqual(rendered(*INGRESS).one("Ingress", "papo-gateway")["metadata"]["annotations"]["projectcontour.io/websocket-routes"], "/")
 
     def test_the_route_lifts_the_time_limit_unless_its_controller_would_reject_that(self) -> None:
@@ -45,11 +46,18 @@ class Browsers(unittest.TestCase):
 
     def test_every_exposed_service_can_keep_the_addresses_of_clients(self) -> None:
         names = ("broker", "proxy", "gateway")
-        for kind, given, expected in (("LoadBalancer", "Local", "Local"), ("NodePort", "Local", "Local"), ("ClusterIP", "Local", None), ("LoadBalancer", "null", None)):
+        for kind, given, expected in (("LoadBalancer", "Local", "Local"), ("NodePort", "Local", "Local"), ("ClusterIP", "Local", None), ("NodePort", "null", None)):
             objects = render(*(f"{name}.service.type={kind},{name}.service.externalTrafficPolicy={given}" for name in names))
             for name in names:
                 spec = objects.one("Service", f"papo-{name}")["spec"]
                 self.assertEqual((spec["type"], spec.get("externalTrafficPolicy")), (kind, expected), name)
+
+    def test_a_load_balancer_keeps_the_addresses_of_browsers_by_default(self) -> None:
+        balanced = [f"{name}.service.type=LoadBalancer" for name in ("broker", "gateway")]
+        for settings, expected in (((), "Local"), (("gateway.service.externalTrafficPolicy=Cluster",), "Cluster"), (INGRESS, None)):
+            objects = render(*balanced, *settings)
+            self.assertEqual(objects.one("Service", "papo-gateway")["spec"].get("externalTrafficPolicy"), expected, settings)
+            self.assertNotIn("externalTrafficPolicy", objects.one("Service", "papo-broker")["spec"])
 
     def test_plain_http_is_redirected_where_a_proxy_has_the_certificate(self):
         for settings, expected in (

@@ -75,6 +75,10 @@ class OldReleases(unittest.TestCase):
         for label in ("papo-0.5.0", "papo-0.6.0-rc.1", "papo-0.10.0", ""):
             self.assertEqual(self.refusal(label), "")
 
+    def test_a_remembered_finish_takes_no_rollback_away(self):
+        self.assertIn("--set upgrade.finish=false", self.refusal("", setting="image.tag=new,upgrade.finish=true"))
+        self.assertEqual(self.refusal("", setting="upgrade.finish=true"), "")
+
     def test_a_stopped_chat_and_a_forced_upgrade_pass(self):
         self.assertEqual(self.refusal("papo-0.4.0", replicas=0), "")
         self.assertEqual(self.refusal("papo-0.4.0", setting="upgrade.force=true"), "")
