@@ -43,7 +43,7 @@ services:
   # Forwards sound and video. Never publish its port 7880: people who have lost access could return there.
   livekit:
     <<: [*container, *with-files]
-    image: ${PAPO_LIVEKIT_IMAGE:-livekit/livekit-server:v1.13.11}
+    image: ${PAPO_LIVEKIT_IMAGE:-livekit/livekit-server:v1.14.1}
     command: [--config, /calls/livekit.yaml]
     # The owner of the configuration.
     user: "10001:10001"

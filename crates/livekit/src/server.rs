@@ -10,6 +10,8 @@ use crate::{KEY_NAME, Secret};
 
 /// A token is used at once, and never reaches a browser. This margin is for machines whose clocks differ.
 const VALID_SECONDS: u64 = 600;
+/// LiveKit admits nobody with a longer name.
+const NAME_BYTES: usize = 256;
 
 /// A LiveKit server. `Display` shows its URL.
 #[derive(Clone, Debug)]
@@ -35,11 +37,12 @@ impl LiveKit {
         &self.authority
     }
 
-    /// Signs a token that lets `identity` into one room, where the others see it as `name`.
+    /// Signs a token that lets `identity` into one room, where the others see it as `name`. Its metadata is the whole of that name.
     pub fn join_token(&self, room: &str, identity: &str, name: &str) -> String {
         // Data messages would be a second chat, without Papo's rules.
         let grant = json!({"room": room, "roomJoin": true, "canPublishData": false});
-        self.token(json!({"sub": identity, "name": name, "video": grant}))
+        let short_name = &name[..name.floor_char_boundary(NAME_BYTES)];
+        self.token(json!({"sub": identity, "name": short_name, "metadata": name, "video": grant}))
     }
 
     pub(crate) fn token(&self, mut claims: Value) -> String {
@@ -94,17 +97,28 @@ mod tests {
         }
     }
 
+    fn join_claims(name: &str) -> Value {
+        let server = LiveKit::new("http://livekit:7880", Secret::generate().unwrap()).unwrap();
+        let token = server.join_token("room", "7-1", name);
+        serde_json::from_slice(&URL_SAFE_NO_PAD.decode(token.split('.').nth(1).unwrap()).unwrap()).unwrap()
+    }
+
+    #[test]
+    fn a_long_name_is_shortened_for_livekit_and_stays_whole_for_the_others() {
+        let name = "क".repeat(170);
+        let claims = join_claims(&name);
+        assert_eq!([&claims["name"], &claims["metadata"]], [&json!("क".repeat(85)), &json!(name)]);
+    }
+
     #[test]
     fn a_join_token_grants_one_room_and_nothing_else() {
-        let server = LiveKit::new("http://livekit:7880", Secret::generate().unwrap()).unwrap();
-        let token = server.join_token("room", "7-1", "Zé \"Z\"");
-        let claims = URL_SAFE_NO_PAD.decode(token.split('.').nth(1).unwrap()).unwrap();
-        let claims: Value = serde_json::from_slice(&claims).unwrap();
+        let claims = join_claims("Zé \"Z\"");
         let start = claims["nbf"].as_u64().unwrap();
         let expected = json!({
             "iss": "papo",
             "sub": "7-1",
             "name": "Zé \"Z\"",
+            "metadata": "Zé \"Z\"",
             "nbf": start,
             "exp": start + 2 * VALID_SECONDS,
             "video": {"room": "room", "roomJoin": true, "canPublishData": false},

@@ -94,7 +94,7 @@ calls:
     requests: { cpu: 100m, memory: 128Mi }
     limits: { memory: 1Gi }
   <<: *pod
-  image: { repository: livekit/livekit-server, tag: v1.13.11, pullPolicy: IfNotPresent }
+  image: { repository: livekit/livekit-server, tag: v1.14.1, pullPolicy: IfNotPresent }
 oidc:
   issuer: ""
   clientId: ""

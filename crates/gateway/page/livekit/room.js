@@ -125,7 +125,9 @@ export class LiveKitRoom {
 
 /** @param {any} participant of the library @returns {Participant} */
 function describe(participant) {
-  const { sid: id, name: user, isLocal: isOwn, isSpeaking, isMicrophoneEnabled } = participant;
+  const { sid: id, isLocal: isOwn, isSpeaking, isMicrophoneEnabled } = participant;
+  // LiveKit limits the length of a name, so the whole one is in the metadata.
+  const user = participant.metadata || participant.name;
   /** @param {Source} source @returns {import('../logic/calls/participation.js').Playable | undefined} */
   const playable = (source) => {
     const { track, trackSid, isMuted } = participant.getTrackPublication(SOURCES[source]) ?? {};

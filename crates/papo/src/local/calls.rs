@@ -2,6 +2,7 @@
 
 use std::net::{IpAddr, Ipv4Addr, SocketAddr, UdpSocket};
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 use papo_gateway::CallLibrary;
 use papo_livekit::MEDIA_PORT;
@@ -19,6 +20,8 @@ pub(super) const OVERRIDING_VARIABLES: [&str; 5] =
 /// How far LiveKit's ports are above the lowest one. [`Ports`] leaves them free.
 const API_OFFSET: u16 = 6;
 const MEDIA_OFFSET: u16 = 7;
+/// Earlier releases of LiveKit have known security holes.
+const OLDEST_SAFE_RELEASE: (u32, u32) = (1, 14);
 
 #[derive(Clone, Debug, clap::Args)]
 pub(super) struct CallSettings {
@@ -65,6 +68,17 @@ impl CallSettings {
             SocketAddr::new(self.address(web, page_url, &folder)?, self.call_port.unwrap_or(usual_port));
         let api = SocketAddr::from((Ipv4Addr::LOCALHOST, ports.lowest() + API_OFFSET));
         let program = find_program()?;
+        // The gateway passes on what callers send, so its address counts too, and that of a proxy.
+        let is_reachable = !media.ip().is_loopback() || !web.is_loopback() || page_url.is_some();
+        if is_reachable && !is_safe(&program) {
+            let (major, minor) = OLDEST_SAFE_RELEASE;
+            tracing::warn!(
+                "calls are off: other machines can reach this chat, and {} is older than LiveKit {major}.{minor}, which closes security \
+                 holes. Install a newer one from https://github.com/livekit/livekit/releases",
+                program.display()
+            );
+            return Ok(None);
+        }
         // An upgrade may need a newer library, which must not keep the chat down.
         if let Err(problem) = CallLibrary::read(self.call_library.as_deref()) {
             tracing::warn!("nobody can join a call: {problem}");
@@ -150,6 +164,17 @@ fn find_program() -> Result<PathBuf, Failure> {
     })
 }
 
+fn is_safe(program: &Path) -> bool {
+    let output = Command::new(program).arg("--version").output();
+    output.is_ok_and(|output| release(&String::from_utf8_lossy(&output.stdout)) >= Some(OLDEST_SAFE_RELEASE))
+}
+
+/// Reads the major and the minor number of `livekit-server version 1.14.1`.
+fn release(printed: &str) -> Option<(u32, u32)> {
+    let mut numbers = printed.split_whitespace().last()?.split('.').map(str::parse);
+    Some((numbers.next()?.ok()?, numbers.next()?.ok()?))
+}
+
 /// Connecting a UDP socket only chooses a route, and sends nothing. The address is reserved for documentation.
 fn address_of_default_route() -> std::io::Result<IpAddr> {
     let socket = UdpSocket::bind("0.0.0.0:0")?;
@@ -160,6 +185,19 @@ fn address_of_default_route() -> std::io::Result<IpAddr> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_release_is_read_as_numbers() {
+        for (printed, expected) in [
+            ("livekit-server version 1.14.1\n", Some((1, 14))),
+            ("livekit-server version 1.9.11", Some((1, 9))),
+            ("version 1", None),
+            ("1.é", None),
+            ("", None),
+        ] {
+            assert_eq!(release(printed), expected, "{printed}");
+        }
+    }
 
     #[test]
     fn the_address_is_the_given_one_or_that_of_the_page() {

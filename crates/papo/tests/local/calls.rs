@@ -54,3 +54,25 @@ fn calls_without_livekit_say_where_to_get_it() {
         "{output:?}"
     );
 }
+
+#[test]
+fn a_livekit_with_known_holes_serves_only_this_machine() {
+    for (release, address, has_calls) in
+        [("1.13.11", "127.0.0.1", true), ("1.13.11", "192.0.2.1", false), ("1.14.1", "192.0.2.1", true)]
+    {
+        let home = tempfile::tempdir().expect("a directory");
+        let program = home.path().join("livekit-server");
+        let script = format!(
+            "#!/bin/sh\n[ $1 = --version ] || exec /bin/sleep 600\necho livekit-server version {release}\n"
+        );
+        fs::write(&program, script).expect("written");
+        fs::set_permissions(&program, fs::Permissions::from_mode(0o755)).expect("it is ours");
+        let mut chat =
+            Local::new(&home, lowest_port(), &["--servidores=1", "--calls", "--call-address", address]);
+        chat.papo.set_variable("PATH", text(home.path()));
+        chat.start();
+        assert_eq!(chat.pid("livekit").is_some(), has_calls, "{release} at {address}");
+        assert_eq!(chat.log().contains("calls are off"), !has_calls, "{}", chat.log());
+        chat.stop();
+    }
+}

@@ -1,6 +1,6 @@
 //! Passes messages between a browser and LiveKit, one at a time and without reading them.
 //!
-//! Copying bytes would be simpler, but LiveKit 1.13.5 limits neither the size nor the rate of messages.
+//! Copying bytes would be simpler, but the gateway could then limit neither the size nor the rate of messages.
 //!
 //! Ending this connection never ends the call. LiveKit keeps a participant whose media flows, and the library resumes at any gateway.
 
