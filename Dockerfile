@@ -73,6 +73,9 @@ RUN apt-get update \
     && apt-get install --yes --no-install-recommends libzmq5 \
     && rm -rf /var/lib/apt/lists/* /var/cache/apt/* /var/cache/debconf/* /var/log/*
 
+# A container does not know its operator's time zone. Without this file, commands ask for the zone of a time instead of taking it for UTC.
+RUN rm --force /etc/localtime
+
 # A number, so that Kubernetes can see that it is not root. A new named volume takes over the owner of the directory that it is
 # mounted on: that is why these are here, and belong to this user.
 RUN install --directory --owner=10001 --group=10001 --mode=0750 /data /keys /clients /gateways /backups /calls

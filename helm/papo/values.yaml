@@ -402,7 +402,7 @@ servidor:
   # -- Extra volume mounts
   extraVolumeMounts: []
 
-# A terminal client for `kubectl attach -it`. Its screen appears in `kubectl logs`.
+# A pod for `kubectl exec -it deploy/papo-cliente -- cliente`. The screen of `kubectl attach -it` appears in `kubectl logs`.
 cliente:
   # -- 1 runs the client, 0 does not
   replicas: 1
@@ -601,7 +601,7 @@ calls:
     requests: { cpu: 100m, memory: 128Mi }
     limits: { memory: 1Gi }
   # -- LiveKit's image. A change interrupts running calls
-  image: { repository: livekit/livekit-server, tag: v1.13.11, pullPolicy: IfNotPresent }
+  image: { repository: livekit/livekit-server, tag: v1.14.1, pullPolicy: IfNotPresent }
   # -- Extra command-line arguments
   extraArgs: []
   # -- Extra pod labels
@@ -844,7 +844,7 @@ restore:
   folder: ""
   # -- Secret with the archive's key. Empty means `archive.keySecret`
   keySecret: ""
-  # -- Leave out what was written after this time, such as `2026-03-01T16:00:00Z`. Remove it after the restore
+  # -- Leave out what was written after this time, with its zone, such as `2026-03-01T16:00:00Z`. Remove it after the restore
   until: ""
   # -- Restore what is readable of a damaged archive. Remove it after the restore
   partial: false

@@ -49,6 +49,13 @@ pub trait Place: Send + Sync {
 #[derive(Debug)]
 pub struct Folder(pub PathBuf);
 
+impl Folder {
+    /// Whether an archive in this folder has made the entry with this name.
+    pub fn has_made(&self, name: &str) -> bool {
+        [HEAD, LOG, FILES, UNFINISHED].contains(&name) && self.0.join(HEAD).exists()
+    }
+}
+
 fn unless_missing<T>(result: io::Result<T>) -> io::Result<Option<T>> {
     match result {
         Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),

@@ -90,7 +90,7 @@ pub(crate) fn run(boot: Boot<ClienteSettings>) -> Result<(), Failure> {
             channel: settings.channel.clone(),
             password,
             login_patience: (at_terminal || settings.stay).then_some(FOR_EVER),
-            unlogged_client,
+            unlogged_client: unlogged_client.filter(|_| !settings.unlogged),
             is_guest,
             home: std::env::home_dir(),
             jobs: Some(start_job),

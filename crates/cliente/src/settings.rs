@@ -73,6 +73,9 @@ pub(crate) struct ClienteSettings {
     /// Never exit: `/quit`, Ctrl-C and Ctrl-D return to the login prompt, and the client keeps running after the end of its input
     #[arg(long)]
     pub(crate) stay: bool,
+    /// Its container keeps no log, so the client need not warn of one, and may show new tokens
+    #[arg(long)]
+    pub(crate) unlogged: bool,
     /// Language of its texts [default: the first of the two in $LANG and $LANGUAGE, otherwise Portuguese]
     #[arg(long, value_enum, value_name = "LANGUAGE")]
     pub(crate) language: Option<Language>,

@@ -111,6 +111,7 @@ fn archive(boot: Boot<ArchiveSettings>) -> Result<(), Failure> {
     let ArchiveSettings { location, servidores, .. } = boot.settings;
     let archive = location.open(S3Settings::open_for_own_retries)?;
     location.refuse_file()?;
+    location.restrict_folder();
     let gauges = Gauges::start(&boot.metrics, place_name)?;
     let mut chat = Chat::new(boot.context, servidores, gauges.clone());
     let jobs = Jobs::new();

@@ -40,7 +40,11 @@ enum Action {
     },
 }
 
-impl Settings for Archives {}
+impl Settings for Archives {
+    fn has_public_output(&self) -> bool {
+        true
+    }
+}
 
 pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
     papo_service::run_tool_from(arguments, |boot: Boot<Archives>| -> Result<(), Failure> {

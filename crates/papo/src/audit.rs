@@ -6,6 +6,7 @@ use std::num::NonZeroUsize;
 use std::process::ExitCode;
 
 use clap::builder::PossibleValuesParser;
+use jiff::tz::TimeZone;
 use papo_core::chat::query::{
     self, AuditEvent, AuditSource, AuditTrail, ExportDetails, Limit, QueryReply, TrailEvent,
 };
@@ -16,6 +17,7 @@ use papo_wire::timestamp;
 use serde_json::json;
 
 use crate::operator::{Operator, Servidores, about_account, unexpected, word};
+use crate::typed_time::{self, TypedTime};
 
 /// Comes before the number of a deleted account or channel. No name has a colon.
 const DELETED: &str = "deleted:";
@@ -40,12 +42,15 @@ pub(crate) struct Audit {
     /// Only acts of this kind
     #[arg(long, value_parser = PossibleValuesParser::new(actions()))]
     action: Option<String>,
-    /// Only from this day (UTC) or time on: 2026-03-01, or 2026-03-01T09:00-03:00
-    #[arg(long, value_name = "TIME", value_parser = |typed: &str| time(typed, "00:00"))]
-    since: Option<String>,
+    /// Only from this day or time on: 2026-03-01, or 2026-03-01T09:00-03:00
+    #[arg(long, value_name = "TIME")]
+    since: Option<TypedTime>,
     /// Only up to this time, or to the end of this day
-    #[arg(long, value_name = "TIME", value_parser = |typed: &str| time(typed, "23:59:59.999999"))]
-    until: Option<String>,
+    #[arg(long, value_name = "TIME")]
+    until: Option<TypedTime>,
+    /// The time zone of those days, such as America/Sao_Paulo. They need it, unless this machine is on UTC
+    #[arg(long, value_name = "ZONE", value_parser = TimeZone::get)]
+    time_zone: Option<TimeZone>,
     /// Only the newest so many [default: all]
     #[arg(long, value_name = "N")]
     limit: Option<NonZeroUsize>,
@@ -69,16 +74,12 @@ fn name_or_number(typed: Option<&str>) -> (Option<NameRef>, Option<Index>) {
     (typed.filter(|_| number.is_none()).map(Into::into), number)
 }
 
-/// A day alone gets this `time_of_day`.
-fn time(typed: &str, time_of_day: &str) -> Result<String, &'static str> {
-    let time = timestamp::parse(&format!("{typed}T{time_of_day}")).or_else(|| timestamp::parse(typed));
-    time.map(timestamp::format)
-        .ok_or("expected a day or a time, such as 2026-03-01 or 2026-03-01T09:00-03:00")
-}
-
 pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
     papo_service::run_tool_from(arguments, |boot: Boot<Audit>| -> Result<(), Failure> {
-        let Audit { by, user, channel, action, since, until, limit, json, servidores } = boot.settings;
+        let Audit { by, user, channel, action, since, until, time_zone, limit, json, servidores } =
+            boot.settings;
+        let [since, until] =
+            typed_time::period(since, until, time_zone.as_ref())?.map(|time| time.map(timestamp::format));
         let mut query = AuditTrail::new(query::Audit { action, since, until, ..query::Audit::default() });
         (query.audit.actor, query.actor_number) = name_or_number(by.as_deref());
         (query.audit.person, query.person_number) = name_or_number(user.as_deref());

@@ -70,7 +70,11 @@ pub(crate) struct Backup {
     s3: S3Settings,
 }
 
-impl Settings for Backup {}
+impl Settings for Backup {
+    fn has_public_output(&self) -> bool {
+        !self.latest
+    }
+}
 
 pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
     papo_service::run_tool_from(arguments, |boot: Boot<Backup>| {

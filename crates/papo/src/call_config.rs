@@ -38,7 +38,11 @@ pub(crate) struct CallConfig {
     api: SocketAddr,
 }
 
-impl Settings for CallConfig {}
+impl Settings for CallConfig {
+    fn has_public_output(&self) -> bool {
+        true
+    }
+}
 
 pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
     papo_service::run_tool_from(arguments, |boot: Boot<CallConfig>| -> Result<(), Failure> {

@@ -21,7 +21,11 @@ pub(crate) struct Completions {
     shell: Shell,
 }
 
-impl Settings for Completions {}
+impl Settings for Completions {
+    fn has_public_output(&self) -> bool {
+        true
+    }
+}
 
 pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
     papo_service::run_tool_from(arguments, |boot: Boot<Completions>| -> Result<(), Failure> {

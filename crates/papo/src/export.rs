@@ -36,7 +36,7 @@ const FROM_DISK: &str = "If the chat does not start";
 ///
 /// Progress is shown on standard error.
 ///
-/// A stream needs no disk space in the pod: `kubectl exec papo-servidor-0 -- papo export - > chat.jsonl`
+/// A stream needs no disk space in the pod: `(umask 077; kubectl exec papo-servidor-0 -- papo export - > chat.jsonl)`
 ///
 /// If the chat does not start, `papo export --from-disk FOLDER > backup.jsonl` saves what one stopped servidor has. It exits
 /// with 65 if the backup can be imported, but lacks entries or files.
@@ -74,7 +74,11 @@ pub(crate) struct Export {
     readable: Readable,
 }
 
-impl Settings for Export {}
+impl Settings for Export {
+    fn has_public_output(&self) -> bool {
+        self.dir.as_ref().is_some_and(|dir| dir.as_os_str() != STREAM)
+    }
+}
 
 pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
     let mut is_complete = true;

@@ -27,7 +27,11 @@ pub(crate) struct Health {
     timeout: Duration,
 }
 
-impl Settings for Health {}
+impl Settings for Health {
+    fn has_public_output(&self) -> bool {
+        true
+    }
+}
 
 /// Parses a URL of the form `http://host:port/path`.
 fn url(text: &str) -> Result<Uri, String> {

@@ -26,7 +26,11 @@ pub(crate) struct KeySettings {
     rotate: bool,
 }
 
-impl Settings for KeySettings {}
+impl Settings for KeySettings {
+    fn has_public_output(&self) -> bool {
+        true
+    }
+}
 
 pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
     papo_service::run_tool_from(arguments, |boot: Boot<KeySettings>| -> Result<(), Failure> {

@@ -140,6 +140,10 @@ pub(crate) struct Local {
 }
 
 impl Settings for Local {
+    fn has_public_output(&self) -> bool {
+        self.no_client
+    }
+
     fn mistakes(&self) -> Vec<Mistake> {
         let found = home::servidores_in(&self.data);
         match self.servidores {

@@ -42,6 +42,7 @@ mod second_factor;
 mod setup;
 mod status;
 mod tokens;
+mod typed_time;
 mod upgrade;
 mod wrong_input;
 

@@ -117,6 +117,10 @@ enum Wait {
 }
 
 impl Settings for Members {
+    fn has_public_output(&self) -> bool {
+        true
+    }
+
     fn mistakes(&self) -> Vec<Mistake> {
         let wrong = match &self.action {
             Some(Action::Set { names }) if names.iter().collect::<HashSet<_>>().len() < names.len() => {

@@ -3,7 +3,6 @@
 mod layout;
 mod progress;
 mod staging;
-mod until;
 
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
@@ -24,8 +23,8 @@ use papo_transport::ZmqContext;
 use self::layout::{Layout, require_no_chat};
 use self::progress::Reporter;
 use self::staging::Staging;
-use self::until::Until;
 use crate::archive::location::Location;
+use crate::typed_time::TypedTime;
 use crate::wrong_input::{self, Found};
 
 /// Make the disks of a chat from its archive, or verify the archive
@@ -50,9 +49,9 @@ pub(crate) struct Restore {
     /// The directory to fill; created if missing
     #[arg(long, value_name = "DIR")]
     data: Option<PathBuf>,
-    /// Leave out what was written after this time, such as 2026-03-01T16:00:00-03:00. Without a zone it is UTC
+    /// Leave out what was written after this time, such as 2026-03-01T16:00:00-03:00. It needs a zone, unless this machine is on UTC
     #[arg(long, value_name = "TIME")]
-    until: Option<Until>,
+    until: Option<TypedTime>,
     /// Only read and verify the archive, with all its files
     #[arg(long)]
     check: bool,
@@ -127,14 +126,28 @@ fn next_steps(dir: &Path) -> String {
 
 impl Restore {
     fn plan(&self) -> Plan {
-        Plan { until: self.until.map(|it| it.time), is_partial: self.partial }
+        Plan { until: self.until.and_then(|time| time.resolve(None)), is_partial: self.partial }
+    }
+
+    /// Runs only before the archive is read, so that a setting which has stayed beside --if-empty keeps no chat down.
+    fn check_until(&self) -> Result<(), Failure> {
+        let Some(until) = self.until else { return Ok(()) };
+        let until = until.resolve(None).ok_or_else(|| {
+            Failure::usage(
+                "--until has no zone, and could mean your own time or UTC: add your offset, as in 2026-03-01T13:00-03:00, or Z for UTC",
+            )
+        })?;
+        let now = papo_service::wall_time();
+        if until > now {
+            let [until, now] = [until, now].map(timestamp::format);
+            note(format_args!("Warning: --until {until} lies in the future: it is now {now}."));
+        }
+        Ok(())
     }
 
     fn open(&self) -> Result<Archive, Failure> {
+        self.check_until()?;
         let archive = self.location.open(S3Settings::open_without_retries)?;
-        if let Some(notice) = self.until.and_then(|it| it.notice(papo_service::wall_time())) {
-            note(notice);
-        }
         Ok(archive
             .with_patience(progress::patience(self.location.place.display().to_string(), self.max_outage)))
     }

@@ -71,7 +71,11 @@ pub(crate) struct StatusSettings {
     local: LocalChat,
 }
 
-impl Settings for StatusSettings {}
+impl Settings for StatusSettings {
+    fn has_public_output(&self) -> bool {
+        true
+    }
+}
 
 /// The interval at which `--write` checks whether every servidor has applied the write.
 const PAUSE: Duration = Duration::from_millis(100);

@@ -51,7 +51,11 @@ enum Action {
     Finish,
 }
 
-impl Settings for Upgrade {}
+impl Settings for Upgrade {
+    fn has_public_output(&self) -> bool {
+        true
+    }
+}
 
 /// The state of an upgrade.
 #[derive(Debug, Serialize)]

@@ -32,7 +32,8 @@
 //! That binary reads its port from `--port`, `PAPO_PORT`, or `port:` in the YAML file named by `--config`, in that order. It
 //! serves `/livez`, `/readyz`, `/startupz` and `/metrics` on `--http`, and its exit code shows what went wrong.
 //!
-//! Every binary also has the flag `--keys` ([`keys`]), and creates its sockets from [`Boot::context`].
+//! Every binary also has the flag `--keys` ([`keys`]), and creates its sockets from [`Boot::context`]. Only its user can read the files
+//! that it makes.
 //!
 //! Not done: the chat's own sockets (see `papo-transport`), reloading settings while running, and protecting the HTTP port,
 //! which is meant for use inside the cluster.
@@ -51,7 +52,9 @@ mod log_limiter;
 mod logging;
 mod memory;
 mod metrics;
+mod mounts;
 mod panics;
+mod permissions;
 mod ports;
 mod print_line;
 mod process;
@@ -76,7 +79,9 @@ pub use local_chat::LocalChat;
 pub use log_limiter::{LogLimiter, LogLine};
 pub use memory::{memory_limit, size};
 pub use metrics::Metrics;
+pub use mounts::file_system;
 pub use panics::{EntryAdvice, advise_on_entries, contain_panic, contained_panics};
+pub use permissions::restrict_existing;
 pub use ports::Ports;
 pub use print_line::print_line;
 pub use program::{Boot, run, run_from, run_tool, run_tool_from, service_command, tool_command};

@@ -16,7 +16,7 @@ use crate::logging::{self, LogFormat};
 use crate::panics::die_of_panics;
 use crate::settings::{self, Stop};
 use crate::signals::StopSignals;
-use crate::{Exit, Failure, Health, Metrics, Settings, Shutdown, keys, local_chat, watchdog};
+use crate::{Exit, Failure, Health, Metrics, Settings, Shutdown, keys, local_chat, permissions, watchdog};
 
 /// What a binary's function gets from [`run`].
 #[derive(Debug)]
@@ -126,6 +126,7 @@ fn live<S: Settings>(
     arguments: Vec<OsString>,
     work: impl FnOnce(Boot<S>) -> Result<(), Failure>,
 ) -> ExitCode {
+    permissions::restrict_new_files();
     let (settings, common, pages) = match read::<S>(life, arguments) {
         Ok(read) => read,
         Err(Stop::Clap(error)) => {
@@ -140,6 +141,9 @@ fn live<S: Settings>(
         }
     };
     logging::start(common.log_level, common.log_format);
+    if life == Life::Tool && !settings.has_public_output() {
+        permissions::restrict_output();
+    }
     take_all_files();
     let command = S::command();
     let (name, version) = (command.get_name().to_owned(), command.get_version().unwrap_or("?").to_owned());

@@ -22,6 +22,11 @@ pub trait Settings: clap::Parser {
     fn mistakes(&self) -> Vec<Mistake> {
         Vec::new()
     }
+
+    /// Whether a tool's standard output has no secrets, texts or names of people. Otherwise a file that gets it is restricted to its owner.
+    fn has_public_output(&self) -> bool {
+        false
+    }
 }
 
 /// An invalid setting, and what would be valid.

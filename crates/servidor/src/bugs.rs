@@ -75,7 +75,7 @@ pub(crate) fn advise(log: LogReader, data: &Path) -> Arc<EntryAdvice> {
         let operation = entry.as_ref().map_or("unreadable", operation_of);
         format!(
             "If no servidor gets past entry {index} ({operation}), stop them and keep their disks. Save the chat with \
-             `papo export --from-disk {folder} > backup.jsonl`, and load that into a new chat with `papo import`. \
+             `(umask 077; papo export --from-disk {folder} > backup.jsonl)`, and load that into a new chat with `papo import`. \
              See docs/operating/rescue.md"
         )
     });

@@ -12,7 +12,7 @@ use std::thread;
 use std::time::Duration;
 
 use papo_service::{Health, Pulse, Shutdown};
-use papo_store::{DiskUsage, disk_usage};
+use papo_store::{DiskUsage, PROBE, disk_usage};
 
 use crate::probes::STUCK_DISK;
 
@@ -20,8 +20,6 @@ use crate::probes::STUCK_DISK;
 const MEASURE: Duration = Duration::from_millis(500);
 /// After this many measurements it is checked.
 const MEASUREMENTS: usize = 10;
-/// The file that is written to check the disk.
-const PROBE: &str = "probe";
 
 /// How full the disk was when it was last measured. Clones share it.
 #[derive(Clone, Debug, Default)]

@@ -5,6 +5,7 @@
 //! | file | what |
 //! |---|---|
 //! | `settings`, `slots` | command-line settings, and stable names for containers that have none |
+//! | `shared_folder` | refusing file systems whose locks fail |
 //! | `recover`, `indexing` | opening a data directory, replaying its log, and feeding the store's views |
 //! | `server` | the event loop; its module `outputs` carries out what the core requests |
 //! | `links`, `codec` | connections to other servidores, and the format of their messages |
@@ -45,6 +46,7 @@ pub mod requests;
 mod rewrites;
 mod server;
 mod settings;
+mod shared_folder;
 mod sleeps;
 mod slots;
 mod snapshots;
@@ -83,6 +85,7 @@ pub fn command() -> clap::Command {
 fn serve(boot: Boot<Servidor>) -> Result<(), Failure> {
     let mut dirs = boot.settings.slots.iter().chain(&boot.settings.data);
     dirs.try_for_each(|dir| papo_store::refuse_unfinished_restore(dir)).map_err(Failure::disk)?;
+    shared_folder::check(&boot.settings)?;
     let place = InstanceLock::find(&boot.settings)?;
     let shutdown = boot.shutdown.clone();
     serve_at(&place, boot).inspect_err(|failure| {
@@ -96,6 +99,7 @@ fn serve(boot: Boot<Servidor>) -> Result<(), Failure> {
 fn serve_at(place: &InstanceLock, boot: Boot<Servidor>) -> Result<(), Failure> {
     let advertise = advertised(&boot.settings)?;
     boot.settings.old.warn();
+    papo_store::restrict_data(&place.data);
     papo_legacy::disk::convert(&place.data, boot.context.previous_secret().as_deref())?;
     let net = ZmqNet::inline(&boot.context)?;
     let mut server = Server::start(net, &boot, &place.name, &place.data, &advertise)?;

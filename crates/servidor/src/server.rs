@@ -183,7 +183,7 @@ impl<N: Net> Server<N> {
         let mut server = Self {
             net,
             clocks,
-            sleeps: Sleeps::new(clocks.now()),
+            sleeps: Sleeps::new(clocks.now(), settings.follow_clock_jumps),
             replica,
             indexing: Indexing::new(views, settings.search_erase_within),
             snapshots: Snapshots::new(snapshots, settings.snapshot_entries, snapshot),
@@ -353,7 +353,7 @@ impl<N: Net> Server<N> {
                     tracing::error!(
                         error,
                         "the data folder is gone: nothing is acknowledged until it is back. Move it back, or \
-                         run `papo export - > chat.jsonl` before you stop anything (docs/runbooks/folder-gone.md)"
+                         run `(umask 077; papo export - > chat.jsonl)` before you stop anything (docs/runbooks/folder-gone.md)"
                     );
                     self.folder_gone(true);
                 }

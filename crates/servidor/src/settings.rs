@@ -44,6 +44,9 @@ pub(crate) struct Servidor {
     /// the name that belongs to it. A file lock holds the slot until the process ends.
     #[arg(long, value_name = "DIR")]
     pub(crate) slots: Option<PathBuf>,
+    /// Keep new data on a folder that a virtual machine shares with its host (virtiofs, 9p), where locks and databases can fail
+    #[arg(long)]
+    pub(crate) allow_shared_folder: bool,
     /// Prefix of the names that belong to slots: slot 2 is PREFIX-2
     #[arg(long, value_name = "PREFIX", default_value = "servidor")]
     pub(crate) slot_prefix: String,
@@ -80,6 +83,9 @@ pub(crate) struct Servidor {
     /// How long a shutdown may take: requests in flight are answered, and the leadership is transferred
     #[arg(long, value_name = "TIME", default_value = "5s", value_parser = papo_service::duration)]
     pub(crate) grace: Duration,
+    /// Date messages by the clock at once after it jumps ahead by up to four days, as in a virtual machine on a laptop that has slept
+    #[arg(long)]
+    pub(crate) follow_clock_jumps: bool,
     /// Take a snapshot after at least this many entries; a start replays only what came after it
     #[arg(long, value_name = "NUMBER", default_value_t = 4096, value_parser = clap::value_parser!(u32).range(1..))]
     pub(crate) snapshot_entries: u32,

@@ -30,6 +30,7 @@ pub(crate) struct Slot {
 /// Claims the first free one of `count` slots in `dir`. Waits up to `patience` for one, since the container that is being
 /// replaced may still be running.
 pub(crate) fn claim(dir: &Path, prefix: &str, count: usize, patience: Duration) -> io::Result<Slot> {
+    papo_service::restrict_existing(dir, |name| name.trim_end_matches(".lock").parse::<usize>().is_ok());
     let until = Instant::now() + patience;
     loop {
         match try_claim(dir, prefix, count.clamp(1, SLOTS))? {
@@ -44,11 +45,20 @@ pub(crate) fn claim(dir: &Path, prefix: &str, count: usize, patience: Duration) 
     }
 }
 
+/// Whether a servidor has ever had a slot in `dir`.
+pub(crate) fn was_claimed(dir: &Path) -> bool {
+    lock_path(dir, 1).exists()
+}
+
+fn lock_path(dir: &Path, number: usize) -> PathBuf {
+    dir.join(format!("{number}.lock"))
+}
+
 fn try_claim(dir: &Path, prefix: &str, count: usize) -> io::Result<Option<Slot>> {
     fs::create_dir_all(dir)?;
     for number in 1..=count {
         let data = dir.join(number.to_string());
-        let lock = File::create(dir.join(format!("{number}.lock")))?;
+        let lock = File::create(lock_path(dir, number))?;
         match flock(&lock, FlockOperation::NonBlockingLockExclusive) {
             Ok(()) => return Ok(Some(Slot { name: format!("{prefix}-{number}"), data, _lock: lock })),
             Err(rustix::io::Errno::WOULDBLOCK) => {}

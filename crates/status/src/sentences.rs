@@ -47,7 +47,7 @@ pub fn sentence(problem: &Problem) -> String {
         }
         Problem::FolderGone { servidor } => format!(
             "The folder of {servidor} is gone, so it refuses writes: put it back, or save the chat with \
-             `papo export - > backup.jsonl` before you stop anything (docs/runbooks/folder-gone.md)."
+             `(umask 077; papo export - > backup.jsonl)` before you stop anything (docs/runbooks/folder-gone.md)."
         ),
         Problem::SetAside { servidor } => format!(
             "The data of {servidor} was set aside, and there is no coordinator to copy from: keep that data, and see \

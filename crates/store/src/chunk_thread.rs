@@ -19,7 +19,7 @@ use crate::event::Reporter;
 use crate::log::LogReader;
 
 /// Where the checks stand. It is a cache, and is not synced.
-const BOOKMARK: &str = "checked";
+pub(crate) const BOOKMARK: &str = "checked";
 /// The time between two tries to remove the files that the disk has refused to.
 const ERASE_AGAIN: Duration = Duration::from_secs(2);
 

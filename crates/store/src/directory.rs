@@ -7,9 +7,12 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use papo_core::log::Position;
+use papo_service::restrict_existing;
 use parking_lot::{Mutex, RwLock};
 use rustix::fs::{FlockOperation, Mode, OFlags, flock, openat, statvfs};
 
+use crate::aside;
+use crate::chunk_thread::BOOKMARK;
 use crate::error::OpenError;
 use crate::log::{Chunks, ReadConnections, copy};
 use crate::presence::LogFiles;
@@ -19,11 +22,14 @@ pub(crate) const LOCK: &str = "lock";
 pub(crate) const LOG: &str = "log.db";
 /// Earlier releases delete this folder when they start, so a rollback leaves no copy whose texts nothing would erase.
 const LOG_COPY: &str = "converting/rewritten.db";
+const CONVERTING: &str = "converting";
 const VIEWS: &str = "views.db";
 pub(crate) const MARK: &str = "log.mark";
 pub(crate) const FILES: &str = "files";
 const SEARCH: &str = "search";
 const SNAPSHOT: &str = "snapshot";
+/// The file with which a servidor tries whether its disk takes writes.
+pub const PROBE: &str = "probe";
 /// The folder in which `papo restore` prepares what it then moves beside it.
 pub const RESTORING: &str = "restoring";
 
@@ -222,6 +228,15 @@ pub fn has_entries(dir: &Path) -> bool {
         Err(error) => error.kind() != io::ErrorKind::NotFound,
         Ok(log) => log.len() > EMPTY_BYTES || !crate::Store::open(dir).is_ok_and(|it| it.last().index == 0),
     }
+}
+
+/// Restricts to their owner the files that an earlier release has left in a data directory.
+pub fn restrict_data(dir: &Path) {
+    // The chunks' folder may be a link or a mount point, where the walk through the directory stops.
+    restrict_existing(&dir.join(FILES), |name| name.parse::<u64>().is_ok());
+    let names = [LOCK, FILES, SEARCH, SNAPSHOT, CONVERTING, PROBE];
+    let prefixes = [LOG, MARK, VIEWS, BOOKMARK, aside::PREFIX, "original-"];
+    restrict_existing(dir, |name| names.contains(&name) || prefixes.iter().any(|it| name.starts_with(it)));
 }
 
 /// Keeps servidores out of a directory that is being restored, where they would serve a part of the chat or found an empty one.

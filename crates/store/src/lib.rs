@@ -53,7 +53,9 @@ mod writer;
 
 pub use aside::{had_earlier_log, has_lost_log, may_have_entries, put_back, set_aside};
 pub use chunk_thread::{ChunkThread, Examined};
-pub use directory::{DiskUsage, RESTORING, disk_usage, has_entries, refuse_unfinished_restore};
+pub use directory::{
+    DiskUsage, PROBE, RESTORING, disk_usage, has_entries, refuse_unfinished_restore, restrict_data,
+};
 pub use error::{DiskErrorKind, OpenError, ReadError, SetAsideError, damage_advice};
 pub use event::StoreEvent;
 pub use log::LogReader;

@@ -11,6 +11,8 @@ volumePermissions:
 # minikube does not tie a volume to a node, so a pod that restarts on another node would find its volume empty.
 # Pods with volumes therefore stay on its first node. Other clusters lack this label, so all of their nodes match.
 servidor:
+  # A laptop's sleep looks like a jump of the clock in its virtual machine (docs/operating/clock.md).
+  extraEnv: [{ name: PAPO_FOLLOW_CLOCK_JUMPS, value: "true" }]
   affinity: &first-node-of-minikube
     nodeAffinity:
       requiredDuringSchedulingIgnoredDuringExecution:

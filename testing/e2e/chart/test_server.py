@@ -116,7 +116,7 @@ class Server(unittest.TestCase):
         def notes(*settings):
             return self.install(*settings).stdout.split("NOTES:")[1]
 
-        self.assertIn("attach -it deploy/papo-cliente", notes())
+        self.assertRegex(notes(), r"(?s)exec -it deploy/papo-cliente -- cliente.*attach -it deploy/papo-cliente")
         self.assertIn("`kubectl logs` reads it", notes())
         without = notes("cliente.replicas=0")
         self.assertNotIn("deploy/papo-cliente", without)

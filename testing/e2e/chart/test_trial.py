@@ -21,6 +21,11 @@ class Trial(unittest.TestCase):
         self.assertFalse(volume_permissions(rendered(ALL_CLAIMS)))
         self.assertFalse(rendered(ALL_CLAIMS, values=TRIAL).of("NetworkPolicy"))
 
+    def test_only_the_trial_takes_a_jump_of_the_clock_for_a_sleep(self):
+        setting = {"name": "PAPO_FOLLOW_CLOCK_JUMPS", "value": "true"}
+        self.assertIn(setting, container(rendered(ALL_CLAIMS, values=TRIAL).pod("servidor"))["env"])
+        self.assertNotIn(setting, container(rendered(ALL_CLAIMS).pod("servidor"))["env"])
+
     def test_root_may_only_change_owners_and_sees_only_the_claim(self):
         found = volume_permissions(rendered(ALL_CLAIMS, values=TRIAL))
         self.assertCountEqual(found, WITH_CLAIMS)

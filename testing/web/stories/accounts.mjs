@@ -117,7 +117,7 @@ for (const [n, options] of SCREENS.entries()) {
 test('the audit trail shows the format and the limits of an export', LONG, async (context) => {
   const admin = await arriveAsAdmin(context, 'Perita');
   await request(admin, [{ service: 'channel', channel: 'laudos' }]);
-  await operate('export', '-', '--format=html', '--user=Perita', '--channel=laudos', '--since=2020-06-15');
+  await operate('export', '-', '--format=html', '--user=Perita', '--channel=laudos', '--since=2020-06-15', '--time-zone=UTC');
   await go(admin, '#/auditoria');
   const sentence = /exportou o chat como páginas web, só as mensagens de Perita, só #laudos, desde .*2020.*, sem conversas privadas/;
   await admin.getByText(sentence).waitFor();

@@ -1,8 +1,7 @@
 //! The folder that downloads are saved in. Other people choose the names, so no name may lead out of it or replace a file.
 
-use std::fs::{self, Permissions};
+use std::fs;
 use std::io;
-use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 
 use tempfile::NamedTempFile;
@@ -39,15 +38,9 @@ impl Folder {
         &self.0
     }
 
-    /// Creates a hidden file, which disappears unless it is [kept](Self::keep).
+    /// Creates a hidden file for its owner alone, which disappears unless it is [kept](Self::keep).
     pub(super) fn begin(&self) -> io::Result<NamedTempFile> {
-        // The umask applies, as to any new file.
-        let permissions = Permissions::from_mode(0o666);
-        tempfile::Builder::new()
-            .prefix(".papo-")
-            .suffix(".part")
-            .permissions(permissions)
-            .tempfile_in(&self.0)
+        tempfile::Builder::new().prefix(".papo-").suffix(".part").tempfile_in(&self.0)
     }
 
     /// Gives a complete file the first free name that resembles `name`.
@@ -84,7 +77,7 @@ fn safe_name(name: &str, copy: u64) -> String {
 #[cfg(test)]
 mod tests {
     use std::io::Write;
-    use std::os::unix::fs::symlink;
+    use std::os::unix::fs::{MetadataExt, symlink};
 
     use proptest::prelude::*;
 
@@ -123,6 +116,7 @@ mod tests {
             [Some("mine".into()), None, Some("theirs".into())]
         );
         assert_eq!(fs::read_dir(folder.path()).expect("it is there").count(), 3);
+        assert_eq!(folder.path().join("a (2).txt").metadata().expect("it is there").mode() & 0o777, 0o600);
     }
 
     #[test]

@@ -68,6 +68,12 @@ impl Location {
         }
     }
 
+    /// Restricts to its owner what an earlier release has written to a folder.
+    pub(super) fn restrict_folder(&self) {
+        let folder = Folder(self.place.clone());
+        papo_service::restrict_existing(&self.place, |name| folder.has_made(name));
+    }
+
     pub(crate) fn explain(&self, error: &Error) -> Failure {
         match (error, &self.key) {
             (Error::NoFolder(why), _) => {

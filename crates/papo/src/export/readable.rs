@@ -1,12 +1,11 @@
 //! The flags of `papo export --format`. None has a variable, because `PAPO_USER` and its like are set for other commands.
 
-use jiff::Timestamp;
-use jiff::civil::DateTime;
 use jiff::tz::TimeZone;
 use papo_core::chat::MailLanguage;
-use papo_core::clock::WallTime;
 use papo_service::Failure;
 use papo_takeout::{Format, Limits, Style};
+
+use crate::typed_time::{self, TypedTime};
 
 #[derive(Clone, clap::Args)]
 pub(super) struct Readable {
@@ -24,11 +23,12 @@ pub(super) struct Readable {
     channel: Option<String>,
     /// Only from this day or time on: 2026-03-01, or 2026-03-01T09:00-03:00
     #[arg(long, value_name = "TIME", requires = "format", hide_env = true)]
-    since: Option<String>,
+    since: Option<TypedTime>,
     /// Only up to this time, or to the end of this day
     #[arg(long, value_name = "TIME", requires = "format", hide_env = true)]
-    until: Option<String>,
-    /// The time zone of those days, and of the times on web pages, such as America/Sao_Paulo [default: UTC]
+    until: Option<TypedTime>,
+    /// The time zone of those days, and of the times on web pages, such as America/Sao_Paulo. Days need it, unless this machine is on
+    /// UTC [default: UTC]
     #[arg(long, value_name = "ZONE", requires = "format", hide_env = true, value_parser = TimeZone::get)]
     time_zone: Option<TimeZone>,
     /// The language of web pages [default: pt if LANG begins so, otherwise en]
@@ -46,18 +46,13 @@ impl Readable {
     /// Returns `None` if a backup is wanted.
     pub(super) fn settle(self, no_files: bool) -> Result<Option<(Format, Limits)>, Failure> {
         let Some(format) = self.format else { return Ok(None) };
-        let zone = self.time_zone.unwrap_or(TimeZone::UTC);
         let mut limits = Limits::default();
         limits.user = self.user;
         limits.channel = self.channel;
         limits.private = self.private;
         limits.no_files = no_files;
-        limits.since = self.since.map(|typed| time("--since", &typed, "00:00", &zone)).transpose()?;
-        limits.until =
-            self.until.map(|typed| time("--until", &typed, "23:59:59.999999", &zone)).transpose()?;
-        if limits.until.is_some() && limits.since > limits.until {
-            return Err(Failure::usage("--since is after --until"));
-        }
+        [limits.since, limits.until] = typed_time::period(self.since, self.until, self.time_zone.as_ref())?;
+        let zone = self.time_zone.unwrap_or(TimeZone::UTC);
         let locale = self.language.or_else(|| std::env::var("LANG").ok()).unwrap_or_default();
         let language =
             if locale.starts_with("pt") { MailLanguage::Portuguese } else { MailLanguage::English };
@@ -67,15 +62,4 @@ impl Readable {
         };
         Ok(Some((format, limits)))
     }
-}
-
-/// A day alone gets this `time_of_day`, and a time without an offset is in the `zone`.
-fn time(flag: &str, typed: &str, time_of_day: &str, zone: &TimeZone) -> Result<WallTime, Failure> {
-    let local = format!("{typed}T{time_of_day}").parse::<DateTime>().or_else(|_| typed.parse());
-    let time = typed.parse::<Timestamp>().or_else(|_| zone.to_timestamp(local?)).map_err(|_| {
-        Failure::usage(format!(
-            "{flag}: expected a day or a time, such as 2026-03-01 or 2026-03-01T09:00-03:00"
-        ))
-    })?;
-    Ok(WallTime::from_nanos(time.as_microsecond().max(0).saturating_mul(1000)))
 }

@@ -51,6 +51,13 @@ pub(crate) fn last_failure(dir: &Path, name: &str) -> Option<String> {
     lines.iter().rev().find_map(|line| line.split_once(&marker)).map(|(_, reason)| reason.to_owned())
 }
 
+/// Whether Papo has made this entry of the directory.
+fn is_own(name: &str) -> bool {
+    ["logs", "calls", "papo.lock", keys::FOLDER].contains(&name)
+        || name.starts_with("processes.json")
+        || (1..=9).any(|number| name == servidor_name(number))
+}
+
 fn log_path(dir: &Path, name: &str) -> PathBuf {
     dir.join("logs").join(format!("{name}.log"))
 }
@@ -75,6 +82,7 @@ impl Home {
     /// Creates the directory if necessary, and locks it.
     pub(super) fn open(dir: &Path) -> Result<Self, Failure> {
         let failed = |error: io::Error| Failure::config(format!("data: {}: {error}", dir.display()));
+        papo_service::restrict_existing(dir, is_own);
         fs::create_dir_all(dir.join("logs")).map_err(failed)?;
         // Children may have another working directory. Symbolic links stay in the path, so that servidores notice a changed one.
         let path = std::path::absolute(dir).map_err(failed)?;

@@ -25,6 +25,7 @@ pub(super) struct Staging {
 impl Staging {
     /// Returns `None` if an earlier run had only its last step left, which is now done.
     pub(super) fn lock(dir: &Path) -> Result<Option<Self>, Failure> {
+        papo_service::restrict_existing(dir, |name| name == RESTORING);
         let opened = fs::create_dir_all(dir).and_then(|()| File::open(dir));
         let lock = opened.map_err(|error| Failure::config(format!("data: {}: {error}", dir.display())))?;
         // Some network file systems cannot lock a directory. The store's own lock has to do there.

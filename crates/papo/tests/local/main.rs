@@ -10,6 +10,7 @@ mod files;
 mod folders;
 mod invitations;
 mod legacy;
+mod other_users;
 mod places;
 mod program;
 mod rescue;

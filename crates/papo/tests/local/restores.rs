@@ -210,8 +210,28 @@ fn a_disk_that_learns_from_its_peers_is_released_after_a_failure() {
 fn a_time_that_is_probably_wrong_gets_a_warning() {
     let scene = Scene::new();
     let check = "restore s3://papo/archive --key ~/key --check --until";
-    let said = scene.assert_says(&format!("{check} 2200-01-01T00:00"), 0, "lies in the future");
-    assert!(said.contains("counts as UTC") && said.contains("leaves nothing out"), "{said}");
+    let said = scene.assert_says(&format!("{check} 2200-01-01T00:00Z"), 0, "lies in the future");
+    assert!(said.contains("leaves nothing out"), "{said}");
     let said = scene.assert_says(&format!("{check} {}", ORIGINAL.between_files), 0, "are left out");
     assert!(!said.contains("Warning") && !said.contains("UTC"), "{said}");
+}
+
+#[test]
+fn a_time_without_a_zone_is_refused_unless_the_machine_is_on_utc() {
+    let scene = Scene::new();
+    scene.add_old_release();
+    let in_zone = |zone: &str, line: &str, code| {
+        let mut process = scene.prepare(line);
+        process.set_variable("TZ", zone);
+        process.start();
+        scene.finish(process, code)
+    };
+    let restore = "restore ~/old/archive --key ~/old/archive.key --data ~/data --servidores=1 --if-empty";
+    let restore = format!("{restore} --until 2200-01-01T00:00");
+    for line in [&restore, "audit --since 2026-03-01", "export ~/out --format html --until 2026-03-01T09:00"]
+    {
+        assert!(in_zone("Etc/GMT-1", line, 64).contains("has no zone"), "{line}");
+    }
+    assert!(in_zone("UTC", &restore, 0).contains(RESTORED));
+    assert!(in_zone("Etc/GMT-1", &restore, 0).contains("Nothing is restored"));
 }

@@ -163,7 +163,11 @@ fn an_export_that_fails_or_is_interrupted_leaves_nothing() {
     for (flags, code, words) in [
         (&["a", "--private"][..], 64, "--format"),
         (&["a", "--format=html", "--since=ontem"], 64, "--since"),
-        (&["a", "--format=html", "--since=2026-02-01", "--until=2026-01-31"], 64, "is after"),
+        (
+            &["a", "--format=html", "--since=2026-02-01", "--until=2026-01-31", "--time-zone=UTC"],
+            64,
+            "is after",
+        ),
         (&["..", "--format=html"], 64, "exists"),
         (&["a.zip", "--format=slack", "--timeout=10ms"], 1, "no answer"),
         // The terminal client's variable is no limit, so a backup does not refuse it.

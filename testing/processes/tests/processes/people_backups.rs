@@ -192,7 +192,10 @@ fn an_operator_manages_people_and_both_the_trail_and_the_log_say_whom() {
     }
     let last = chat.audit("--limit 1");
     let day = &last[0]["timestamp"].as_str().expect("a time")[..10];
-    assert_eq!(chat.audit(&format!("--action waive_second_factor --since {day} --until {day}")), last);
+    assert_eq!(
+        chat.audit(&format!("--action waive_second_factor --since {day} --until {day} --time-zone UTC")),
+        last
+    );
     assert!(chat.audit("--until 2020-01-01T09:00-03:00").is_empty());
     for (line, cause) in [
         ("deactivate nobody", "there is no account nobody"),

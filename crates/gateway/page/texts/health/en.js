@@ -35,7 +35,7 @@ export default {
     calls: ({ reason }) => `LiveKit fails (“${reason}”), so calls may not work, and nobody can be removed from one: check that it runs, with the secret that Papo has.`,
     no_key: () => 'Without an operator’s key, the archive cannot be seen: run `papo status` with `--keys`.',
     wrong_key: () => 'The key is refused: run `papo status` with the `--keys` of this chat.',
-    folder_gone: ({ servidor }) => `The folder of ${servidor} is gone, so it refuses writes: put it back, or save the chat with \`papo export - > backup.jsonl\` before you stop anything.`,
+    folder_gone: ({ servidor }) => `The folder of ${servidor} is gone, so it refuses writes: put it back, or save the chat with \`(umask 077; papo export - > backup.jsonl)\` before you stop anything.`,
     set_aside: ({ servidor }) => `The data of ${servidor} was set aside, and there is no coordinator to copy from: keep that data, and see \`papo disk put-back\`.`,
     no_broker: () => `No broker answers, so nobody can chat: ${RESTART}.`,
     no_proxy: () => `No proxy delivers to the gateways, so messages arrive late: ${RESTART}.`,
