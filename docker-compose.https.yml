@@ -6,8 +6,6 @@
 #
 # docs/operating/https.md has the details. Name files of your own after this one, because it replaces the services of those before it.
 
-name: papo
-
 include: [docker-compose.yml]
 
 # Without `!override`, Compose would refuse `-f docker-compose.yml -f docker-compose.https.yml`, which names each service twice.

@@ -17,11 +17,9 @@
 #
 # docker-compose.host.yml publishes the ports of the wire protocol, for clients that run on the host.
 #
+# The folder's name is the chat's name, unless COMPOSE_PROJECT_NAME in .env gives another. Releases up to 0.5.0 named every chat `papo`.
+#
 # It needs the buildx plugin, and Docker 28 or newer: older versions let machines on the same network segment reach ports on 127.0.0.1.
-
-# WARNING: every copy of this file controls the same chat, whatever its folder. In a second folder, `up` takes over the first chat, and
-# `down -v` deletes its messages. First set COMPOSE_PROJECT_NAME there: see "Run a second chat" in docs/operating/everyday.md.
-name: papo
 
 x-container: &container
   # Only `keys` builds it. If each service did, the last one built would make the containers of the others look outdated.
@@ -100,6 +98,12 @@ services:
       - sh
       - -ec
       - |
+        # Servidores of two projects would take one another's slots. Only those of this project have a name in its network.
+        for lock in /data/*.lock; do
+          if [ -e "$$lock" ] && ! flock --nonblock "$$lock" true && ! getent hosts servidor. >/dev/null; then
+            echo "Another Compose project runs a chat in PAPO_SERVIDOR_DIR. Stop it, or put its name from \`docker compose ls\` into .env, as in COMPOSE_PROJECT_NAME=papo" >&2; exit 78
+          fi
+        done
         papo keys /keys
         if [ -n "$$ROTATION" ] && [ "$$ROTATION" != "$$(cat /keys/rotation 2>/dev/null)" ]; then
           papo keys /keys --rotate
@@ -110,7 +114,7 @@ services:
     environment:
       ROTATION: ${PAPO_ROTATE_KEYS:-}
     depends_on: {}
-    volumes: ["keys:/keys", "client-keys:/clients", "gateway-keys:/gateways"]
+    volumes: ["keys:/keys", "client-keys:/clients", "gateway-keys:/gateways", "${PAPO_SERVIDOR_DIR:-servidor}:/data:ro"]
     restart: "no"
     deploy: *small
 
@@ -200,10 +204,13 @@ services:
         fi
         # The default would put links to 127.0.0.1 into mails. Without it, the servidor asks for the address.
         if [ -n "$$PAPO_SMTP_URL" ] && [ -z "$$GIVEN_ADDRESS" ]; then unset PAPO_PAGE_URL; fi
+        export PAPO_FOLLOW_CLOCK_JUMPS="$${PAPO_FOLLOW_CLOCK_JUMPS:-true}"
         exec servidor --slots=/data --slot-prefix=servidor --genesis=servidor-1,servidor-2,servidor-3 --peers=servidor:5570
     environment:
       <<: [*environment, *s3]
       RESTORE: *restore
+      # A chat without a domain may be on a laptop, whose sleep looks like a jump of the clock: docs/operating/clock.md. Empty is `true`.
+      PAPO_FOLLOW_CLOCK_JUMPS: ${PAPO_FOLLOW_CLOCK_JUMPS:-${PAPO_DOMAIN:+false}}
       # Set it to `false` if you run no gateway.
       PAPO_EXPECT_GATEWAY: ${PAPO_EXPECT_GATEWAY:-true}
       # Who may enter: `open` (everybody) or `invite`. Empty is `open`.
@@ -236,7 +243,7 @@ services:
       PAPO_MESSAGE_RESERVE: ${PAPO_MESSAGE_RESERVE:-}
       PAPO_UPLOAD_EXPIRY: ${PAPO_UPLOAD_EXPIRY:-}
       PAPO_FILES_BUCKET: ${PAPO_FILES_BUCKET:-}
-    # PAPO_SERVIDOR_DIR may name a folder of the host that belongs to user 10001: docs/operating/everyday.md#move-the-data-folder.
+    # PAPO_SERVIDOR_DIR may name a folder on a Linux disk that belongs to user 10001: docs/operating/everyday.md#move-the-data-folder.
     volumes: ["keys:/keys:ro", "${PAPO_SERVIDOR_DIR:-servidor}:/data"]
     depends_on:
       <<: *after-keys
@@ -255,7 +262,10 @@ services:
   cliente:
     <<: *container
     command: [cliente]
+    # Its screen has private messages.
+    logging: { driver: none }
     environment:
+      PAPO_UNLOGGED: "true"
       PAPO_BROKER: broker:5557
       PAPO_PROXY: proxy:5556
       PAPO_KEYS: /keys/clients.yaml
@@ -383,16 +393,25 @@ services:
   backup:
     <<: *service
     profiles: [backup]
-    # PAPO_BACKUP_TO may name a bucket: s3://BUCKET/PREFIX.
-    command: [papo, backup, "${PAPO_BACKUP_TO:-/backups}", "--keep=${PAPO_BACKUP_KEEP:-7}", "--every=${PAPO_BACKUP_EVERY:-24h}"]
+    command:
+      - sh
+      - -ec
+      - exec papo backup "$${PLACE:?set PAPO_BACKUP_DIR or PAPO_BACKUP_TO in .env}" --keep="$$KEEP" --every="$$EVERY"
     environment:
       <<: *s3
+      # Backups go to the bucket PAPO_BACKUP_TO, or to the host's folder PAPO_BACKUP_DIR, which must belong to user 10001.
+      PLACE: ${PAPO_BACKUP_TO:-${PAPO_BACKUP_DIR:+/backups}}
+      KEEP: ${PAPO_BACKUP_KEEP:-7}
+      EVERY: ${PAPO_BACKUP_EVERY:-24h}
       PAPO_NO_FILES: ${PAPO_BACKUP_NO_FILES:-}
       PAPO_BROKER: broker:5557
       PAPO_KEYS: /keys/operators.yaml
       PAPO_LOG_FORMAT: ${PAPO_LOG_FORMAT:-human}
-    # PAPO_BACKUP_DIR may name a folder of the host that belongs to user 10001. `down -v` leaves that alone.
-    volumes: ["keys:/keys:ro", "${PAPO_BACKUP_DIR:-backups}:/backups", "scratch:/var/tmp"]
+    volumes:
+      - keys:/keys:ro
+      - ${PAPO_BACKUP_DIR:-backups:/backups:ro}${PAPO_BACKUP_DIR:+:/backups}
+      - backups:/old-backups:ro
+      - scratch:/var/tmp
     healthcheck:
       test: [CMD, papo, backup, "${PAPO_BACKUP_TO:-/backups}", "--check-age=${PAPO_BACKUP_MAX_AGE:-26h}"]
       interval: 1m
@@ -406,6 +425,7 @@ services:
         limits: { cpus: "1", memory: 1G, pids: 64 }
 
 volumes:
+  # Has the backups of releases up to 0.5.0, and takes no new ones: `down -v` would delete them along with their chat.
   backups:
   keys:
   client-keys:

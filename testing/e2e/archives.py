@@ -2,9 +2,7 @@
 
 import json
 import subprocess
-import tempfile
 import urllib.request
-from pathlib import Path
 from typing import Any
 
 from backups import texts
@@ -75,14 +73,9 @@ def story(check: Checks, stack: Stack) -> None:
 
 def archive_and_restore(check: Checks) -> None:
     stack = Stack()
-    with tempfile.TemporaryDirectory() as private:
-        # The containers' user writes here, and so only it can delete what it wrote.
-        folder = Path(private, "archive")
-        folder.mkdir()
-        folder.chmod(0o777)
+    with stack.host_folder() as folder:
         stack.environment |= {"COMPOSE_PROFILES": "archive", "PAPO_ARCHIVE_DIR": str(folder), "PAPO_ARCHIVE_TO": ""}
         try:
             story(check, stack)
         finally:
             stack.compose("down", "-v")
-            stack.docker("run", "--rm", f"--volume={folder}:/archive", stack.image, "find", "/archive", "-mindepth", "1", "-delete")

@@ -6,6 +6,7 @@ import subprocess
 from stack import PATIENCE_S, until
 
 OFTEN = {"COMPOSE_PROFILES": "backup", "PAPO_BACKUP_EVERY": "2s", "PAPO_BACKUP_KEEP": "2"}
+RUN = ("run", "--rm", "--no-deps", "-T", "backup")
 
 
 def texts(backup):
@@ -15,6 +16,25 @@ def texts(backup):
 
 
 def back_up_and_restore(check, scene):
+    stack = scene.stack
+    ended = subprocess.run(["docker", "compose", *RUN], env=stack.env(), capture_output=True, text=True, timeout=PATIENCE_S)
+    check.that("backups need a folder of the host or a bucket", ended.returncode != 0 and "PAPO_BACKUP_DIR" in ended.stderr, ended.stderr)
+    with stack.host_folder() as folder:
+        stack.environment["PAPO_BACKUP_DIR"] = str(folder)
+        try:
+            newest = story(check, scene)
+        finally:
+            del stack.environment["PAPO_BACKUP_DIR"]
+        # Releases up to 0.5.0 wrote to this volume.
+        volumes = (f"--volume={folder}:/folder", f"--volume={stack.project}_backups:/backups")
+        stack.docker("run", "--rm", *volumes, stack.image, "sh", "-c", "cp /folder/*.jsonl /backups")
+        for place, settings in (("/backups", {}), ("/old-backups", {"PAPO_BACKUP_DIR": str(folder)})):
+            found = stack.compose(*RUN, "papo", "backup", place, "--latest", env=settings)
+            check.that(f"the backups of an earlier release can be read in {place}", found == newest)
+
+
+def story(check, scene):
+    """Returns the newest backup."""
     stack = scene.stack
     before = texts(stack.compose("exec", "-T", "broker", "papo", "export", "-"))
     stack.compose("up", "-d", "--no-deps", "backup", env=OFTEN)
@@ -33,7 +53,7 @@ def back_up_and_restore(check, scene):
 
     stack.compose("down", env=OFTEN)
     stack.docker("volume", "rm", f"{stack.project}_servidor")
-    backup = stack.compose("run", "--rm", "--no-deps", "-T", "backup", "papo", "backup", "/backups", "--latest")
+    backup = stack.compose(*RUN, "papo", "backup", "/backups", "--latest")
     stack.compose("up", "-d")
     scene.servidores.wait_until_whole()
     command = ["docker", "compose", "exec", "-T", "broker", "papo", "import", "-"]
@@ -42,3 +62,4 @@ def back_up_and_restore(check, scene):
     scene.servidores.wait_until_level()
     after = texts(stack.compose("exec", "-T", "broker", "papo", "export", "-"))
     check.that(f"and all {len(before)} messages are back", before and after == before, len(after))
+    return backup

@@ -1,11 +1,14 @@
 """The containers under test: one Compose project with a name of its own, so that it meets no other."""
 
+import contextlib
 import json
 import os
 import secrets
 import subprocess
 import tempfile
 import time
+from collections.abc import Iterator
+from pathlib import Path
 
 PATIENCE_S = 120
 """How long anything may take that a busy machine has to get done. Generous: it only ends tests that fail."""
@@ -94,6 +97,18 @@ class Stack:
             self.key_file.write(self.compose("run", "--rm", "--no-deps", "-T", "broker", "cat", "/keys/services.yaml"))
             self.key_file.flush()
         return self.key_file.name
+
+    @contextlib.contextmanager
+    def host_folder(self) -> Iterator[Path]:
+        """A temporary folder that the containers' user may write to. Only that user can delete what it wrote."""
+        with tempfile.TemporaryDirectory() as private:
+            folder = Path(private, "shared")
+            folder.mkdir()
+            folder.chmod(0o777)
+            try:
+                yield folder
+            finally:
+                self.docker("run", "--rm", f"--volume={folder}:/folder", self.image, "find", "/folder", "-mindepth", "1", "-delete")
 
     def kill(self, container):
         """SIGKILL. Docker does not restart a container that it was told to kill; `bring_back` does."""

@@ -23,7 +23,7 @@ from checks import SHORT, Checks  # noqa: E402
 from conversion import old_disks_are_converted  # noqa: E402
 from load import Load  # noqa: E402
 from plain import Asker, NoAnswer  # noqa: E402
-from second_chat import a_second_chat_leaves_the_first_alone  # noqa: E402
+from second_chat import a_second_chat_leaves_the_first_alone, forgetting_the_name_damages_nothing  # noqa: E402
 from servidores import Servidores  # noqa: E402
 from stack import PATIENCE_S, PREBUILT, SLOW_DEADLINE_S, Stack, until  # noqa: E402
 from terminal import Terminal  # noqa: E402
@@ -159,6 +159,8 @@ def people_talk(check, scene):
     bia.type("msg ana tem, e bolo")
     ana.expect("bia → você: tem, e bolo")
     first = scene.stack.containers("cliente")[0]
+    logs = scene.stack.compose("logs")
+    check.that("no log has the private message", "e bolo" not in logs and not first.details["LogPath"], first.details["LogPath"])
     for person in (ana, bia):
         person.type("/sair")
     codes = [ana.end(), bia.end()]
@@ -346,6 +348,7 @@ def main():
             check.part("clients on the host", clients_on_the_host, scene)
             check.part("second chat", a_second_chat_leaves_the_first_alone, scene.stack)
             check.part("archive", archive_and_restore)
+            check.part("forgotten name", forgetting_the_name_damages_nothing)
         check.part("scale", more_of_them, scene)
         check.part("deaths", containers_die_under_load, scene)
         check.part("histories", nothing_is_lost, scene)
