@@ -163,7 +163,7 @@ fn commands_restrict_the_files_that_get_their_secrets() {
 fn the_disks_of_a_release_are_restricted_and_other_files_beside_them_are_left_alone() {
     let home = shared_home();
     let mut chat = Local::new(&home, lowest_port(), &[]);
-    let disks = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../testing/releases/f5c4fc9/disks.tar.gz");
+    let disks = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../testing/releases/2339d91/disks.tar.gz");
     fs::create_dir(&chat.data).expect("there is room");
     assert!(
         Command::new("tar")
@@ -175,7 +175,7 @@ fn the_disks_of_a_release_are_restricted_and_other_files_beside_them_are_left_al
             .success()
     );
     fs::write(chat.data.join("notes"), "").expect("written");
-    open_up(&chat.data);
+    assert_eq!(mode(&chat.data.join("servidor-1/log.db")), 0o644);
     chat.start();
     for name in ["servidor-1", "servidor-2", "servidor-3", "keys", "logs"] {
         assert_private(&home, &format!("data/{name}"));
