@@ -70,7 +70,8 @@ def forgetting_the_name_damages_nothing(check: Checks) -> None:
             start_another_project(check, real, other)
         finally:
             for stack in (other, real):
-                stack.compose("down", "-v")
+                # Compose removes only the volumes that its present settings use.
+                stack.compose("down", "-v", env={"PAPO_SERVIDOR_DIR": ""})
 
 
 def start_another_project(check: Checks, real: Stack, other: Stack) -> None:
