@@ -11,6 +11,7 @@ async function deleting() {
   const closing = new AbortController();
   const options = { first: ['deactivate', 'delete_messages'], waiting: () => {}, signal: closing.signal };
   const outcome = deleteInOrder(session.client.connection, 'bia', options).catch(({ reason }) => reason);
+  await session.wait(0);
   await session.answer('deactivate', STORED);
   return { session, closing, outcome };
 }

@@ -138,6 +138,15 @@ test('a start is not repeated on the next connection', async () => {
   assert.deepEqual(session.open('publish'), []);
 });
 
+test('hanging up before the start has left rings nobody', async () => {
+  const session = await open([]);
+  const own = new Participation(session.client, session.client.store.get('#geral'), new Tools());
+  own.begin('Started a call');
+  own.hangUp();
+  await session.wait(0);
+  assert.deepEqual(session.open('publish'), []);
+});
+
 test('hanging up before the start is stored ends that call', async () => {
   const { session, tools, own } = await press([]);
   own.hangUp();

@@ -156,6 +156,7 @@ test('a request that the gateway does not know fails', async () => {
   gateway.accept();
   connection.write('publish', { channel: 'geral', message: 'oi' });
   const reading = connection.ask('novidade');
+  await new Promise(setImmediate);
   for (const { request_id } of [...gateway.requests]) gateway.tell({ event: 'error', request_id, text: 'unknown service' });
   await assert.rejects(reading);
   assert.ok(connection.outbox.writes[0].failure);

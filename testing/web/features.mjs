@@ -54,6 +54,7 @@ import './stories/phone.mjs';
 import './stories/absence.mjs';
 import './stories/waiting.mjs';
 import './stories/meanwhile.mjs';
+import './stories/cancelling.mjs';
 import './stories/kept-page.mjs';
 import './stories/tunnel.mjs';
 import './stories/scheduling.mjs';

@@ -89,6 +89,16 @@ test('a modal opens only for an interaction of this tab, even if its signal is l
   assert.equal(tab.modals.shown.id, 102);
 });
 
+test('a form that is left before its submission has been sent is not sent later', async () => {
+  const tab = await Tab.withForm();
+  tab.type();
+  const modal = tab.modals.shown;
+  modal.submit();
+  tab.modals.leave(FIRST.root);
+  await tab.session.answer('deadline', { deadline: 7 });
+  assert.deepEqual([tab.session.open('interact'), modal.attempt.state, tab.hasText], [[], 'unsent', true]);
+});
+
 test('a refused modal is reported, even if the signal overtakes its trigger', async () => {
   const tab = await Tab.open();
   tab.session.gateway.tell({ event: 'view', bot: 'ci', trigger: 101, problem: 'file_input' });

@@ -53,6 +53,7 @@ test('unmuting a channel works also while all channels are muted', async () => {
   for (const [default_level, expected] of [['all', 'default'], ['none', 'mentions']]) {
     const session = await open({ default_level });
     session.client.preferences.unmute(session.client.store.get('#geral'));
+    await session.wait(0);
     assert.equal(session.open('notify')[0].level, expected);
   }
 });

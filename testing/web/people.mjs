@@ -40,11 +40,26 @@ export function launch(flags = []) {
   return chromium.launch({ executablePath: CHROMIUM, args });
 }
 
+/** Taps that follow each other within so many milliseconds may be one double tap. */
+const DOUBLE_TAP = 450;
+
+/** Keeps a story from tapping faster than a person who means each tap. @param {object} page */
+function tapSingly(page) {
+  const tap = page.tap.bind(page);
+  let tappedAt = -Infinity;
+  page.tap = async (...target) => {
+    await new Promise((resolve) => setTimeout(resolve, Math.max(0, tappedAt + DOUBLE_TAP - performance.now())));
+    await tap(...target);
+    tappedAt = performance.now();
+  };
+}
+
 /** Opens a browser of its own at an address of the chat. An error of the page's fails the test. */
 export async function open(browser, address, options) {
   const context = await browser.newContext({ locale: 'pt-BR', ...WIDE, ...options });
   const page = await context.newPage();
   page.on('pageerror', (error) => assert.fail(error));
+  tapSingly(page);
   await page.goto(address);
   return page;
 }

@@ -63,6 +63,7 @@ test('the list is read once the chat offers it, with all its pages, and a change
   assert.equal((await session.answer('scheduled', { messages: [{ index: 6, dst: 'bia', message: 'b', at, refused: 'restored' }] })).after, 5);
   assert.deepEqual(scheduled.all.map(({ index }) => index), [6, 5]);
   scheduled.change(scheduled.all[1], { now: true });
+  await session.wait(0);
   const [{ target, reply_to, files, now }] = session.open('schedule');
   assert.deepEqual([target, reply_to, files, now], [5, 3, ['f'], true]);
 });

@@ -9,7 +9,8 @@ import { requiredSetup } from './elements/factor-setup.js';
 import { LoginForm } from './elements/login-form.js';
 import { offerShare, reportShareProblem } from './elements/incoming-share.js';
 import { mailLinkScreen, opensMailLink } from './elements/mail/links.js';
-import { raiseNotice, showNotice } from './parts/notice.js';
+import { raiseNotice, showNotice, showSlowWrites } from './parts/notice.js';
+import { ignoreRepeatedPresses } from './parts/repeats.js';
 import { reloadFailedMedia } from './elements/picture.js';
 import { confirmLogout, leaveDevice } from './elements/logout.js';
 import { opensSetupLink, SetupLink } from './elements/setup-link.js';
@@ -278,6 +279,8 @@ function showChat(who, isNewcomer = false, copy = undefined) {
 
 apply();
 ignoreComposingKeys();
+ignoreRepeatedPresses();
+showSlowWrites();
 acceptFiles();
 acceptText();
 registerWorker();

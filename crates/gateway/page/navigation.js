@@ -27,6 +27,13 @@ export const goTo = (address) => router.open(hashOf(address));
 /** Goes to a conversation. @param {string} id @param {import('./route.js').Panel} [panel] */
 export const go = (id, panel) => goTo(routeTo(id, panel));
 
+/** Goes to a conversation after a write, unless the user has gone elsewhere while it waited. @param {Promise<unknown>} write @param {string} id @returns {Promise<void>} */
+export async function goAfter(write, id) {
+  const { hash } = location;
+  await write;
+  if (location.hash === hash) go(id);
+}
+
 /** For back arrows, close buttons and Escape. @param {string} [address] where they lead on a wide screen */
 export const goBack = (address = HOME) => router.close(address);
 

@@ -2,6 +2,7 @@
 import { attendance, watchAttendance } from './attendance.js';
 import { dropLoadingPictures } from './elements/picture.js';
 import { throttle } from './logic/throttle.js';
+import { knock } from './session.js';
 import { scope } from './storage.js';
 
 /** What somebody does who expects the page to be connected. Coming back to the tab or the network starts the connection anyway. */
@@ -14,16 +15,13 @@ const PATIENCE = 1000;
 const TEST_PAUSE = 1000;
 const TEST_PATIENCE = 3000;
 
-/** The cheapest request that a gateway answers. @param {number} patience @returns {Promise<boolean>} whether it has, in that time */
-const knock = (patience) => fetch('version', { method: 'HEAD', cache: 'no-store', signal: AbortSignal.timeout(patience) }).then(() => true, () => false);
-
 /**
  * The connections that the browser keeps for later requests have probably died with the WebSocket, and each would hold up a picture or an
  * upload. A browser closes a connection whose request is aborted.
  */
 function dropKeptConnections() {
   dropLoadingPictures();
-  for (let n = 0; n < KEPT_CONNECTIONS; n++) knock(PATIENCE);
+  for (let n = 0; n < KEPT_CONNECTIONS; n++) knock(AbortSignal.timeout(PATIENCE));
 }
 
 /** Has the connection checked after each action, until `signal` aborts. @param {import('./logic/client.js').Client} client @param {AbortSignal} signal @returns {void} */
@@ -35,7 +33,7 @@ export function watchNetwork(client, signal) {
   // Only another request can tell a socket that hangs from one that opens slowly.
   const test = async () => {
     const start = performance.now();
-    if (!(await knock(TEST_PATIENCE)) || signal.aborted) return;
+    if (!(await knock(AbortSignal.timeout(TEST_PATIENCE))) || signal.aborted) return;
     const roundTrip = performance.now() - start;
     client.connection.reached(roundTrip);
     tabs.postMessage(roundTrip);

@@ -1,6 +1,8 @@
-import { RequestError } from './logic/connection.js';
+import { writeDirectly } from './logic/direct-writes.js';
 import { Drawer } from './logic/drawer.js';
 import { newId } from './logic/outbox.js';
+import { RequestError } from './logic/request-error.js';
+import { isDirectCall } from './logic/services.js';
 import { browserShelf } from './storage.js';
 
 /**
@@ -16,8 +18,20 @@ const PAUSE = 5000;
 /** Remembers who is logged in, and a logout that has not reached the gateway. */
 const memory = new Drawer('', browserShelf);
 
+/** The cheapest request that a gateway answers. @param {AbortSignal} signal @returns {Promise<boolean>} whether it has, before the signal */
+export const knock = (signal) => fetch('version', { method: 'HEAD', cache: 'no-store', signal }).then(() => true, () => false);
+
 /** @param {string} address @param {string} method @param {object} [body] @returns {Promise<any>} */
-export async function call(address, method, body) {
+export function call(address, method, body) {
+  const send = () => exchange(address, method, body);
+  const prepare = async (/** @type {AbortSignal} */ signal) => {
+    if (!(await knock(signal))) throw new RequestError({ reason: 'offline' });
+  };
+  return isDirectCall(method, address) ? writeDirectly({ prepare, send }) : send();
+}
+
+/** @param {string} address @param {string} method @param {object} [body] @returns {Promise<any>} */
+async function exchange(address, method, body) {
   const response = await fetch(address, {
     method,
     headers: body && { 'content-type': 'application/json' },
@@ -94,7 +108,7 @@ export async function askSession(service, keys) {
     seen = answer.index;
     return answer;
   } catch (/** @type {any} */ error) {
-    if (['offline', 'unavailable', 'unknown'].includes(error.reason)) unsettled = { text, id };
+    if (['offline', 'cancelled', 'unavailable', 'unknown'].includes(error.reason)) unsettled = { text, id };
     // The chat was restored from a backup.
     if (error.reason === 'ahead') seen = 0;
     throw error;

@@ -1,5 +1,6 @@
 /** Connects the `Reloader` to the browser, and to the worker that keeps the page on the device. */
 import { isRecording } from './elements/voice.js';
+import { slowWrites } from './logic/direct-writes.js';
 import { Drawer } from './logic/drawer.js';
 import { Reloader } from './logic/reloader.js';
 import { tabShelf } from './storage.js';
@@ -60,7 +61,7 @@ const hasText = (input) => !!input.value && !WITHOUT_TEXT.includes(input.type) &
 
 /** Drafts and the outbox survive a reload if the browser has stored them. Forms, running uploads and what is playing do not. @returns {boolean} */
 function isBusy() {
-  if (current?.calls.own?.isActive) return true;
+  if (current?.calls.own?.isActive || slowWrites.all.length) return true;
   // The login may have failed because this version is no longer the gateways'.
   const hasFailedLogin = !!document.querySelector('papo-login [role=alert]:not(:empty)');
   const fields = /** @type {NodeListOf<HTMLInputElement>} */ (document.querySelectorAll('input, papo-blocks textarea'));

@@ -26,7 +26,6 @@ export class AbandonedChannels extends Review {
   async #delete(channel) {
     const { client } = this;
     if (!(await confirm({ title: t.manage.deleteTitle(isolate(channel)), text: t.team.abandoned.deleteText, action: t.manage.delete_channel }))) return;
-    client.requireConnection();
     await client.connection.ask('delete_channel', { channel }).finally(() => client.directory.refresh());
     client.notice((t) => t.manage.deleted(isolate(channel)));
   }

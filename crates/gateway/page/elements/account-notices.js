@@ -15,7 +15,6 @@ export class AccountNotices extends View {
   build() {
     const { client } = this;
     const dismiss = async () => {
-      client.requireConnection();
       await client.connection.ask('dismiss_notices');
       client.accountNews.refresh();
     };

@@ -1,7 +1,7 @@
 import { button, h, icon, reconcile, redraw } from '../dom.js';
 import { channelIn, isolate } from '../logic/names.js';
 import { searchLoosely } from '../logic/text.js';
-import { go } from '../navigation.js';
+import { goAfter } from '../navigation.js';
 import { row } from '../parts/row.js';
 import { routeTo } from '../route.js';
 import { t } from '../settings.js';
@@ -91,7 +91,7 @@ export class ChannelList extends View {
     const { client } = this;
     const { channel, archived } = listing;
     if (isJoined) return h('span', { class: 'hint joined' }, icon('check'), h('span', null, t.browse.joined));
-    const join = () => client.attempt(client.change('join', channel).then(() => go(`#${channel}`)));
+    const join = () => client.attempt(goAfter(client.change('join', channel), `#${channel}`));
     return !archived && button(t.team.channels.join, join, '', { name: 'join', 'aria-label': t.team.channels.joinNamed(isolate(nameOf(listing))) });
   }
 

@@ -2,6 +2,7 @@
 import { button, h } from '../dom.js';
 import { openDialog } from '../parts/dialog.js';
 import { field, form } from '../parts/forms.js';
+import { cancelButton } from '../parts/submission.js';
 import { t } from '../settings.js';
 import { complaint } from './complaint.js';
 
@@ -44,7 +45,7 @@ export function askCode(request, title = t.tokens.factor.confirmTitle) {
     dialog.close();
   };
   const dialog = openDialog({ title, kind: 'small' }, form(submit, codeField(input),
-    h('div', { class: 'buttons' }, button(t.cancel, () => dialog.close()), h('button', { class: 'primary' }, t.tokens.factor.confirm))));
+    h('div', { class: 'buttons' }, cancelButton(() => dialog.close()), h('button', { class: 'primary' }, t.tokens.factor.confirm))));
   input.focus();
   // Closing the dialog does not stop a request that is under way.
   return new Promise((resolve, reject) => {

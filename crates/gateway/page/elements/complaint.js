@@ -1,4 +1,4 @@
-import { RequestError } from '../logic/connection.js';
+import { RequestError } from '../logic/request-error.js';
 
 /** An error that forms and notices show in these very words. @param {string} description @returns {RequestError} */
 export const complaint = (description) => new RequestError({ reason: 'explained', description });

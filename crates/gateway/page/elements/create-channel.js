@@ -22,6 +22,7 @@ export function openCreation(client, name) {
     const channel = channelIn(input.value);
     if (!channel) throw complaint(t.team.channels.needsName);
     await client.create(channel, isPrivate.checked);
+    if (!dialog.open) return;
     // The channel exists now, so a failure must not ask for the form again.
     if (isDefault.checked) client.attempt(client.change('default_channel', channel, { remove: false }));
     dialog.close();

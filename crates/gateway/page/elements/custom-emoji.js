@@ -1,6 +1,7 @@
 /** The dialog in which members add and remove custom emoji. */
 import { chooseFiles } from '../choose-files.js';
 import { button, h, iconButton, reconcile, redraw } from '../dom.js';
+import { PICTURE_PATIENCE } from '../logic/files/transfer.js';
 import { isolate } from '../logic/names.js';
 import { search } from '../logic/text.js';
 import { ask } from '../parts/ask.js';
@@ -62,10 +63,9 @@ export function openCustomEmoji(client, added) {
 
 /** @param {Client} client @param {string} name @param {Blob} blob @returns {Promise<void>} */
 async function add(client, name, blob) {
-  client.requireConnection();
   const transfer = client.uploads.newTransfer();
   try {
-    const { id: file } = await transfer.send(`emoji.${blob.type.split('/')[1]}`, blob);
+    const { id: file } = await client.connection.beforeWrite(() => transfer.send(`emoji.${blob.type.split('/')[1]}`, blob), PICTURE_PATIENCE);
     await client.connection.ask('add_emoji', { name, file });
   } catch (/** @type {any} */ failure) {
     transfer.cancel();
@@ -105,7 +105,6 @@ class EmojiList extends View {
     const { client } = this;
     const title = texts.removeOne(isolate(`:${name}:`));
     const remove = () => ask({ title, text: texts.removal, action: texts.remove, isDangerous: true }, [], async () => {
-      client.requireConnection();
       await client.connection.ask('remove_emoji', { file });
       await client.emoji.fetch();
     });

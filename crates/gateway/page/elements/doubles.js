@@ -111,7 +111,6 @@ export class Doubles extends Review {
   /** @param {string} service @param {object} keys @returns {Promise<void>} */
   async #send(service, keys) {
     const { client } = this;
-    client.requireConnection();
     await client.connection.ask(service, keys).catch(explain({ denied: t.logins.onlyOperator })).finally(this.#refresh);
     client.people.refresh();
   }

@@ -69,7 +69,6 @@ export function editGuest(client, user) {
     : { title: texts.title(name), text: `${texts.explain} ${texts.keeps}`, action: t.team.manage.makeGuest };
   return ask(question, [!guest && warning(), field(texts.end, end, texts.endHint)], async () => {
     const until = timeOn(end, END_OF_DAY);
-    client.requireConnection();
     await client.connection.ask('guest', { user, until })
       .catch((failure) => Promise.reject(failure.reason === 'no_password' ? complaint(texts.noPassword) : failure));
     await client.people.fetch();

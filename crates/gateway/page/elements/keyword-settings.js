@@ -41,7 +41,6 @@ export class KeywordSettings extends View {
       const flaw = flawOfKeyword(keyword);
       if (flaw) throw complaint(texts[flaw](keyword, LONGEST_KEYWORD));
     }
-    this.client.requireConnection();
     await this.client.preferences.changeKeywords((present) => {
       const all = [...new Set([...present, ...added])];
       if (all.length > MOST_KEYWORDS) throw complaint(texts.tooMany(MOST_KEYWORDS));

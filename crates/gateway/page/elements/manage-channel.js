@@ -145,7 +145,7 @@ async function leave(client, channel) {
   const question = channel.group ? { title: `${leaveGroup}?`, action: leaveGroup } : { title: leaveTitle, action: leave };
   if (!(await confirm({ ...question, text: leavingText(client, channel) }))) return;
   await client.endings.end('leave', channel);
-  leaveConversation();
+  if (client.store.shown === channel.id) leaveConversation();
 }
 
 /** @param {Client} client @param {Conversation} channel @param {string} [title] @returns {Promise<void>} */
@@ -193,7 +193,7 @@ async function remove(client, channel) {
   const { accept } = ask(question, field(t.manage.typeName(isolate(title)), input), async () => {
     await client.endings.end('delete_channel', channel);
     client.notice((t) => t.manage.deleted(isolate(title)));
-    leaveConversation();
+    if (client.store.shown === channel.id) leaveConversation();
   });
   accept.disabled = true;
 }

@@ -4,6 +4,7 @@ import { isolate } from '../logic/names.js';
 import { ask } from '../parts/ask.js';
 import { confirm, openDialog } from '../parts/dialog.js';
 import { row } from '../parts/row.js';
+import { reportFailure } from '../parts/submission.js';
 import { askSession } from '../session.js';
 import { t } from '../settings.js';
 import { openAccessReview } from './access-review.js';
@@ -77,7 +78,7 @@ export function openManagement(client, user) {
     try {
       if (await action(client, user)) dialog.close();
     } catch (/** @type {any} */ failure) {
-      error.textContent = t.errorText(failure);
+      error.textContent = reportFailure(error, failure);
     }
     isBusy = false;
     client.people.refresh();

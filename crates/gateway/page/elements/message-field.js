@@ -5,6 +5,7 @@ import { chordOf, formatOf, FORMATS } from '../logic/formatting.js';
 import { breakLine, nestItem, withoutEmptyItem } from '../logic/lists.js';
 import { endsInBlock, flawOf, tidy, withoutControls } from '../logic/outgoing.js';
 import { partToAttach, pasted } from '../logic/pasting.js';
+import { reportFailure } from '../parts/submission.js';
 import { t } from '../settings.js';
 import { outlineOf } from './clipboard.js';
 import { pickEmoji } from './emoji-picker.js';
@@ -177,7 +178,7 @@ export class MessageField {
     try {
       await take(text);
     } catch (/** @type {any} */ error) {
-      this.#error.replaceChildren(t.errorText(error));
+      this.#error.replaceChildren(reportFailure(this.#error, error));
     } finally {
       if (this.#submitting === text) this.#submitting = undefined;
     }

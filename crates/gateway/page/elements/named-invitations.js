@@ -64,7 +64,6 @@ export class NamedInvitations extends View {
     const name = newcomer ? isolate(email ?? t.mail.invite.unknownAddress) : client.people.inFull(client.people.get(user)?.user ?? user);
     const text = mail ? t.mail.invite.revokeText : texts.revokeText;
     const revoke = () => ask({ title: `${texts.revoke(name)}?`, text, action: invite.revoke, isDangerous: true }, [], async () => {
-      client.requireConnection();
       await client.connection.ask('revoke_invitation', { id }).finally(() => this.#fetch());
     });
     const resend = () => client.attempt(sendAgain(client, invitation).finally(() => this.#fetch()));

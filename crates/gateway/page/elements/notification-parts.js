@@ -4,6 +4,7 @@ import { secondsUntilMorning } from '../logic/preferences.js';
 import { deviceOf } from '../notifications.js';
 import { section } from '../parts/forms.js';
 import { segments } from '../parts/inputs.js';
+import { reportFailure } from '../parts/submission.js';
 import { t } from '../settings.js';
 import { View } from './view.js';
 
@@ -29,7 +30,7 @@ export function pauseText({ pausedUntil }) {
   return texts.pausedUntil(pausedUntil.toLocaleString(t.locale, { hour: 'numeric', minute: '2-digit', weekday: isToday ? undefined : 'short' }));
 }
 
-/** Says that a change of the preferences waits for the connection, or why it has failed. */
+/** Says why a change of the preferences has failed. */
 export class Saver {
   #open = 0;
   #failure = '';
@@ -50,15 +51,14 @@ export class Saver {
     this.#open += 1;
     this.#failure = '';
     this.#view.update();
-    await change.catch((error) => (this.#failure = t.errorText(error)));
+    await change.catch((error) => (this.#failure = reportFailure(this.#view, error)));
     this.#open -= 1;
     this.#view.update();
   }
 
   /** @returns {HTMLElement} */
   render() {
-    const isWaiting = this.isBusy && this.#view.client.connection.state !== 'online';
-    return h('p', { class: 'error', role: 'alert' }, isWaiting ? texts.waiting : this.#failure);
+    return h('p', { class: 'error', role: 'alert' }, this.#failure);
   }
 }
 

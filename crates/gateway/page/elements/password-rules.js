@@ -14,13 +14,11 @@ const texts = t.logins.passwords;
 export function passwordRules(client, hasSignOn) {
   const { connection } = client;
   const save = async (/** @type {object} */ keys) => {
-    client.requireConnection();
     await connection.ask('password_rules', keys);
     return true;
   };
   const confirmOff = async () => {
-    client.requireConnection();
-    const { without_sign_on } = await connection.ask('login_rules');
+    const { without_sign_on } = await connection.beforeWrite(() => connection.ask('login_rules'));
     const lockedOut = without_sign_on ? warning(texts.lockedOut(without_sign_on)) : undefined;
     return confirm({ title: `${texts.off}?`, text: texts.offText, action: texts.off }, lockedOut);
   };

@@ -212,7 +212,10 @@ function openGroup(client) {
   const chosen = new Set();
   const chips = h('div', { class: 'chips' });
   const start = h('button', { class: 'primary', disabled: true }, t.people.start);
-  const submit = async () => go(await client.gather([...chosen]));
+  const submit = async () => {
+    const id = await client.gather([...chosen]);
+    if (picker.dialog.open) go(id);
+  };
   /** @returns {Item[]} */
   const others = (typed = '') => peopleOf(client, typed).filter(({ alias }) => alias !== client.user && !chosen.has(alias))
     .map((item) => ({ ...item, keepsOpen: true, choose: () => toggle(item.alias) }));

@@ -1,5 +1,7 @@
 import { chooseFiles } from '../choose-files.js';
 import { button, h } from '../dom.js';
+import { PICTURE_PATIENCE } from '../logic/files/transfer.js';
+import { reportFailure } from '../parts/submission.js';
 import { portraitOf } from '../pictures.js';
 import { t } from '../settings.js';
 import { complaint } from './complaint.js';
@@ -53,7 +55,7 @@ export class PictureChooser extends View {
     if (!portrait) throw complaint(texts.unreadable);
     const transfer = this.client.uploads.newTransfer();
     try {
-      const { id } = await transfer.send(`avatar.${portrait.type.split('/')[1]}`, portrait);
+      const { id } = await this.client.connection.beforeWrite(() => transfer.send(`avatar.${portrait.type.split('/')[1]}`, portrait), PICTURE_PATIENCE);
       await this.#subject.adopt(id);
     } catch (failure) {
       transfer.cancel();
@@ -76,12 +78,11 @@ export class PictureChooser extends View {
     this.#error = '';
     this.update();
     try {
-      this.client.requireConnection();
       await action();
       this.#status = done;
     } catch (/** @type {any} */ failure) {
       this.#status = '';
-      this.#error = t.files.why(failure) ?? t.errorText(failure);
+      this.#error = reportFailure(this, failure, t.files.why(failure));
     }
     this.#isBusy = false;
     this.update();

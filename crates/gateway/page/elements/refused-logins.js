@@ -82,7 +82,6 @@ export class RefusedLogins extends Review {
   /** @param {string} service @param {object} keys @returns {Promise<void>} */
   async #send(service, keys) {
     const { client } = this;
-    client.requireConnection();
     await client.connection.ask(service, keys).finally(client.accountNews.refresh);
   }
 }

@@ -4,6 +4,7 @@ import { DAY, MOST_DAYS } from '../logic/retention.js';
 import { labelOf } from '../logic/store.js';
 import { confirm, openDialog } from '../parts/dialog.js';
 import { field, form, section } from '../parts/forms.js';
+import { cancelButton } from '../parts/submission.js';
 import { t } from '../settings.js';
 import { timeFormat } from '../time.js';
 import { View } from './view.js';
@@ -74,7 +75,7 @@ function openRetention(client, channel) {
       h('label', { class: 'check' }, keeps, ofChat ? texts.likeChat(ofChat) : texts.keep), h('label', { class: 'check' }, erases, texts.erase)),
     age,
     ofChat > 0 && h('p', { class: 'hint' }, texts.shorter),
-    h('div', { class: 'buttons' }, button(t.cancel, () => dialog.close()), h('button', { class: 'primary' }, t.save))));
+    h('div', { class: 'buttons' }, cancelButton(() => dialog.close()), h('button', { class: 'primary' }, t.save))));
   showAge();
 }
 

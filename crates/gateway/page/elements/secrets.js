@@ -67,7 +67,6 @@ export class SecretsView extends View {
 
   /** Sends a write, and fetches the list after it. @param {string} service @param {object} keys @returns {Promise<Record<string, any>>} */
   async change(service, keys) {
-    this.client.requireConnection();
     return this.client.connection.ask(service, keys).finally(() => this.fetch());
   }
 

@@ -37,13 +37,9 @@ function statusItem(client) {
 /** @param {Client} client @param {HTMLElement} anchor @returns {HTMLElement} */
 function pauseItem(client, anchor) {
   const { preferences } = client;
-  const pause = async (/** @type {number | undefined} */ seconds) => {
-    client.requireConnection();
-    await preferences.pause(seconds);
-  };
   if (preferences.isPaused) {
-    return row({ symbol: 'bell', title: texts.resume, detail: pauseText(preferences), press: () => client.attempt(pause(0)) }, { 'data-action': 'resume' });
+    return row({ symbol: 'bell', title: texts.resume, detail: pauseText(preferences), press: () => client.attempt(preferences.resume()) }, { 'data-action': 'resume' });
   }
-  const lengths = PAUSES.map(({ name, label, seconds }) => menuItem(name, 'clock', label, () => client.attempt(pause(seconds()))));
+  const lengths = PAUSES.map(({ name, label, seconds }) => menuItem(name, 'clock', label, () => client.attempt(preferences.pause(seconds()))));
   return menuItem('pause', 'bellOff', texts.pause, () => openMenu(anchor, lengths, texts.pause), icon('forward'));
 }

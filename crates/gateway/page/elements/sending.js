@@ -13,7 +13,7 @@ import { isRoom, labelOf } from '../logic/store.js';
 import { holdsToken } from '../logic/tokens.js';
 import { reactionIn } from '../logic/typed/emoji.js';
 import { within } from '../logic/waits.js';
-import { go, leaveConversation } from '../navigation.js';
+import { go, goAfter, leaveConversation } from '../navigation.js';
 import { choose, confirm } from '../parts/dialog.js';
 import { t } from '../settings.js';
 import { leavingText } from './closed.js';
@@ -139,11 +139,6 @@ export function startCall({ client, conversation, thread, alsoToChannel, sent },
 /** @type {Action} */
 const asText = async (destination, command, text) => (await confirmAsText(destination, command)) && say(destination, text);
 
-/** Commands are not put off like messages: they would take effect when nobody expects it. @param {Destination} destination */
-function requireConnection({ client }) {
-  if (client.connection.state !== 'online') throw complaint(t.errorText({ reason: 'offline' }));
-}
-
 /** @type {Record<Command['kind'], Action>} */
 const ACTIONS = {
   ...ATTENTION_ACTIONS,
@@ -187,10 +182,8 @@ const ACTIONS = {
 
   async join(destination, { word, rest }) {
     if (!rest) throw complaint(t.commands.needsName(word));
-    requireConnection(destination);
     const name = channelIn(rest);
-    await destination.client.change('join', name);
-    go(`#${name}`);
+    await goAfter(destination.client.change('join', name), `#${name}`);
     return true;
   },
 
@@ -206,11 +199,11 @@ const ACTIONS = {
     const named = (/** @type {import('../logic/store.js').Conversation} */ one) => labelOf(one).toLowerCase() === `#${channelIn(rest).toLowerCase()}`;
     const channel = rest ? client.store.list().channels.find(named) : channelOf(destination);
     if (!channel) throw complaint(t.timeline.gone);
-    requireConnection(destination);
+    client.requireConnection();
     const text = leavingText(client, channel);
     if (!(await confirm({ title: t.commands.leaveTitle(isolate(labelOf(channel))), text, action: t.commands.leave }))) return false;
     await client.connection.ask('leave', { channel: channel.name });
-    if (channel === destination.conversation) leaveConversation();
+    if (client.store.shown === channel.id) leaveConversation();
     return true;
   },
 
@@ -221,7 +214,7 @@ const ACTIONS = {
       client.notice((t) => channel.about?.subject || t.about.noSubject);
       return true;
     }
-    requireConnection(destination);
+    client.requireConnection();
     const replace = replacerOf(client, channel, 'subject');
     const question = { title: t.commands.subjectTitle(isolate(labelOf(channel))), action: t.save, isSafe: true };
     if (!(await confirm(question, excerpt(rest)))) return false;
@@ -231,7 +224,7 @@ const ACTIONS = {
 
   async invite(destination, command) {
     const channel = channelOf(destination);
-    requireConnection(destination);
+    destination.client.requireConnection();
     const { user, rest } = await addressee(destination, command);
     // Elsewhere, a channel may follow the name. The person must not end up in this one instead.
     if (rest) throw complaint(t.commands.onlyName(command.word));

@@ -20,7 +20,6 @@ const PRESETS = /** @type {const} */ ([['meeting', 'hour'], ['lunch', 'hour'], [
 
 /** @param {import('../logic/client.js').Client} client @param {{text?: string, until?: string}} keys @returns {Promise<void>} */
 export async function saveStatus(client, keys) {
-  client.requireConnection();
   await client.connection.ask('set_status', keys);
   await client.people.fetch();
 }

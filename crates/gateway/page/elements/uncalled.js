@@ -63,7 +63,6 @@ async function call(client, conversation, missed) {
   latest.set(conversation, (latest.get(conversation) ?? []).filter((other) => other !== missed));
   client.changed();
   try {
-    client.requireConnection();
     if (isOutside) await client.change('invite', conversation.name, { user });
     if (canCall) await client.connection.ask('mention', { target, user });
   } catch (/** @type {any} */ failure) {

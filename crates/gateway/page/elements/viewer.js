@@ -19,8 +19,8 @@ export function openViewer(gallery) {
   const facts = h('p', { class: 'hint', role: 'status' });
   const zoom = iconButton('search', t.files.zoom, () => setZoom(!isZoomed()));
   const download = h('a', { class: 'download' }, icon('download'), t.files.download);
-  const previous = iconButton('back', t.files.previous, () => step(-1), { name: 'previous' });
-  const next = iconButton('forward', t.files.next, () => step(1), { name: 'next' });
+  const previous = iconButton('back', t.files.previous, () => step(-1), { name: 'previous', 'data-repeats': '' });
+  const next = iconButton('forward', t.files.next, () => step(1), { name: 'next', 'data-repeats': '' });
   const dialog = openDialog({ title: gallery.file.name, kind: 'viewer' }, stage, h('div', { class: 'tools' }, previous, next, facts, zoom, download));
   const signal = gallery.watch(dialog, drawTools);
   const isZoomed = () => stage.classList.contains('zoomed');

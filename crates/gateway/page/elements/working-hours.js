@@ -28,7 +28,6 @@ export function openWorkingHours(client) {
 
   /** @param {import('../logic/preferences.js').WorkingHours} [chosen] */
   async function save(chosen) {
-    client.requireConnection();
     await preferences.setWorkingHours(chosen);
     dialog.close();
   }

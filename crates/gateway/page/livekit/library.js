@@ -1,6 +1,6 @@
 /** Loads LiveKit's library from the gateway, at the first call. */
-import { RequestError } from '../logic/connection.js';
 import { callService } from '../logic/calls/service.js';
+import { RequestError } from '../logic/request-error.js';
 
 /** @type {Promise<any> | undefined} */
 let loading;

@@ -1,4 +1,4 @@
-import { RequestError } from '../logic/connection.js';
+import { RequestError } from '../logic/request-error.js';
 import { loadLibrary } from './library.js';
 import { Publisher, SOURCES } from './publisher.js';
 

@@ -1,5 +1,5 @@
 /** Deletes an account. Its messages must go first, because nothing names their author afterwards. */
-import { pause } from './waits.js';
+import { within } from './waits.js';
 
 /** The pauses between attempts, in milliseconds. They grow, because each refused attempt stays in the log. */
 const FIRST_PAUSE = 250;
@@ -17,15 +17,17 @@ export async function deleteInOrder(connection, user, { first, waiting, signal }
     if (signal.aborted) return false;
     await connection.ask(service, { user });
   }
+  const stopping = new Promise((resolve) => signal.addEventListener('abort', resolve));
   for (let delay = FIRST_PAUSE; !signal.aborted; delay = Math.min(2 * delay, LONGEST_PAUSE)) {
     try {
       await connection.ask('forget', { user });
       return true;
     } catch (/** @type {any} */ failure) {
+      if (signal.aborted) return false;
       if (failure.reason !== 'still_deleting') throw failure;
     }
     waiting();
-    await pause(delay);
+    await within(stopping, delay);
   }
   return false;
 }

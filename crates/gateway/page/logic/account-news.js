@@ -1,4 +1,4 @@
-import { PASSING } from './connection.js';
+import { PASSING } from './request-error.js';
 import { throttle } from './throttle.js';
 
 /** As the service `notices` reports it. @typedef {{timestamp: string, kind: string, by?: string, user?: string, number?: number}} Notice */

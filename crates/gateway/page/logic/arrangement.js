@@ -88,7 +88,6 @@ export class Arrangement {
 
   /** @param {string} service @param {object} keys @returns {Promise<number>} the write's index */
   async #change(service, keys) {
-    this.#client.requireConnection();
     const { index } = await this.#client.connection.ask(service, keys);
     await this.#fetch();
     return index;

@@ -683,7 +683,6 @@ export class Client extends EventTarget {
    * @param {string} service @param {string} channel @param {object} [keys]
    */
   async change(service, channel, keys) {
-    this.requireConnection();
     await this.connection.ask(service, { channel, ...keys });
     this.directory.refresh();
     await Promise.all([this.loadAbout(`#${channel}`), this.loadRights(`#${channel}`)]);
@@ -691,7 +690,6 @@ export class Client extends EventTarget {
 
   /** Creates a channel and joins it. @param {string} channel @param {boolean} isPrivate */
   async create(channel, isPrivate) {
-    this.requireConnection();
     await this.connection.ask('channel', { channel, private: isPrivate });
     await this.connection.ask('join', { channel });
     this.directory.refresh();
@@ -700,14 +698,13 @@ export class Client extends EventTarget {
   /** Finds or creates the private conversation with these people. @param {string[]} users @returns {Promise<string>} its id */
   async gather(users) {
     if (users.length === 1) return `@${users[0]}`;
-    this.requireConnection();
     const { channel } = await this.connection.ask('group', { users });
     await this.change('join', channel);
     return `#${channel}`;
   }
 
-  /** Changes of channels and accounts are not put off like actions on messages: they would take effect when nobody expects it. */
+  /** Throws without a connection. It keeps a read that the user waits for from hanging. A write needs no such check. */
   requireConnection() {
-    if (!['online', 'connecting', 'lost'].includes(this.connection.state)) throw Object.assign(new Error('offline'), { reason: 'offline' });
+    this.connection.requireReachable();
   }
 }

@@ -1,6 +1,10 @@
+import { DirectSender } from './direct-sender.js';
+import { writeDirectly } from './direct-writes.js';
 import { HAPPENINGS } from './entry.js';
 import { Link } from './link.js';
 import { newId, Outbox } from './outbox.js';
+import { RequestError, UNDECIDED } from './request-error.js';
+import { deliveryOf } from './services.js';
 
 /** An event of the gateway. @typedef {{event: string, [key: string]: any}} ChatEvent */
 /** @typedef {Pick<WebSocket, 'readyState'|'send'|'close'|'onopen'|'onmessage'|'onclose'>} Socket */
@@ -14,12 +18,6 @@ const RETRY = 1500;
 /** A `withdraw` that is refused so often is given up. Fewer refusals may be those of the write, which has the same id. */
 const MOST_REFUSALS = 4;
 
-/** The reasons of temporary failures, after which the same request may succeed. */
-export const PASSING = new Set(['rate_limited', 'ahead', 'not_ordered', 'unknown', 'unavailable', 'internal']);
-
-/** The reasons that leave a write in the outbox. The refusal of a session says nothing about the write, or about an earlier attempt of it. */
-export const UNDECIDED = new Set([...PASSING, 'invalid_session', 'second_factor_required']);
-
 /** The operations that this page can show, and its events that cluster version 1 lacks. A gateway sends it no others. */
 export const UNDERSTANDS = {
   operations: ['publish', 'message', 'delete', 'edit', 'react', 'pin', 'detach', 'upload', 'controls', 'add_preview', 'remove_preview', ...HAPPENINGS],
@@ -28,19 +26,11 @@ export const UNDERSTANDS = {
     'call_changed', 'call_ended'],
 };
 
-/** A request failed, for the reason given by the gateway. */
-export class RequestError extends Error {
-  /** @param {{reason?: string, description?: string, [key: string]: any}} failure */
-  constructor({ reason = 'other', description = '' }) {
-    super(description);
-    this.reason = reason;
-  }
-}
-
 /**
  * The connection to the chat: requests and their answers, over the sockets that `Link` keeps open.
  *
- * Unanswered reads are sent again on the next connection. Writes stay in the outbox until the chat has answered them.
+ * Unanswered reads are sent again on the next connection. A write either stays in the outbox until the chat has answered it, or is a
+ * direct write, which leaves now or never.
  */
 export class Connection {
   /** Whether the page has lost a connection that had caught up. Reads that `caught_up` would repeat wait for it, since all pages return together. */
@@ -52,6 +42,7 @@ export class Connection {
   divert = () => undefined;
 
   #link;
+  #direct = new DirectSender(this, (request, isOnce) => this.#exchange(request, isOnce));
   #listener;
   #caughtUp = false;
   /** Whether the gateway has lost the chat since the page caught up. The chat may come back restored. */
@@ -142,21 +133,25 @@ export class Connection {
   /** Ends the connection permanently. */
   stop() {
     this.#link.stop();
+    this.#direct.stop();
+  }
+
+  /** Throws unless there is a connection, or one is about to open. */
+  requireReachable() {
+    if (this.state !== 'online' && this.state !== 'connecting') throw new RequestError({ reason: 'offline' });
   }
 
   /**
-   * Sends a request, and repeats it with the same id until there is an answer.
-   * @param {string} service @param {object} [keys] @returns {Promise<ChatEvent>}
+   * Sends a request. A read is repeated with the same id until there is an answer.
+   * @param {string} service @param {object} [keys] @param {AbortSignal} [signal] cancels a direct write @returns {Promise<ChatEvent>}
    */
-  ask(service, keys) {
-    return this.divert(service, keys) ?? this.askDirectly(service, keys);
+  ask(service, keys, signal) {
+    return this.divert(service, keys) ?? this.#request(service, keys, { signal });
   }
 
   /** The same without `divert`. @param {string} service @param {object} [keys] @returns {Promise<ChatEvent>} */
   askDirectly(service, keys) {
-    const request = { service, request_id: newId(), ...this.#complete(service, keys) };
-    this.#send(request);
-    return new Promise((resolve, reject) => this.#asked.set(request.request_id, { request, resolve, reject }));
+    return this.#request(service, keys, {});
   }
 
   /**
@@ -164,10 +159,35 @@ export class Connection {
    * @param {string} service @param {object} keys @returns {Promise<ChatEvent>}
    */
   askOnce(service, keys) {
+    return this.#request(service, keys, { isOnce: true });
+  }
+
+  /**
+   * Runs a read or an upload that a direct write is to follow. It is refused, shown and cancelled like that write.
+   * @template Result @param {() => Promise<Result>} prepare @param {number} [patience] in milliseconds @returns {Promise<Result>}
+   */
+  async beforeWrite(prepare, patience) {
+    this.requireReachable();
+    return writeDirectly({ prepare, patience });
+  }
+
+  /**
+   * Every request outside the outbox passes through here, so its service alone decides whether it may wait unseen.
+   * @param {string} service @param {object | undefined} keys @param {{isOnce?: boolean, signal?: AbortSignal}} options @returns {Promise<ChatEvent>}
+   */
+  #request(service, keys, { isOnce = false, signal }) {
     const request = { service, request_id: newId(), ...this.#complete(service, keys) };
-    if (!this.#link.isOpen) return Promise.reject(new RequestError({ reason: 'offline' }));
-    this.#send(request);
-    return new Promise((resolve, reject) => this.#asked.set(request.request_id, { request, resolve, reject, isOnce: true }));
+    const delivery = deliveryOf(service);
+    return delivery === 'direct' ? this.#direct.send(request, signal) : this.#exchange(request, isOnce || delivery === 'once');
+  }
+
+  /** @param {{request_id: string}} request @param {boolean} isOnce @returns {Promise<ChatEvent>} */
+  #exchange(request, isOnce) {
+    if (isOnce && !this.#link.isOpen) return Promise.reject(new RequestError({ reason: 'offline' }));
+    return new Promise((resolve, reject) => {
+      this.#asked.set(request.request_id, { request, resolve, reject, isOnce });
+      this.#send(request);
+    });
   }
 
   /**

@@ -1,5 +1,5 @@
-import { PASSING } from './connection.js';
 import { afterEvent, HAPPENINGS, isIncomplete, isOlder, ofHappening, ofMessage, withoutContent } from './entry.js';
+import { PASSING } from './request-error.js';
 
 /** @typedef {import('./connection.js').ChatEvent} ChatEvent */
 /** @typedef {import('./entry.js').Entry} Entry */

@@ -119,7 +119,7 @@ export class Health {
       const answer = await this.#client.connection.askOnce('cluster', {});
       this.#take(/** @type {any} */ (answer));
     } catch (error) {
-      const { reason } = /** @type {import('./connection.js').RequestError} */ (error);
+      const { reason } = /** @type {import('./request-error.js').RequestError} */ (error);
       if (reason === 'offline') this.#enter('offline');
       else if (reason === 'unavailable') this.#enter('silent');
       else this.#enter('asking');

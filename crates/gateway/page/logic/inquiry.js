@@ -1,8 +1,8 @@
 /** What the chat is asked before a write is sent, if the write may have arrived already or may have become needless or wrong. */
-import { UNDECIDED } from './connection.js';
 import { changeBetween, fingerprintOf } from './expectations/expectation.js';
 import { identitiesIn, namesOf } from './expectations/identities.js';
 import { isMessage } from './pending.js';
+import { UNDECIDED } from './request-error.js';
 
 /** @typedef {import('./client.js').Client} Client */
 /** @typedef {import('./outbox.js').Write} Write */

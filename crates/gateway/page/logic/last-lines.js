@@ -1,6 +1,6 @@
 /** The latest message of each private conversation, for the list that shows them. */
-import { PASSING } from './connection.js';
 import { isOlder, ofMessage } from './entry.js';
+import { PASSING } from './request-error.js';
 import { placeOf } from './store.js';
 import { throttle } from './throttle.js';
 

@@ -1,6 +1,6 @@
 import { batching } from './batching.js';
-import { PASSING } from './connection.js';
 import { hasLink } from './previews/links.js';
+import { PASSING } from './request-error.js';
 import { pause } from './waits.js';
 
 /** @typedef {import('./entry.js').Entry} Entry */

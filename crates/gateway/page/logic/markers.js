@@ -1,5 +1,5 @@
-import { PASSING } from './connection.js';
 import { isMention, Progress } from './progress.js';
+import { PASSING } from './request-error.js';
 import { placeOf } from './store.js';
 import { throttle } from './throttle.js';
 import { adopt, counterOf, countersOf, isAhead, recount } from './unread.js';
@@ -243,7 +243,7 @@ export class Markers {
       // The signal may be lost.
       this.refresh();
     } catch (/** @type {any} */ error) {
-      if (features.hasActivity && (error.reason === 'offline' || PASSING.has(error.reason))) this.#putOff(ends);
+      if (features.hasActivity && (['offline', 'withdrawn'].includes(error.reason) || PASSING.has(error.reason))) this.#putOff(ends);
       else client.notice((t) => t.errorText(error));
     }
     client.changed();

@@ -41,7 +41,7 @@ import { isSameAction, matterOf, undoOf } from './undoing.js';
 export const newId = () => Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, '0')).join('');
 
 /** The chat remembers request ids for 24 hours. After that, a repeated request could take effect twice. */
-const REMEMBERED = 23 * 3600_000;
+export const REMEMBERED = 23 * 3600_000;
 /** After this time, a tab sends what another tab has not. In milliseconds. */
 const TAKEOVER = 2000;
 

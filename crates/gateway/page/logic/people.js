@@ -1,8 +1,8 @@
 import { alarm } from './alarm.js';
-import { PASSING } from './connection.js';
 import { isLong } from './long-lists.js';
 import { isolate, keyOf, labelsOf, personIn } from './names.js';
 import { PartialPeople } from './partial-people.js';
+import { PASSING } from './request-error.js';
 import { Searches } from './searches.js';
 import { fold } from './text.js';
 import { throttle } from './throttle.js';

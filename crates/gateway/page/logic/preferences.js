@@ -176,7 +176,8 @@ export class Preferences {
    */
   changeKeywords(change) {
     const changed = this.#keywordChange.then(async () => {
-      const { keywords = [] } = await this.#client.connection.ask('full_preferences');
+      const { connection } = this.#client;
+      const { keywords = [] } = await connection.beforeWrite(() => connection.ask('full_preferences'));
       await this.#change('keywords', { keywords: change(keywords) });
     });
     this.#keywordChange = changed.catch(() => undefined);

@@ -1,4 +1,4 @@
-import { PASSING } from './connection.js';
+import { PASSING } from './request-error.js';
 import { throttle } from './throttle.js';
 
 /** The minimum time between two fetches, and the time until a failed one is repeated, in milliseconds. */

@@ -54,7 +54,6 @@ export class Retention {
 
   /** @param {number} days @param {Conversation} [channel] without one, the age is that of the whole chat @returns {Promise<void>} */
   async set(days, channel) {
-    this.#client.requireConnection();
     await this.#client.connection.ask('retention', channel ? { days, channel: channel.name } : { days, whole_chat: true });
     await this.#fetch();
   }

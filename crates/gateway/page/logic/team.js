@@ -51,7 +51,6 @@ export class Team {
 
   /** @param {string} service @param {object} keys @returns {Promise<void>} */
   async #change(service, keys) {
-    this.client.requireConnection();
     await this.client.connection.ask(service, keys);
     await this.#fetch();
   }

@@ -1,7 +1,7 @@
-import { PASSING } from './connection.js';
 import { ofMessage } from './entry.js';
 import { findMentions } from './find-mentions.js';
 import { isMention, Progress } from './progress.js';
+import { PASSING } from './request-error.js';
 import { isRoom, placeOf } from './store.js';
 
 /** @typedef {import('./client.js').Client} Client */

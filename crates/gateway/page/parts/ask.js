@@ -1,7 +1,7 @@
-import { button, h } from '../dom.js';
-import { t } from '../settings.js';
+import { h } from '../dom.js';
 import { openDialog } from './dialog.js';
 import { form } from './forms.js';
+import { cancelButton } from './submission.js';
 
 /**
  * Opens a dialog with a form, which stays open until `submit` succeeds. With `isDangerous`, Cancel has the focus.
@@ -12,6 +12,6 @@ import { form } from './forms.js';
 export function ask({ title, text, action, isDangerous }, fields, submit) {
   const accept = h('button', { class: isDangerous ? 'danger' : 'primary' }, action);
   const dialog = openDialog({ title, kind: 'small' }, form(() => submit().then(() => dialog.close('done')), h('p', null, text), ...[fields].flat(),
-    h('div', { class: 'buttons' }, button(t.cancel, () => dialog.close(), '', { autofocus: isDangerous }), accept)));
+    h('div', { class: 'buttons' }, cancelButton(() => dialog.close(), { autofocus: isDangerous }), accept)));
   return { accept, isDone: new Promise((resolve) => dialog.addEventListener('close', () => resolve(dialog.returnValue === 'done'))) };
 }

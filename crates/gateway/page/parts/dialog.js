@@ -2,6 +2,7 @@ import { button, h, iconButton, isTouch } from '../dom.js';
 import { narrowScreen, router } from '../navigation.js';
 import { t } from '../settings.js';
 import { raiseNotice } from './notice.js';
+import { isRepeat } from './repeats.js';
 
 let dialogs = 0;
 
@@ -20,7 +21,7 @@ export function openDialog({ title, kind }, ...content) {
       raiseNotice();
     },
     // The event's target is the dialog itself only if the click was outside its content.
-    onmousedown: (/** @type {MouseEvent} */ event) => event.target === dialog && (kind === 'modal' ? event.preventDefault() : dialog.close()),
+    onmousedown: (/** @type {MouseEvent} */ event) => event.target === dialog && (kind === 'modal' || isRepeat(event) ? event.preventDefault() : dialog.close()),
   }, h('div', { class: 'dialog' }, h('header', null, heading, iconButton('close', t.close, () => dialog.close())), ...content));
   document.body.append(dialog);
   dialog.showModal();

@@ -1,5 +1,5 @@
 import { h } from '../dom.js';
-import { t } from '../settings.js';
+import { reportFailure, submitFrom } from './submission.js';
 
 /**
  * A labelled input with a hint. `control` is the input, or an element that contains it.
@@ -15,7 +15,7 @@ export function field(label, control, hint) {
 }
 
 /**
- * A form that shows errors below its fields, and can be submitted again.
+ * A form that shows errors below its fields, and can be submitted again. Closing its dialog cancels what has not been sent.
  * @param {() => Promise<any>} submit @param {...(import('../dom.js').Child)} content
  */
 export function form(submit, ...content) {
@@ -28,9 +28,9 @@ export function form(submit, ...content) {
     isBusy = true;
     error.textContent = '';
     try {
-      await submit();
+      await submitFrom(error, submit);
     } catch (/** @type {any} */ failure) {
-      error.textContent = t.errorText(failure);
+      error.textContent = reportFailure(error, failure);
     }
     isBusy = false;
   };

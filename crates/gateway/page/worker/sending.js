@@ -1,7 +1,7 @@
 /** Sends the batch that `BackgroundSending` has left, while no page is visible. */
 import { listKind, Table } from '../database.js';
-import { UNDECIDED } from '../logic/connection.js';
 import { ATTEMPT_NEWS, ATTEMPTS, BATCHES } from '../logic/offline/background.js';
+import { UNDECIDED } from '../logic/request-error.js';
 import { pause } from '../logic/waits.js';
 import { scope } from '../storage.js';
 import { withChat } from './chat.js';

@@ -41,7 +41,6 @@ export class AllHandles extends Review {
   async #free(handle) {
     const { client } = this;
     if (!(await confirm({ title: `${texts.free} @${isolate(handle)}?`, text: texts.freeText, action: texts.free }))) return;
-    client.requireConnection();
     await client.connection.ask('free_handle', { handle }).finally(() => client.handles.refresh());
   }
 }

@@ -113,8 +113,7 @@ class Links extends View {
     const name = h('input', { name: 'invited', required: true, maxLength: 200, dir: 'auto', autocomplete: 'off', oninput: () => show('') });
     const create = async () => {
       const user = personIn(name.value);
-      await people.fetch();
-      await people.learn([user]);
+      await this.client.connection.beforeWrite(() => people.fetch().then(() => people.learn([user])));
       const person = people.get(user);
       if (person?.bot) throw complaint(t.logins.refusals.not_a_person);
       // Whoever got the link could take over that account.

@@ -1,6 +1,7 @@
 import { button, h, icon } from '../../dom.js';
 import { isolate } from '../../logic/names.js';
 import { section } from '../../parts/forms.js';
+import { reportFailure } from '../../parts/submission.js';
 import { t } from '../../settings.js';
 import { pickChannel } from '../pickers.js';
 import { View } from '../view.js';
@@ -59,7 +60,7 @@ export class BotChannels extends View {
     try {
       if (this.bot) await this.client.change(service, channel, { user: this.bot });
     } catch (/** @type {any} */ failure) {
-      return `#${isolate(channel)}: ${t.errorText(failure)}`;
+      return reportFailure(this, failure, `#${isolate(channel)}: ${t.errorText(failure)}`);
     }
     if (service === 'invite') this.#channels.add(channel);
     else this.#channels.delete(channel);

@@ -3,6 +3,7 @@ import { commandName } from '../../logic/commands.js';
 import { isolate } from '../../logic/names.js';
 import { field, form, section } from '../../parts/forms.js';
 import { row } from '../../parts/row.js';
+import { reportFailure } from '../../parts/submission.js';
 import { t } from '../../settings.js';
 import { View } from '../view.js';
 
@@ -62,10 +63,9 @@ export class BotCommandList extends View {
     const refusals = [];
     for (const { name, description, remove } of changes) {
       try {
-        client.requireConnection();
         await client.connection.ask('command', { bot, name, description: description || undefined, remove });
       } catch (/** @type {any} */ failure) {
-        refusals.push(`/${isolate(name)}: ${failure.reason === 'bad_request' ? texts.invalid : t.errorText(failure)}`);
+        refusals.push(reportFailure(this, failure, `/${isolate(name)}: ${failure.reason === 'bad_request' ? texts.invalid : t.errorText(failure)}`));
       }
     }
     await client.commands.refresh();

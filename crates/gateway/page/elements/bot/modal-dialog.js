@@ -37,8 +37,6 @@ export class ModalDialog {
     this.#asker.id = `${this.#heading.id}-asker`;
     this.element.setAttribute('aria-labelledby', `${this.#asker.id} ${this.#heading.id}`);
     this.element.addEventListener('keydown', (event) => this.#press(event), { capture: true });
-    // A quick bot has shown its next step before the second half of a double click.
-    footer.addEventListener('click', (event) => event.detail > 1 && event.stopPropagation(), { capture: true });
   }
 
   /** @param {Modal} modal */
@@ -134,6 +132,7 @@ function drawButtons(client, modal, onSubmit) {
 
 /** Closes a modal or its whole stack. It asks first if input would be lost. @param {Client} client @param {Modal} modal @param {boolean} all @returns {Promise<void>} */
 export async function closeModal({ modals, people }, modal, all) {
+  modal.cancelUnsent();
   if (modals.endingWith(modal, all).some(({ form, isBusy }) => form.isChanged || isBusy)) {
     const isSent = modal.isBusy || modal.isUnanswered;
     const text = isSent ? t.forms.discardSent(people.inSentence(modal.content.bot)) : t.forms.discardText;

@@ -25,8 +25,6 @@ export class CallBar extends View {
   #shown;
   /** Undefined until the user or the first picture decides. @type {StageSize | undefined} */
   #size;
-  /** Whether the first of a series of clicks was on this element. */
-  #hasFirstClick = false;
   #bar = h('div', { class: 'call-bar' });
   #notes = h('div');
   #screens = h('ul', { class: 'call-screens', 'aria-label': t.calls.screens });
@@ -43,7 +41,6 @@ export class CallBar extends View {
     this.client.addEventListener('show_call', () => this.#resize('open'), { signal });
     addEventListener('hashchange', () => this.#shrink(), { signal });
     addEventListener('keydown', (event) => this.#press(event), { signal, capture: true });
-    addEventListener('click', (event) => this.#ignoreStrayClick(event), { signal, capture: true });
     addEventListener('pagehide', () => this.client.calls.own?.hangUp(), { signal });
   }
 
@@ -178,15 +175,6 @@ export class CallBar extends View {
 
   #shrink() {
     if (this.#size === 'large') this.#resize('open');
-  }
-
-  /** The bar appears where the user has pressed to join, so a double click could start the camera. @param {MouseEvent} event */
-  #ignoreStrayClick(event) {
-    const isInside = event.composedPath().includes(this);
-    if (event.detail < 2) this.#hasFirstClick = isInside;
-    if (!isInside || this.#hasFirstClick) return;
-    event.stopPropagation();
-    event.preventDefault();
   }
 
   /** @param {KeyboardEvent} event */

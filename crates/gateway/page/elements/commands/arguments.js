@@ -1,7 +1,7 @@
 /** Finds the people and the conversations that commands name. */
 import { addressees } from '../../logic/commands.js';
-import { RequestError } from '../../logic/connection.js';
 import { channelIn } from '../../logic/names.js';
+import { RequestError } from '../../logic/request-error.js';
 import { titleOf } from '../../logic/store.js';
 import { within } from '../../logic/waits.js';
 import { t } from '../../settings.js';

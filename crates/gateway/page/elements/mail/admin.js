@@ -99,7 +99,6 @@ class MailSection extends View {
     const send = async () => {
       this.#test = undefined;
       this.update();
-      client.requireConnection();
       const answer = await client.connection.ask('test_mail', { email: input.value, language: mailLanguage }).catch(explain({ bad_request: t.mail.invalid }));
       this.#test = answer.index;
       this.#refresh();

@@ -20,7 +20,6 @@ const OF_ADDRESS = { bad_request: t.mail.invalid, address_taken: t.mail.refusals
 
 /** @param {Client} client @param {object} keys @returns {Promise<void>} */
 async function invite(client, keys) {
-  client.requireConnection();
   await client.connection.ask('mail_invitation', { ...keys, language: mailLanguage }).catch((failure) => Promise.reject(whyNoInvitation(client, failure)));
 }
 

@@ -1,5 +1,6 @@
 import { button, h, isTouch } from '../../dom.js';
 import { openDialog } from '../../parts/dialog.js';
+import { cancelButton, submitFrom } from '../../parts/submission.js';
 import { t } from '../../settings.js';
 import { complaint, explain } from '../complaint.js';
 import { confirmEdit } from '../editor.js';
@@ -25,13 +26,13 @@ export function editScheduled(client, scheduled) {
     if (!message && !files?.length) throw complaint(texts.empty);
     const at = time.read().toISOString();
     if (!(await confirmEdit({ client, conversation }, { text: before, reply_to }, message))) return;
-    await client.scheduled.change(scheduled, { message, at }).catch(explainChange(scheduled));
+    await submitFrom(dialog, () => client.scheduled.change(scheduled, { message, at }).catch(explainChange(scheduled)));
     dialog.close();
   };
   const field = new MessageField({ client, conversation, thread: reply_to, isEdit: () => true, submit, press: () => false });
   field.textarea.ariaLabel = t.editor.label;
   const dialog = openDialog({ title: texts.changeTitle }, h('div', { class: 'forward' }, field.element, time.element,
-    h('div', { class: 'buttons' }, button(t.cancel, () => dialog.close()), button(texts.schedule, () => field.submit(), 'primary'))));
+    h('div', { class: 'buttons' }, cancelButton(() => dialog.close()), button(texts.schedule, () => field.submit(), 'primary'))));
   field.setText(before);
   if (!isTouch()) field.textarea.focus();
 }

@@ -1,7 +1,8 @@
-import { RequestError, UNDECIDED } from '../connection.js';
 import { isolate } from '../names.js';
 import { newId } from '../outbox.js';
+import { DOUBTFUL, RequestError, UNDECIDED } from '../request-error.js';
 import { pause, within } from '../waits.js';
+import { withdrawOrFind } from '../withdrawal.js';
 
 /** @typedef {import('./controls.js').Control} Control */
 /** @typedef {{conversation: import('../store.js').Conversation, thread?: number}} Place */
@@ -21,6 +22,7 @@ import { pause, within } from '../waits.js';
  * @property {string} label  The command with its slash, or what was pressed. Empty for a press that this page has not made.
  * @property {State} state
  * @property {boolean} [isFresh]  Whether it is too new for a note, which a quick bot would only make flash.
+ * @property {boolean} [hasLeft]  Whether its request has been given to the connection.
  * @property {number} [index]
  * @property {string} [control]  Identifies what was pressed.
  * @property {number} [view]  The modal or Home that shows its note.
@@ -34,15 +36,12 @@ import { pause, within } from '../waits.js';
 /** The times until an interaction gets a note, and between two questions about it. All are in milliseconds. */
 const FRESH = 400;
 const POLL = 4000;
-const RETRY = 1500;
 /** How long the gateway may take to name a deadline, and a bot to suggest options. */
 const PATIENCE = 10_000;
 /** For this long, an ephemeral message counts as the answer to a press. */
 const RECENT = 30_000;
 /** The most ended interactions that are remembered. */
 const MOST_ENDED = 50;
-/** The failures after which a write may still have been stored. */
-const DOUBTFUL = ['offline', 'unknown', 'internal'];
 
 /** @param {Interaction} interaction @returns {boolean} */
 export const isOpen = ({ state }) => ['sending', 'unsure', 'waiting', 'slow'].includes(state);
@@ -160,6 +159,11 @@ export class Interactions {
     return press?.conversation === conversation && press.bot === bot && Date.now() - press.time < RECENT ? press : undefined;
   }
 
+  /** Keeps an interaction from being sent, unless it has left. @param {Interaction} interaction */
+  cancel(interaction) {
+    if (!interaction.hasLeft) this.#set(interaction, 'unsent');
+  }
+
   /** @param {Interaction[]} interactions */
   dismiss(interactions) {
     this.all = this.all.filter((one) => !interactions.includes(one));
@@ -241,13 +245,17 @@ export class Interactions {
     const { connection } = this.#client;
     connection.check();
     const deadline = await this.#askDeadline();
+    if (!isOpen(interaction)) return;
+    interaction.hasLeft = true;
     const [request_id, after] = [newId(), connection.index];
     try {
       this.#follow(interaction, (await connection.askOnce(service, { ...keys, request_id, deadline })).index, POLL);
     } catch (/** @type {any} */ failure) {
       if (!DOUBTFUL.includes(failure.reason)) throw failure;
       this.#set(interaction, 'unsure');
-      await this.#withdraw(interaction, request_id, after);
+      const { found, spent } = await withdrawOrFind(connection, request_id, after, () => isOpen(interaction));
+      if (found) this.#follow(interaction, found, 0);
+      else this.#set(interaction, spent ? 'unsent' : 'unknown');
     }
   }
 
@@ -259,23 +267,6 @@ export class Interactions {
     const answer = connection.takesWrites && await within(connection.askOnce('deadline', {}), PATIENCE);
     if (!answer || Date.now() > end) throw new RequestError({ reason: 'offline' });
     return answer.deadline;
-  }
-
-  /**
-   * Uses up the id of a request that may still be on its way, and asks which of the two came first.
-   * @param {Interaction} interaction @param {string} request_id @param {number} after @returns {Promise<void>}
-   */
-  async #withdraw(interaction, request_id, after) {
-    const { connection } = this.#client;
-    while (isOpen(interaction)) {
-      const refusal = await connection.ask('withdraw', { request_id }).then(() => undefined, (failure) => failure);
-      const { found, spent, next, reason } = await connection.ask('receipt', { of: request_id, after }).catch((failure) => failure);
-      if (found) return void this.#follow(interaction, found, 0);
-      if (spent) this.#set(interaction, 'unsent');
-      else if (next) after = next;
-      else if (UNDECIDED.has(reason ?? refusal?.reason)) await pause(RETRY);
-      else this.#set(interaction, 'unknown');
-    }
   }
 
   /**

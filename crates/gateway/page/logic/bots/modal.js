@@ -122,6 +122,11 @@ export class Modal {
     this.attempt = this.#client.interactions.start({ bot, label: title, isQuiet: true, onStored }, keys);
   }
 
+  /** Stops a submission that is still waiting for the connection. */
+  cancelUnsent() {
+    if (this.attempt) this.#client.interactions.cancel(this.attempt);
+  }
+
   /**
    * @param {Listing} listing @param {Answer | undefined} answer was read before the listing, so the listing has its effects
    * @param {boolean} isOnTop

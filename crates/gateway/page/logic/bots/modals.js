@@ -1,5 +1,5 @@
-import { UNDECIDED } from '../connection.js';
 import { isolate } from '../names.js';
+import { UNDECIDED } from '../request-error.js';
 import { FORM, Modal } from './modal.js';
 import { watcher } from './watcher.js';
 
@@ -92,6 +92,7 @@ export class Modals {
   leave(root) {
     const stack = this.stackOf(root);
     const top = stack.at(-1);
+    top?.cancelUnsent();
     // A modal that cannot be submitted only shows a result.
     if (top && !stack.some((modal) => modal.isTouched && modal.content.submit)) this.close(top, true);
     this.#roots = this.#roots.filter((other) => other !== root);

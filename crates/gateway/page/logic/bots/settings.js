@@ -80,9 +80,8 @@ export class BotSettings {
   /** @param {Change[]} changes @returns {Promise<void>} */
   async #save(changes) {
     try {
-      this.#client.requireConnection();
       // A request replaces all settings, and somebody else may have changed some.
-      await this.#client.apps.fetch();
+      await this.#client.connection.beforeWrite(() => this.#client.apps.fetch());
       await this.#write('bot_settings', this.#after(changes));
     } finally {
       this.#unsaved = this.#unsaved.filter((change) => !changes.includes(change));
@@ -92,7 +91,6 @@ export class BotSettings {
 
   /** @param {string} service @param {object} keys @returns {Promise<void>} */
   async #write(service, keys) {
-    this.#client.requireConnection();
     await this.#client.connection.ask(service, { ...keys, bot: this.#bot });
     await this.#client.apps.fetch();
   }

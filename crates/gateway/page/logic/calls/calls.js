@@ -78,9 +78,12 @@ export class Calls {
     return known;
   }
 
-  /** Finds the conversation's call, or starts one with a message. @param {Conversation} conversation @param {string} message @returns {Promise<number>} */
-  async enter(conversation, message) {
-    const call = this.in(conversation)?.call ?? await this.#start(conversation, message);
+  /**
+   * Finds the conversation's call, or starts one with a message.
+   * @param {Conversation} conversation @param {string} message @param {AbortSignal} [signal] says that the user has hung up @returns {Promise<number>}
+   */
+  async enter(conversation, message, signal) {
+    const call = this.in(conversation)?.call ?? await this.#start(conversation, message, signal);
     this.#answered.add(call);
     return call;
   }
@@ -105,6 +108,9 @@ export class Calls {
         this.#end(event.call, { seconds: event.seconds, missed: event.missed });
         this.#watchSilence();
         break;
+      case 'offline':
+        this.own?.failUnlessStarted();
+        break;
       case 'restored':
         this.own?.end();
         for (const known of [this.#running, this.#ended, this.#doubtful, this.#answered]) known.clear();
@@ -118,12 +124,15 @@ export class Calls {
     }
   }
 
-  /** It bypasses the outbox, because a call must not ring later. @param {Conversation} conversation @param {string} message @returns {Promise<number>} */
-  async #start(conversation, message) {
+  /**
+   * It bypasses the outbox, because a call must not ring later.
+   * @param {Conversation} conversation @param {string} message @param {AbortSignal} [signal] @returns {Promise<number>}
+   */
+  async #start(conversation, message, signal) {
     const { isChannel, name } = conversation;
     const keys = { [isChannel ? 'channel' : 'dst']: name, message, call: true };
     try {
-      const { index } = await this.#client.connection.askOnce(isChannel ? 'publish' : 'message', keys);
+      const { index } = await this.#client.connection.ask(isChannel ? 'publish' : 'message', keys, signal);
       this.#doubtful.add(index);
       this.refresh();
       return index;

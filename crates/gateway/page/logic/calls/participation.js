@@ -47,6 +47,7 @@ export class Participation {
   hadMicrophone = true;
   #awakeAt = Date.now();
   #client;
+  #ending = new AbortController();
   #tools;
 
   /** @param {import('../client.js').Client} client @param {Conversation} conversation @param {CallTools} tools */
@@ -78,7 +79,7 @@ export class Participation {
     if (withMicrophone) this.capture.turnOn('microphone');
     this.#watchSleep();
     try {
-      this.call = await calls.enter(this.conversation, message);
+      this.call = await calls.enter(this.conversation, message, this.#ending.signal);
       if (this.isActive) await this.#stayConnected(this.call);
       else if (!calls.isIn(this.conversation)) calls.leave(this.call);
     } catch (/** @type {any} */ failure) {
@@ -89,6 +90,11 @@ export class Participation {
   hangUp() {
     this.#sayGoodbye();
     this.end();
+  }
+
+  /** The page has lost the chat. A call that has not started must not wait for it with the microphone on. */
+  failUnlessStarted() {
+    if (this.call === undefined) this.#fail({ reason: 'offline' });
   }
 
   /** Stops without telling the chat. */
@@ -129,6 +135,7 @@ export class Participation {
   /** @param {'failed' | 'over'} state */
   #stop(state) {
     this.state = state;
+    this.#ending.abort();
     this.capture.close();
     this.#closeRoom();
   }

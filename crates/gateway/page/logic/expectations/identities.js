@@ -1,5 +1,5 @@
-import { PASSING } from '../connection.js';
 import { refresher } from '../refresher.js';
+import { PASSING } from '../request-error.js';
 import { draftKeys } from '../sections.js';
 import { isListed, isWithDeleted } from '../store.js';
 import { changeBetween, PLACE_CHANGES } from './expectation.js';

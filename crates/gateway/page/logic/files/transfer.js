@@ -1,4 +1,4 @@
-import { PASSING } from '../connection.js';
+import { PASSING } from '../request-error.js';
 
 /** @typedef {import('./display.js').FileInfo} FileInfo */
 /** What the gateway answers to a part. A broken connection has the status 0. @typedef {{status: number, body?: Record<string, any>}} PartAnswer */
@@ -18,6 +18,8 @@ import { PASSING } from '../connection.js';
 
 /** The size of a request's body. nginx takes 1 MB by default. */
 export const PART = 512 << 10;
+/** How long a profile picture or an emoji may take to arrive, in milliseconds. */
+export const PICTURE_PATIENCE = 120_000;
 const SHORTEST_PAUSE = 300;
 const LONGEST_PAUSE = 5000;
 /** A part that has not moved for so long may be on a dead connection. In milliseconds. */

@@ -75,7 +75,6 @@ export class Handles {
 
   /** @param {string} channel @param {string} handle an empty one removes the present one @returns {Promise<void>} */
   async set(channel, handle) {
-    this.#client.requireConnection();
     await this.#client.connection.ask('handle', handle ? { channel, handle } : { channel, remove: true });
     this.refresh();
   }

@@ -25,7 +25,6 @@ export class OwnMail {
 
   /** @param {{unread?: boolean, language?: string}} choices @returns {Promise<void>} */
   async choose(choices) {
-    this.#client.requireConnection();
     await this.#client.connection.ask('mail_choices', choices);
     Object.assign(this.state, choices);
   }

@@ -1,4 +1,4 @@
-import { PASSING } from '../connection.js';
+import { PASSING } from '../request-error.js';
 
 /** @typedef {import('../store.js').Conversation} Conversation */
 

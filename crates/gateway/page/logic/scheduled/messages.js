@@ -59,10 +59,7 @@ export class ScheduledMessages {
 
   /** @param {string} service @param {object} keys @returns {Promise<void>} */
   async #request(service, keys) {
-    const { connection } = this.#client;
-    this.#client.requireConnection();
-    connection.check();
-    await connection.ask(service, keys).finally(this.refresh);
+    await this.#client.connection.ask(service, keys).finally(this.refresh);
   }
 
   /** @returns {Promise<void>} */

@@ -12,7 +12,6 @@ export default {
     none: 'Mutes the conversation, even mentions. Messages are still marked as new.',
   },
   usual: 'default',
-  waiting: 'Not saved yet: there is no connection. Keep this page open.',
 
   channels: {
     title: 'Default for channels',

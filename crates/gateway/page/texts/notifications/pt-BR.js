@@ -12,7 +12,6 @@ export default {
     none: 'Silencia a conversa, até as menções. As mensagens ainda são marcadas como novas.',
   },
   usual: 'padrão',
-  waiting: 'Ainda não foi salvo: não há conexão. Deixe esta página aberta.',
 
   channels: {
     title: 'Padrão dos canais',

@@ -33,6 +33,12 @@ export default {
     unread: 'Mark as unread',
     read: 'Mark as read',
   },
+  direct: {
+    preparing: 'Waiting for the connection. This has not been sent yet.',
+    sent: 'Waiting for the chat’s answer. This was sent, and can no longer be cancelled.',
+    unsure: 'The chat has not answered. Your change is being withdrawn, unless it has already arrived.',
+    tooLate: 'It was too late to cancel: the change had already reached the chat.',
+  },
   changed: {
     sendAnyway: 'Send anyway…',
     sendTitle: (place) => `Send to ${place} anyway?`,
@@ -57,5 +63,8 @@ export default {
     lookalike: 'The chat was restored from a backup, and has a message of yours with this text. Check before you send it again.',
     too_late: 'What you withdrew had already arrived, and cannot be undone.',
     unchecked: 'What you withdrew is not sent again, but it may have arrived before. Please check.',
+    cancelled: 'Cancelled before it was sent.',
+    withdrawn: 'The chat did not answer in time, so your change was not made. Try again.',
+    unconfirmed: 'I cannot tell whether your change was made. Check before you try again.',
   },
 };

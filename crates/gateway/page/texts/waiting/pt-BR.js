@@ -38,6 +38,12 @@ export default {
     unread: 'Marcar como não lida',
     read: 'Marcar como lida',
   },
+  direct: {
+    preparing: 'Esperando a conexão. Isto ainda não foi enviado.',
+    sent: 'Esperando a resposta do chat. Isto já foi enviado, e não dá mais para cancelar.',
+    unsure: 'O chat não respondeu. A sua mudança será descartada, a menos que já tenha chegado.',
+    tooLate: 'Não deu tempo de cancelar: a mudança já tinha chegado ao chat.',
+  },
   changed: {
     sendAnyway: 'Enviar mesmo assim…',
     /** @param {string} place */
@@ -64,5 +70,8 @@ export default {
     lookalike: 'O chat voltou a um backup, e tem uma mensagem sua com este texto. Confira antes de enviar de novo.',
     too_late: 'Você desistiu de algo que já tinha chegado, e que não pode ser desfeito.',
     unchecked: 'Aquilo de que você desistiu não será reenviado, mas pode ter chegado antes. Confira.',
+    cancelled: 'Cancelado antes do envio.',
+    withdrawn: 'O chat não respondeu a tempo, então a sua mudança não foi feita. Tente de novo.',
+    unconfirmed: 'Não dá para saber se a sua mudança foi feita. Confira antes de tentar de novo.',
   },
 };

@@ -1,0 +1,19 @@
+/** Why requests fail. */
+
+/** The reasons of temporary failures, after which the same request may succeed. */
+export const PASSING = new Set(['rate_limited', 'ahead', 'not_ordered', 'unknown', 'unavailable', 'internal']);
+
+/** The reasons that leave a write in the outbox. The refusal of a session says nothing about the write, or about an earlier attempt of it. */
+export const UNDECIDED = new Set([...PASSING, 'invalid_session', 'second_factor_required']);
+
+/** The reasons after which a write may still have been stored. */
+export const DOUBTFUL = ['offline', 'unknown', 'internal'];
+
+/** A request failed, for the reason given by the gateway. */
+export class RequestError extends Error {
+  /** @param {{reason?: string, description?: string, [key: string]: any}} failure */
+  constructor({ reason = 'other', description = '' }) {
+    super(description);
+    this.reason = reason;
+  }
+}
