@@ -10,11 +10,12 @@ use std::process::ExitCode;
 use std::time::Duration;
 
 use papo_core::chat::MailLanguage;
-use papo_core::log::NameKind;
+use papo_core::log::{Name, NameKind};
 use papo_service::{Boot, Failure, Settings};
 use papo_wire::check;
 use papo_wire::reply::Answer;
 use papo_wire::request::{Body, Request};
+use uuid::Uuid;
 
 use crate::ask::Client;
 use crate::operator::{Operator, Servidores};
@@ -82,7 +83,7 @@ fn invite(boot: Boot<Invite>) -> Result<(), Failure> {
     let user = name.map(|name| check::takes(NameKind::User, &name)).transpose();
     let user = user.map_err(|error| Failure::failed(error.to_string()))?;
     let mut client = Client::new(&boot.context, &servidores.addresses(), PATIENCE)?;
-    match client.ask(&Request::new(Body::Invitation { user, is_admin: admin }))? {
+    match client.ask(&invitation_request(user, admin))? {
         Answer::Invitation(invitation) => println!("{}", invitation.reveal()),
         _ => return Err(Failure::failed("unexpected answer from the servidor")),
     }
@@ -97,4 +98,10 @@ pub(crate) fn start_of_link(page: &str) -> Result<String, Failure> {
         ));
     }
     Ok(format!("{}/#convite=", page.trim_end_matches('/')))
+}
+
+/// Without an id of its own, the request could pass for a retry of an earlier one for that name, whose invitation is used up.
+fn invitation_request(user: Option<Name>, is_admin: bool) -> Request {
+    let request_id = Some(Uuid::new_v4().simple().to_string());
+    Request { request_id, ..Request::new(Body::Invitation { user, is_admin }) }
 }

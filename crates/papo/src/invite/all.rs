@@ -55,7 +55,7 @@ pub(super) fn invite(
 
 fn request(person: &Person) -> Result<Request, Failure> {
     let user = names::refer(&person.user).map_err(|_| unexpected())?;
-    Ok(Request::new(Body::Invitation { user: Some(user), is_admin: false }))
+    Ok(super::invitation_request(Some(user), false))
 }
 
 /// People choose their names, and a spreadsheet runs a cell that begins like a formula. In many languages it begins a new
