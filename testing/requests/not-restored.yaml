@@ -20,6 +20,9 @@
 - mail_status
 # A backup has neither replaced passwords nor who has invited a person. `own_mail` and `people` show what is suspended.
 - review
+# A place in the log, and 30 days without single sign-on, which count from the restore.
+- suspensions.next
+- read_tokens.paused
 # A backup lacks the refused requests by which a name may have entered the log.
 - describe.created
 # Everybody logs in again.

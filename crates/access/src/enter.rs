@@ -171,7 +171,7 @@ impl Received {
         let author = self.author.as_ref()?;
         let single = chat.invitation_grant(self.invitation.as_ref()?.reveal(), author, now);
         single
-            .filter(|grant| self.access.registration != Registration::Closed || !chat.is_of_link(*grant))
+            .filter(|grant| self.admits_issuer_of(chat, *grant))
             .or_else(|| self.link_grant(chat, now))
             .filter(|grant| grant.is_named() || !chat.is_taken(author))
     }

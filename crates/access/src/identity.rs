@@ -4,7 +4,7 @@ use papo_core::chat::operation::{
     Ban, ConnectLogin, Deactivate, DeleteAccount, DirectoryStatus, KeepTraces, Reinstate, SetEmail,
 };
 use papo_core::chat::{ChatState, Operation, Refusal};
-use papo_core::log::{Index, NameKind, NameRef};
+use papo_core::log::{Index, NameKind, NameRef, Text};
 use papo_wire::reply::Reason;
 use papo_wire::request::{Body, Registration};
 
@@ -99,15 +99,13 @@ impl Received {
 
     fn before_address(&self, chat: &ChatState, change: &SetEmail) -> Result<Option<Operation>, Refusal> {
         let Some(user) = self.whose(chat, change.user.as_ref()) else { return Ok(None) };
-        if Some(user) == self.authenticated_user {
-            return Ok(KeepTraces::before_erasing_address(chat, user)
-                .filter(|_| change.email.is_none())
-                .map(Operation::from));
-        }
-        if change.gives_away(chat, user) {
+        let is_own = Some(user) == self.authenticated_user;
+        if !is_own && change.gives_away(chat, user) {
             self.require_right_to_invite(chat, Some(user))?;
         }
-        Ok(None)
+        chat.require_unsuspended_address(user, change.email.as_ref().and_then(Text::as_str))?;
+        let erases_own = is_own && change.email.is_none();
+        Ok(KeepTraces::before_erasing_address(chat, user).filter(|_| erases_own).map(Operation::from))
     }
 
     fn require_right_to_connect(&self, chat: &ChatState, user: &NameRef) -> Result<(), Refusal> {

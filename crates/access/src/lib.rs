@@ -41,12 +41,21 @@ pub struct Received {
     looked_up_at: Index,
     /// The same, if the request is an edit that would leave its target as it was then.
     unchanged_at: Option<Index>,
+    /// The ids and labels of the tokens that the write may end. Their end erases the labels.
+    own_tokens: Vec<(u64, String)>,
 }
 
 impl Received {
     /// A request that has just arrived.
     pub const fn new(request: Request, extras: RequestExtras) -> Self {
-        Self { request, extras, replaced_text: None, looked_up_at: 0, unchanged_at: None }
+        Self {
+            request,
+            extras,
+            replaced_text: None,
+            looked_up_at: 0,
+            unchanged_at: None,
+            own_tokens: Vec::new(),
+        }
     }
 }
 

@@ -135,6 +135,7 @@ impl Received {
     ) -> Option<WriteRequest> {
         let request_id = self.id(fallback);
         self.draw_token(chat, &request_id, salt);
+        self.note_own_tokens(chat);
         if let Body::Write(operation) = &mut self.request.body {
             if let Some(extensions) = operation.extensions_mut() {
                 extensions.bot = self.request.authenticated_user.is_some_and(|user| chat.is_bot(user));
@@ -150,6 +151,8 @@ impl Received {
         }
         let mut extras = MessageExtras::default();
         extras.no_preview = self.extras.no_preview;
+        extras.keeps_tokens =
+            self.extras.keep_tokens && chat.cluster_version() >= MessageExtras::KEEP_TOKENS_VERSION;
         extras.writing = self.extras.writing;
         extras.chat = self.extras.chat;
         extras.call = self.extras.call && self.body.operation().and_then(Operation::text).is_some();
@@ -395,6 +398,7 @@ impl Received {
         let author = self.author();
         let mut done =
             self.handler().map_or_else(OperationReply::default, |handler| handler.answer(chat, &author));
+        self.list_ended_tokens(chat, &mut done);
         if self.is_about_a_session() {
             done.session = self.next_session(chat, at);
             // A request with a token that is not valid may have been proven by its password.

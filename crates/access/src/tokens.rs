@@ -5,7 +5,7 @@
 
 use papo_core::chat::operation::OperationReply;
 use papo_core::chat::{ChatState, HOOK_PREFIX, Operation, Refusal, TOKEN_PREFIX, TokenDigest};
-use papo_core::log::{RequestId, Salt};
+use papo_core::log::{NameKind, RequestId, Salt};
 use papo_wire::reply::Reason;
 use papo_wire::request::{Body, Request};
 
@@ -83,6 +83,20 @@ impl Received {
             chat.derive_token(prefix, secret.map_or(&random, str::as_bytes), format!("{id:?}").as_bytes());
         *digest = TokenDigest::of(drawn.as_deref().unwrap_or_default());
         *token = drawn.map(Into::into);
+    }
+
+    /// Call it before the write is ordered.
+    pub(crate) fn note_own_tokens(&mut self, chat: &ChatState) {
+        if self.body.operation().is_some_and(Operation::ends_tokens)
+            && let Some(user) = chat.id_of(NameKind::User, &self.author())
+        {
+            self.own_tokens = chat.own_tokens(user);
+        }
+    }
+
+    pub(crate) fn list_ended_tokens(&self, chat: &ChatState, reply: &mut OperationReply) {
+        let ended = self.own_tokens.iter().filter(|(id, _)| chat.has_token_ended(*id));
+        reply.list_ended_tokens(&ended.map(|(_, label)| label.as_str()).collect::<Vec<_>>());
     }
 
     /// Adds the token to the reply, unless an earlier attempt has stored another one.

@@ -8,7 +8,8 @@ import { browserShelf } from './storage.js';
 /**
  * The user whom the cookie identifies.
  * @typedef {{user: string, admin: boolean, registration: string, guest?: boolean, call_url?: string, second_factor_required?: boolean,
- *   share_command?: string, allowed_names?: string[], chat?: string, account?: number, calls?: import('./logic/calls/service.js').CallSettings}} Session
+ *   share_command?: string, allowed_names?: string[], chat?: string, account?: number, ended_tokens?: string[],
+ *   calls?: import('./logic/calls/service.js').CallSettings}} Session
  */
 
 /** The gateway answers within 20 s. In milliseconds. */

@@ -15,7 +15,8 @@ use crate::{doubles, people};
 
 /// End all access of an account, and show what passes to whom
 ///
-/// Its sessions, password, second factor, tokens and role end at once, even those of the last administrator. Its messages stay.
+/// Its sessions, password, second factor, tokens and role end at once, even those of the last administrator. So do the invitation
+/// links that it has made or used. Its messages stay.
 /// Its confirmed duplicates (`papo duplicates`) are deactivated too. `papo reactivate` lets one account back in.
 #[derive(clap::Parser)]
 #[command(name = "papo deactivate", version)]
@@ -105,6 +106,10 @@ fn consequences(handover: &Handover) -> Vec<String> {
     let heir = |to: Option<&str>| to.unwrap_or("the administrators").to_owned();
     let mut lines =
         vec![format!("all sessions, {tokens} token(s) and {invitation_links} invitation link(s) end")];
+    lines.extend(
+        (*invitation_links > 0)
+            .then(|| "an administrator can make new links under Invitations in the web app".to_owned()),
+    );
     lines.extend(channels.iter().map(|it| {
         if it.abandoned {
             format!("#{} has no heir, so administrators can only delete it", it.channel)

@@ -2,6 +2,7 @@
 //!
 //! They ask a servidor directly, which requires an operator's key.
 
+use std::collections::HashMap;
 use std::ffi::OsString;
 use std::io::stdout;
 use std::process::ExitCode;
@@ -62,7 +63,9 @@ pub(crate) fn people(arguments: Vec<OsString>) -> ExitCode {
         let People { json, servidores } = boot.settings;
         let mut operator = Operator::new(&boot.context, servidores)?;
         let people = all_pages(|page| operator.send(Body::read(page)))?;
-        let text = if json { format!("{:#}", as_json(&people)) } else { table(&people) };
+        let suspended = suspensions(&mut operator)?;
+        let text =
+            if json { format!("{:#}", as_json(&people, &suspended)) } else { table(&people, &suspended) };
         print_line(stdout(), text.trim_end());
         Ok(())
     })
@@ -109,6 +112,26 @@ pub(crate) fn all_pages(
     }
 }
 
+/// What recoveries have suspended, by the names of the accounts.
+type Suspensions = HashMap<String, query::Suspension>;
+
+fn suspensions(operator: &mut Operator) -> Result<Suspensions, Failure> {
+    let (mut all, mut request) = (Suspensions::new(), query::ListSuspensions::default());
+    if !operator.offers("suspensions")? {
+        return Ok(all);
+    }
+    loop {
+        let QueryReply::ListSuspensions(page) = operator.get(request.clone())? else {
+            return Err(unexpected());
+        };
+        request.after = page.next;
+        all.extend(page.suspensions.into_iter().map(|it| (it.user.clone(), it)));
+        if request.after.is_none() {
+            return Ok(all);
+        }
+    }
+}
+
 fn role_of(person: &Person) -> &'static str {
     if person.admin {
         "admin"
@@ -120,24 +143,29 @@ fn role_of(person: &Person) -> &'static str {
 }
 
 /// Unlike on the wire, everybody has every key.
-fn as_json(people: &[Person]) -> Value {
+fn as_json(people: &[Person], suspended: &Suspensions) -> Value {
     let entry = |person: &Person| {
         let Person { user, display_name, by_operator, removed, bot, owner, sso, .. } = person;
         json!({
             "name": user, "display_name": display_name, "role": role_of(person), "by_operator": by_operator,
             "bot": bot, "owner": owner, "removed": removed, "sso": sso, "guest": person.guest, "guest_until": person.guest_until,
             "email": person.email, "second_factor": person.second_factor, "unclaimed": person.unclaimed,
+            "address_suspended": suspended.get(user).is_some_and(|it| it.address),
+            "login_suspended": suspended.get(user).is_some_and(|it| it.login),
         })
     };
     json!({ "people": people.iter().map(entry).collect::<Vec<_>>() })
 }
 
-fn table(people: &[Person]) -> String {
+fn table(people: &[Person], suspended: &Suspensions) -> String {
     let row = |person: &Person| {
+        let suspension = suspended.get(&person.user);
         let notes = [
             person.display_name.as_ref().map(|name| format!("shown as {name:?}")),
             person.by_operator.then(|| "appointed by an operator".to_owned()),
             person.sso.then(|| "single sign-on".to_owned()),
+            suspension.filter(|it| it.address).map(|_| "address suspended".to_owned()),
+            suspension.filter(|it| it.login).map(|_| "single sign-on suspended".to_owned()),
             person.second_factor.then(|| "second factor".to_owned()),
             person.unclaimed.then(|| "not used yet".to_owned()),
             person.guest_until.as_ref().map(|until| format!("until {until}")),
@@ -191,6 +219,6 @@ mod tests {
             "gil     guest   person  active       until 2030-01-01",
             "deploy  member  bot     active       made by ana",
         ];
-        assert_eq!(table(&people).lines().collect::<Vec<_>>(), expected);
+        assert_eq!(table(&people, &Suspensions::new()).lines().collect::<Vec<_>>(), expected);
     }
 }

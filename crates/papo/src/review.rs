@@ -119,5 +119,19 @@ pub(crate) fn table(items: &[ReviewItem]) -> String {
         ]
     };
     let head = ["TIME", "KIND", "STATE", "ID", "ACCOUNT", "CHANNEL", "BY", "ADDRESS"].map(str::to_owned);
-    columns([head].into_iter().chain(items.iter().map(row)))
+    let table = columns([head].into_iter().chain(items.iter().map(row)));
+    [table].into_iter().chain(items.iter().filter_map(note)).collect::<Vec<_>>().join("\n")
+}
+
+/// What the row of an item does not show.
+fn note(item: &ReviewItem) -> Option<String> {
+    let user = item.user.as_ref()?;
+    if item.through_address {
+        return Some(format!(
+            "The password of {user} was reset through an address in this list. Recover that account too: `papo logout NAME`, then `papo invite NAME`."
+        ));
+    }
+    item.link_by
+        .as_ref()
+        .map(|author| format!("{user} came through a link of {author}, which this account could copy."))
 }

@@ -10,7 +10,7 @@ use std::process::ExitCode;
 use papo_core::chat::operation::{
     CreateBot, CreateHook, CreateReadToken, CreateToken, OperationReply, RevokeToken,
 };
-use papo_core::chat::query::{QueryReply, ReadTokens, TokenInfo, TokenList, Tokens};
+use papo_core::chat::query::{QueryReply, ReadTokenList, ReadTokens, TokenInfo, TokenList, Tokens};
 use papo_core::chat::{HOOK_PREFIX, Refusal, TOKEN_PREFIX, TokenDigest};
 use papo_service::{Boot, Failure, Settings, columns, print_line};
 use papo_wire::reply::Answer;
@@ -182,13 +182,13 @@ pub(crate) fn revoke(arguments: Vec<OsString>) -> ExitCode {
     })
 }
 
-/// Returns the ids of the tokens that only read. A chat has none until its upgrade is finished.
-fn read_tokens(operator: &mut Operator) -> Result<Vec<u64>, Failure> {
+/// Returns the tokens that only read or are paused. A chat has none until its upgrade is finished.
+fn read_tokens(operator: &mut Operator) -> Result<ReadTokenList, Failure> {
     if !operator.offers("read_tokens")? {
-        return Ok(Vec::new());
+        return Ok(ReadTokenList::default());
     }
     let QueryReply::ReadTokens(list) = operator.get(ReadTokens::default())? else { return Err(unexpected()) };
-    Ok(list.ids)
+    Ok(*list)
 }
 
 fn token_for(bot: &str, label: Option<&str>) -> CreateToken {
@@ -203,17 +203,19 @@ fn print_secret(done: OperationReply) -> Result<(), Failure> {
 }
 
 /// One row for each token, and one for each bot that has none.
-fn table(TokenList { tokens, bots, .. }: &TokenList, read_only: &[u64]) -> String {
+fn table(TokenList { tokens, bots, .. }: &TokenList, limited: &ReadTokenList) -> String {
     let row = |TokenInfo { id, name, user, channel, created, bot, by }: &TokenInfo| {
         let (kind, purpose) = match channel {
             Some(channel) => ("hook", format!("#{channel}")),
             None => (if *bot { "bot" } else { "person" }, name.clone()),
         };
+        let read_only = if limited.ids.contains(id) { " (read-only)" } else { "" };
+        let paused = if limited.paused.contains(id) { " (paused until the next single sign-on)" } else { "" };
         [
             id.to_string(),
             kind.to_owned(),
             user.clone(),
-            if read_only.contains(id) { format!("{purpose} (read-only)") } else { purpose },
+            format!("{purpose}{read_only}{paused}"),
             created.clone(),
             by.as_deref().unwrap_or("-").to_owned(),
         ]

@@ -14,6 +14,9 @@ use crate::Service;
 use crate::limits::PASSWORD_BYTES;
 use crate::reply::Reason;
 
+/// The services that can end their author's own tokens.
+pub const ENDING_TOKENS: [&str; 3] = ["login", "password", "logout"];
+
 /// The keys of a request, without its credentials and its id. The description says what the service does.
 pub fn request(service: Service) -> Value {
     let (name, generator) = (service.as_str(), &mut generator(SchemaSettings::for_deserialize));
@@ -39,6 +42,12 @@ pub fn request(service: Service) -> Value {
         add(&mut schema, json!({ "for": guest }), &[]);
     } else if service == Service::FEATURES {
         schema["description"] = "Lists the services that the cluster offers now.".into();
+    }
+    if ENDING_TOKENS.contains(&name) {
+        let keep = flag(
+            "Whether the tokens in the author's own name go on. By default, they end when all sessions do.",
+        );
+        add(&mut schema, json!({ "keep_tokens": keep }), &[]);
     }
     let seen = number("The `index` of an earlier reply or event. The reply reflects at least that much.");
     add(&mut schema, json!({ "seen": seen }), &[]);

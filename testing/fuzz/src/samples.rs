@@ -346,6 +346,9 @@ pub fn query_reply(service: &str, channel: &str, user: &str, text: &str, index: 
         "find_people" => {
             json!({"people": [{"user": user}], "ambiguous": [user], "missing": [text], "total": 2, "accounts": index})
         }
+        "suspensions" => {
+            json!({"suspensions": [{"user": user, "address": true, "login": false}], "next": index})
+        }
         "find_channels" => json!({"channels": [entry], "total": 2, "abandoned": [channel]}),
         "short_about" => {
             let mut about = entry;

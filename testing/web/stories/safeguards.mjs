@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { inspect } from '../inspect.mjs';
 import { eventually, go, LANGUAGES, logIn, request } from '../people.mjs';
-import { arrive, arriveAsAdmin, conclude, gone, manage, SCREENS } from '../stage.mjs';
+import { address, arrive, arriveAsAdmin, ask, conclude, gone, manage, openSettings, SCREENS } from '../stage.mjs';
 
 for (const [n, options] of SCREENS.entries()) {
   const { locale } = options;
@@ -30,8 +30,21 @@ for (const [n, options] of SCREENS.entries()) {
     const reinstate = `.access-review li:has-text("${colleague}") [name=reinstate]`;
     await admin.waitForSelector(reinstate);
     await inspect(admin, `access-review-${locale}`);
+    const remedies = admin.locator('.access-review [data-kind=address] button');
+    assert.deepEqual(await remedies.evaluateAll((all) => all.map(({ name }) => name)), ['replace', 'erase', 'reinstate']);
+    await remedies.first().click();
+    await admin.waitForSelector('dialog.small .warning');
+    await admin.click('dialog.small .primary');
+    await admin.waitForSelector(`dialog.small [role=alert]:has-text("${texts.refusals.address_suspended}")`);
+    await admin.keyboard.press('Escape');
+    await gone(admin, 'dialog.small [name=address]');
+    await admin.keyboard.press('Escape');
+    await gone(admin, 'dialog');
+    await admin.fill('[name=filter]', colleague);
+    await admin.waitForSelector(`[data-user="${colleague}"]:has-text("${t.recovery.suspendedAddress('').trim()}")`);
+    await manage(admin, user, 'review');
     await admin.click(reinstate);
-    await admin.click('dialog:last-of-type .primary');
+    await admin.click('dialog:last-of-type .buttons .danger');
     await gone(admin, reinstate);
     await admin.keyboard.press('Escape');
     await gone(admin, 'dialog');
@@ -60,6 +73,44 @@ for (const [n, options] of SCREENS.entries()) {
     await page.fill('[name=password]', 'a senha de um estranho');
     await page.click('[type=submit]');
     await page.waitForSelector(`[role=alert]:has-text("${t.errorText({ reason: 'invitation_used' })}")`);
+  });
+
+  test(`a link that ends with its user is replaced, and the tokens that a new password ends are listed: ${locale}`, async (context) => {
+    const admin = await arriveAsAdmin(context, `Portaria${n}`, options);
+    const user = `Visita${n}`;
+    const { invitation } = await ask(admin, 'invitation_link', { uses: 3 });
+    const page = await arrive(context, user, options, `${address}/#convite=${invitation}`);
+    await ask(page, 'token', { name: 'notebook velho' });
+    await openSettings(page, 'security');
+    await page.click('[name=logout-all]');
+    await page.waitForSelector('dialog.small li:has-text("notebook velho")');
+    await inspect(page, `ending-tokens-${locale}`);
+    await page.check('[name=keep-tokens]');
+    await Promise.all([page.waitForEvent('load'), page.click('dialog.small .danger')]);
+
+    await go(admin, '#/administracao/pessoas');
+    await manage(admin, user, 'reset');
+    await page.waitForSelector('papo-login');
+    await page.goto(await admin.inputValue('[name=personal-link]'));
+    await page.fill('[name=password]', 'uma senha bem nova');
+    await page.click('[type=submit]');
+    await page.waitForSelector(`dialog:has-text("${t.tokens.ending.haveEnded}") li:has-text("notebook velho")`);
+    await page.keyboard.press('Escape');
+    await page.waitForSelector('papo-chat');
+
+    await admin.keyboard.press('Escape');
+    await manage(admin, user, 'remove');
+    await admin.waitForSelector(`.handover li:text-is("${t.accounts.handover.links(1)}")`);
+    await conclude(admin);
+    await admin.waitForSelector('papo-account-notices [name=new-link]');
+    await inspect(admin, `ended-link-${locale}`);
+    await admin.click('papo-account-notices [name=new-link]');
+    const made = await admin.inputValue('dialog [name=new-link]');
+    const { invitations } = await ask(admin, 'invitations');
+    assert.ok(!invitations.some((link) => link.invitation === invitation));
+    const link = invitations.find((link) => made.endsWith(link.invitation));
+    assert.equal(link.uses, 2);
+    await ask(admin, 'revoke_invitation', { id: link.id });
   });
 
   test(`a deactivation names the doubles, and reaches the one that an administrator has confirmed: ${locale}`, async (context) => {

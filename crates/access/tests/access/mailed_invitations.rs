@@ -19,7 +19,7 @@ const EVA: &str = "eva@example.org";
 const ENDED: Result<Value, Reason> = Err(Reason::Refused(Refusal::InvitationUsed));
 
 /// Ana and Bia administer it.
-fn chat(version: u32) -> MemoryChat {
+pub(crate) fn chat(version: u32) -> MemoryChat {
     let mut chat = MemoryChat::of_version(version, TIME);
     chat.live.turn_on_mail();
     chat.invite("ana", true);
@@ -32,7 +32,7 @@ fn chat(version: u32) -> MemoryChat {
 }
 
 /// Works off all letters with this answer of the mail server, and returns their codes.
-fn deliver(chat: &mut MemoryChat, answer: &Result<(), MailFailure>) -> Vec<String> {
+pub(crate) fn deliver(chat: &mut MemoryChat, answer: &Result<(), MailFailure>) -> Vec<String> {
     let mut mailer = Mailer::new(Duration::from_hours(1));
     let mut codes = Vec::new();
     for _ in 0..10 * chat.state.waiting_mails() {
@@ -60,12 +60,12 @@ fn deliver(chat: &mut MemoryChat, answer: &Result<(), MailFailure>) -> Vec<Strin
     codes
 }
 
-fn mail(chat: &mut MemoryChat, by: &str, keys: Value) -> String {
+pub(crate) fn mail(chat: &mut MemoryChat, by: &str, keys: Value) -> String {
     ask(chat, by, "mail_invitation", keys).unwrap();
     deliver(chat, &Ok(())).pop().unwrap()
 }
 
-fn make(chat: &mut MemoryChat, by: &str, service: &str, keys: Value) -> String {
+pub(crate) fn make(chat: &mut MemoryChat, by: &str, service: &str, keys: Value) -> String {
     ask(chat, by, service, keys).unwrap()["invitation"].as_str().unwrap().to_owned()
 }
 
@@ -80,7 +80,7 @@ fn provision(chat: &mut MemoryChat, user: &str) {
 }
 
 /// The password is no account's, so only the invitation can let somebody in.
-fn accept(chat: &mut MemoryChat, user: &str, code: &str) -> Result<Value, Reason> {
+pub(crate) fn accept(chat: &mut MemoryChat, user: &str, code: &str) -> Result<Value, Reason> {
     send(chat, CLIENT, "login", json!({"user": user, "password": "uma outra frase", "invitation": code}))
 }
 

@@ -1,5 +1,6 @@
 //! Tests what a servidor decides about a request from the state of the chat.
 
+mod ended_access;
 mod expectations;
 mod extras;
 mod guests;
@@ -17,6 +18,7 @@ mod refused_sign_on;
 mod second_factor;
 mod servidor;
 mod setup;
+mod suspensions;
 mod takeout;
 mod targets;
 mod tokens;

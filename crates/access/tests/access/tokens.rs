@@ -110,7 +110,8 @@ fn a_token_is_shown_once_stored_hashed_and_revoked_singly() {
     let by_another = chat.ask(&chat.session("caio"), "revoke_token", json!({"id": id}));
     assert_eq!(by_another, Err(Refusal::NoSuchToken.into()));
     chat.ask(&chat.session("bia"), "revoke_token", json!({"id": id})).expect("it is hers");
-    chat.ask(&chat.session("bia"), "logout", json!({"all": true})).expect("she has a password");
+    chat.ask(&chat.session("bia"), "logout", json!({"all": true, "keep_tokens": true}))
+        .expect("she has a password");
     assert_eq!(
         [chat.say(&token), chat.ask(&token, "login", json!({})), chat.say(&other)],
         [INVALID, INVALID, Ok(Value::Null)]

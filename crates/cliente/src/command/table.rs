@@ -120,7 +120,7 @@ pub(super) const COMMANDS: &[Command] = &[
         words: &["encerrar", "logout-everywhere"],
         service: Some("logout"),
         usage: NONE,
-        help: Both("encerra as suas sessões em todos os aparelhos", "ends your sessions on all devices"),
+        help: Both("encerra todas as suas sessões e os seus tokens", "ends all your sessions and tokens"),
         fields: &[],
         run: |_, _, _| {
             Ok(Action::Do(

@@ -53,8 +53,8 @@ pub(super) const fn is_needed(reason: Reason) -> bool {
 pub(super) fn explain(failure: &mut Failure) {
     let Both(portuguese, english) = match failure.reason {
         Reason::InvalidSession => Both(
-            "O token não vale: ele foi revogado, a conta não está mais no chat, ou ele é de outro chat. Crie outro, no aplicativo web ou com /token.",
-            "The token does not work: it was revoked, its account is gone, or it is from another chat. Create another one, in the web app or with /token.",
+            "O token não vale: ele foi revogado, a conta não está mais no chat, ou ele é de outro chat. Crie outro, no aplicativo web ou com /token. Quem tem login único precisa usá-lo a cada 30 dias.",
+            "The token does not work: it was revoked, its account is gone, or it is from another chat. Create another one, in the web app or with /token. If you have single sign-on, you must use it every 30 days.",
         ),
         Reason::Refused(Refusal::CodeRequired) => Both(
             "Esta conta tem um segundo fator, e só o aplicativo web pede o código. Crie um token lá, e use-o aqui no lugar do nome ou com --token-file.",

@@ -231,14 +231,19 @@ impl ChatState {
                     chat: _,
                     keywords,
                     call,
+                    keeps_tokens,
                 } = entry.extras();
                 if writing.after.is_none() {
                     self.require_allowance(operation, context)?;
                 }
+                let ends_tokens = !keeps_tokens && self.will_end_tokens(operation, context);
                 match scheduled {
                     Some(scheduled) => self.send_scheduled(scheduled, operation, context)?,
                     None if call => self.start_call(operation, context)?,
                     None => self.apply_writing(operation, context, writing)?,
+                }
+                if ends_tokens {
+                    self.end_tokens_with_sessions(context.author);
                 }
                 if !keywords.is_empty()
                     && let Some(conversation) = operation.handler().conversation()

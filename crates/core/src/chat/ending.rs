@@ -6,7 +6,7 @@ use crate::log::Index;
 /// Something that has ended. An id is that of the account, or of the channel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Ending {
-    /// Sessions of an account. Its tokens go on.
+    /// Sessions of an account. Whether its tokens go on is for the operation to say.
     Sessions(Index, EndedSessions),
     /// The key that has signed all sessions and invitations.
     SessionKey,

@@ -390,6 +390,12 @@ refusals! {
     /// The call has ended, or the asker may not be in it.
     NoSuchCall = 117, "no_such_call", "Esta chamada terminou, ou você não pode participar dela.",
         "This call has ended, or you may not take part in it.";
+    /// The request would set the address that a recovery has suspended. Only a servidor says so, never the log.
+    AddressSuspended = 125, "address_suspended", "Este e-mail está suspenso, porque um invasor pode tê-lo definido. Informe outro, ou apague-o. Se ele está certo, um administrador pode restabelecê-lo.",
+        "This e-mail address is suspended, because a thief may have set it. Enter another one, or erase it. If it is right, an administrator can reinstate it.";
+    /// The request would connect the login that a recovery has suspended.
+    LoginSuspended = 126, "login_suspended", "Este login está suspenso, porque um invasor pode tê-lo conectado. Se ele está certo, um administrador pode restabelecê-lo.",
+        "This login is suspended, because a thief may have connected it. If it is right, an administrator can reinstate it.";
 }
 
 /// An outcome as a number. It is part of the state's digest.

@@ -134,10 +134,10 @@ impl ChatState {
         }
         // A backup has no mailed invitations, and a restore renumbers their entries.
         if let Some(Operation::Login(login)) = copy.payload.operation_mut() {
-            login.grant = login.grant.map(super::InvitationGrant::for_backup);
+            login.grant = login.grant.map(|grant| grant.for_backup(self));
         }
         if let Some(Operation::AcceptInvitation(accept)) = copy.payload.operation_mut() {
-            accept.mail = None;
+            accept.mail = accept.mail.map(|_| 0);
         }
         Some(copy)
     }

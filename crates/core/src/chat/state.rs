@@ -14,6 +14,8 @@ use super::files::Files;
 use super::handles::Handles;
 use super::logins::Logins;
 use super::logins::devices::DEVICES_VERSION;
+use super::logins::link_holders::LINK_HOLDERS_VERSION;
+use super::logins::token_pause::TOKEN_PAUSE_VERSION;
 use super::mail::Mails;
 use super::messages::Messages;
 use super::names::Names;
@@ -288,6 +290,12 @@ impl ChatState {
         );
         if self.cluster_version() < DEVICES_VERSION && version >= DEVICES_VERSION {
             self.expect_unknown_sessions();
+        }
+        if self.cluster_version() < TOKEN_PAUSE_VERSION && version >= TOKEN_PAUSE_VERSION {
+            self.begin_pausing_tokens();
+        }
+        if self.cluster_version() < LINK_HOLDERS_VERSION && version >= LINK_HOLDERS_VERSION {
+            self.end_links_of_former_holders();
         }
         let had_inheritance = self.has_inheritance();
         self.cluster.raise_version(version, self.applied.index + 1);

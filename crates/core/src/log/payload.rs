@@ -185,6 +185,9 @@ impl Payload {
     /// an older build could not even read it.
     pub fn required_version(&self) -> u32 {
         let own = match self {
+            Self::Message { extras, .. } | Self::Checked { extras, .. } if extras.keeps_tokens => {
+                MessageExtras::KEEP_TOKENS_VERSION
+            }
             Self::Message { .. } => MessageExtras::SINCE_VERSION,
             Self::Checked { .. } => Expectation::SINCE_VERSION,
             Self::Files(FileUpkeep::Delete(_)) => 5,

@@ -11,9 +11,10 @@ import { momentText, warning } from './page.js';
  * @typedef {object} Item
  * @property {string} kind @property {string} timestamp @property {boolean} suspended @property {boolean} replaced
  * @property {string} [user] @property {string} [by] @property {string} [channel] @property {string} [email]
- * @property {number} [id] @property {string} [action]
+ * @property {number} [id] @property {string} [action] @property {boolean} [through_address] @property {string} [link_by]
  */
-/** Opens what administrators can do with an account. @typedef {(client: Client, user: string) => HTMLDialogElement} Manage */
+/** @typedef {import('./manage-person.js').Action} Action */
+/** @typedef {{manage: (client: Client, user: string) => HTMLDialogElement, recover: Action, replace: Action}} Remedies */
 
 const texts = t.recovery;
 const PAGE_ITEMS = 200;
@@ -24,13 +25,13 @@ class AccessReview {
   #wanted = PAGE_ITEMS;
   #client;
   #person;
-  #manage;
+  #remedies;
 
-  /** @param {Client} client @param {string} person @param {Manage | undefined} manage */
-  constructor(client, person, manage) {
+  /** @param {Client} client @param {string} person @param {Remedies | undefined} remedies */
+  constructor(client, person, remedies) {
     this.#client = client;
     this.#person = person;
-    this.#manage = manage;
+    this.#remedies = remedies;
   }
 
   /** @returns {Promise<void>} */
@@ -57,8 +58,8 @@ class AccessReview {
     const all = texts.reinstateAll(addresses.length);
     redraw(this.element,
       h('p', null, total + hidden ? texts.hint : texts.nothing),
-      this.#drawGroup(texts.suspended, this.#manage ? texts.suspendedHint : texts.ownHint, suspended),
-      this.#manage && addresses.length > 1 && button(all, () => this.#reinstate(`${all}?`, addresses), '', { name: 'reinstate-all' }),
+      this.#drawGroup(texts.suspended, this.#remedies ? texts.suspendedHint : texts.ownHint, suspended),
+      this.#remedies && addresses.length > 1 && button(all, () => this.#reinstate(all, addresses), '', { name: 'reinstate-all' }),
       this.#drawGroup(texts.working, texts.workingHint, items.filter((item) => !item.suspended)),
       items.length < total && button(texts.more, showMore, '', { name: 'more' }),
       hidden > 0 && warning(texts.hidden(hidden)));
@@ -73,47 +74,59 @@ class AccessReview {
   /** @param {Item} item @returns {HTMLElement} */
   #drawItem(item) {
     const { people } = this.#client;
-    const { kind, user, by, email, action, replaced, timestamp } = item;
+    const { kind, user, by, email, action, replaced, through_address, link_by, timestamp } = item;
     const name = user ? people.inFull(user) : '';
     const channel = item.channel ? `#${isolate(item.channel)}` : '';
     // A newer servidor may know more kinds.
     const title = texts.kinds[kind]?.(name, channel) ?? [t.audit.actions[action ?? '']?.[0] ?? kind, name, channel].filter(Boolean).join(' · ');
-    const facts = [momentText(timestamp), by && texts.by(people.inFull(by)), replaced && texts.replaced];
+    const facts = [
+      momentText(timestamp), by && !through_address && texts.by(people.inFull(by)), link_by && texts.linkBy(people.inFull(link_by)), replaced && texts.replaced,
+    ];
     return h('li', { 'data-kind': kind },
       h('div', { class: 'list-row particulars' },
         h('p', null, h('strong', null, title)),
         email && h('p', null, h('bdi', null, email)),
+        through_address && warning(texts.throughAddress),
         h('p', { class: 'hint' }, facts.filter(Boolean).join(' · '))),
-      this.#drawAction(item, title));
+      h('div', { class: 'remedies' }, this.#drawActions(item, title)));
   }
 
-  /** @param {Item} item @param {string} title @returns {HTMLElement | undefined} */
-  #drawAction(item, title) {
-    const { kind, user, channel, id, suspended } = item;
-    const manage = this.#manage;
-    /** @param {'revoke' | 'remove' | 'reinstate' | 'manage'} name @param {() => unknown} press */
-    const offer = (name, press) => button(texts[name], press, '', { name, 'aria-label': `${texts[name]}: ${title}` });
-    /** @param {'revoke' | 'remove'} name @param {string} service @param {object} keys */
-    const offerToEnd = (name, service, keys) => offer(name, () => this.#send({ title, action: texts[name] }, service, [keys]));
-    if (kind === 'hook') return offerToEnd('revoke', 'revoke_token', { id });
-    if (kind === 'link') return offerToEnd('revoke', 'revoke_invitation', { id });
-    if (kind === 'member') return offerToEnd('remove', 'remove', { channel, user });
-    if (!manage || !user) return undefined;
-    if (suspended) return offer('reinstate', () => this.#reinstate(title, [item]));
-    return offer('manage', () => manage(this.#client, user).addEventListener('close', () => this.#client.attempt(this.fetch())));
+  /** The safe steps come first. @param {Item} item @param {string} title @returns {(HTMLElement | false)[]} */
+  #drawActions(item, title) {
+    const { kind, user, channel, id, email, suspended } = item;
+    const [client, remedies] = [this.#client, this.#remedies];
+    /** @param {'revoke' | 'remove' | 'erase' | 'replace' | 'recover' | 'reinstate' | 'manage'} name @param {() => unknown} press */
+    const offer = (name, press) => button(texts[name], press, name === 'reinstate' ? 'danger quiet' : '', { name, 'aria-label': `${texts[name]}: ${title}` });
+    /** @param {'revoke' | 'remove' | 'erase'} name @param {string} service @param {object} keys */
+    const offerToEnd = (name, service, keys) => offer(name, () => this.#send({ title: `${texts[name]}?`, text: title, action: texts[name] }, service, [keys]));
+    if (kind === 'hook') return [offerToEnd('revoke', 'revoke_token', { id })];
+    if (kind === 'link') return [offerToEnd('revoke', 'revoke_invitation', { id })];
+    if (kind === 'member') return [offerToEnd('remove', 'remove', { channel, user })];
+    const isAddress = kind === 'address' && !!email;
+    if (!remedies || !user) return [isAddress && user === client.user && offerToEnd('erase', 'email', {})];
+    /** @param {'replace' | 'recover'} name */
+    const offerRemedy = (name) => offer(name, () => client.attempt(remedies[name](client, user).finally(() => this.fetch())));
+    const mayBeStolen = ['password', 'second_factor', 'login'].includes(kind) && user !== client.user && user !== this.#person;
+    const manage = () => remedies.manage(client, user).addEventListener('close', () => client.attempt(this.fetch()));
+    return [
+      mayBeStolen && offerRemedy('recover'),
+      ...(isAddress ? [offerRemedy('replace'), offerToEnd('erase', 'email', { user })] : [offer('manage', manage)]),
+      suspended && offer('reinstate', () => this.#reinstate(texts.reinstate, [item], [title, email && isolate(email)].filter(Boolean).join(': '))),
+    ];
   }
 
-  /** @param {string} title @param {Item[]} items @returns {Promise<void>} */
-  #reinstate(title, items) {
+  /** @param {string} action @param {Item[]} items @param {string} [subject] @returns {Promise<void>} */
+  #reinstate(action, items, subject) {
     const requests = items.map(({ user, kind }) => ({ user, login: kind === 'login' }));
-    return this.#send({ title, text: texts.reinstateText, action: texts.reinstate, isSafe: true }, 'reinstate', requests);
+    const text = subject ? `${subject}. ${texts.reinstateText}` : texts.reinstateText;
+    return this.#send({ title: `${action}?`, text, action: texts.reinstate }, 'reinstate', requests);
   }
 
   /** @param {Parameters<typeof confirm>[0]} question @param {string} service @param {object[]} requests @returns {Promise<void>} */
   async #send(question, service, requests) {
     if (!(await confirm(question))) return;
     const client = this.#client;
-    const explained = explain(service === 'reinstate' ? { denied: t.logins.onlyOperator } : {});
+    const explained = explain(['reinstate', 'email'].includes(service) ? { denied: t.logins.onlyOperator } : {});
     const sendAll = async () => {
       client.requireConnection();
       for (const keys of requests) await client.connection.ask(service, keys).catch(explained);
@@ -124,10 +137,10 @@ class AccessReview {
 
 /**
  * Opens the review of an account, and resolves when it is closed.
- * @param {Client} client @param {string} person @param {Manage} [manage] given for administrators @returns {Promise<void>}
+ * @param {Client} client @param {string} person @param {Remedies} [remedies] given for administrators @returns {Promise<void>}
  */
-export async function openAccessReview(client, person, manage) {
-  const review = new AccessReview(client, person, manage);
+export async function openAccessReview(client, person, remedies) {
+  const review = new AccessReview(client, person, remedies);
   await review.fetch();
   const dialog = openDialog({ title: texts.title(client.people.inFull(person)) }, review.element);
   await new Promise((resolve) => dialog.addEventListener('close', resolve));

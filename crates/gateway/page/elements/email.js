@@ -1,12 +1,14 @@
 /** An account's e-mail address. Administrators set it, and its owner can erase it. */
 import { button, h } from '../dom.js';
 import { isolate } from '../logic/names.js';
+import { fetchSuspensions } from '../logic/suspensions.js';
 import { ask } from '../parts/ask.js';
 import { confirm } from '../parts/dialog.js';
 import { field, section } from '../parts/forms.js';
 import { t } from '../settings.js';
 import { explain } from './complaint.js';
 import { addressButton } from './mail/settings.js';
+import { warning } from './page.js';
 import { View } from './view.js';
 
 const texts = t.accounts.email;
@@ -23,10 +25,11 @@ export async function editEmail(client, user) {
   const { people } = client;
   // Saving the empty field of an outdated list would erase the address.
   client.requireConnection();
-  await people.fetch();
+  const [suspensions] = await Promise.all([fetchSuspensions(client), people.fetch()]);
   const input = h('input', { name: 'address', type: 'email', value: people.get(user)?.email, maxLength: 254, autocomplete: 'off', autofocus: true });
   const question = { title: texts.title(people.inFull(user)), text: people.get(user)?.unclaimed ? texts.claims : texts.whoSees, action: t.save };
-  return ask(question, field(texts.label, input, texts.hint), () => save(client, { user, email: input.value || undefined })).isDone;
+  const fields = [!!suspensions.get(user)?.address && warning(t.logins.refusals.address_suspended), field(texts.label, input, texts.hint)];
+  return ask(question, fields, () => save(client, { user, email: input.value || undefined })).isDone;
 }
 
 /** The user's own address, if the account has one or the user can choose one. */
@@ -45,8 +48,9 @@ export class OwnEmail extends View {
       if (await confirm({ title: texts.eraseTitle, text: choose ? t.mail.own.eraseText : texts.eraseText, action: texts.erase })) await save(client, {});
     };
     const action = email && button(texts.erase, () => client.attempt(erase()), '', { name: 'erase-email' });
-    const unconfirmed = choose && client.mail.state.unconfirmed && h('p', { class: 'hint' }, t.mail.own.unconfirmed);
-    return [section({ title: texts.label, hint: texts.own, action, level: 'h3' }, email && h('p', null, isolate(email)), unconfirmed, choose)];
+    const { suspended, unconfirmed } = client.mail.state;
+    const note = suspended ? email && warning(t.logins.refusals.address_suspended) : choose && unconfirmed && h('p', { class: 'hint' }, t.mail.own.unconfirmed);
+    return [section({ title: texts.label, hint: texts.own, action, level: 'h3' }, email && h('p', null, isolate(email)), note, choose)];
   }
 }
 

@@ -11,6 +11,7 @@ import { t } from '../settings.js';
 import { takeOutcome } from '../sso.js';
 import { codeField, isAboutCode } from './code.js';
 import { complaint, explain } from './complaint.js';
+import { showEndedTokens } from './ended-tokens.js';
 import { commandHint, entrance, setupProgress } from './entrance.js';
 import { forgottenForm } from './mail/forgotten.js';
 import { confirmInvitedAddress } from './mail/links.js';
@@ -243,6 +244,7 @@ export class LoginForm extends HTMLElement {
     this.#complain(null);
     try {
       const who = await logIn({ ...attempt, request_id: this.#attempt.id });
+      await showEndedTokens(who.ended_tokens);
       if (this.#invitation.isSetup) return this.done(who, false);
       // A setup link that was pasted as an invitation has yet to make the administrator.
       if (readInvitation(code).isSetup) return location.assign(addressOfInvitation(code));

@@ -7,6 +7,7 @@ import { forgetDevice } from '../notifications.js';
 import { confirm } from '../parts/dialog.js';
 import { finishLogout, logOutLater, session } from '../session.js';
 import { t } from '../settings.js';
+import { tokenChoice } from './ended-tokens.js';
 
 /** How long a logout waits for the browser to erase, and for the gateway to answer, in milliseconds. */
 const PATIENCE = 5000;
@@ -35,15 +36,27 @@ export async function leaveDevice(user) {
   return !!(await within(ending, PATIENCE));
 }
 
+/** Asks first if tokens would end too. @param {import('../logic/client.js').Client} client @returns {Promise<boolean>} false if cancelled */
+async function endAllSessions(client) {
+  const tokens = await tokenChoice(client);
+  const { label, action } = t.preferences.devices;
+  if (tokens && !(await confirm({ title: `${label}?`, action }, tokens.element))) return false;
+  await session('DELETE', undefined, tokens?.keep.checked ? '?all&keep_tokens' : '?all');
+  return true;
+}
+
 /**
  * Logs out, and deletes the user's data in this browser.
  * @param {import('../logic/client.js').Client} client @param {{everywhere?: boolean}} [options] @returns {Promise<void>}
  */
 export async function logOut(client, { everywhere = false } = {}) {
   if (!(await confirmLogout(client.drawer, client.uploads.inDraft()))) return;
-  const failure = everywhere && await session('DELETE', undefined, '?all').then(() => undefined, (error) => error);
-  // The user must know that the other devices are still logged in.
-  if (failure) return client.notice((t) => `${t.settings.notLoggedOut} ${t.errorText(failure)}`);
+  try {
+    if (everywhere && !(await endAllSessions(client))) return;
+  } catch (/** @type {any} */ failure) {
+    // The user must know that the other devices are still logged in.
+    return client.notice((t) => `${t.settings.notLoggedOut} ${t.errorText(failure)}`);
+  }
   client.forget();
   const isEnded = await leaveDevice(client.user);
   await forgetHistory();

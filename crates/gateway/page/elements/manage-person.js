@@ -1,6 +1,7 @@
 /** What administrators do with an account. */
-import { h } from '../dom.js';
+import { h, redraw } from '../dom.js';
 import { isolate } from '../logic/names.js';
+import { fetchSuspensions } from '../logic/suspensions.js';
 import { ask } from '../parts/ask.js';
 import { confirm, openDialog } from '../parts/dialog.js';
 import { row } from '../parts/row.js';
@@ -29,11 +30,15 @@ import { botTag, guestTag } from './symbol.js';
 export const accountTags = ({ admin, guest, bot }) =>
   [!!admin && h('span', { class: 'admin-tag' }, t.team.people.adminMark), guestTag(guest), botTag(bot ? 'bot' : undefined)];
 
-/** What is said about an account under its name. @param {Client} client @param {Person} person @returns {string[]} */
-export function accountFacts({ people }, { user, removed, unclaimed, bot, owner, guest_until, email }) {
+/**
+ * What is said about an account under its name. A suspension comes first, because a row cuts off the end.
+ * @param {Client} client @param {Person} person @param {import('../logic/suspensions.js').Suspension} [suspension] @returns {string[]}
+ */
+export function accountFacts({ people }, { user, removed, unclaimed, bot, owner, guest_until, email }, { address, login } = {}) {
   const facts = [
+    login && t.recovery.suspendedLogin, address && email && t.recovery.suspendedAddress(isolate(email)),
     people.label(user) !== user && isolate(`@${user}`), removed && t.team.people.removed, unclaimed && !bot && !removed && t.accounts.unclaimed,
-    owner && t.tokens.botOf(people.inSentence(owner)), endText(guest_until), email && isolate(email),
+    owner && t.tokens.botOf(people.inSentence(owner)), endText(guest_until), !address && email && isolate(email),
   ];
   return /** @type {string[]} */ (facts.filter(Boolean));
 }
@@ -88,12 +93,18 @@ export function openManagement(client, user) {
     row({ symbol, title: texts[name], press: () => run(action), isDangerous: name === 'remove' || symbol === 'trash' }, { name }));
   const firstDangerous = rows.findIndex((one) => one.matches('.is-dangerous'));
   if (firstDangerous > 0) rows.splice(firstDangerous, 0, h('hr'));
-  const facts = accountFacts(client, person);
-  if (second_factor) facts.push(t.accounts.secondFactor);
-  // Each fact is a box, so that lines break between them, and not inside an e-mail address.
-  const boxes = facts.flatMap((fact, index) => [index > 0 && ' · ', h('span', { class: 'fact' }, fact)]);
+  const summary = h('p', { class: 'hint account-facts' });
+  /** @param {import('../logic/suspensions.js').Suspension} [suspension] */
+  const drawFacts = (suspension) => {
+    const facts = accountFacts(client, person, suspension);
+    if (second_factor) facts.push(t.accounts.secondFactor);
+    // Each fact is a box, so that lines break between them, and not inside an e-mail address.
+    redraw(summary, accountTags(person), facts.flatMap((fact, index) => [index > 0 && ' · ', h('span', { class: 'fact' }, fact)]));
+  };
+  drawFacts();
+  client.attempt(fetchSuspensions(client).then((suspensions) => drawFacts(suspensions.get(user))));
   const dialog = openDialog({ title: client.people.label(user), kind: 'small' },
-    h('p', { class: 'hint account-facts' }, accountTags(person), boxes),
+    summary,
     admin && !isSelf && h('p', { class: 'hint' }, isProtected ? texts.byOperator : texts.dismissFirst),
     h('div', { class: 'menu' }, rows),
     error);
@@ -146,9 +157,24 @@ async function endSessions(client, user) {
   return true;
 }
 
+/** Takes back an account whose password a thief may know. The link comes second, because ending the sessions would end it too. @type {Action} */
+async function recover(client, user) {
+  await client.people.learn([user]);
+  const [name, texts] = [client.people.inFull(user), t.recovery];
+  const { admin, by_operator } = client.people.get(user) ?? {};
+  const mayReset = !admin && !by_operator;
+  const question = { title: texts.recoverTitle(name), text: `${texts.recoverText} ${mayReset ? texts.thenLink : texts.thenOperator}`, action: texts.recover };
+  if (!(await askAndSend(client, question, 'end_sessions', { user }, t.logins.sessions.done(name)))) return false;
+  if (mayReset) await showLink('reset')(client, user).catch((failure) => client.notice(() => t.errorText(failure)));
+  return review(client, user);
+}
+
+/** What an administrator can do from a review. @type {import('./access-review.js').Remedies} */
+export const REMEDIES = { manage: openManagement, recover, replace: editEmail };
+
 /** @type {Action} */
 async function review(client, user) {
-  await openAccessReview(client, user, openManagement);
+  await openAccessReview(client, user, REMEDIES);
   return true;
 }
 

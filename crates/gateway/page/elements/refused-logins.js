@@ -18,10 +18,11 @@ const nameOf = ({ display_name, user_name, email }) => display_name || user_name
 
 /** The person may have chosen these names, so each is kept apart from what the page says about it. @param {Login} login @returns {HTMLElement} */
 function drawLogin(login) {
-  const { user_name, email, verified, why, timestamp } = login;
+  const { user_name, email, verified, suspended, why, timestamp } = login;
   return h('div', { class: 'list-row particulars' },
     h('p', null, h('strong', { dir: 'auto' }, nameOf(login)), ' ', user_name !== nameOf(login) && h('bdi', { class: 'hint' }, user_name)),
     email && h('p', { class: 'hint' }, h('bdi', null, email), ' · ', verified ? texts.verified : h('strong', { class: 'failure' }, texts.unverified)),
+    suspended && warning(t.logins.refusals.login_suspended),
     h('p', { class: 'hint' }, why, ' ', h('time', { dateTime: timestamp }, momentText(timestamp))));
 }
 
@@ -60,7 +61,7 @@ export class RefusedLogins extends Review {
     const { client } = this;
     const { people } = client;
     const [input, suggestions] = personInput(client, 'account', (user) => !people.get(user)?.bot);
-    input.value = people.get(login.account ?? '')?.user ?? '';
+    input.value = login.suspended ? '' : people.get(login.account ?? '')?.user ?? '';
     const fields = [drawLogin(login), !login.verified && warning(texts.noProof), field(texts.account, input), suggestions];
     ask({ title: texts.connectTitle, text: texts.connectText, action: texts.connect }, fields, async () => {
       const user = people.resolve(input.value);

@@ -15,7 +15,7 @@ import { copyField } from './copy.js';
 import { momentText } from './page.js';
 import { View } from './view.js';
 
-/** @typedef {import('../logic/tokens.js').Token & {by?: string, onlyReads?: boolean}} Token */
+/** @typedef {import('../logic/tokens.js').Token & {by?: string, onlyReads?: boolean, isPaused?: boolean}} Token */
 
 let forms = 0;
 
@@ -62,7 +62,10 @@ export class SecretsView extends View {
     const { connection, features } = this.client;
     if (!tokens.length || 'channel' in this.keys || (features.hasAnswer && !features.offers('read_tokens'))) return;
     const answer = await connection.ask('read_tokens').catch((failure) => (features.offers('read_tokens') ? Promise.reject(failure) : undefined));
-    for (const token of tokens) token.onlyReads = answer?.ids.includes(token.id);
+    for (const token of tokens) {
+      token.onlyReads = answer?.ids.includes(token.id);
+      token.isPaused = answer?.paused?.includes(token.id);
+    }
   }
 
   /** Sends a write, and fetches the list after it. @param {string} service @param {object} keys @returns {Promise<Record<string, any>>} */
@@ -117,13 +120,14 @@ export class SecretsView extends View {
   }
 
   /** @param {Token} token @returns {HTMLElement} */
-  #draw({ id, name, created, by, onlyReads }) {
+  #draw({ id, name, created, by, onlyReads, isPaused }) {
     const texts = t.tokens;
     const origin = texts.created(momentText(created), by && this.client.people.inSentence(by));
+    const detail = isPaused ? `${texts.paused} · ${origin}` : origin;
     const revoke = async () => {
       if (await confirm({ title: texts.revokeTitle(isolate(name)), text: texts.revokeText, action: texts.revoke })) await this.change('revoke_token', { id });
     };
-    return h('li', null, row({ symbol: 'key', title: name, tags: onlyReads && h('span', { class: 'guest-tag' }, t.bots.assistants.mark), detail: origin }),
+    return h('li', null, row({ symbol: 'key', title: name, tags: onlyReads && h('span', { class: 'guest-tag' }, t.bots.assistants.mark), detail }),
       button(texts.revoke, () => this.client.attempt(revoke()), 'danger quiet', { name: 'revoke', 'aria-label': texts.revokeNamed(isolate(name)) }));
   }
 }

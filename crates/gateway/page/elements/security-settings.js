@@ -1,5 +1,6 @@
 /** The tab of the settings for how the user logs in, and for what leaves the chat in their name. */
 import { button, h, keep } from '../dom.js';
+import { fetchSuspensions } from '../logic/suspensions.js';
 import { goTo } from '../navigation.js';
 import { ask } from '../parts/ask.js';
 import { field, section } from '../parts/forms.js';
@@ -11,6 +12,7 @@ import { withCode } from './code.js';
 import { complaint } from './complaint.js';
 import { DeviceList } from './device-list.js';
 import { downloadLink } from './download.js';
+import { tokenChoice } from './ended-tokens.js';
 import { FactorSettings } from './factor-settings.js';
 import { logOut } from './logout.js';
 import { ssoSection } from './sso.js';
@@ -25,13 +27,21 @@ export class SecuritySettings extends View {
   close = () => {};
   /** @type {import('../sso.js').Provider | null} */
   #provider = null;
+  #isLoginSuspended = false;
 
   build() {
     this.className = 'sections divided';
     withProvider((provider) => {
       this.#provider = provider;
       this.update();
+      if (provider) this.client.attempt(this.#fetchSuspension());
     });
+  }
+
+  /** @returns {Promise<void>} */
+  async #fetchSuspension() {
+    this.#isLoginSuspended = !!(await fetchSuspensions(this.client)).get(this.client.user)?.login;
+    this.update();
   }
 
   render() {
@@ -44,8 +54,8 @@ export class SecuritySettings extends View {
     };
     const download = downloadLink({ id: '', name: `papo-${client.user}.zip`, size: 0, type: 'application/zip' }, 'api/v1/own_data');
     return [
-      !me?.sso_only && !me?.bot && setting(texts.password, button(texts.password.action, () => changePassword(client), '', { name: 'change-password' })),
-      this.#provider && ssoSection(client, this.#provider),
+      !me?.sso_only && !me?.bot && setting(texts.password, button(texts.password.action, () => client.attempt(changePassword(client)), '', { name: 'change-password' })),
+      this.#provider && ssoSection(client, this.#provider, this.#isLoginSuspended),
       features.offers('second_factor') && !me?.bot && keep(`factor ${!me?.sso_only}`, Object.assign(new FactorSettings(), { client })),
       features.hasAnswer && features.offers('devices') && keep('devices', Object.assign(new DeviceList(), { client })),
       setting(texts.devices, button(texts.devices.action, () => logOut(client, { everywhere: true }), '', { name: 'logout-all' })),
@@ -68,17 +78,19 @@ function setting({ title, hint, label }, action) {
 
 /** @param {Client} client @returns {Promise<void>} */
 async function changePassword(client) {
+  const tokens = await tokenChoice(client);
   // Password managers need the user name that belongs to the password.
   const name = h('input', { autocomplete: 'username', value: client.user, hidden: true });
   const secret = { type: 'password', required: true, maxLength: 1000 };
   const current = h('input', { name: 'current-password', autocomplete: 'current-password', autofocus: true, ...secret });
   const next = h('input', { name: 'new-password', autocomplete: 'new-password', ...secret });
-  const save = () => withCode((code) => session('PUT', { current: current.value, password: next.value, code })).catch((error) => {
+  const keys = () => ({ current: current.value, password: next.value, keep_tokens: tokens?.keep.checked });
+  const save = () => withCode((code) => session('PUT', { ...keys(), code })).catch((error) => {
     if (error.reason !== 'wrong_password') throw error;
     current.select();
     throw complaint(t.settings.wrongPassword);
   });
   const question = { title: texts.password.label, text: t.settings.passwordHint, action: t.save };
   const fields = [name, field(t.settings.currentPassword, current), field(t.settings.newPassword, next, t.logins.passwords.hint)];
-  if (await ask(question, fields, save).isDone) client.notice((t) => t.settings.passwordChanged);
+  if (await ask(question, [...fields, !!tokens && tokens.element], save).isDone) client.notice((t) => t.settings.passwordChanged);
 }

@@ -8,6 +8,7 @@ import { addressOfLogin, addressToReturnTo, withProvider } from '../sso.js';
 import { withCode } from './code.js';
 import { explain } from './complaint.js';
 import { dropPassword } from './drop-password.js';
+import { warning } from './page.js';
 
 /** The sentence for an outcome that is a failure. Anybody can write an outcome into a link. @param {string} outcome @returns {string | undefined} */
 export const describeFailure = (outcome) => (Object.hasOwn(t.sso.failures, outcome) ? t.sso.failures[outcome] : undefined);
@@ -62,13 +63,15 @@ export async function beginConnecting() {
 
 /**
  * The section of the settings that connects an account to the provider, and then offers to remove the password.
- * @param {import('../logic/client.js').Client} client @param {import('../sso.js').Provider} provider @returns {HTMLElement}
+ * @param {import('../logic/client.js').Client} client @param {import('../sso.js').Provider} provider @param {boolean} isSuspended
+ * @returns {HTMLElement}
  */
-export function ssoSection(client, { label }) {
+export function ssoSection(client, { label }, isSuspended) {
   const me = client.people.get(client.user);
   const mayDrop = me?.sso && !me.sso_only && client.features.offers('drop_password');
   const hint = me?.sso ? t.sso.connected(label) : t.sso.connectHint(label);
   const element = section({ title: t.sso.title, hint, level: 'h3' },
+    !me?.sso && isSuspended && warning(t.logins.refusals.login_suspended),
     !me?.sso && button(t.sso.connect(label), () => client.attempt(beginConnecting()), '', { name: 'connect' }),
     mayDrop && button(t.logins.passwords.drop, () => dropPassword(client), '', { name: 'drop-password' }));
   element.classList.add('sso');

@@ -1,11 +1,12 @@
 import { PASSING } from './request-error.js';
 import { throttle } from './throttle.js';
 
-/** As the service `notices` reports it. @typedef {{timestamp: string, kind: string, by?: string, user?: string, number?: number}} Notice */
+/** What an invitation link had left to give. @typedef {{uses?: number, expires?: string, guest_of?: string[], guest_until?: string}} LinkTerms */
+/** As the service `notices` reports it. @typedef {{timestamp: string, kind: string, by?: string, user?: string, number?: number, link?: LinkTerms}} Notice */
 /**
  * As the service `refused_logins` reports it.
  * @typedef {{identity: string, timestamp: string, reason: string, account?: string, email?: string, verified?: boolean, user_name?: string,
- *   display_name?: string}} RefusedLogin
+ *   display_name?: string, suspended?: boolean}} RefusedLogin
  */
 
 /** The minimum time between two fetches, and the time until a failed one is repeated, in milliseconds. */

@@ -7,7 +7,7 @@ export const READS = new Set([
   'interaction_state', 'invitations', 'local_time', 'login_rules', 'lookup', 'mail_status', 'message_at', 'message_controls', 'message_sources',
   'messages', 'named_invitations', 'notices', 'own_mail', 'people', 'people_changes', 'people_updates', 'preferences', 'previews', 'push',
   'ranked_search', 'read_tokens', 'receipt', 'refused_logins', 'repliers', 'retention_policy', 'review', 'saved', 'scheduled', 'search',
-  'second_factor', 'sidebar', 'storage', 'team', 'threads', 'tokens', 'users', 'views',
+  'second_factor', 'sidebar', 'storage', 'suspensions', 'team', 'threads', 'tokens', 'users', 'views',
   'deadline', 'link_preview', 'preview', 'slack_manifest',
 ]);
 

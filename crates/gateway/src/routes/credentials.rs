@@ -4,11 +4,13 @@ use axum::http::HeaderMap;
 use axum::http::header::AUTHORIZATION;
 use papo_client::operation::Login;
 use papo_client::{Answer, PageRange, Reason};
+use papo_core::chat::operation::OperationReply;
 use papo_core::log::Name;
 use papo_wire::limits::SESSION_BYTES;
 use papo_wire::names;
 use papo_wire::reply::Reply;
 use papo_wire::request::{Body, Conversation, Request};
+use serde_json::Value;
 
 use super::refused::Refused;
 use crate::feed::people::People;
@@ -62,6 +64,14 @@ pub(super) async fn owner(people: &People, bearer: &str) -> Result<Option<Name>,
         Ok(Answer::Done(_, done)) => done.user.and_then(|user| names::refer(&user).ok()),
         _ => None,
     })
+}
+
+/// Lists the labels of the tokens that a request has ended, if there are any.
+pub(super) fn add_ended_tokens(answer: &mut Value, done: &OperationReply) {
+    let labels = done.ended_tokens();
+    if !labels.is_empty() {
+        answer["ended_tokens"] = labels.into();
+    }
 }
 
 /// Turns a failure into an error.

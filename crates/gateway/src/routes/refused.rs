@@ -76,8 +76,8 @@ impl Refused {
     pub(super) fn invalid_bearer() -> Self {
         Self::new(
             Reason::InvalidSession,
-            "The token or session is not valid: it is mistyped, revoked or expired.",
-            "O token ou a sessão não vale: tem um erro, foi revogado ou venceu.",
+            "The token or session is not valid: it is mistyped, revoked or expired, or its person has not used their single sign-on for 30 days.",
+            "O token ou a sessão não vale: tem um erro, foi revogado, venceu, ou a pessoa não usa o login único há 30 dias.",
         )
     }
 

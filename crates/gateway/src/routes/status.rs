@@ -36,6 +36,8 @@ pub(super) fn of(reason: Reason) -> StatusCode {
             | Refusal::ConnectFirst
             | Refusal::AddressUnverified
             | Refusal::AskAdministrator
+            | Refusal::AddressSuspended
+            | Refusal::LoginSuspended
             | Refusal::ReadOnlyToken
             | Refusal::BadMailLink
             | Refusal::BotCannotRead

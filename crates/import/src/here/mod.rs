@@ -35,7 +35,7 @@ use moved::Moved;
 pub(crate) use channels::{Channel, Membership};
 pub(crate) use moved::{Link, Timeline, pair};
 pub(crate) use people::{Login, User, is_deleted};
-pub(crate) use records::{Found, Records};
+pub(crate) use records::{Found, Records, ended_token};
 
 /// What is going to be imported. The model leaves out the large parts that this source does not need.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]

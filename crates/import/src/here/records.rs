@@ -3,7 +3,7 @@
 //! They may be from earlier imports, or have been written here, since a backup may return to the chat that it is from. The
 //! servidores themselves remember request ids for a day at most, and only the latest of imports.
 
-use papo_core::chat::operation::Requester;
+use papo_core::chat::operation::{CreateReadToken, Requester};
 use papo_core::chat::{Operation, Provenance, Record};
 use papo_core::clock::{Lamport, WallTime};
 use papo_core::log::Index;
@@ -19,7 +19,7 @@ use crate::send::Import;
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Found {
     pub(crate) index: Index,
-    /// Whether it is a message without a text, or a scheduled one that waits no longer.
+    /// Whether it is a message without a text, a scheduled one that waits no longer, or a person's token that has ended.
     pub(crate) is_erased: bool,
     /// Whether that text was erased without a record that deletes the message.
     pub(crate) has_expired: bool,
@@ -31,7 +31,8 @@ impl Found {
         Self {
             index: record.index,
             is_erased: record.operation.text().is_some() && record.text().is_none()
-                || matches!(&record.operation, Operation::ScheduleMessage(scheduled) if scheduled.0.message.is_none()),
+                || matches!(&record.operation, Operation::ScheduleMessage(scheduled) if scheduled.0.message.is_none())
+                || ended_token(&record.operation).is_some(),
             has_expired: record.operation.extensions().is_some_and(|it| it.expired),
             is_reply: record.thread().is_some(),
         }
@@ -52,6 +53,16 @@ impl Found {
             is_reply: bits & 1 != 0,
         }
     }
+}
+
+/// The id of the token that the operation has made for its author, if that token has ended.
+pub(crate) fn ended_token(operation: &Operation) -> Option<u64> {
+    let (Operation::CreateToken(token) | Operation::CreateReadToken(CreateReadToken { keys: token, .. })) =
+        operation
+    else {
+        return None;
+    };
+    (token.bot.is_none() && token.name.as_str().is_none()).then(|| token.digest.id())
 }
 
 #[derive(Default)]

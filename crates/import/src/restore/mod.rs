@@ -18,7 +18,9 @@ mod verdict;
 use std::collections::BTreeMap;
 
 use papo_core::chat::consequences::Matter;
-use papo_core::chat::operation::{Ban, CreateBot, DeleteAccount, Field, Leave, Login, Unschedule};
+use papo_core::chat::operation::{
+    Ban, CreateBot, DeleteAccount, Field, Leave, Login, RevokeToken, Unschedule,
+};
 use papo_core::chat::{InvitationGrant, Operation, Refusal, Reservation};
 use papo_core::log::{Index, Name, NameKind, NameRef};
 use papo_service::Failure;
@@ -161,6 +163,7 @@ impl<'a> Restore<'a> {
         if !scope.partial && tallies.values().all(|tally| tally.failed.get() == 0) {
             self.end_sent_messages(chat)?;
         }
+        self.end_tokens(chat)?;
         self.delete_remaining_accounts(chat)?;
         self.comeback.added().for_each(|added| tallies[added.place.file].expect_added(1));
         Tally::require_all(tallies, self.records)
@@ -178,6 +181,21 @@ impl<'a> Restore<'a> {
             let import =
                 Import { operation, time: sent.time, ..introduction(NameKind::User, party.name.clone()) };
             require(chat, party, request(&import, sent.id, &Original::authenticated()))?;
+        }
+        Ok(())
+    }
+
+    /// Revokes the tokens that have ended in the backup without a record of their own.
+    fn end_tokens(&self, chat: &mut dyn Chat) -> Result<(), Failure> {
+        for ended in &self.survey.vanished.tokens {
+            let party = &self.survey.parties[&(NameKind::User, ended.author)];
+            if party.is_deleted {
+                continue;
+            }
+            let operation = RevokeToken { id: ended.token }.into();
+            let import =
+                Import { operation, time: ended.time, ..introduction(NameKind::User, party.name.clone()) };
+            require(chat, party, request(&import, ended.id, &Original::authenticated()))?;
         }
         Ok(())
     }

@@ -3,12 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
 use papo_core::chat::Operation;
-use papo_core::chat::consequences::Matter;
+use papo_core::chat::consequences::{Matter, Thing};
 use papo_core::clock::WallTime;
 use papo_core::log::{Index, NameKind};
 
 use crate::backup::read::Saved;
-use crate::here::{Found, Here};
+use crate::here::{Found, Here, ended_token};
 use crate::id::Id;
 use crate::named::Meaning;
 
@@ -28,8 +28,19 @@ pub(super) struct SentMessage {
     pub(super) index_here: Index,
 }
 
+/// A token that works here, and that the backup's chat has ended with its person's sessions.
+pub(super) struct EndedToken {
+    pub(super) id: Id,
+    pub(super) time: WallTime,
+    /// The id of its person in the backup.
+    pub(super) author: Index,
+    pub(super) token: u64,
+    thing: Thing,
+}
+
 #[derive(Default)]
 pub(super) struct Vanished {
+    pub(super) tokens: Vec<EndedToken>,
     /// By their indices in the backup.
     pub(super) sent: BTreeMap<Index, SentMessage>,
     /// When the backup has deleted each channel, by its id there.
@@ -47,6 +58,9 @@ impl Vanished {
         if let Some(entry) = meaning.ended(Matter::Existence).and_then(|thing| thing.entry) {
             self.sent.remove(&entry);
         }
+        if let Some(revoked) = meaning.ended(Matter::Token) {
+            self.tokens.retain(|token| token.thing != *revoked);
+        }
         let time = saved.old.time;
         let channel = meaning.channel().map(|channel| channel.id);
         let Some(found) = found else {
@@ -60,6 +74,10 @@ impl Vanished {
         }
         let operation = &saved.old.operation;
         self.expired += u64::from(operation.extensions().is_some_and(|extensions| extensions.expired));
+        if let Some(token) = ended_token(operation) {
+            let (id, thing) = (Id::of_saved(saved).child(("ended", token)), Matter::Token.of_key(&token));
+            self.tokens.push(EndedToken { id, time, author: meaning.author().id, token, thing });
+        }
         if matches!(operation, Operation::ScheduleMessage(scheduled) if scheduled.0.message.is_none()) {
             let id = Id::of_saved(saved).child(("sent", saved.old.clock.get()));
             self.sent.insert(

@@ -29,6 +29,9 @@ pub struct RequestExtras {
     /// What the list of devices shows for the session that this request gives.
     #[serde(skip_serializing_if = "is_default")]
     pub device: DeviceLabel,
+    /// Whether the author's own tokens go on after this logout everywhere or this new password.
+    #[serde(skip_serializing_if = "is_default")]
+    pub keep_tokens: bool,
     /// What the author of this write saw. Send it only once `features` reports cluster version 5, because until then an earlier
     /// servidor may take the write.
     #[serde(skip_deserializing, skip_serializing_if = "is_default")]

@@ -278,6 +278,7 @@ fn every_operation_of_the_openapi_document_succeeds() {
         "notices",
         "refused_logins",
         "review",
+        "suspensions",
         "own_messages",
         "channels",
         "directory",

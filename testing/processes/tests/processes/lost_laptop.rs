@@ -87,7 +87,45 @@ fn an_operator_reviews_and_reinstates_and_a_backup_keeps_both() {
         for row in ["address suspended - bia - - bia@example.net", "address - - caio", "bot - - spy"] {
             chat.assert_prints("review ana", row);
         }
+        chat.assert_prints("people", "address suspended");
         chat.operate("review ana reinstate address *");
         assert!(chat.list("review ana", "items").iter().all(|item| item["suspended"] == false));
+    }
+}
+
+#[test]
+fn a_restore_agrees_on_which_tokens_and_links_have_ended() {
+    let chat = Chat::start();
+    let (ana, gateway) = (chat.administrator("ana"), &chat.gateway);
+    let [ended, kept] = [("bia", false), ("caio", true)].map(|(user, keep_tokens)| {
+        let link = chat.call(&ana, "invitation_link", &json!({}))["invitation"].take();
+        let login = json!({"user": user, "password": "uma frase inventada", "invitation": link});
+        let session = chat.call(&ana, "login", &login)["session"].take();
+        let session = session.as_str().expect("a session");
+        let token = chat.call(session, "token", &json!({"name": "laptop"}))["token"].take();
+        let reply = chat.call(session, "logout", &json!({"all": true, "keep_tokens": keep_tokens}));
+        assert_eq!(reply["ended_tokens"], json!((!keep_tokens).then_some(["laptop"])));
+        assert!(reply["warnings"].is_null(), "{reply}");
+        token.as_str().expect("a token").to_owned()
+    });
+    assert_eq!(gateway.call(&ended, "people", &json!({})).status, 401);
+    let own = gateway.token(&ana, None);
+    chat.assert_prints("deactivate bia", "1 invitation link(s) end");
+    for chat in [&chat.restored(), &chat] {
+        let status = |token: &str| chat.gateway.call(token, "people", &json!({})).status;
+        assert_eq!([status(&ended), status(&kept)], [401, 200]);
+        assert_eq!(
+            chat.call(&own, "invitations", &json!({}))["invitations"].as_array().map(Vec::len),
+            Some(1)
+        );
+    }
+}
+
+#[test]
+fn an_operator_can_reset_the_same_password_twice() {
+    let chat = Chat::start();
+    chat.gateway.session("bia");
+    for _ in 0..2 {
+        chat.invite("bia");
     }
 }

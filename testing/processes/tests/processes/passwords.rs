@@ -114,6 +114,7 @@ fn without_passwords_tokens_work_and_only_an_operator_lets_somebody_in() {
 
     chat.assert_prints("passwords off", "only a password: 2");
     assert_eq!(page.close_code(), Some(4401));
+    assert_eq!(chat.call(&token, "login_rules", &json!({}))["off"], true);
     assert_eq!(chat.gateway.call(&ana, "people", &json!({})).status, 401);
     assert_eq!(chat.log_in("bia", "invitation", &invitation).refusal(), OFF);
     let mut terminal = Terminal::start(cliente(&chat, "bia"), PATIENCE);
@@ -121,6 +122,9 @@ fn without_passwords_tokens_work_and_only_an_operator_lets_somebody_in() {
     terminal.see("Passwords are turned off");
     terminal.see("Password for bia, a token");
     chat.invite("ana");
+    // Her new password has ended the first token.
+    assert_eq!(chat.gateway.call(&token, "login_rules", &json!({})).status, 401);
+    let token = chat.gateway.token(&chat.gateway.session("ana"), None);
 
     for chat in [&chat.restored(), &chat] {
         assert_eq!(chat.call(&token, "login_rules", &json!({}))["off"], true);

@@ -249,9 +249,23 @@ impl ChatState {
             || setter.is_some_and(|setter| *setter == user || !self.may_give_away(*setter, user))
     }
 
-    /// Whether a recovery has suspended the address. It then gets no mail and proves nobody, until it is set again or reinstated.
+    /// Whether a recovery has suspended the address. It then gets no mail and proves nobody, until it is replaced or reinstated.
     pub(in crate::chat) fn has_suspended_address(&self, user: Index) -> bool {
         self.accounts.directory.suspended.contains(&user)
+    }
+
+    /// The accounts after this one whose address is suspended, ascending.
+    pub(in crate::chat) fn suspended_addresses_after(&self, user: Index) -> impl Iterator<Item = Index> {
+        self.accounts.directory.suspended.range(user.saturating_add(1)..).copied()
+    }
+
+    /// Refuses to set an account's suspended address again, which would lift the suspension.
+    ///
+    /// # Errors
+    /// If this is that address.
+    pub fn require_unsuspended_address(&self, user: Index, address: Option<&str>) -> Result<(), Refusal> {
+        let is_same = address.is_some_and(|address| is_same_address(address, self.email(user)));
+        if is_same && self.has_suspended_address(user) { Err(Refusal::AddressSuspended) } else { Ok(()) }
     }
 
     pub(in crate::chat) fn set_address_suspended(&mut self, user: Index, is_suspended: bool) {

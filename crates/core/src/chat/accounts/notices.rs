@@ -1,4 +1,4 @@
-//! Tells people what somebody else has done to their account, and administrators that one of them has gone.
+//! Tells people what somebody else has done to their account, and administrators that one of them or a link has gone.
 
 use std::collections::BTreeMap;
 
@@ -23,6 +23,7 @@ pub(in crate::chat) enum NoticeKind {
     AdminLeft,
     AddressSuspended,
     LoginSuspended,
+    LinkEnded,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -30,6 +31,7 @@ pub(super) struct StoredNotice {
     pub(super) kind: NoticeKind,
     pub(super) by: Index,
     pub(super) about: Index,
+    pub(super) link: Option<u64>,
 }
 
 /// The notices of each reader. A repeated act only renews its time, so nobody can push another notice out.
@@ -37,7 +39,7 @@ pub(super) type StoredNotices = BTreeMap<Index, BTreeMap<StoredNotice, WallTime>
 
 impl ChatState {
     pub(in crate::chat) fn tell_owner(&mut self, context: ApplyContext, user: Index, kind: NoticeKind) {
-        self.tell(context, user, StoredNotice { kind, by: context.author, about: user });
+        self.tell(context, user, StoredNotice { kind, by: context.author, about: user, link: None });
     }
 
     /// Call it before a user loses their role, if they have one.
@@ -50,8 +52,23 @@ impl ChatState {
             self.tell(
                 context,
                 admin,
-                StoredNotice { kind: NoticeKind::AdminLeft, by: context.author, about: user },
+                StoredNotice { kind: NoticeKind::AdminLeft, by: context.author, about: user, link: None },
             );
+        }
+    }
+
+    /// Also tells the administrator who has caused it, because they may want to replace the link.
+    pub(in crate::chat) fn tell_of_ended_link(
+        &mut self,
+        reader: Index,
+        link: u64,
+        holder: Index,
+        by: Index,
+        time: WallTime,
+    ) {
+        if self.accounts.is_admin(reader) {
+            let notice = StoredNotice { kind: NoticeKind::LinkEnded, by, about: holder, link: Some(link) };
+            self.store_notice(reader, notice, time);
         }
     }
 
@@ -60,8 +77,12 @@ impl ChatState {
         let is_recovery = notice.kind == NoticeKind::SessionsEnded && self.cluster_version() >= 5;
         // An upgrade must not bring up old acts.
         if (reader != context.author || is_recovery) && self.cluster_version() >= 4 {
-            self.accounts.notices.entry(reader).or_default().insert(notice, context.time);
-            self.note(Change::Account { user: reader });
+            self.store_notice(reader, notice, context.time);
         }
+    }
+
+    fn store_notice(&mut self, reader: Index, notice: StoredNotice, time: WallTime) {
+        self.accounts.notices.entry(reader).or_default().insert(notice, time);
+        self.note(Change::Account { user: reader });
     }
 }

@@ -10,10 +10,12 @@ use crate::log::Index;
 
 impl ChatState {
     /// Ends every credential of an account. Its memberships and its identity stay, so that this can be undone.
-    pub(super) fn deactivate(&mut self, user: Index, index: Index) {
+    pub(super) fn deactivate(&mut self, context: ApplyContext, user: Index) {
+        let index = context.index;
         self.expel(user, index);
         self.administration.binding_expulsions.extend(self.has_inheritance().then_some(index));
         self.end(Ending::AccountDeactivated(user));
+        self.end_links_held_by(context, user);
         self.note(Change::Person { user });
         self.note(Change::Barred { user });
     }

@@ -132,6 +132,9 @@ impl ChatState {
         let left = self.logins.identities.get(identity).copied();
         for account in left.into_iter().chain(self.has_identity(user).then_some(user)) {
             self.end_sessions_of(account, context.index);
+            if self.ends_own_tokens(context) {
+                self.revoke_own_tokens(account);
+            }
             self.note_changed_person(account);
         }
         if self.is_unclaimed(user) {
@@ -139,6 +142,7 @@ impl ChatState {
         }
         self.logins.identities.remove_user(user);
         self.connect(user, identity, context.index);
+        self.note_sign_on(context, user);
         self.tell_owner(context, user, NoticeKind::LoginConnected);
     }
 

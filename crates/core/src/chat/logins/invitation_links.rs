@@ -8,11 +8,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 
 use super::invitations::InvitationGrant;
+use super::link_holders::LINK_HOLDERS_VERSION;
 use crate::chat::accounts::sessions::INVITATION_PREFIX;
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::operation::ApplyContext;
+use crate::chat::query::LinkTerms;
 use crate::chat::state::ChatState;
-use crate::clock::WallTime;
+use crate::clock::{WallTime, timestamp};
 use crate::log::{ErasableData, Index};
 
 /// The links by their ids. Those that have ended stay, or a login on its way would take one for a single invitation.
@@ -33,6 +35,8 @@ pub(super) struct InvitationLink {
     pub(super) guest_until: Option<WallTime>,
     /// Who has mailed its secret, as mails did before cluster version 5. Such a mail ends only with the link.
     pub(super) mailed_by: BTreeSet<Index>,
+    /// Who has come with its secret, and so can use it again.
+    pub(super) holders: BTreeSet<Index>,
 }
 
 impl InvitationLink {
@@ -155,8 +159,26 @@ impl ChatState {
         open.map(|(id, link)| (*id, link.author, link.created))
     }
 
-    /// How many links of that author are open.
+    /// How many open links would end with that account.
     pub(in crate::chat) fn open_links_of(&self, user: Index, now: WallTime) -> usize {
-        self.open_links(now).filter(|(_, author, _)| *author == user).count()
+        let ends_held = self.cluster_version() >= LINK_HOLDERS_VERSION;
+        let open = self.logins.invitation_links.values().filter(|link| link.is_open(now));
+        open.filter(|link| link.author == user || ends_held && link.holders.contains(&user)).count()
+    }
+
+    /// What a link that has ended early had left to give, if the reader could make another such link.
+    pub(in crate::chat) fn rest_of_link(&self, reader: Index, id: u64, now: WallTime) -> Option<LinkTerms> {
+        let link = self.logins.invitation_links.get(&id).filter(|link| now < link.until)?;
+        let channels: Vec<_> = self.channels_of_link(link).collect();
+        let may_make = self.accounts.is_admin(reader)
+            && (link.guest_of.is_none() || !channels.is_empty())
+            && channels.iter().all(|channel| self.may_read(Some(reader), *channel));
+        let names = channels.iter().map(|channel| self.present_name(*channel));
+        may_make.then(|| LinkTerms {
+            uses: link.uses.map(|uses| uses.saturating_sub(link.used)),
+            expires: (link.until != WallTime::NEVER).then(|| timestamp::format(link.until)),
+            guest_of: link.guest_of.is_some().then(|| names.collect()),
+            guest_until: link.guest_until.map(timestamp::format),
+        })
     }
 }

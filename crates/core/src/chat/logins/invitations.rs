@@ -63,8 +63,14 @@ impl InvitationGrant {
         Self { id, until, is_admin: false, is_named, is_guest: false, origin: None }
     }
 
-    pub(in crate::chat) const fn for_backup(self) -> Self {
-        Self { origin: None, ..self }
+    /// Keeps of the origin only that a place of a link was mailed, because such a person does not hold the link.
+    pub(in crate::chat) fn for_backup(self, chat: &ChatState) -> Self {
+        Self { origin: (self.is_mailed() && chat.is_of_link(self)).then_some(GrantOrigin::SOME_MAIL), ..self }
+    }
+
+    /// Whether it came with a code that was mailed to one newcomer.
+    pub(in crate::chat) fn is_mailed(self) -> bool {
+        self.origin.is_some_and(|origin| origin.mail.is_some())
     }
 
     /// Whether it makes its user an administrator.

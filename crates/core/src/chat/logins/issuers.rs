@@ -17,7 +17,7 @@ pub(super) struct Cutoff {
     is_signed: bool,
 }
 
-/// Where a grant comes from, since cluster version 5. Backups leave it out, because a restore renumbers the entries.
+/// Where a grant comes from, since cluster version 5. Backups leave out its numbers, because a restore renumbers the entries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub(super) struct GrantOrigin {
     issuer: Index,
@@ -25,6 +25,11 @@ pub(super) struct GrantOrigin {
     version: Index,
     /// The entry that has mailed the invitation to a newcomer.
     pub(super) mail: Option<Index>,
+}
+
+impl GrantOrigin {
+    /// A mail of which a backup knows neither the entry nor the sender.
+    pub(super) const SOME_MAIL: Self = Self { issuer: OPERATOR, version: 0, mail: Some(0) };
 }
 
 impl ChatState {

@@ -10,6 +10,7 @@ mod identities;
 mod invitation_links;
 pub(super) mod invitations;
 mod issuers;
+pub(super) mod link_holders;
 mod named_invitations;
 pub(super) mod operations;
 pub(super) mod passwords;
@@ -22,6 +23,7 @@ mod sessions;
 pub(super) mod setup_links;
 pub(super) mod sign_on;
 mod standing;
+pub(super) mod token_pause;
 pub(super) mod totp;
 
 use std::collections::BTreeMap;
@@ -36,6 +38,7 @@ use self::named_invitations::InvitationNotes;
 use self::passwords::Passwords;
 use self::refusals::Refusals;
 use self::second_factor::SecondFactors;
+use self::token_pause::SignOnTimes;
 use super::ChatState;
 use super::ending::Ending;
 use super::snapshot::Texts;
@@ -45,6 +48,7 @@ use crate::log::Index;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Logins {
     identities: Identities,
+    sign_on_times: SignOnTimes,
     second_factors: SecondFactors,
     invitations: SpentIds,
     invitation_links: InvitationLinks,
@@ -75,6 +79,7 @@ impl ChatState {
         self.remove_second_factor(user);
         self.end_invitations_by(user);
         self.logins.identities.remove_user(user);
+        self.logins.sign_on_times.last.remove(&user);
         if !self.is_remembered(user) {
             self.logins.identities.forget_former(user);
         }

@@ -26,6 +26,13 @@ pub fn is_reset_link(code: &str) -> bool {
     code.split('.').nth(3) == Some(ROLE)
 }
 
+impl InvitationGrant {
+    /// Whether it is that of a reset link.
+    pub(in crate::chat) const fn is_reset(self) -> bool {
+        self.is_named && self.id >> ENTRY_BITS == TAG
+    }
+}
+
 impl ChatState {
     /// Whether the reset that the entry `asked` has asked for may replace the user's password.
     pub(in crate::chat) fn may_reset(&self, user: Index, asked: Index, now: WallTime) -> bool {
@@ -66,7 +73,7 @@ impl ChatState {
 
     /// Whether the grant is that of a reset which has ceased to be allowed while its login was on its way.
     pub(super) fn is_outdated_reset(&self, user: Index, grant: InvitationGrant) -> bool {
-        let is_reset = self.cluster_version() >= 4 && grant.is_named && grant.id >> ENTRY_BITS == TAG;
+        let is_reset = self.cluster_version() >= 4 && grant.is_reset();
         is_reset && !self.may_reset(user, grant.id - (TAG << ENTRY_BITS), self.wall_time())
     }
 }

@@ -51,7 +51,11 @@ impl ChatState {
     /// Returns the content of a session or of an account's token, if it is valid. Takes the same time for any forged signature.
     pub fn verify_session(&self, session: &str, now: WallTime) -> Option<SessionClaims> {
         let claims = self.claims(session)?;
-        let is_valid = session.starts_with(TOKEN_PREFIX) || self.is_session_valid(&claims, now);
+        let is_valid = if session.starts_with(TOKEN_PREFIX) {
+            self.token(claims.id).is_some_and(|token| !self.is_token_paused(token, now))
+        } else {
+            self.is_session_valid(&claims, now)
+        };
         (is_valid && !self.has_guest_ended(claims.user, now)).then_some(claims)
     }
 

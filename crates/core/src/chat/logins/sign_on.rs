@@ -78,7 +78,9 @@ impl ChatState {
             let was_verified = self.has_verified_address(user);
             let is_unchosen = !self.has_had_email(user) || was_verified && self.email(user).is_some();
             let is_due = match self.email(user) {
-                Some(present) if present.eq_ignore_ascii_case(address) => !was_verified,
+                Some(present) if present.eq_ignore_ascii_case(address) => {
+                    !was_verified && !self.has_suspended_address(user)
+                }
                 _ => has_changed(Trace::VerifiedAddress, address).unwrap_or(is_unchosen),
             };
             if is_due {
@@ -120,7 +122,11 @@ impl ChatState {
         SignOnStep {
             author: None,
             write: (!is_logged).then(|| RefuseLogin(Box::new(note)).into()),
-            refusal: Some(self.refusal_for(user, doubt, said.verified)),
+            refusal: Some(if self.is_suspended_login(user, &said.identity) {
+                Refusal::LoginSuspended
+            } else {
+                self.refusal_for(user, doubt, said.verified)
+            }),
         }
     }
 

@@ -77,6 +77,7 @@ impl ChatState {
         if !is_meant || self.email_set_at(user) > Some(id.entry) || !self.may_choose_address(user) {
             return Err(Refusal::BadMailLink);
         }
+        self.require_unsuspended_address(user, Some(&address))?;
         if self.accounts_with_address(&address).any(|other| other != user) {
             return Err(Refusal::AddressTaken);
         }

@@ -130,7 +130,23 @@ impl Default for OperationReply {
     }
 }
 
+/// Begins the `message` that lists the labels of ended tokens, one on each line. A label has no line break.
+const ENDED_TOKENS: &str = "Tokens encerrados:\n";
+
 impl OperationReply {
+    /// The labels of the author's tokens that the operation has ended with their sessions.
+    pub fn ended_tokens(&self) -> Vec<&str> {
+        let list = self.message.as_deref().and_then(|message| message.strip_prefix(ENDED_TOKENS));
+        list.unwrap_or_default().lines().collect()
+    }
+
+    /// Lists such tokens in `message`, which every client knows.
+    pub fn list_ended_tokens(&mut self, labels: &[&str]) {
+        if !labels.is_empty() {
+            self.message = Some(format!("{ENDED_TOKENS}{}", labels.join("\n")).into());
+        }
+    }
+
     /// The reply to an author who gets a session. The caller adds the session.
     pub(in crate::chat) fn welcome(chat: &ChatState, author: &Name) -> Self {
         let cluster = chat.cluster.id().map(|cluster| cluster.to_string());

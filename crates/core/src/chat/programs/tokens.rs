@@ -9,10 +9,11 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::sessions::{SessionClaims, hex};
 use crate::chat::erasable_text::ErasableText;
+use crate::chat::operation::ApplyContext;
 use crate::chat::state::ChatState;
 use crate::chat::views::Change;
 use crate::clock::WallTime;
-use crate::log::{ErasableData, Index, Name};
+use crate::log::{ErasableData, Index, MessageExtras, Name};
 
 /// The beginning of every token of an account. Users, clients and secret scanners recognise one by it.
 pub const TOKEN_PREFIX: &str = "papo_";
@@ -77,6 +78,10 @@ impl Token {
 
     pub(in crate::chat) fn author(&self) -> Index {
         self.author
+    }
+
+    pub(in crate::chat) fn created(&self) -> WallTime {
+        self.created
     }
 
     /// The channel to which it posts, if it is a hook's.
@@ -195,6 +200,32 @@ impl ChatState {
     /// The same for those that were made after an entry.
     pub(in crate::chat) fn revoke_tokens_after(&mut self, user: Index, entry: Index) {
         self.revoke_tokens(|token| token.gives_access_to(user) && token.entry > entry);
+    }
+
+    /// Whether this entry ends a person's own tokens with their sessions. A backup says by itself which tokens have ended.
+    pub(in crate::chat) fn ends_own_tokens(&self, context: ApplyContext) -> bool {
+        self.cluster_version() >= MessageExtras::KEEP_TOKENS_VERSION && !context.is_imported
+    }
+
+    /// Ends the tokens in a person's own name.
+    pub(in crate::chat) fn revoke_own_tokens(&mut self, user: Index) {
+        self.revoke_tokens(|token| token.user == user && token.channel().is_none());
+    }
+
+    /// The id and the label of each token in the user's own name, the oldest first.
+    pub fn own_tokens(&self, user: Index) -> Vec<(u64, String)> {
+        let mut own: Vec<_> = self.tokens().filter(|token| token.user == user).collect();
+        own.sort_by_key(|token| token.entry);
+        let labelled = own.into_iter().filter_map(|token| match &token.purpose {
+            Purpose::Account(label) => Some((token.digest.id(), label.text.to_string())),
+            Purpose::Hook(_) => None,
+        });
+        labelled.collect()
+    }
+
+    /// Whether the token with that id has ended.
+    pub fn has_token_ended(&self, id: u64) -> bool {
+        self.token(id).is_none()
     }
 
     /// Ends the tokens that the user has made for bots.

@@ -16,7 +16,7 @@ pub use super::accounts::reads::accounts::{AccountInfo, AccountPage};
 pub use super::accounts::reads::directory_match::DirectoryMatch;
 pub use super::accounts::reads::doubles::{Double, DoubleList};
 pub use super::accounts::reads::find_people::FoundPeople;
-pub use super::accounts::reads::notices::{Notice, NoticeList};
+pub use super::accounts::reads::notices::{LinkTerms, Notice, NoticeList};
 pub use super::accounts::reads::people::{PeoplePage, Person};
 pub use super::accounts::reads::people_changes::ChangedPeople;
 pub use super::accounts::reads::people_updates::{PeopleGap, UpdatedPeople};
@@ -103,6 +103,7 @@ pub use super::previews::reads::previews::{LinkPreview, PreviewList};
 pub use super::programs::reads::read_tokens::ReadTokenList;
 pub use super::programs::reads::tokens::{TokenInfo, TokenList};
 pub use super::recovery::reads::review::{ReviewItem, ReviewPage};
+pub use super::recovery::reads::suspensions::{Suspension, SuspensionPage};
 pub use super::retention::reads::retention_policy::{ChannelAge, RetentionAges};
 pub use super::schedule::reads::scheduled::{ScheduledMessage, ScheduledPage};
 pub use super::search::reads::ranked_search::RankedPage;
@@ -205,6 +206,7 @@ queries! {
     "find_channels" 5 channels::find_channels::FindChannels => FoundChannels,
     "short_about" 5 channels::short_about::ShortAbout => ShortChannelInfo,
     "changed_lists" 5 attention::changed_lists::ChangedLists => ListChanges,
+    "suspensions" 6 recovery::suspensions::ListSuspensions => SuspensionPage,
 }
 
 /// Handles one kind of query.
@@ -382,6 +384,7 @@ impl Query {
             | Self::NamedInvitations(_)
             | Self::Notices(_)
             | Self::ReviewAccount(_)
+            | Self::ListSuspensions(_)
             | Self::Doubles(_)
             | Self::MatchDirectory(_)
             | Self::AuditTrail(_)

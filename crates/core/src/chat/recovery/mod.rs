@@ -9,11 +9,12 @@
 
 mod actions;
 pub(super) mod operations;
+mod own_tokens;
 pub(super) mod reads;
 mod suspension;
 mod watch;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
@@ -36,9 +37,10 @@ pub(super) struct Recovery {
     openings: BTreeMap<Index, Openings>,
     /// The uses of invitations that any administrator may have given. Each of them can copy a link, and neither a backup nor the log of
     /// 0.4.0 says who has made another invitation.
-    by_any_admin: Openings,
-    /// Everybody who has ever been appointed.
-    appointed: BTreeSet<Index>,
+    /// They are kept by the id of the link, if it was one.
+    by_any_admin: BTreeMap<Option<u64>, Openings>,
+    /// The entry that first appointed each administrator, past or present.
+    appointed: BTreeMap<Index, Index>,
     /// Who has admitted each refused login that has not made its account yet.
     admissions: BTreeMap<String, Index>,
     /// When somebody last connected a login to each account, or claimed the account with one.
@@ -48,6 +50,8 @@ pub(super) struct Recovery {
     recovered_at: BTreeMap<Index, WallTime>,
     /// When a recovery last ended the sessions of each account, which may be another than the recovered one.
     logged_out_at: BTreeMap<Index, WallTime>,
+    /// When each person last ended their own tokens with their sessions.
+    tokens_ended_at: BTreeMap<Index, WallTime>,
 }
 
 /// The key has the account that an opening concerns, or 0. Repeating an opening only renews it, so that takes no further room.
@@ -60,6 +64,10 @@ enum Opening {
         identity: String,
     },
     Password,
+    /// Stands beside `Password` if that came through a mail to the address that this entry had set.
+    Reset {
+        address: Index,
+    },
     SecondFactor,
     /// The account was made, claimed or let back in, or may see more than before.
     Account,
@@ -85,7 +93,11 @@ impl Opening {
             Self::Address | Self::Login { .. } | Self::Password | Self::Account | Self::Role | Self::Bot => {
                 true
             }
-            Self::SecondFactor | Self::Hook { .. } | Self::Member { .. } | Self::Setting { .. } => false,
+            Self::Reset { .. }
+            | Self::SecondFactor
+            | Self::Hook { .. }
+            | Self::Member { .. }
+            | Self::Setting { .. } => false,
         }
     }
 }
@@ -126,10 +138,13 @@ impl ChatState {
     /// asks for tokens in a loop would keep the last one. An entry names no session, but until the next login the account has none.
     pub(super) fn is_overtaken_by_recovery(&self, entry: &Entry, operation: &Operation) -> bool {
         let user = entry.author.id(entry.index);
-        let Some(logged_out_at) = self.recovery.logged_out_at.get(&user) else { return false };
         let is_request = matches!(entry.request_id, Some(RequestId::Client(_) | RequestId::Broker { .. }));
-        if !is_request || !entry.is_authenticated || logged_out_at.plus(LONGEST_WAY) <= self.erasing_time() {
+        if !is_request || !entry.is_authenticated {
             return false;
+        }
+        let logged_out_at = self.recovery.logged_out_at.get(&user);
+        if logged_out_at.is_none_or(|time| time.plus(LONGEST_WAY) <= self.erasing_time()) {
+            return self.is_late_token(user, operation);
         }
         // The present password proves a new one without a session.
         let may_be_proven = matches!(operation, Operation::SetPassword(_))
@@ -144,6 +159,7 @@ impl ChatState {
         recovery.suspended_logins.remove(&user);
         recovery.recovered_at.remove(&user);
         recovery.logged_out_at.remove(&user);
+        recovery.tokens_ended_at.remove(&user);
     }
 
     pub(super) fn end_in_recovery(&mut self, ending: Ending) {

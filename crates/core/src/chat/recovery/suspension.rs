@@ -3,9 +3,9 @@
 use std::ops::RangeInclusive;
 
 use super::{Opening, Stamp, period_before};
-use crate::chat::ChatState;
 use crate::chat::accounts::notices::NoticeKind;
 use crate::chat::operation::ApplyContext;
+use crate::chat::{ChatState, Refusal};
 use crate::clock::WallTime;
 use crate::log::Index;
 
@@ -103,6 +103,25 @@ impl ChatState {
         let unused: Vec<_> = self.recovery.admissions.extract_if(.., |_, by| *by == author).collect();
         for (identity, _) in unused {
             self.withdraw_admission(&identity);
+        }
+    }
+
+    pub(in crate::chat) fn is_suspended_login(&self, user: Index, identity: &str) -> bool {
+        self.suspended_login(user).is_some_and(|suspended| suspended == identity)
+    }
+
+    /// Refuses to connect a suspended login to its account again, which only `reinstate` may do.
+    pub(in crate::chat) fn require_unsuspended_login(
+        &self,
+        context: ApplyContext,
+        user: Index,
+        identity: &str,
+    ) -> Result<(), Refusal> {
+        let is_checked = self.cluster_version() >= 6 && !context.is_restored;
+        if is_checked && self.is_suspended_login(user, identity) {
+            Err(Refusal::LoginSuspended)
+        } else {
+            Ok(())
         }
     }
 

@@ -6,8 +6,8 @@ use super::{Opening, insert, period_before};
 use crate::chat::accounts::roles::OPERATOR;
 use crate::chat::consequences::Act;
 use crate::chat::erasable_text::ErasableText;
-use crate::chat::operation::{ApplyContext, SetEmail};
-use crate::chat::{AccountChange, ChatState, Operation};
+use crate::chat::operation::{ApplyContext, Login, SetEmail};
+use crate::chat::{AccountChange, ChatState, InvitationGrant, Operation};
 use crate::log::Index;
 
 /// The ways into an account at one moment.
@@ -39,6 +39,11 @@ impl WaysIn {
 /// Whether the operation only repeats the address that an invitation has given, for backups.
 const fn repeats_address(operation: &Operation) -> bool {
     matches!(operation, Operation::KeepInvitedEmail(_))
+}
+
+/// Whether the operation replaces a password through a mailed link.
+fn is_reset(operation: &Operation) -> bool {
+    matches!(operation, Operation::Login(login) if login.grant.is_some_and(InvitationGrant::is_reset))
 }
 
 impl ChatState {
@@ -94,6 +99,8 @@ impl ChatState {
             let opened =
                 changes.iter().filter_map(|change| self.opened_by(*change, operation, context, &after));
             openings.extend(opened);
+            let mailed_to = before.address.as_ref().filter(|_| is_reset(operation));
+            openings.extend(mailed_to.map(|address| Opening::Reset { address: address.set }));
         }
         for opening in openings {
             if matches!(opening, Opening::Login { .. }) {
@@ -106,7 +113,7 @@ impl ChatState {
             }
         }
         if self.accounts.is_admin(user) {
-            self.recovery.appointed.insert(user);
+            self.recovery.appointed.entry(user).or_insert(context.index);
         } else if self.cluster_version() >= 5 {
             self.withdraw_admissions(user);
         }
@@ -185,18 +192,22 @@ impl ChatState {
         {
             self.recovery.admissions.insert(login.identity.clone(), context.author);
         }
-        let opening = if let Operation::Login(login) = operation {
+        let (link, opening) = if let Operation::Login(Login { grant: Some(grant), .. }) = operation {
             let knows_issuer = !context.is_restored && self.cluster_version() >= 5;
-            let grant = login.grant.filter(|grant| !grant.is_admin());
-            let is_uncertain =
-                grant.is_some_and(|grant| !knows_issuer || self.issuer_of_link(grant.id).is_some());
-            is_uncertain.then_some(if before.is_in_use { Opening::Password } else { Opening::Account })
+            let link = self.is_of_link(*grant).then_some(grant.id);
+            let is_uncertain = !knows_issuer || link.is_some() && !grant.is_mailed();
+            // No administrator gives these two.
+            if !is_uncertain || grant.is_admin() || grant.is_reset() {
+                return;
+            }
+            (link, if before.is_in_use { Opening::Password } else { Opening::Account })
+        } else if let Operation::AcceptInvitation(accept) = operation {
+            (Some(accept.id), Opening::Account)
         } else {
-            matches!(operation, Operation::AcceptInvitation(_)).then_some(Opening::Account)
+            return;
         };
-        if let Some(opening) = opening {
-            let time = self.opening_time(context);
-            insert(&mut self.recovery.by_any_admin, (context.author, opening), context.index, time);
-        }
+        let time = self.opening_time(context);
+        let uses = self.recovery.by_any_admin.entry(link).or_default();
+        insert(uses, (context.author, opening), context.index, time);
     }
 }

@@ -2,6 +2,7 @@
 import { h, icon, redraw } from '../../dom.js';
 import { fetchInvitations } from '../../logic/invitation.js';
 import { isolate } from '../../logic/names.js';
+import { fetchSuspensions } from '../../logic/suspensions.js';
 import { row } from '../../parts/row.js';
 import { t } from '../../settings.js';
 import { Doubles } from '../doubles.js';
@@ -30,30 +31,34 @@ class AccountList extends PeopleList {
 
   /** @type {Map<string, import('../../logic/invitation.js').Invitation['mail']>} */
   #mails = new Map();
+  /** @type {Map<string, import('../../logic/suspensions.js').Suspension>} */
+  #suspensions = new Map();
 
   async refresh() {
     super.refresh();
     // The next refresh tries again.
-    const invitations = await fetchInvitations(this.client).catch(() => undefined);
-    if (!invitations || !this.isConnected) return;
+    const lists = await Promise.all([fetchInvitations(this.client), fetchSuspensions(this.client)]).catch(() => undefined);
+    if (!lists || !this.isConnected) return;
+    const [invitations, suspensions] = lists;
+    this.#suspensions = suspensions;
     this.#mails = new Map(invitations.filter(({ newcomer }) => !newcomer).map(({ user, mail }) => [user, mail]));
     this.update();
   }
 
-  /** What has become of the account's invitation by mail. @param {string} user @returns {string} */
+  /** What has become of the account's invitation by mail, and its other facts. @param {string} user @returns {string} */
   statusOf(user) {
     const mail = this.#mails.get(user);
-    return mail ? t.mail.invite.delivery[mail] : '';
+    const facts = accountFacts(this.client, this.client.people.get(user) ?? { user }, this.#suspensions.get(user));
+    return [mail && t.mail.invite.delivery[mail], ...facts].filter(Boolean).join(' · ');
   }
 
   /** @param {import('../people-list.js').Item} item @returns {HTMLElement} */
   drawRow({ person, kind, status }) {
     const { client } = this;
     const { user, label, avatar, removed } = person;
-    const detail = [status, ...accountFacts(client, person)].filter(Boolean).join(' · ');
     return row({
-      symbol: drawSymbol(kind, label, avatar), title: label, tags: accountTags(person), detail, end: icon('forward'),
-      press: () => openManagement(client, user),
+      symbol: drawSymbol(kind, label, avatar), title: label, tags: accountTags(person), detail: status, end: icon('forward'),
+      press: () => openManagement(client, user).addEventListener('close', () => this.refresh()),
     }, { name: 'manage', class: removed && 'is-past', title: t.team.people.manage(isolate(label)), 'aria-haspopup': 'dialog' });
   }
 }

@@ -95,7 +95,8 @@ class MailSection extends View {
   /** @returns {HTMLElement} */
   #createTest() {
     const { client } = this;
-    const input = h('input', { name: 'test-address', type: 'email', required: true, maxLength: 254, value: client.mail.state.email, autocomplete: 'email' });
+    const { email, suspended } = client.mail.state;
+    const input = h('input', { name: 'test-address', type: 'email', required: true, maxLength: 254, value: suspended ? '' : email, autocomplete: 'email' });
     const send = async () => {
       this.#test = undefined;
       this.update();

@@ -28,8 +28,9 @@ async function requestAddress(value) {
 
 /** The button with which users set or confirm their own address, if they may. @param {import('../../logic/client.js').Client} client @returns {HTMLElement | false} */
 export function addressButton({ mail: { state } }) {
-  const label = state.unconfirmed ? t.mail.links.confirm : state.email ? texts.change : texts.add;
-  const request = () => requestAddress(state.unconfirmed ? state.email : '');
+  const confirms = state.unconfirmed && !state.suspended;
+  const label = confirms ? t.mail.links.confirm : state.email ? texts.change : texts.add;
+  const request = () => requestAddress(confirms ? state.email : '');
   return !!state.enabled && !!state.may_choose && button(label, request, '', { name: 'request-email' });
 }
 
@@ -46,14 +47,15 @@ export class UnreadMailControl extends View {
 
   render() {
     const { client } = this;
-    const { enabled, email, unread, may_choose } = client.mail.state;
+    const { enabled, email, suspended, unread, may_choose } = client.mail.state;
     if (!enabled) return [];
     const checked = this.#saver.isBusy ? this.#wanted : unread;
     const onchange = () => {
       this.#wanted = !checked;
       this.#saver.save(client.mail.choose({ unread: !checked }));
     };
-    const hint = email ? texts.goesTo(isolate(email)) : may_choose ? texts.noAddress : texts.askAdmin;
+    const target = suspended ? t.recovery.suspendedAddress : texts.goesTo;
+    const hint = email ? target(isolate(email)) : may_choose ? texts.noAddress : texts.askAdmin;
     return [section({ title: t.mail.title, hint, level: 'h3' },
       checkbox(h('input', { type: 'checkbox', name: 'unread-mail', checked, onchange }), texts.unread, texts.unreadHint),
       !email && addressButton(client),

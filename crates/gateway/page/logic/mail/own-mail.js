@@ -4,7 +4,7 @@ import { refresher } from '../refresher.js';
 export class OwnMail {
   /**
    * As the service `own_mail` reports it.
-   * @type {{enabled?: boolean, email?: string, unconfirmed?: boolean, may_choose?: boolean, unread?: boolean, language?: string}}
+   * @type {{enabled?: boolean, email?: string, unconfirmed?: boolean, suspended?: boolean, may_choose?: boolean, unread?: boolean, language?: string}}
    */
   state = {};
   /** The language of the page, until the chat has it or keeps another. @type {string | undefined} */
@@ -20,7 +20,7 @@ export class OwnMail {
   /** @param {import('../connection.js').ChatEvent} event */
   hear({ event, user }) {
     const isOwnChange = event === 'preferences_changed' || (event === 'person' && user === this.#client.user);
-    if (isOwnChange && this.state.enabled) this.refresh();
+    if (isOwnChange && (this.state.enabled || this.state.suspended)) this.refresh();
   }
 
   /** @param {{unread?: boolean, language?: string}} choices @returns {Promise<void>} */
@@ -32,8 +32,8 @@ export class OwnMail {
   /** @returns {Promise<void>} */
   async #fetch() {
     const { connection, drawer } = this.#client;
-    const { enabled, email, unconfirmed, may_choose, unread, language: stored } = await connection.ask('own_mail');
-    this.state = { enabled, email, unconfirmed, may_choose, unread, language: stored };
+    const { enabled, email, unconfirmed, suspended, may_choose, unread, language: stored } = await connection.ask('own_mail');
+    this.state = { enabled, email, unconfirmed, suspended, may_choose, unread, language: stored };
     const { language } = this;
     if (!enabled || !language) return;
     // Only a change on this device counts, and once for each page. Otherwise devices and tabs in two languages would take turns.

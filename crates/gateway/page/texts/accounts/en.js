@@ -59,7 +59,7 @@ export default {
     bot: (name) => `The bot ${name} passes to the administrators.`,
     botToken: (name) => `The bot ${name} loses the tokens that this person made.`,
     tokens: (n) => `${n === 1 ? '1 token stops' : `${n} tokens stop`} working.`,
-    links: (n) => `${n === 1 ? '1 invitation link stops' : `${n} invitation links stop`} working.`,
+    links: (n) => `${n === 1 ? '1 invitation link that they made or used stops' : `${n} invitation links that they made or used stop`} working.`,
     nothing: 'No channel, webhook or bot passes to anybody else.',
   },
 

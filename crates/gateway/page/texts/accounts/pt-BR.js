@@ -80,7 +80,7 @@ export default {
     /** @type {Counted} */
     tokens: (n) => `${n === 1 ? '1 token deixa' : `${n} tokens deixam`} de valer.`,
     /** @type {Counted} */
-    links: (n) => `${n === 1 ? '1 link de convite deixa' : `${n} links de convite deixam`} de valer.`,
+    links: (n) => `${n === 1 ? '1 link de convite que essa pessoa criou ou usou deixa' : `${n} links de convite que essa pessoa criou ou usou deixam`} de valer.`,
     nothing: 'Nenhum canal, webhook ou bot passa para outra pessoa.',
   },
 

@@ -7,8 +7,8 @@ export default {
   hint: 'Isto foi feito com esta conta nos últimos 30 dias, ou por meio dela. Se outra pessoa a usou, confira cada item.',
   nothing: 'Esta conta não deu nenhum acesso nesse período.',
   suspended: 'Suspensos',
-  suspendedHint: 'Estes e-mails não recebem nada, e estes logins são recusados. Restabeleça só os que a pessoa reconhece.',
-  ownHint: 'Se estão certos, peça a quem administra o chat que os restabeleça. Um e-mail que você escolheu também pode ser confirmado nas configurações.',
+  suspendedHint: 'Estes e-mails não recebem nada, e estes logins são recusados. Troque ou apague o e-mail que a pessoa não reconhece, e restabeleça só o que é dela.',
+  ownHint: 'Se estão certos, peça a quem administra o chat que os restabeleça. Você pode apagar o seu e-mail, ou escolher outro nas configurações.',
   working: 'Não suspensos',
   workingHint: 'Isto continua valendo até que alguém o encerre.',
   /** @type {Record<string, (user: string, channel: string) => string>} */
@@ -24,6 +24,12 @@ export default {
     member: (user, channel) => `${user} em ${channel}`,
     link: () => 'Link de convite que esta conta pôde copiar',
   },
+  /** @type {Named} */
+  suspendedAddress: (address) => `E-mail suspenso: ${address}`,
+  suspendedLogin: 'Login único suspenso',
+  throughAddress: 'Ela foi redefinida por um e-mail desta lista, e um invasor pode conhecê-la. Recupere esta conta também.',
+  /** @type {Named} */
+  linkBy: (name) => `por um link de ${name}, que esta conta pôde copiar`,
   replaced: 'já substituído',
   /** @type {Named} */
   by: (name) => `por ${name}`,
@@ -33,6 +39,14 @@ export default {
   manage: 'Gerenciar',
   revoke: 'Revogar',
   remove: 'Remover',
+  replace: 'Trocar',
+  erase: 'Apagar',
+  recover: 'Recuperar',
+  /** @type {Named} */
+  recoverTitle: (name) => `Recuperar também a conta de ${name}?`,
+  recoverText: 'As sessões e os tokens dessa pessoa terminam, e os e-mails e os logins que ela definiu nos últimos 30 dias são suspensos.',
+  thenLink: 'Em seguida você recebe um link para uma senha nova. Mande-o logo, porque a senha atual vale até que ele seja usado.',
+  thenOperator: 'A senha atual vale até que o operador a redefina com “papo invite”.',
   reinstate: 'Restabelecer',
   /** @type {(n: number) => string} */
   reinstateAll: (n) => `Restabelecer estes ${n} e-mails`,

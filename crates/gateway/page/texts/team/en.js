@@ -95,7 +95,7 @@ export default {
     makeMember: 'Make member',
     email: 'Change the e-mail address',
     link: 'Personal link',
-    linkText: (name) => `Send this link only to ${name}. Whoever opens it chooses a new password for the account. It works once, within 7 days.`,
+    linkText: (name) => `Send this link only to ${name}. Whoever opens it chooses a new password for the account, which ends its sessions and tokens. It works once, within 7 days.`,
     remove: 'Deactivate',
     deleteMessages: 'Delete all messages',
     delete: 'Delete the account',

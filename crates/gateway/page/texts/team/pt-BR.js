@@ -112,7 +112,7 @@ export default {
     email: 'Alterar o e-mail',
     link: 'Link pessoal',
     /** @type {Named} */
-    linkText: (name) => `Mande este link só para ${name}. Quem o abrir escolhe uma senha nova para a conta. Ele vale uma vez, por 7 dias.`,
+    linkText: (name) => `Mande este link só para ${name}. Quem o abrir escolhe uma senha nova para a conta, o que encerra as sessões e os tokens dela. Ele vale uma vez, por 7 dias.`,
     remove: 'Desativar',
     deleteMessages: 'Apagar todas as mensagens',
     delete: 'Apagar a conta',

@@ -14,9 +14,18 @@ export default {
   hello: 'Hello!',
   done: 'Done',
 
+  paused: 'Paused until the next single sign-on',
+  ending: {
+    willEnd: 'These tokens in your name end too. The tokens of bots keep working.',
+    keep: 'Keep these tokens',
+    keepHint: 'Keep them only if you made each one, and nobody else has it.',
+    title: 'Your tokens have ended',
+    haveEnded: 'These tokens have ended with your old password. Make new ones for the programs that you still use.',
+  },
+
   token: {
     title: 'Your tokens',
-    hint: 'A token acts in your name until it is revoked, even after you change your password or log out.',
+    hint: 'A token acts in your name until you revoke it, get a new password, or log out everywhere.',
     name: 'Name of a new token',
     example: 'laptop',
     create: 'Create token',

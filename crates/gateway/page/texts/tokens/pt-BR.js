@@ -13,9 +13,18 @@ export default {
   hello: 'Olá!',
   done: 'Pronto',
 
+  paused: 'Pausado até o próximo login único',
+  ending: {
+    willEnd: 'Estes tokens em seu nome também terminam. Os tokens de bots continuam valendo.',
+    keep: 'Manter estes tokens',
+    keepHint: 'Mantenha-os só se você criou cada um, e mais ninguém os tem.',
+    title: 'Seus tokens terminaram',
+    haveEnded: 'Estes tokens terminaram com a senha antiga. Crie outros para os programas que você ainda usa.',
+  },
+
   token: {
     title: 'Seus tokens',
-    hint: 'Um token age em seu nome até ser revogado, mesmo depois de você trocar a senha ou sair.',
+    hint: 'Um token age em seu nome até você revogá-lo, trocar a senha ou sair em todos os aparelhos.',
     name: 'Nome do novo token',
     example: 'notebook',
     create: 'Criar token',

@@ -22,7 +22,7 @@ use super::{files, search_order, warnings};
 use crate::admission::body::decoding;
 use crate::admission::visit::{Visit, Visitor};
 use crate::feed::people::People;
-use crate::routes::credentials::{bearer, owner, prove, succeeded};
+use crate::routes::credentials::{add_ended_tokens, bearer, owner, prove, succeeded};
 use crate::routes::language::Language;
 use crate::routes::login::second_factor;
 use crate::routes::posting::Additions;
@@ -76,7 +76,9 @@ pub(super) async fn answer(
     let has_id = data.as_ref().is_ok_and(|data| data.get("request_id").is_some_and(Value::is_string));
     let reply = if service.as_str() == LOGIN && data.as_ref().map_or(true, has_password) {
         web.limits.admit_login(visitor.home)?;
-        Box::pin(log_in(web, service, data?, user_agent::extras(headers))).await
+        let data = data?;
+        let extras = session_extras(headers, &data);
+        Box::pin(log_in(web, service, data, extras)).await
     } else {
         let bearer = bearer(headers).map_err(|refused| match service.as_str() {
             LOGIN => Refused::new(
@@ -88,6 +90,7 @@ pub(super) async fn answer(
         })?;
         web.limits.admit_call(visitor.home, bearer)?;
         let data = data?;
+        let extras = session_extras(headers, &data);
         let mut attempt = match successor_for(service, &data) {
             None => Attempt::new(service, data, bearer)?,
             Some(successor) => {
@@ -108,9 +111,10 @@ pub(super) async fn answer(
         if request.new.is_some() || request.password.is_some() || request.code.is_some() {
             web.limits.admit_login(visitor.home)?;
         }
-        let sent = if request.body.operation().is_some_and(|operation| operation.handler().gives_a_session())
-        {
-            Box::pin(call(&web.people, request.clone(), user_agent::extras(headers), bearer)).await
+        let concerns_sessions =
+            |operation: &Operation| operation.handler().gives_a_session() || operation.ends_tokens();
+        let sent = if request.body.operation().is_some_and(concerns_sessions) {
+            Box::pin(call(&web.people, request.clone(), extras, bearer)).await
         } else {
             attempt.send(web, bearer, &Additions::read(body)).await
         };
@@ -124,6 +128,9 @@ pub(super) async fn answer(
             let mut answer = json::reply(&reply);
             let root = Visit::new(web.exposure, headers, &head.uri).root();
             add_url(&mut answer, &root);
+            if let Ok(Answer::Done(_, done)) = &reply.answer {
+                add_ended_tokens(&mut answer, done);
+            }
             second_factor::add_host(&mut answer, &root);
             // Parsed again, because the keys may be far larger than the body, and a request can wait for seconds.
             warnings::add(&mut answer, head, &keys(body)?, Some(&request));
@@ -272,6 +279,13 @@ pub(super) fn checked_request(
 /// Whether somebody with a session gives this service the code of a link.
 fn takes_link(service: Service) -> bool {
     matches!(service.as_str(), "accept_invitation" | "setup" | "confirm_email")
+}
+
+/// What goes with a request that gives or ends sessions.
+fn session_extras(headers: &HeaderMap, data: &Map<String, Value>) -> RequestExtras {
+    let mut extras = user_agent::extras(headers);
+    extras.keep_tokens = data.get("keep_tokens") == Some(&Value::Bool(true));
+    extras
 }
 
 /// Logs in with a password. A bearer is ignored: it may be the expired session that this login replaces.

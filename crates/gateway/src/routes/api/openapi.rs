@@ -99,6 +99,9 @@ fn document() -> Value {
         .collect();
     let mut done = with_warnings(schema::operation_reply());
     done["properties"]["url"] = json!({ "type": "string", "description": "The address of a new message." });
+    let ended = "The labels of the author's tokens that have ended with their sessions.";
+    done["properties"]["ended_tokens"] =
+        json!({ "type": "array", "items": { "type": "string" }, "description": ended });
     let mut failure = with_warnings(schema::failure());
     failure["properties"]["received"] =
         json!({ "type": "integer", "description": "Where the next part of the file must begin." });

@@ -133,6 +133,9 @@ fn cause(key: &str, given: &Map<String, Value>, request: &Request, sent: &Value)
         ("clock", _) => None,
         (Expectation::KEY, _) if operation.is_some() => None,
         ("register", _) if service == LOGIN => None,
+        ("keep_tokens", _) if schema::ENDING_TOKENS.contains(&service) => {
+            (!value.is_boolean()).then_some(Cause::Unusable)
+        }
         (posting::CHAT_KEY, _) if service == "message" => {
             posting::chat_start(value).is_none().then_some(Cause::Unusable)
         }

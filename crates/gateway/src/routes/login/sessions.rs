@@ -24,6 +24,7 @@ use crate::admission::body::decoding;
 use crate::admission::visit::Visitor;
 use crate::feed::people::Person;
 use crate::feed::version::REQUEST_EXTRAS;
+use crate::routes::credentials::add_ended_tokens;
 use crate::routes::{Web, user_agent};
 
 /// How long a browser without a cookie waits for the chat's id and rules. It can show the login form without them.
@@ -48,6 +49,8 @@ pub(super) struct Change {
     /// The present password. It is optional here so that its absence is refused with a reason.
     current: Option<Secret>,
     code: Option<Secret>,
+    #[serde(default)]
+    keep_tokens: bool,
 }
 
 /// Selects the sessions to end.
@@ -55,6 +58,8 @@ pub(super) struct Change {
 pub(super) struct Which {
     /// Present to end all sessions of the user instead of only this one.
     all: Option<String>,
+    /// Present if the user's tokens go on all the same.
+    keep_tokens: Option<String>,
 }
 
 /// Why a request for a session failed.
@@ -126,7 +131,7 @@ pub(super) async fn begin(
         let keys = json!({
             "user": user, "password": password, "invitation": invitation, "register": register, "code": code, "request_id": id.as_str(),
         });
-        call(&web, "login", keys, cookies.device).await?
+        call(&web, "login", keys, from_page(cookies.device)).await?
     } else {
         let ask =
             Ask::Login { user: user.clone(), saved: None, password: Some(password), invitation, register };
@@ -143,7 +148,7 @@ pub(super) async fn change(
     State(web): State<Web>,
     Extension(visitor): Extension<Visitor>,
     headers: HeaderMap,
-    Json(Change { password, current, code }): Json<Change>,
+    Json(Change { password, current, code, keep_tokens }): Json<Change>,
 ) -> Result<Response, Refused> {
     let cookies = Cookies::read(&headers);
     let (own, resumed) = enter(&web, &cookies).await?;
@@ -155,7 +160,9 @@ pub(super) async fn change(
     let keys = json!({
         "user": user, "session": token, "password": current, "new": password, "code": code, "request_id": id.as_str(),
     });
-    let done = call(&web, "password", keys, cookies.device).await?;
+    let mut extras = from_page(cookies.device);
+    extras.keep_tokens = keep_tokens;
+    let done = call(&web, "password", keys, extras).await?;
     let proof = Proof { user, token: done.session.clone().unwrap_or_default() };
     Ok(welcome(&web, visitor, &own, &proof, &done))
 }
@@ -203,7 +210,7 @@ fn from_page(device: DeviceLabel) -> RequestExtras {
 /// Ends the session.
 pub(super) async fn end(
     State(web): State<Web>,
-    Query(Which { all }): Query<Which>,
+    Query(Which { all, keep_tokens }): Query<Which>,
     headers: HeaderMap,
 ) -> Result<Response, Refused> {
     let cookies = Cookies::read(&headers);
@@ -213,7 +220,9 @@ pub(super) async fn end(
     let (own, resumed) = enter(&web, &cookies).await?;
     if let Some(Resumed { mut person, .. }) = resumed {
         let logout = Logout { all: all.is_some(), session_id: 0 };
-        match settle(&mut person, RequestId::random(), logout.into(), RequestExtras::default()).await {
+        let mut extras = RequestExtras::default();
+        extras.keep_tokens = keep_tokens.is_some();
+        match settle(&mut person, RequestId::random(), logout.into(), extras).await {
             Err(Refused(why)) if why.reason != Reason::InvalidSession => return Err(Refused(why)),
             // The session has ended, now or just before.
             _ => {}
@@ -296,11 +305,16 @@ impl Proof {
 }
 
 /// Sends a write that an [`Ask`] cannot express.
-async fn call(web: &Web, service: &str, keys: Value, device: DeviceLabel) -> Result<OperationReply, Refused> {
+async fn call(
+    web: &Web,
+    service: &str,
+    keys: Value,
+    extras: RequestExtras,
+) -> Result<OperationReply, Refused> {
     let (service, keys) = Service::parse(service).zip(keys.as_object()).expect("a service and its keys");
     let decoded = decoding(|| papo_wire::json::request(service, keys)).map_err(Refused)?;
     let request = decoded.map_err(|bad| Refused(Failure::from(&bad)))?;
-    match web.people.call_with_extras(request, from_page(device)).await.answer.map_err(Refused)? {
+    match web.people.call_with_extras(request, extras).await.answer.map_err(Refused)? {
         Answer::Done(_, done) => Ok(done),
         _ => Err(Refused::unavailable()),
     }
@@ -338,6 +352,7 @@ fn welcome(web: &Web, visitor: Visitor, own: &OwnCookies, proof: &Proof, done: &
         "user": proof.user, "admin": done.admin, "guest": done.guest, "second_factor_required": done.second_factor_required,
         "registration": registration, "chat": own.chat,
     });
+    add_ended_tokens(&mut body, done);
     // A name can pass to another person, who must not get the drafts that a browser has kept under it.
     if let Some(account) = SessionClaims::claimed_user(&proof.token) {
         body["account"] = account.into();

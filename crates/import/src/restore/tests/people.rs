@@ -180,10 +180,9 @@ fn a_deleted_channel_returns_with_exactly_the_guests_that_it_had() {
     let link = link(&mut chat, &["cofre"]);
     arrive(&mut chat, "hugo", &link);
     arrive(&mut chat, "ivo", &link);
-    for user in ["ivo", "ana"] {
-        chat.must("bia", "remove", json!({"channel": "cofre", "user": user}));
-    }
+    chat.must("bia", "remove", json!({"channel": "cofre", "user": "ana"}));
     arrive(&mut chat, "juca", &link);
+    chat.must("bia", "remove", json!({"channel": "cofre", "user": "ivo"}));
     for (owner, channel) in [("bia", "cofre"), ("ana", "geral"), ("bia", "cofre")] {
         delete(&mut chat, owner, channel);
         bring_back(&mut chat, &backup, channel).expect("it returns");

@@ -62,3 +62,25 @@ fn messages_that_have_expired_only_in_the_backup_are_counted() {
     let notes = merge(&mut chat, &mut original);
     assert!(notes.contains("expired in the backup") && notes.ends_with(": 1"), "{notes}");
 }
+
+#[test]
+fn a_token_that_has_ended_with_its_sessions_ends_here_too_and_no_older_backup_brings_it_back() {
+    let mut original = team();
+    let mut unaware = restore(&mut original);
+    original.must("bia", "token", json!({"name": "laptop"}));
+    let mut older = restore(&mut original);
+    let mut chat = restore(&mut original);
+    let count = |chat: &mut MemoryChat| {
+        chat.ask("bia", "tokens", json!({})).expect("a list")["tokens"].as_array().map(Vec::len)
+    };
+    assert_eq!(count(&mut chat), Some(1));
+    original.must("bia", "logout", json!({"all": true}));
+    merge(&mut chat, &mut original);
+    merge(&mut chat, &mut older);
+    assert_eq!([count(&mut chat), count(&mut restore(&mut original))], [Some(0); 2]);
+
+    unaware.time = original.time.plus(std::time::Duration::from_hours(1));
+    unaware.must("bia", "logout", json!({"all": true}));
+    merge(&mut unaware, &mut older);
+    assert_eq!(count(&mut unaware), Some(0));
+}

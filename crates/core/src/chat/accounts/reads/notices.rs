@@ -8,7 +8,7 @@ use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
 use crate::clock::timestamp;
 use crate::log::Index;
 
-/// Tells what others have done to the asker's account, and which fellow administrators have gone.
+/// Tells what others have done to the asker's account, and which fellow administrators and invitation links have gone.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[non_exhaustive]
 pub struct Notices {}
@@ -27,8 +27,8 @@ pub struct NoticeList {
 pub struct Notice {
     /// When it last happened.
     pub timestamp: String,
-    /// `login_connected`, `address_changed`, `sessions_ended`, `second_factor_reset`, `admin_left`, `address_suspended` or
-    /// `login_suspended`. Later releases may add words.
+    /// `login_connected`, `address_changed`, `sessions_ended`, `second_factor_reset`, `admin_left`, `address_suspended`,
+    /// `login_suspended` or `link_ended`. Later releases may add words.
     pub kind: String,
     /// Who did it, unless that is an operator, or somebody whom a guest cannot see.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -39,6 +39,27 @@ pub struct Notice {
     /// That account's number in the audit trail, if it is deleted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub number: Option<Index>,
+    /// The terms for a link that replaces the one which has ended with the access of `user`, if the asker can make it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub link: Option<LinkTerms>,
+}
+
+/// What an invitation link had left to give.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[non_exhaustive]
+pub struct LinkTerms {
+    /// How many more people could use it, if that was limited.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub uses: Option<u32>,
+    /// When it would have expired, if ever.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub expires: Option<String>,
+    /// The present names of its channels, if it was for guests.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub guest_of: Option<Vec<String>>,
+    /// When these guests are deactivated.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub guest_until: Option<String>,
 }
 
 impl QueryHandler for Notices {
@@ -59,6 +80,7 @@ impl QueryHandler for Notices {
             by: name(notice.by),
             user: name(notice.about).filter(|_| notice.about != reader),
             number: chat.user_names().is_deleted(notice.about).then_some(notice.about),
+            link: notice.link.and_then(|link| chat.rest_of_link(reader, link, asker.time)),
         });
         Ok(Plan::Reply(QueryReply::Notices(Box::new(NoticeList { notices: notices.collect() }))))
     }

@@ -72,7 +72,7 @@ pub struct Person {
     /// When that guest is deactivated. Only they and administrators get this key and the next two.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub guest_until: Option<String>,
-    /// Their e-mail address. A bot gets it too after `bot_addresses`.
+    /// Their e-mail address. A bot gets it too after `bot_addresses`, unless `suspensions` lists it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
     /// Whether they have a second factor.
@@ -83,7 +83,8 @@ pub struct Person {
 impl Person {
     pub(in crate::chat) fn seen_by(asker: &Asker<'_>, user: Index) -> Self {
         let (chat, knows_all) = (asker.chat, asker.user == Some(user) || asker.administrator().is_ok());
-        let knows_address = knows_all || asker.user.is_some_and(|bot| chat.sees_addresses(bot));
+        let knows_address = knows_all
+            || asker.user.is_some_and(|bot| chat.sees_addresses(bot)) && !chat.has_suspended_address(user);
         Self {
             user: chat.accounts.names.display(user).to_owned(),
             display_name: chat.display_name(user).map(str::to_owned),

@@ -41,7 +41,7 @@ impl OperationHandler for Deactivate {
             chat.keep_shield(user);
             chat.set_admin(user, false);
         }
-        chat.deactivate(user, context.index);
+        chat.deactivate(context, user);
         Ok(())
     }
 }

@@ -86,6 +86,7 @@ impl OperationHandler for DeleteAccount {
         chat.tell_of_leaving_admin(context, user);
         chat.note_departure(context, user);
         chat.end(Ending::AccountDeleted(user));
+        chat.end_links_held_by(context, user);
         chat.pass_on_all();
         Ok(())
     }

@@ -62,6 +62,7 @@ impl OperationHandler for SetGuest {
         chat.make_guest(user, until, context.index);
         // Their bots read more than they may.
         chat.revoke_bot_tokens_of(user);
+        chat.end_links_held_by(context, user);
         chat.pass_on_all();
         chat.note(Change::Person { user });
         Ok(())

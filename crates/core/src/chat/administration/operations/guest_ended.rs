@@ -42,7 +42,7 @@ impl OperationHandler for EndGuest {
         let user = self.user.id(context.index);
         // The date may have been moved meanwhile.
         context.require(chat.has_guest_ended(user, chat.wall_time()) && !chat.is_removed(user))?;
-        chat.deactivate(user, context.index);
+        chat.deactivate(context, user);
         Ok(())
     }
 }

@@ -55,7 +55,7 @@ impl OperationHandler for Ban {
             if !is_allowed && !context.is_restored {
                 return Err(Refusal::Denied);
             }
-            chat.deactivate(user, context.index);
+            chat.deactivate(context, user);
             return Ok(());
         };
         // Owners cannot be banned, but can leave.
@@ -64,6 +64,7 @@ impl OperationHandler for Ban {
             return Err(Refusal::Denied);
         }
         chat.ban(context, user, channel);
+        chat.end_links_held_by(context, user);
         Ok(())
     }
 }

@@ -27,7 +27,7 @@ pub struct Handover {
     pub tokens: u64,
     /// The bots that lose a token which it has made.
     pub bot_tokens: Vec<String>,
-    /// How many invitation links end.
+    /// How many invitation links end, because it has made or used them.
     pub invitation_links: u64,
 }
 

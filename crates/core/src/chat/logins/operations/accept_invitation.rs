@@ -56,6 +56,9 @@ impl OperationHandler for AcceptInvitation {
             .invitation_links
             .entry(self.id)
             .and_modify(|link| link.used = link.used.saturating_add(1));
+        if self.mail.is_none() {
+            chat.note_link_holder(self.id, user);
+        }
         for channel in open {
             chat.join(user, channel);
             chat.admit(user, channel, context.index);

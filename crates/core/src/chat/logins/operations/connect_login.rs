@@ -50,6 +50,7 @@ impl OperationHandler for ConnectLogin {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let user = chat.require_connectable(context, &self.user)?;
         chat.require_refused_login(context, &self.identity)?;
+        chat.require_unsuspended_login(context, user, &self.identity)?;
         chat.hand_over_login(context, user, &self.identity);
         Ok(())
     }

@@ -124,6 +124,7 @@ impl OperationHandler for CreateInvitationLink {
             guest_of,
             guest_until,
             mailed_by: BTreeSet::new(),
+            holders: BTreeSet::new(),
         };
         chat.logins.invitation_links.entry(self.id).or_insert(link);
         Ok(())

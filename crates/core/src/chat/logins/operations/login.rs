@@ -15,7 +15,7 @@ use crate::log::{ErasableData, Name, NameRef};
 /// Registers the author's name at the first login.
 ///
 /// A later login with a session or the password only notes its device, and gets the same reply. A login with an
-/// invitation for the name replaces its password.
+/// invitation for the name replaces its password, and ends its sessions and its own tokens.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct Login {
     /// The hash of the name's password, if it gets one. Set by the servidor; a client's value is ignored.
@@ -90,6 +90,9 @@ impl OperationHandler for Login {
         }
         if self.grant.is_some() {
             chat.note_invited(context);
+        }
+        if let Some(grant) = self.grant.filter(|grant| !grant.is_mailed()) {
+            chat.note_link_holder(grant.id, context.author);
         }
         if let Some(grant) = self.grant.filter(|_| replaces && !context.is_restored) {
             chat.erase_invitation_note(grant.id);
@@ -179,8 +182,7 @@ impl Consequences for Login {
         if scene.chat.accounts.has(scene.context.author) {
             return Some(format!("the password of {author} was reset"));
         }
-        let is_mailed = grant.origin.is_some_and(|origin| origin.mail.is_some());
-        match scene.chat.logins.invitation_links.get(&grant.id).filter(|_| !is_mailed) {
+        match scene.chat.logins.invitation_links.get(&grant.id).filter(|_| !grant.is_mailed()) {
             Some(link) => {
                 link.uses.map(|_| format!("{author} used up a place of the invitation link {}", grant.id))
             }

@@ -9,7 +9,7 @@ use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal, RequestKey, SessionClaims};
 use crate::log::{Index, NameRef, RequestId};
 
-/// Ends the session or the token of the request, or all sessions of its author.
+/// Ends the session or the token of the request, or all sessions of its author and the tokens in their own name.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
 pub struct Logout {

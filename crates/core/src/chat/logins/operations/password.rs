@@ -9,8 +9,8 @@ use crate::chat::operation::{ApplyContext, Field, OperationHandler, OperationRep
 use crate::chat::{ChatState, PasswordHash, Refusal};
 use crate::log::{ErasableData, Name, NameRef};
 
-/// Sets or replaces the password of the author's name. All earlier sessions end, and the reply includes a new
-/// one.
+/// Sets or replaces the password of the author's name. All earlier sessions and the tokens in that name end, and the reply
+/// includes a new session.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct SetPassword {
     /// The hash of the password. Set by the servidor; a client's value is ignored.

@@ -90,6 +90,7 @@ impl OperationHandler for SingleSignOn {
             return Err(Refusal::UserExists);
         }
         context.require(user != 0 && !chat.is_removed(user))?;
+        chat.require_unsuspended_login(context, user, &self.identity)?;
         chat.take_name_of_hooks(user);
         context.require(chat.is_person(user))?;
         if chat.logins.identities.get(&self.identity).is_none() {
@@ -99,6 +100,7 @@ impl OperationHandler for SingleSignOn {
         let admitted_beside = chat.logins.identities.admitted_beside(&self.identity);
         chat.remove_refused_logins(|refusal| refusal.identity == self.identity);
         chat.logins.identities.insert(self.identity.clone(), user);
+        chat.note_sign_on(context, user);
         if !chat.accounts.is_protected(user) {
             chat.accounts.set_state(user, AccountState::Passwordless, context.index);
             chat.replace_topics_of(user, context.index);

@@ -55,6 +55,8 @@ impl QueryHandler for Invitations {
         }
         let mut open: Vec<_> =
             chat.logins.invitation_links.iter().filter(|(_, link)| link.is_open(asker.time)).collect();
+        // A backup lacks the secret of a link that has ended, and may lack the reason too if that was in a deleted channel.
+        open.retain(|(_, link)| !link.secret.text.is_empty());
         // A link to a private channel would let any administrator in.
         open.retain(|(_, link)| {
             chat.channels_of_link(link).all(|channel| chat.may_read(asker.user, channel))

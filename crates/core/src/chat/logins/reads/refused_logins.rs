@@ -43,6 +43,9 @@ pub struct RefusedLogin {
     /// Their full name there.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub display_name: Option<String>,
+    /// Whether a recovery has suspended it for that account. Only `reinstate` gives it back.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub suspended: bool,
 }
 
 impl QueryHandler for RefusedLogins {
@@ -65,6 +68,9 @@ impl QueryHandler for RefusedLogins {
                 verified: refusal.is_verified,
                 user_name,
                 display_name,
+                suspended: refusal
+                    .account
+                    .is_some_and(|user| chat.is_suspended_login(user, &refusal.identity)),
             }
         });
         Ok(Plan::Reply(QueryReply::RefusedLogins(Box::new(RefusedLoginList { logins: logins.collect() }))))

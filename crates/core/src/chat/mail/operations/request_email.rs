@@ -7,7 +7,7 @@ use crate::chat::mail::{Letter, LetterKind, MailLanguage};
 use crate::chat::operation::invalid::require;
 use crate::chat::operation::{ApplyContext, Field, InvalidKey, OperationHandler, Requester};
 use crate::chat::{ChatState, Refusal};
-use crate::log::{NameRef, Text};
+use crate::log::{Index, NameRef, Text};
 
 /// Mails a link to an address that the author wants for their account. It needs their `password`, because an address can replace that.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
@@ -40,6 +40,10 @@ impl OperationHandler for RequestEmail {
     fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
         check_address(&mut self.email)?;
         require(self.email.is_some(), "email", "informado", "given")
+    }
+
+    fn check_texts(&self, chat: &ChatState, author: Index) -> Result<(), Refusal> {
+        chat.require_unsuspended_address(author, self.email.as_ref().and_then(Text::as_str))
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {

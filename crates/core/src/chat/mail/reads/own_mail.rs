@@ -21,6 +21,9 @@ pub struct OwnMail {
     /// Whether it gets no reset links until they have proved it with `request_email`.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub unconfirmed: bool,
+    /// Whether a recovery has suspended it. It gets no mail until it is reinstated.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub suspended: bool,
     /// Whether they can choose one with `request_email`. Otherwise their provider or an administrator does.
     pub may_choose: bool,
     /// Whether they want a mail about unread mentions and private messages.
@@ -43,6 +46,7 @@ impl QueryHandler for DescribeOwnMail {
             enabled: asker.live.sends_mail(chat),
             email: chat.email(user).map(str::to_owned),
             unconfirmed: chat.email(user).is_some() && chat.has_unconfirmed_address(user),
+            suspended: chat.has_suspended_address(user),
             may_choose: chat.may_choose_address(user),
             unread: !recipient.is_some_and(|it| it.has_stopped_unread),
             language: recipient.and_then(|it| it.language),

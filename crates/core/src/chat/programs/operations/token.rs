@@ -101,7 +101,9 @@ impl Consequences for CreateToken {
                 .requires(Matter::Activation.of_user(bot))
                 .requires(Matter::FullMembership.of_user(author))
                 .allowed_by(Matter::Role.of_user(author)),
-            None => effects,
+            None => effects
+                .yields_to(Matter::Sessions.of_user(author))
+                .yields_to(Matter::Password.of_user(author)),
         }
     }
 

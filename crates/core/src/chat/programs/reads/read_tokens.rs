@@ -5,17 +5,20 @@ use crate::chat::Refusal;
 use crate::chat::accounts::roles::OPERATOR;
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
 
-/// Tells which of the tokens that `tokens` lists only read.
+/// Tells which of the tokens that `tokens` lists only read, and which are paused.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[non_exhaustive]
 pub struct ReadTokens {}
 
-/// The tokens that only read.
+/// The tokens that can do less than others.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[non_exhaustive]
 pub struct ReadTokenList {
-    /// Their ids.
+    /// The ids of those that only read.
     pub ids: Vec<u64>,
+    /// The ids of those that wait for their person's next single sign-on.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub paused: Vec<u64>,
 }
 
 impl QueryHandler for ReadTokens {
@@ -24,10 +27,13 @@ impl QueryHandler for ReadTokens {
     }
 
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
-        let user = asker.user.unwrap_or(OPERATOR);
-        let listed =
-            asker.chat.tokens().filter(|token| token.only_reads && asker.chat.may_manage_token(user, token));
-        let ids = listed.map(|token| token.digest.id()).collect();
-        Ok(Plan::Reply(QueryReply::ReadTokens(Box::new(ReadTokenList { ids }))))
+        let (chat, user) = (asker.chat, asker.user.unwrap_or(OPERATOR));
+        let listed = || chat.tokens().filter(|token| chat.may_manage_token(user, token));
+        let ids = listed().filter(|token| token.only_reads).map(|token| token.digest.id()).collect();
+        let paused = listed()
+            .filter(|token| chat.is_token_paused(token, asker.time))
+            .map(|token| token.digest.id())
+            .collect();
+        Ok(Plan::Reply(QueryReply::ReadTokens(Box::new(ReadTokenList { ids, paused }))))
     }
 }

@@ -36,7 +36,7 @@ pub struct ReviewPage {
     pub total: usize,
     /// How many more concern channels or people that the asker cannot see.
     pub hidden: usize,
-    /// The suspended ones first, and then the newest.
+    /// The suspended ones first, then those with `through_address`, and then the newest.
     pub items: Vec<ReviewItem>,
 }
 
@@ -51,8 +51,14 @@ pub struct ReviewItem {
     pub timestamp: String,
     /// Whether it waits for `reinstate`. Only addresses and logins do.
     pub suspended: bool,
-    /// Whether it is an address or a login that its account no longer has. Somebody may have used it before.
+    /// Whether it is an address, a login or a mailed reset of a password that its account no longer has. Somebody may have used it before.
     pub replaced: bool,
+    /// Whether it is a password that was reset through an address of this review. Its account must be recovered too.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub through_address: bool,
+    /// Who has made the link through which the person came. It is listed because the reviewed account could copy that link.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub link_by: Option<String>,
     /// The person, the bot or the hook that it concerns.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub user: Option<String>,
@@ -62,7 +68,7 @@ pub struct ReviewItem {
     /// The present name of its channel.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub channel: Option<String>,
-    /// The address, for its owner and for administrators.
+    /// The address, for its owner and for administrators. That of an `account` is left out while it is suspended.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
     /// What revokes the hook or the invitation link.
@@ -99,7 +105,8 @@ impl QueryHandler for ReviewAccount {
         let mut found = findings::find(&asker, account, since);
         let all = found.len();
         found.retain(|finding| is_visible(&asker, finding));
-        found.sort_by_key(|finding| Reverse((finding.is_suspended, finding.time)));
+        found
+            .sort_by_key(|finding| Reverse((finding.is_suspended, finding.is_through_address, finding.time)));
         let page = found.iter().skip(self.offset).take(self.limit.get());
         let items = page.map(|finding| describe(chat, reader, account, finding)).collect();
         let reply = ReviewPage { total: found.len(), hidden: all - found.len(), items };
@@ -121,6 +128,8 @@ fn describe(chat: &ChatState, reader: Index, account: Index, finding: &Finding) 
         timestamp: timestamp::format(finding.time),
         suspended: finding.is_suspended,
         replaced: finding.is_replaced,
+        through_address: finding.is_through_address,
+        link_by: name(finding.link_by).filter(|_| finding.link_by != account),
         user: name(finding.user),
         by: name(finding.by).filter(|_| finding.by != account),
         channel: (finding.channel != 0).then(|| chat.present_name(finding.channel)),

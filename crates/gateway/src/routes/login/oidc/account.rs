@@ -185,6 +185,9 @@ pub(super) fn explain(why: &papo_client::Failure) -> Failure {
         Reason::Refused(Refusal::ConnectFirst) => Cause::ConnectFirst.because(MAY_HAVE_ACCOUNT),
         Reason::Refused(Refusal::AddressUnverified) => Cause::AddressUnverified.because(MAY_HAVE_ACCOUNT),
         Reason::Refused(Refusal::AskAdministrator) => Cause::AskAdministrator.because(MAY_HAVE_ACCOUNT),
+        Reason::Refused(Refusal::LoginSuspended) => {
+            Cause::LoginSuspended.because("a recovery has suspended this login: see `papo review`")
+        }
         Reason::UpgradeUnfinished => {
             Cause::UpgradeUnfinished.because("the upgrade is unfinished: see `papo upgrade`")
         }

@@ -27,6 +27,7 @@ pub(super) enum Cause {
     ConnectFirst,
     AddressUnverified,
     AskAdministrator,
+    LoginSuspended,
     UpgradeUnfinished,
     Unavailable,
     SessionEnded,
@@ -70,7 +71,7 @@ impl IntoResponse for Failure {
     fn into_response(self) -> Response {
         let status = match self.cause {
             Cause::NotConfigured => StatusCode::NOT_FOUND,
-            Cause::ForeignOrigin => StatusCode::FORBIDDEN,
+            Cause::ForeignOrigin | Cause::LoginSuspended => StatusCode::FORBIDDEN,
             Cause::SessionEnded => StatusCode::UNAUTHORIZED,
             Cause::RateLimited => StatusCode::TOO_MANY_REQUESTS,
             Cause::StateLost | Cause::AlreadyConnected => StatusCode::CONFLICT,
