@@ -52,8 +52,8 @@ x-service: &service
 x-environment: &environment
   # Services know one another by these, and everything between them is encrypted.
   PAPO_KEYS: /keys/services.yaml
-  # Whether clients without keys are served too, in the clear: `open` or `strict`.
-  PAPO_MODE: ${PAPO_MODE:-open}
+  # Whether clients without keys may talk: until the chat is set up (`auto`), always (`open`) or never (`strict`).
+  PAPO_MODE: ${PAPO_MODE:-auto}
   # Every setting of every service can be given like this: see `docker compose run --rm broker broker --help`.
   PAPO_HTTP: 0.0.0.0:9100
   # `docker compose logs` is read by people. `json` is for programs that collect logs.
@@ -213,7 +213,7 @@ services:
       PAPO_FOLLOW_CLOCK_JUMPS: ${PAPO_FOLLOW_CLOCK_JUMPS:-${PAPO_DOMAIN:+false}}
       # Set it to `false` if you run no gateway.
       PAPO_EXPECT_GATEWAY: ${PAPO_EXPECT_GATEWAY:-true}
-      # Who may enter: `open` (everybody) or `invite`. Empty is `open`.
+      # Who may register: `open` (everybody) or `invite`. Empty leaves it to the chat, which needs invitations once it is set up.
       PAPO_REGISTRATION: &registration ${PAPO_REGISTRATION:-${PAPO_DOMAIN:+invite}}
       # Web Push: `on` or `off`. See `servidor --help` for these four; empty is the default.
       PAPO_PUSH: ${PAPO_PUSH:-}
@@ -301,7 +301,7 @@ services:
         case $$PAPO_BEHIND_PROXY,$$WEB in
           ,127.* | ,'[::1]':*) export PAPO_SHARE_COMMAND="echo PAPO_WEB=0.0.0.0:$${WEB##*:} >> .env && docker compose up -d" ;;
         esac
-        exec gateway --registration="$${PAPO_REGISTRATION:-open}"
+        exec gateway
     environment:
       <<: *environment
       WEB_BESIDE_HTTPS: ${PAPO_DOMAIN:+${PAPO_WEB:-}}
@@ -335,9 +335,9 @@ services:
       PAPO_OIDC_LABEL: ${PAPO_OIDC_LABEL:-}
       PAPO_OIDC_TRUST_EMAIL: ${PAPO_OIDC_TRUST_EMAIL:-false}
       PAPO_OIDC_SESSION_AGE: ${PAPO_OIDC_SESSION_AGE:-}
-    # PAPO_WEB=0.0.0.0:8080 lets other computers in.
+    # PAPO_WEB=0.0.0.0:8080 lets invited people on other computers in.
     ports: ["${PAPO_WEB:-127.0.0.1:8080}:8080"]
-    # Caddy knows only the longer name. So a gateway that is started without PAPO_DOMAIN, where anybody may register, is not on the internet.
+    # Caddy knows only the longer name. So a gateway that is started without PAPO_DOMAIN, and does not expect a proxy, is not on the internet.
     networks:
       default:
         aliases: ["gateway${PAPO_DOMAIN:+-behind-caddy}"]

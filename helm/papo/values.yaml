@@ -911,7 +911,7 @@ backup:
 
 # The keys that authenticate services, operators and clients. A Job creates them, and another replaces them on request (docs/choosing/security.md).
 keys:
-  # -- `strict` serves only clients with a key. `open` also serves clients without one on ports 5557 and 5556, unencrypted
+  # -- `strict` serves only clients with a key. `open` also serves clients without one on ports 5557 and 5556, unencrypted. With `auto`, they must log in once the chat is set up, unless an administrator lets them in
   mode: strict
   # -- Use this Secret instead of creating one. It must hold the four files that `papo keys` writes
   existingSecret: ""

@@ -54,6 +54,8 @@ rules:
   - {keys: [seen], chance: 2}
   - {keys: [register], chance: 5}
   - {keys: [no_preview], chance: 15}
+  - {keys: [admission.registration], values: [auto, open, open, invite], chance: 50}
+  - {keys: [admission.keyless], values: [true, false], chance: 50}
   - {keys: [require_second_factor.remove], chance: 85}
 
   - {keys: [password, new], values: [um bom segredo], chance: 90}

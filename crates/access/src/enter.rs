@@ -13,7 +13,7 @@ use papo_core::chat::{ChatState, InvitationGrant, Operation, Password, PasswordH
 use papo_core::clock::WallTime;
 use papo_core::log::{Name, NameKind};
 use papo_wire::reply::Reason;
-use papo_wire::request::{Access, Body, Registration, Sender};
+use papo_wire::request::{Body, Registration};
 
 use crate::{Moment, Prelude, Received, Step};
 
@@ -151,12 +151,11 @@ impl Received {
     }
 
     fn enter_without_password(&self, chat: &ChatState, author: &Name) -> Result<Step, Reason> {
-        let Access { sender, registration, .. } = self.access;
-        if registration != Registration::Open {
+        if self.access.registration != Registration::Open {
             Err(Reason::InvitationRequired)
         } else if chat.is_protected(author) {
             Err(Refusal::UserExists.into())
-        } else if sender == Sender::Client && !chat.is_taken(author) {
+        } else if !self.may_go_without_password() && !chat.is_taken(author) {
             Err(Reason::PasswordRequired)
         } else {
             // Only the log knows whether this is a retry of the login that took the name.
@@ -203,8 +202,7 @@ impl Received {
     pub(crate) fn takes_free_name(&self) -> bool {
         let proofs = [&self.password, &self.invitation];
         let has_proof = self.session.is_some() || proofs.into_iter().any(Option::is_some);
-        let Access { sender, registration, .. } = self.access;
-        !has_proof && sender != Sender::Client && registration == Registration::Open
+        !has_proof && self.may_go_without_password() && self.access.registration == Registration::Open
     }
 
     /// Decides whose account an identity of single sign-on enters.

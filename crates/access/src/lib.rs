@@ -3,6 +3,7 @@
 //! Each operation and each query states who may request it. This crate enforces that, with sessions, passwords, invitations
 //! and keys. It does no I/O, so the real servidor and the simulated one share it.
 
+mod admission;
 mod enter;
 mod identity;
 mod imports;
@@ -18,6 +19,7 @@ mod serve;
 mod setup;
 mod tokens;
 
+pub use admission::{Route, required_pass};
 pub use imports::EarlierImport;
 pub use media::recognise;
 pub use mentions::{IsOnline, find_mentions};
@@ -35,6 +37,8 @@ pub struct Received {
     request: Request,
     /// What has come beside it.
     pub extras: RequestExtras,
+    /// `None` while its [access](Request::access) is as it was given.
+    route: Option<Route>,
     /// The text that an edit replaces, once the edit is authorized.
     replaced_text: Option<String>,
     /// The last entry that was applied before the target was looked up.
@@ -51,6 +55,7 @@ impl Received {
         Self {
             request,
             extras,
+            route: None,
             replaced_text: None,
             looked_up_at: 0,
             unchanged_at: None,

@@ -89,8 +89,10 @@ impl Received {
     ) -> ClientRequest {
         // A client that refers to an entry has seen it, even if `seen` is lower.
         let target = self.target_entry();
+        // A servidor that lags behind may not know yet that the chat has closed.
+        let may_have_closed = self.depends_on_admission() && chat.last_applied() < seen;
         // A session may be newer than the applied state. Then the request is checked again once that state is applied.
-        let is_settled = self.is_open(chat, now) && target.is_none();
+        let is_settled = !may_have_closed && self.is_open(chat, now) && target.is_none();
         // The client may also have seen the end of an upgrade that is not applied here yet.
         let is_supported =
             |write: &WriteRequest| write.payload.required_version() <= chat.cluster_version().max(1);
@@ -118,10 +120,11 @@ impl Received {
                     && self.user_with_second_factor(chat).is_none()
             }
             Body::Write(ref operation) if !operation.policy().fast_path => false,
-            // A servidor that lags behind may not know of the first password yet.
-            Body::Import { .. } if self.access.sender == Sender::OpenClient => false,
             Body::Import { .. } | Body::Restore(_) if self.import_step(chat) != Ok(Step::Order) => false,
-            _ => now.map_or(!self.takes_proof(chat), |now| self.prove(chat, now).is_ok()),
+            _ => match now {
+                Some(now) => self.prove(chat, now).is_ok(),
+                None => !self.takes_proof(chat) && self.limit_by_admission(chat).is_ok(),
+            },
         }
     }
 
@@ -277,6 +280,9 @@ impl Received {
                 if let Query::ListDevices(list) = &mut query {
                     list.asker = session.filter(|_| !self.has_token());
                 }
+                if let Query::DescribeAdmission(describe) = &mut query {
+                    self.tell_flags(describe);
+                }
                 if let Query::JoinCall(join) = &mut query {
                     join.asker = session.filter(|_| !self.has_token());
                 }
@@ -348,8 +354,7 @@ impl Received {
         let has_ended = |session: &str| {
             chat.verify_session(session, now).is_none() && chat.verify_hook(session).is_none()
         };
-        self.lacks_key(chat)
-            || chat.access_narrowed_at(self.authenticated_user) > began
+        chat.access_narrowed_at(self.authenticated_user) > began
             || self.authenticated_user.is_some() && self.session.as_deref().is_some_and(has_ended)
     }
 
@@ -399,6 +404,9 @@ impl Received {
         let mut done =
             self.handler().map_or_else(OperationReply::default, |handler| handler.answer(chat, &author));
         self.list_ended_tokens(chat, &mut done);
+        for topic in done.topic.iter_mut().chain(&mut done.inbox) {
+            self.give_pass(chat, topic);
+        }
         if self.is_about_a_session() {
             done.session = self.next_session(chat, at);
             // A request with a token that is not valid may have been proven by its password.
@@ -478,7 +486,11 @@ impl Received {
             Body::Status | Body::Features => false,
             // The login form needs them.
             Body::Read(
-                Query::LoginRules(_) | Query::Greet(_) | Query::ForgotPassword(_) | Query::StopMail(_),
+                Query::LoginRules(_)
+                | Query::DescribeAdmission(_)
+                | Query::Greet(_)
+                | Query::ForgotPassword(_)
+                | Query::StopMail(_),
             ) if self.session.is_none()
                 && (self.access.sender >= Sender::Trusted || self.access.is_gateway) =>
             {
@@ -524,6 +536,7 @@ impl Received {
                 operation.handler_mut().use_session(&session);
             }
         }
+        self.limit_by_admission(chat)?;
         let author = self.authenticated_user.unwrap_or(0);
         Ok(self.handler().map_or(Ok(()), |handler| handler.check_texts(chat, author))?)
     }

@@ -1,10 +1,9 @@
 //! The requests that make and use a setup link.
 
-use papo_core::chat::operation::SetPasswordRules;
 use papo_core::chat::{ChatState, Refusal};
 use papo_wire::reply::Reason;
 
-use crate::{Moment, Prelude, Received, Step};
+use crate::{Moment, Received, Step};
 
 impl Received {
     /// Returns the note for the audit trail that must be logged before a setup link is made.
@@ -25,11 +24,7 @@ impl Received {
             return Ok(Step::Order);
         }
         let code = self.invitation.as_ref().ok_or(Refusal::InvitationUsed)?;
-        let link = chat.check_setup_link(code.reveal(), at.now)?;
-        if chat.has_begun_with(&link) && !chat.guards_passwords() {
-            let guard = SetPasswordRules::new(Some(true), None);
-            return Ok(Prelude::step(chat, None, guard.into(), None));
-        }
+        chat.check_setup_link(code.reveal(), at.now)?;
         Ok(Step::Order)
     }
 

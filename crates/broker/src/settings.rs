@@ -64,6 +64,10 @@ pub struct BrokerSettings {
 }
 
 impl Settings for BrokerSettings {
+    fn listens_on(&self) -> Option<IpAddr> {
+        Some(self.listen)
+    }
+
     fn mistakes(&self) -> Vec<Mistake> {
         let mut mistakes = Vec::new();
         if self.client_port == self.servidor_port && self.client_port != 0 {
@@ -103,7 +107,7 @@ impl BrokerSettings {
             most_waiting: count(self.max_waiting),
             most_bytes: count(self.max_memory) << 20,
             rate: RateLimit::new(self.rate_limit, self.rate_burst),
-            open: self.mode == Mode::Open,
+            keyless: self.mode.admits_keyless(),
             ..Policy::default()
         }
     }

@@ -184,7 +184,7 @@ function showChat(who, isNewcomer = false, copy = undefined) {
   const device = deviceOf(() => who, copy?.rows);
   const client = new Client({ user, admin, guest, connect, shelf: browserShelf, tabShelf, fileTools: fileToolsOf(user), device, sender: senderOf(user) });
   const isSettingUp = admin && isAtSetup();
-  const page = isSettingUp ? Object.assign(new SetupSteps(), { client, registration }) : Object.assign(new ChatPage(), { client, registration, isNewcomer });
+  const page = isSettingUp ? Object.assign(new SetupSteps(), { client }) : Object.assign(new ChatPage(), { client, registration, isNewcomer });
   const listening = new AbortController();
   const { signal } = listening;
 

@@ -1,11 +1,12 @@
-use std::net::SocketAddr;
+use std::net::{IpAddr, SocketAddr};
 use std::path::PathBuf;
 use std::time::Duration;
 
+use papo_core::chat::RegistrationRule;
 use papo_livekit::{LiveKitSettings, MEDIA_PORT};
 use papo_service::{Mistake, Settings};
 use papo_transport::HostPort;
-use papo_wire::request::Registration;
+use url::{Host, Url};
 
 use crate::CallUrl;
 use crate::routes::OidcSettings;
@@ -27,8 +28,9 @@ pub struct GatewaySettings {
     /// Proxies, as host:port, separated by commas. The gateway listens to all addresses of each name
     #[arg(long, value_name = "HOST:PORT", default_value = "proxy:5556", value_delimiter = ',')]
     pub proxy: Vec<HostPort>,
-    /// Who may register in the web app: everybody (`open`), or people with an invitation (`invite`). Servidores may be stricter
-    #[arg(long, value_name = "WHO", default_value = "invite", value_parser = ["open", "invite"])]
+    /// Who may register in the web app: whom the servidores allow (`open`), or only people with an invitation (`invite`). With `auto`, a
+    /// web app that other machines reach needs invitations, until an administrator or the servidores' flag opens registration
+    #[arg(long, value_name = "WHO", default_value = "auto", value_parser = ["auto", "open", "invite"])]
     registration: String,
     /// Certificate chain (PEM). Reloaded when it changes
     #[arg(long, value_name = "FILE", requires = "certificate_key")]
@@ -108,6 +110,10 @@ pub struct GatewaySettings {
 }
 
 impl Settings for GatewaySettings {
+    fn listens_on(&self) -> Option<IpAddr> {
+        Some(self.listen.ip())
+    }
+
     fn mistakes(&self) -> Vec<Mistake> {
         let mut mistakes = self.oidc.mistakes();
         mistakes.extend(self.livekit.server().err());
@@ -135,8 +141,19 @@ impl Settings for GatewaySettings {
 }
 
 impl GatewaySettings {
-    /// Who may register a new name here.
-    pub fn registration(&self) -> Registration {
+    /// Its `--registration`.
+    pub(crate) fn registration(&self) -> RegistrationRule {
         self.registration.parse().expect("clap has looked at it")
+    }
+
+    /// Whether only this machine reaches the web app. The address does not show that in a container, but the command that shares it does.
+    pub(crate) fn is_local(&self) -> bool {
+        let is_loopback = |url: &str| match Url::parse(url).ok().as_ref().and_then(Url::host) {
+            Some(Host::Domain(name)) => name == "localhost",
+            Some(Host::Ipv4(address)) => address.is_loopback(),
+            Some(Host::Ipv6(address)) => address.is_loopback(),
+            None => false,
+        };
+        self.share_command.is_some() && !self.behind_proxy && self.page_url.as_deref().is_none_or(is_loopback)
     }
 }

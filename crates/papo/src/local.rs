@@ -24,12 +24,13 @@ use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
 use clap::builder::{PossibleValuesParser, TypedValueParser};
+use papo_core::chat::RegistrationRule;
 use papo_core::chat::query::SaveMarkersNow;
 use papo_core::voters::MAX_MEMBERS;
 use papo_service::keys::{self, Mode};
 use papo_service::{Boot, Failure, Mistake, Ports, Settings};
 use papo_transport::ZmqContext;
-use papo_wire::request::{Body, Registration, Request};
+use papo_wire::request::{Body, Request};
 use strum::VariantNames;
 
 use crate::ask::Client;
@@ -61,7 +62,7 @@ const COMMON_FLAGS: &[&str] = &[
 const EXAMPLES: &str = "\
 Examples:
   papo local                            serve the web app at http://127.0.0.1:8080
-  papo local --web 0.0.0.0:8080         let other machines in
+  papo local --web 0.0.0.0:8080         let invited people on other machines in
   papo local --no-client --data DIR     run as a server, until Ctrl-C or SIGTERM";
 
 /// Runs the whole chat on this machine: all services, the web app, and a client in this terminal
@@ -107,9 +108,8 @@ pub(crate) struct Local {
     /// Directory of separate programs to run [default: those built into papo]
     #[arg(long, value_name = "DIR")]
     programs: Option<PathBuf>,
-    /// Whether clients may connect without keys and encryption: `open` (yes) or `strict` (no). Services always have
-    /// keys, in DIR/keys
-    #[arg(long, value_enum, default_value_t = Mode::Open)]
+    /// Whether ZeroMQ clients need the key DIR/keys/clients.yaml. Services always have keys
+    #[arg(long, value_enum, default_value_t = Mode::Auto)]
     mode: Mode,
     /// Address for browsers [default: 127.0.0.1:8080; with --ports four above PORT]
     #[arg(long, value_name = "IP:PORT")]
@@ -120,11 +120,12 @@ pub(crate) struct Local {
     /// Private key of the certificate (PEM)
     #[arg(long, value_name = "FILE", requires = "certificate")]
     certificate_key: Option<PathBuf>,
-    /// Who may register: anyone who can reach the chat (open), people invited by an administrator or by `papo invite`
-    /// (invite), or only people invited by `papo invite` (closed)
-    #[arg(long, value_name = "WHO", default_value = "open")]
-    #[arg(value_parser = PossibleValuesParser::new(Registration::VARIANTS).try_map(|who| who.parse::<Registration>()))]
-    registration: Registration,
+    /// Who may register: anybody (open), people invited by an administrator or by `papo invite` (invite), or only people invited by
+    /// `papo invite` (closed). With `auto`, a new chat is open on this machine, and closes when it gets an administrator. The chat keeps
+    /// `invite` and `closed` after the flag is gone
+    #[arg(long, value_name = "WHO", default_value = "auto")]
+    #[arg(value_parser = PossibleValuesParser::new(RegistrationRule::VARIANTS).try_map(|who| who.parse::<RegistrationRule>()))]
+    registration: RegistrationRule,
     /// How long a graceful stop may take before the remaining processes are killed
     #[arg(long, value_name = "TIME", default_value = "10s", value_parser = papo_service::duration)]
     grace: Duration,

@@ -17,7 +17,7 @@ use papo_wire::topic::Topic;
 use strum::{IntoStaticStr, VariantArray};
 use thiserror::Error;
 
-use crate::key::key;
+use crate::key::{for_keyless, key};
 
 /// No log grows by this much between two publications, or before the first: at a thousand messages a second it takes 34 years.
 const ABSURD: u64 = 1 << 40;
@@ -27,6 +27,8 @@ const ABSURD: u64 = 1 << 40;
 pub struct FanOut {
     index: Mark,
     epoch: Mark,
+    /// Whether the last publication under a public topic needed a pass.
+    is_closed: bool,
 }
 
 /// A publication to forward.
@@ -36,6 +38,8 @@ pub struct Forward {
     pub kind: Kind,
     /// The frames for subscribers: the topic's key, which the socket replaces by each subscriber's own spelling, and the payload.
     pub frames: Frames,
+    /// The key under which subscribers without a key of the system get it too, if they do.
+    pub keyless: Option<Vec<u8>>,
 }
 
 /// The kind of a publication, as shown in the metrics.
@@ -60,8 +64,8 @@ pub enum Dropped {
     /// An announcement that was already forwarded. The coordinator repeats it for new proxies.
     #[error("announced already")]
     Repeated,
-    /// The frames are not topic, payload and stamp.
-    #[error("not three frames")]
+    /// The frames are not topic, payload, stamp and perhaps a pass.
+    #[error("not three or four frames")]
     Frames,
     /// The stamp is invalid, or from a later release.
     #[error("not a stamp of this release")]
@@ -86,7 +90,11 @@ impl FanOut {
     /// # Errors
     /// The reason, if it is not forwarded.
     pub fn take(&mut self, mut frames: Frames) -> Result<Forward, Dropped> {
-        let [name, payload, stamp] = &frames[..] else { return Err(Dropped::Frames) };
+        let (name, payload, stamp, pass) = match &frames[..] {
+            [name, payload, stamp] => (name, payload, stamp, None),
+            [name, payload, stamp, pass] => (name, payload, stamp, Some(pass)),
+            _ => return Err(Dropped::Frames),
+        };
         let topic = Topic::parse(name).ok_or(Dropped::Topic)?;
         let stamp = Stamp::decode(stamp).map_err(|_: BadStamp| Dropped::Stamp)?;
         let kind = match stamp {
@@ -103,9 +111,24 @@ impl FanOut {
                 Kind::Announcement
             }
         };
+        let key = key(&topic);
+        if is_public(&topic) {
+            self.is_closed = pass.is_some();
+        }
+        let keyless = match pass {
+            None => Some(for_keyless(&key)),
+            Some(pass) if pass.is_empty() => None,
+            // The key of a topic ends with its secret.
+            Some(pass) => Some(for_keyless(&[&key[..], pass].concat())),
+        };
         frames.truncate(2);
-        frames[0] = key(&topic);
-        Ok(Forward { kind, frames })
+        frames[0] = key;
+        Ok(Forward { kind, frames, keyless })
+    }
+
+    /// Returns whether subscribers without a key need a pass for public topics, as far as the proxy has heard.
+    pub fn is_closed(&self) -> bool {
+        self.is_closed
     }
 
     /// Returns the index that was forwarded last, 0 for none.
@@ -159,6 +182,11 @@ impl Mark {
         payload.clone_into(&mut self.payload);
         Ok(())
     }
+}
+
+/// Whether it is the topic of a conversation, without a secret.
+pub(crate) fn is_public(topic: &Topic) -> bool {
+    matches!(topic, Topic::Messages(of) | Topic::Tips(of) if of.secret.is_none())
 }
 
 /// When a message was written, or a coordinator began.
@@ -264,6 +292,22 @@ mod tests {
     }
 
     #[test]
+    fn subscribers_without_a_key_get_a_closed_chat_only_through_the_pass() {
+        let keyless = |topic: &str, pass: Option<&str>| {
+            let mut frames = published(topic, Stamp::Unordered);
+            frames.extend(pass.map(Vec::from));
+            let forward = FanOut::new().take(frames).expect("forwarded");
+            assert_eq!(forward.frames, [key_of(topic.as_bytes()), b"payload".to_vec()]);
+            forward.keyless
+        };
+        let subscribed = |topic: &str| Some(for_keyless(&key_of(topic.as_bytes())));
+        assert_eq!(keyless("geral", None), subscribed("geral"));
+        assert_eq!(keyless("geral", Some("1f")), subscribed("channel:geral:1f"));
+        assert_eq!(keyless("tip:user:ana", Some("1f")), subscribed("tip:user:ana:1f"));
+        assert_eq!(keyless("geral", Some("")), None);
+    }
+
+    #[test]
     fn tips_are_always_forwarded() {
         let mut fan_out = FanOut::new();
         for _ in 0..3 {
@@ -287,8 +331,8 @@ mod tests {
         let mut fan_out = FanOut::new();
         let stamp = Stamp::Index(1).encode();
         let two = vec![b"geral".to_vec(), b"payload".to_vec()];
-        let four = vec![b"geral".to_vec(), b"payload".to_vec(), stamp, vec![]];
-        for frames in [vec![], two, four] {
+        let five = vec![b"geral".to_vec(), b"payload".to_vec(), stamp, vec![], vec![]];
+        for frames in [vec![], two, five] {
             assert_eq!(fan_out.take(frames), Err(Dropped::Frames));
         }
         let unstamped = vec![b"geral".to_vec(), b"payload".to_vec(), b"stamp".to_vec()];

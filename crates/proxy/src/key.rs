@@ -16,3 +16,8 @@ pub(crate) fn key(topic: &Topic) -> Vec<u8> {
     let kind = base + u8::from(matches!(of, ConversationName::User(_)));
     [&[kind], of.name().as_bytes(), b"\0", secret.as_deref().unwrap_or_default().as_bytes()].concat()
 }
+
+/// Returns the key under which a subscriber without a key of the system gets a topic, in a chat that admits such clients.
+pub(crate) fn for_keyless(key: &[u8]) -> Vec<u8> {
+    [&[5], key].concat()
+}

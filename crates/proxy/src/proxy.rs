@@ -10,11 +10,14 @@
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
+use papo_service::keys::Mode;
 use papo_service::{Activity, Failure, Health, LogLimiter, LogLine, Shutdown, listen};
-use papo_transport::{Audience, Kind, Net, Share, SocketId, SocketOptions};
+use papo_transport::{Audience, Frames, Kind, Net, Share, SocketId, SocketOptions};
+use papo_wire::topic::Topic;
 use tracing::{debug, error, info, warn};
 
-use crate::fan_out::{Dropped, FanOut};
+use crate::fan_out::{Dropped, FanOut, is_public};
+use crate::key::for_keyless;
 use crate::metrics::ProxyMetrics;
 use crate::settings::ProxySettings;
 use crate::subscriptions::{Refusal, Said, judge};
@@ -38,6 +41,9 @@ const LONGEST_TOPIC: usize = 4096;
 /// What the unfinished subscriptions of all subscribers may take.
 const UNFINISHED_BYTES: usize = 8 << 20;
 
+/// The reason in the log for a subscription that gets nothing, because the chat has a team.
+const CLOSED_CHAT: &str = "closed_chat";
+
 /// The event loop: forwards publications as [`FanOut`] decides, and handles subscriptions as [`judge`] decides.
 #[derive(Debug)]
 pub struct Proxy<N> {
@@ -46,6 +52,7 @@ pub struct Proxy<N> {
     subscribers: SocketId,
     publisher_address: SocketAddr,
     subscriber_address: SocketAddr,
+    mode: Mode,
     fan_out: FanOut,
     metrics: ProxyMetrics,
     audience: Audience,
@@ -83,6 +90,7 @@ impl<N: Net> Proxy<N> {
             subscribers,
             publisher_address,
             subscriber_address,
+            mode: settings.mode,
             fan_out: FanOut::new(),
             metrics,
             audience: Audience::default(),
@@ -183,7 +191,13 @@ impl<N: Net> Proxy<N> {
     /// Accepts the subscription that was just received, or refuses it by doing nothing.
     fn subscribe(&mut self, topic: &[u8]) {
         let judged = Activity::Job("decode").contain_panic(|| judge(topic));
+        let lacks_key = self.mode == Mode::Auto && self.net.subscriber_lacks_key(self.subscribers);
+        // It is kept all the same, and delivers once an administrator lets such clients in.
+        if lacks_key && self.fan_out.is_closed() && Topic::parse(topic).is_some_and(|it| is_public(&it)) {
+            self.refused.happened(CLOSED_CHAT, topic.escape_ascii());
+        }
         let verdict = judged.unwrap_or(Err(Refusal::NotATopic)).and_then(|key| {
+            let key = if lacks_key { for_keyless(&key) } else { key };
             if self.net.subscribe(self.subscribers, &key) { Ok(()) } else { Err(Refusal::TooMany) }
         });
         self.metrics.judged(verdict);
@@ -197,11 +211,10 @@ impl<N: Net> Proxy<N> {
             let Some(frames) = self.net.receive(self.publishers) else { break };
             match self.fan_out.take(frames) {
                 Ok(forward) => {
-                    // The socket drops messages for subscribers whose queue is full, and never fails for that reason: an error
-                    // is a bug.
-                    if let Err(error) = self.net.send(self.subscribers, forward.frames) {
-                        error!(%error, "cannot publish");
+                    if let Some(key) = forward.keyless.filter(|_| self.mode == Mode::Auto) {
+                        self.publish(vec![key, forward.frames[1].clone()]);
                     }
+                    self.publish(forward.frames);
                     self.metrics.forwarded(forward.kind);
                 }
                 Err(why) => {
@@ -215,6 +228,13 @@ impl<N: Net> Proxy<N> {
         }
         self.metrics.reached(&self.fan_out);
     }
+
+    fn publish(&mut self, frames: Frames) {
+        // The socket drops messages for subscribers whose queue is full, and never fails for that reason: an error is a bug.
+        if let Err(error) = self.net.send(self.subscribers, frames) {
+            error!(%error, "cannot publish");
+        }
+    }
 }
 
 fn log_dropped(LogLine { kind, count, what }: LogLine) {
@@ -227,5 +247,8 @@ fn log_dropped(LogLine { kind, count, what }: LogLine) {
 }
 
 fn log_refused(LogLine { kind, count, what }: LogLine) {
-    warn!(reason = kind, count, topic = what, "refused subscriptions");
+    let remedy = (kind == CLOSED_CHAT).then_some(
+        "use a key, subscribe to the topic that `join` returns, or let in clients without a key under Administration, Security",
+    );
+    warn!(reason = kind, count, topic = what, remedy, "refused subscriptions");
 }

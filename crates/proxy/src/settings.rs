@@ -43,6 +43,10 @@ pub struct ProxySettings {
 }
 
 impl Settings for ProxySettings {
+    fn listens_on(&self) -> Option<IpAddr> {
+        Some(self.listen)
+    }
+
     fn mistakes(&self) -> Vec<Mistake> {
         let mut mistakes = Vec::new();
         if self.publisher_port == self.subscriber_port && self.publisher_port != 0 {

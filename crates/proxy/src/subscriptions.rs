@@ -8,8 +8,8 @@
 //!
 //! Private conversations have topics that cannot be guessed ([`ConversationTopic`]), so a subscription needs no other proof.
 //!
-//! Not protected: private messages to names without a password. Old clients subscribe to `user:ana` without any proof, so
-//! anybody who can reach the proxy can do the same.
+//! In a closed chat, a subscriber without a key needs such a secret for public topics too, which [`fan_out`](crate::fan_out) enforces.
+//! Otherwise anybody may subscribe to `user:ana` if that name has no password, as the course project's clients do.
 
 use papo_core::chat::{ConversationName, ConversationTopic};
 use papo_core::log::NameKind;

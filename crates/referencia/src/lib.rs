@@ -45,7 +45,11 @@ struct Referencia {
     expiry: Duration,
 }
 
-impl Settings for Referencia {}
+impl Settings for Referencia {
+    fn listens_on(&self) -> Option<IpAddr> {
+        Some(self.listen)
+    }
+}
 
 /// How many requests of one connection may wait; a servidor sends one at a time. With the limit on frames, this limits the
 /// memory that a connection can take.

@@ -38,7 +38,9 @@ const FOLDER_GONE: &str =
 /// Whether clients need keys.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, clap::ValueEnum)]
 pub enum Mode {
-    /// Clients without keys are accepted too, unencrypted
+    /// Clients without keys connect unencrypted. Once the chat has a team, they must log in, unless an administrator lets them in
+    Auto,
+    /// Clients without keys connect unencrypted, and need no account, even if the chat has a team
     Open,
     /// Only clients with keys are accepted
     Strict,
@@ -49,8 +51,18 @@ impl Mode {
     #[must_use]
     pub fn admits(self) -> Admits {
         match self {
-            Self::Open => Admits::Anybody,
+            Self::Auto | Self::Open => Admits::Anybody,
             Self::Strict => Admits::Clients,
+        }
+    }
+
+    /// Whether clients with neither a key nor an account are let in. `None` if the chat decides that.
+    #[must_use]
+    pub const fn admits_keyless(self) -> Option<bool> {
+        match self {
+            Self::Auto => None,
+            Self::Open => Some(true),
+            Self::Strict => Some(false),
         }
     }
 }

@@ -43,6 +43,7 @@ mod clock;
 mod columns;
 mod duration;
 mod exit;
+mod exposure;
 mod health;
 mod http;
 pub mod keys;

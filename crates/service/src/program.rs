@@ -16,7 +16,9 @@ use crate::logging::{self, LogFormat};
 use crate::panics::die_of_panics;
 use crate::settings::{self, Stop};
 use crate::signals::StopSignals;
-use crate::{Exit, Failure, Health, Metrics, Settings, Shutdown, keys, local_chat, permissions, watchdog};
+use crate::{
+    Exit, Failure, Health, Metrics, Settings, Shutdown, exposure, keys, local_chat, permissions, watchdog,
+};
 
 /// What a binary's function gets from [`run`].
 #[derive(Debug)]
@@ -148,6 +150,9 @@ fn live<S: Settings>(
     let command = S::command();
     let (name, version) = (command.get_name().to_owned(), command.get_version().unwrap_or("?").to_owned());
     die_of_panics((life == Life::Service).then_some(&name));
+    if let Some(address) = settings.listens_on().filter(|_| common.keys.is_none()) {
+        tracing::warn!(%address, "there are no --keys, so nothing is encrypted, and every connection is trusted");
+    }
     let context = common.keys.as_deref().map_or_else(|| Ok(ZmqContext::new()), with_keys);
     let started = context.and_then(|context| start(life, &name, &version, settings, &pages, context));
     match started.and_then(work) {
@@ -188,7 +193,10 @@ fn read<S: Settings>(life: Life, arguments: Vec<OsString>) -> Result<(S, Common,
             Life::Service => Pages::from_arg_matches(matches)?,
             Life::Tool => Pages { http: None, memory_limit: None },
         };
-        let mistakes = settings.mistakes();
+        let mut mistakes = settings.mistakes();
+        if let Some(address) = settings.listens_on().filter(|_| common.keys.is_none()) {
+            mistakes.extend(exposure::mistake_without_keys(address, matches));
+        }
         Ok(((settings, common, pages), mistakes))
     })
 }
@@ -196,7 +204,7 @@ fn read<S: Settings>(life: Life, arguments: Vec<OsString>) -> Result<(S, Common,
 fn command<S: Settings>(life: Life) -> Command {
     let command = Common::augment_args(S::command());
     match life {
-        Life::Service => Pages::augment_args(command),
+        Life::Service => exposure::with_flags(Pages::augment_args(command)),
         Life::Tool => command.mut_arg("log_level", |arg| arg.default_value("warn")),
     }
 }

@@ -7,6 +7,7 @@
 use std::collections::BTreeMap;
 use std::ffi::OsString;
 use std::fmt;
+use std::net::IpAddr;
 use std::path::{Path, PathBuf};
 
 use clap::builder::BoolishValueParser;
@@ -26,6 +27,11 @@ pub trait Settings: clap::Parser {
     /// Whether a tool's standard output has no secrets, texts or names of people. Otherwise a file that gets it is restricted to its owner.
     fn has_public_output(&self) -> bool {
         false
+    }
+
+    /// The address in its `--listen`, if it is a service that has this flag. Without keys, that must be a loopback address.
+    fn listens_on(&self) -> Option<IpAddr> {
+        None
     }
 }
 

@@ -8,9 +8,10 @@ mod outbox;
 
 use std::time::{Duration, Instant};
 
-use papo_core::chat::{ConversationTopic, Delivery, Signal};
+use papo_access::required_pass;
+use papo_core::chat::{ChatState, ConversationTopic, Delivery, RegistrationRule, Signal};
 use papo_core::clock::{Lamport, WallTime};
-use papo_core::log::{Epoch, Index};
+use papo_core::log::Epoch;
 use papo_service::Failure;
 use papo_transport::{Change, FanOut, HostPort, Kind, Net, Resolver, SocketId, SocketOptions, TargetId};
 use papo_wire::publication::{Announcement, Publication, Tip};
@@ -29,6 +30,23 @@ const UNKNOWN: Duration = Duration::from_secs(1);
 /// How many messages are queued for each proxy. The socket keeps them even for a proxy that is gone, as long as its name resolves,
 /// so they must fit into memory. Clients notice dropped messages by the index of the message before, and by the tips.
 const QUEUE: usize = 10_000;
+
+/// Decides which publications subscribers without a key get only with a pass.
+#[derive(Clone, Copy)]
+pub(crate) struct Passes<'a> {
+    pub(crate) chat: &'a ChatState,
+    /// The servidor's `--registration`.
+    pub(crate) flag: RegistrationRule,
+}
+
+impl Passes<'_> {
+    fn of(self, publication: &Publication) -> Option<String> {
+        match publication.topic() {
+            Topic::Messages(topic) | Topic::Tips(topic) => required_pass(self.chat, self.flag, &topic),
+            Topic::Servers => None,
+        }
+    }
+}
 
 /// The socket that publishes to all proxies.
 pub(crate) struct Proxies {
@@ -105,27 +123,28 @@ impl Proxies {
     }
 
     /// Publishes a change in the chat to everyone it concerns.
-    pub(crate) fn publish(&mut self, net: &mut impl Net, delivery: Delivery) {
+    pub(crate) fn publish(&mut self, net: &mut impl Net, passes: Passes<'_>, delivery: Delivery) {
         for (publication, stamp) in Publication::all_of(delivery) {
-            self.send(net, &publication, stamp);
+            self.send(net, passes.of(&publication), &publication, stamp);
         }
     }
 
     /// Publishes the last index of a topic, so that subscribers notice what they missed.
-    pub(crate) fn tip(
-        &mut self,
-        net: &mut impl Net,
-        of: ConversationTopic,
-        index: Index,
-        time: WallTime,
-        clock: Lamport,
-    ) {
-        self.send(net, &Publication::Tip(Tip { of, index, time, clock }), Stamp::Unordered);
+    pub(crate) fn tip(&mut self, net: &mut impl Net, passes: Passes<'_>, tip: Tip) {
+        let tip = Publication::Tip(tip);
+        self.send(net, passes.of(&tip), &tip, Stamp::Unordered);
     }
 
     /// Publishes something that is not in the log.
-    pub(crate) fn signal(&mut self, net: &mut impl Net, topic: ConversationTopic, signal: Signal) {
-        self.send(net, &Publication::Signal(topic, signal), Stamp::Unordered);
+    pub(crate) fn signal(
+        &mut self,
+        net: &mut impl Net,
+        passes: Passes<'_>,
+        topic: ConversationTopic,
+        signal: Signal,
+    ) {
+        let signal = Publication::Signal(topic, signal);
+        self.send(net, passes.of(&signal), &signal, Stamp::Unordered);
     }
 
     /// Announces this servidor as the coordinator.
@@ -141,13 +160,13 @@ impl Proxies {
         self.announced = Some((epoch, since));
         let announcement =
             Announcement { coordinator: coordinator.to_owned(), epoch, since: Some(since), time, clock };
-        self.send(net, &Publication::Coordinator(announcement), Stamp::Epoch(epoch));
+        self.send(net, None, &Publication::Coordinator(announcement), Stamp::Epoch(epoch));
     }
 
-    fn send(&mut self, net: &mut impl Net, publication: &Publication, stamp: Stamp) {
+    fn send(&mut self, net: &mut impl Net, pass: Option<String>, publication: &Publication, stamp: Stamp) {
         let (topic, payload) = publication.encode();
         debug_assert!(Topic::parse(&topic).is_some(), "everything published has a topic of the system");
-        self.outbox.push(vec![topic, payload, stamp.encode()]);
+        self.outbox.push([topic, payload, stamp.encode()].into_iter().chain(pass.map(Vec::from)).collect());
         if self.outbox.is_full() {
             self.flush(net);
         }

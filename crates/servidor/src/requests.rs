@@ -35,17 +35,17 @@ mod upkeep;
 
 use std::collections::HashMap;
 
-use papo_access::{Checked, Moment, Received};
-use papo_core::chat::{ConversationTopic, Live, Outcome, Record, Signal, ViewUpdate};
+use papo_access::{Checked, Moment, Received, Route};
+use papo_core::chat::{ConversationTopic, Live, Outcome, Record, RegistrationRule, Signal, ViewUpdate};
 use papo_core::clock::{Instant, Lamport, Now, WallTime};
 use papo_core::log::{Index, Payload, RequestId, Salt};
 use papo_core::replica::{self, Answer as Verdict, Input, Replica, RequestToken};
 use papo_service::{Activity, Buckets, LogLimiter, LogLine, RateLimit};
 use papo_transport::Frames;
 use papo_wire::Service;
-use papo_wire::envelope::{Dispatch, Ordered, ToBroker, Trust};
+use papo_wire::envelope::{Dispatch, Ordered, ToBroker};
 use papo_wire::reply::{Answer, Failure, Reason, Reply};
-use papo_wire::request::{Access, Registration, Request, Sender};
+use papo_wire::request::Sender;
 
 use crate::bugs::{BUG, contain, decode_request, decoding};
 use crate::metrics::Metrics;
@@ -175,7 +175,7 @@ pub struct ClientRequests<B> {
     next: RequestToken,
     clock: Lamport,
     about: About,
-    registration: Registration,
+    registration: RegistrationRule,
     salts: Salts,
     /// Reads that wait for the disk.
     reads: queue::Queue<Lookup>,
@@ -209,7 +209,7 @@ pub struct ClientRequests<B> {
 
 impl<B> ClientRequests<B> {
     /// Creates the state, without any request.
-    pub fn new(about: About, registration: Registration, salts: Salts, metrics: Metrics) -> Self {
+    pub fn new(about: About, registration: RegistrationRule, salts: Salts, metrics: Metrics) -> Self {
         let (pending, changes) = (HashMap::new(), HashMap::new());
         let reads = queue::Queue::new(reads::AT_A_TIME, reads::WAITING);
         let passwords = queue::Queue::new(passwords::AT_A_TIME, passwords::WAITING);
@@ -270,9 +270,7 @@ impl<B> ClientRequests<B> {
                 };
             }
         };
-        let sender = sender_of(dispatch.trust);
-        let registration = if request.register { self.registration } else { Registration::Closed };
-        request.access = Access { sender, registration, is_gateway: dispatch.trust == Trust::Gateway };
+        request.arrive(replica.chat(), Route { trust: Some(dispatch.trust), flag: self.registration });
         let service = request.service();
         self.about.gateways.hear_request(now.instant, dispatch.trust, service, payload);
         let seen = request.seen.max(dispatch.seen);
@@ -281,7 +279,7 @@ impl<B> ClientRequests<B> {
         let token = self.token();
         let (salt, is_online) = ((self.salts)(), &|user| self.live.is_online(user, now.instant));
         let checked = contain("arrive", service, || {
-            if request.lacks_key(replica.chat()) {
+            if request.lacks_key() {
                 return Err(Failure::key_required(service));
             }
             self.check_subscription(&request)?;
@@ -404,6 +402,11 @@ impl<B> ClientRequests<B> {
         self.live.take_signals()
     }
 
+    /// The servidor's `--registration`.
+    pub(crate) const fn registration(&self) -> RegistrationRule {
+        self.registration
+    }
+
     /// See [`Live::take_notices`].
     pub(crate) fn take_notices(&mut self) -> Vec<(ConversationTopic, Index)> {
         self.live.take_notices()
@@ -412,16 +415,6 @@ impl<B> ClientRequests<B> {
     fn token(&mut self) -> RequestToken {
         self.next += 1;
         self.next - 1
-    }
-
-    fn ask_for_key(
-        &mut self,
-        now: Now,
-        replica: &Replica,
-        origin: Origin<B>,
-        request: &Request,
-    ) -> Outgoing<B> {
-        self.reply(now, replica, origin, Err(Failure::key_required(request.service())), None)
     }
 
     fn moment(&mut self, now: Now, replica: &Replica, checked: Option<Checked>) -> Moment {
@@ -552,14 +545,6 @@ impl<B> ClientRequests<B> {
     /// Sets the progress of catching up, for `status`.
     pub(crate) fn know_catch_up(&mut self, progress: Option<papo_service::Progress>) {
         self.about.catch_up = progress;
-    }
-}
-
-const fn sender_of(trust: Trust) -> Sender {
-    match trust {
-        Trust::None | Trust::Gateway => Sender::Client,
-        Trust::OpenMode => Sender::OpenClient,
-        Trust::Key => Sender::Trusted,
     }
 }
 

@@ -3,10 +3,10 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::builder::{PossibleValuesParser, TypedValueParser};
+use papo_core::chat::RegistrationRule;
 use papo_core::voters::{MAX_MEMBERS, is_server_name};
 use papo_service::{Mistake, Settings};
 use papo_transport::HostPort;
-use papo_wire::request::Registration;
 use strum::VariantNames;
 
 /// The text of `--version`. It marks builds for the negative control, so that they are not mistaken for releases.
@@ -21,7 +21,7 @@ const VERSION: &str = if cfg!(feature = "sabotage") {
 /// Each servidor keeps the whole history on its own disk. A write is acknowledged once a majority has it on disk, so any
 /// minority may be killed, cut off or lose its disk at any moment. Start three, each with its own name and data directory:
 ///
-/// `servidor --name servidor-1 --data /data/1 --genesis servidor-1,servidor-2,servidor-3 --peers host2:5570,host3:5570`
+/// `servidor --name servidor-1 --data /data/1 --keys services.yaml --genesis servidor-1,servidor-2,servidor-3 --peers host2:5570,host3:5570`
 ///
 /// The first servidor of --genesis founds the cluster, once, when all of them are running with empty disks. A servidor that
 /// returns with an empty disk copies the history from the others, and votes again when it has caught up. A servidor with a new
@@ -89,10 +89,10 @@ pub(crate) struct Servidor {
     /// Take a snapshot after at least this many entries; a start replays only what came after it
     #[arg(long, value_name = "NUMBER", default_value_t = 4096, value_parser = clap::value_parser!(u32).range(1..))]
     pub(crate) snapshot_entries: u32,
-    /// Who may register: anyone who can reach the chat (open), people invited by an administrator or by `papo invite` (invite),
-    /// or only people invited by `papo invite` (closed)
-    #[arg(long, value_name = "WHO", default_value = "open", value_parser = registration())]
-    pub(crate) registration: Registration,
+    /// Who may register: anybody (open), people invited by an administrator or by `papo invite` (invite), only people invited by
+    /// `papo invite` (closed), or whom the chat's administrators allow (auto). The chat keeps `invite` and `closed` after the flag is gone
+    #[arg(long, value_name = "WHO", default_value = "auto", value_parser = registration())]
+    pub(crate) registration: RegistrationRule,
     /// How soon deleted and replaced words leave the files of the search index; from results they are gone at once. A shorter time
     /// rebuilds its files more often
     #[arg(long, value_name = "TIME", default_value = "1m", value_parser = papo_service::duration)]
@@ -116,12 +116,16 @@ pub(crate) struct Servidor {
     pub(crate) old: papo_legacy::flags::OldServidorFlags,
 }
 
-fn registration() -> impl TypedValueParser<Value = Registration> {
-    let parse = |word: String| word.parse::<Registration>();
-    PossibleValuesParser::new(Registration::VARIANTS).try_map(parse)
+fn registration() -> impl TypedValueParser<Value = RegistrationRule> {
+    let parse = |word: String| word.parse::<RegistrationRule>();
+    PossibleValuesParser::new(RegistrationRule::VARIANTS).try_map(parse)
 }
 
 impl Settings for Servidor {
+    fn listens_on(&self) -> Option<IpAddr> {
+        Some(self.listen)
+    }
+
     fn mistakes(&self) -> Vec<Mistake> {
         let mut mistakes = self.bucket.mistakes();
         mistakes.extend(self.mail.sender(self.files.page_url()).err());

@@ -39,4 +39,4 @@ pub use refusals::{KEYS_REMEDY, Refusals};
 pub use resolver::{Change, Lookup, Resolver, TargetId};
 pub use waker::Waker;
 pub use zeromq::{ZmqContext, ZmqNet};
-pub use zmtp::{Home, Shares, is_trusted, is_unlimited};
+pub use zmtp::{Home, Shares, has_key, is_trusted, is_unlimited};

@@ -183,6 +183,9 @@ pub trait Net {
     /// Returns false if the subscription is refused because the peer has reached its limit.
     fn subscribe(&mut self, socket: SocketId, topic: &[u8]) -> bool;
 
+    /// On a [`Kind::ProxyOut`], whether the subscription received last is of a peer without a key, in a system that has keys.
+    fn subscriber_lacks_key(&mut self, socket: SocketId) -> bool;
+
     /// On a [`Kind::Subscribe`], undoes [`Net::subscribe`]. Does nothing on other kinds.
     fn unsubscribe(&mut self, socket: SocketId, topic: &[u8]);
 

@@ -3,6 +3,9 @@
 //! A servidor sends `[topic, payload, stamp]`, and the proxy forwards `[topic, payload]`. Several servidores may
 //! publish the same message, because a new coordinator continues from where heartbeats last reported its predecessor.
 //! Subscribers must see each message once, in the order of the log. So the proxy only forwards increasing indices.
+//!
+//! In a closed chat, a publication under a public topic has a fourth frame, with the secret of that topic's pass. It is empty if there is none.
+//! Subscribers without a key then get the publication only through the pass.
 
 use thiserror::Error;
 

@@ -34,6 +34,10 @@ env:
   {{- if int .Values.gateway.replicas }}
   - { name: PAPO_EXPECT_GATEWAY, value: "true" }
   {{- end }}
+  {{- /* Servidores refuse newcomers from the web once the chat is set up, whatever a gateway allows. */}}
+  {{- if and (eq (toString .Values.gateway.settings.registration) "open") (not .Values.servidor.settings.registration) }}
+  - { name: PAPO_REGISTRATION, value: open }
+  {{- end }}
   {{- if not .Values.push.enabled }}
   - { name: PAPO_PUSH, value: "off" }
   {{- end }}

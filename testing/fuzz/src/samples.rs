@@ -74,6 +74,7 @@ fn own_keys(service: &str, bot: &str, text: &str) -> Value {
         "file_text" => json!({"file": TEXT_FILE, "text": text}),
         "call_answer" => json!({"answerer": 7}),
         "end_call" => json!({"missed": [bot]}),
+        "admission" => json!({"registration": "invite"}),
         "keywords" => json!({"keywords": ["orçamento", "C++"]}),
         "export_note" => {
             json!({"format": "html", "person": bot, "since": "2025-11-03T12:00:00.000000Z", "private": true})
@@ -294,6 +295,9 @@ pub fn query_reply(service: &str, channel: &str, user: &str, text: &str, index: 
             "index": index, "timestamp": time, "action": "keep_account", "by": user, "source": "person", "user": user, "channels": [""],
             "by_number": 2, "user_number": 3, "channel_number": 4, "other": user, "place": "/mnt/papo",
         }]}),
+        "admission_rules" => {
+            json!({"registration": "open", "registration_fixed": true, "open": true, "keyless": true, "keyless_fixed": true})
+        }
         "login_rules" => json!({"guarded": true, "off": true, "without_sign_on": 2}),
         "team" => json!({"name": text, "picture": FILE, "has_admin": true, "device_copies_off": true}),
         "greeting" => json!({"empty": true, "team": text, "ended": "setup_ended", "resets": true}),
@@ -817,6 +821,7 @@ pub fn write_requests(version: u32) -> Vec<WriteRequest> {
     ];
     let administered = administered.chain(of_identities.into_iter().filter(|_| version >= 4));
     let administered = administered.chain(["reinstate"].into_iter().filter(|_| version >= 5));
+    let administered = administered.chain(["admission"].into_iter().filter(|_| version >= 6));
     let of_the_chat = ["make_public", "setup", "team_name", "team_picture", "device_copies"];
     let administered = administered.chain(of_the_chat.into_iter().filter(|_| version >= 4));
     let restored = restored.chain(administered.map(|service| {

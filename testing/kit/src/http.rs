@@ -25,6 +25,11 @@ pub fn get(port: u16, path: &str) -> Option<HttpResponse> {
     exchange(port, "GET", path, "", String::new()).ok()
 }
 
+/// Posts JSON to a port of this machine. Returns `None` if it fails.
+pub fn post(port: u16, path: &str, body: &serde_json::Value) -> Option<HttpResponse> {
+    exchange(port, "POST", path, "content-type: application/json\r\n", body.to_string()).ok()
+}
+
 /// Sends a request to a port of this machine, on a connection of its own. Each of the `headers` ends with a CRLF.
 pub(crate) fn exchange(
     port: u16,

@@ -24,7 +24,7 @@ mod wait;
 pub mod zmtp;
 
 pub use examination::{Examination, ExaminationError, FLOW, Observations};
-pub use http::{HttpResponse, Metrics, get, metric};
+pub use http::{HttpResponse, Metrics, get, metric, post};
 pub use papo_verify::*;
 pub use plain::{Listener, PlainClient, PlainReply, connect, send_garbage};
 pub use terminal::Terminal;

@@ -23,7 +23,7 @@ fn register(
 ) -> Result<Step, Reason> {
     let mut login = request(user, Login::default().into(), registration);
     (login.password, login.invitation) =
-        (Some("senha".to_owned().into()), Some(invitation.to_owned().into()));
+        (Some("de ninguém mais".to_owned().into()), Some(invitation.to_owned().into()));
     let mut moment = Moment { now: TIME, random: 0, checked: None };
     loop {
         match login.step(&chat.state, &moment)? {

@@ -48,7 +48,7 @@ pub(crate) fn send(
         rmp_serde::to_vec(&Value::from_iter([("service", service.into()), ("data", keys)])).unwrap();
     let (request, extras) = Request::decode_with_extras(&payload).map_err(|_| Reason::BadRequest)?;
     let mut request = Received::new(Request { access, ..request }, extras);
-    if request.lacks_key(&chat.state) {
+    if request.lacks_key() {
         return Err(papo_core::chat::Refusal::Denied.into());
     }
     let counter = chat.state.last_applied();

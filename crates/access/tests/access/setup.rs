@@ -31,7 +31,7 @@ fn greeting(chat: &mut MemoryChat, link: &Value) -> Value {
 }
 
 #[test]
-fn a_link_makes_one_account_and_one_administrator_and_guards_the_passwords_of_a_new_chat() {
+fn a_link_makes_one_account_and_one_administrator() {
     let chat = &mut MemoryChat::new(TIME);
     let link = link(chat);
     let before = chat.state.last_applied();
@@ -51,7 +51,7 @@ fn a_link_makes_one_account_and_one_administrator_and_guards_the_passwords_of_a_
     assert_eq!(send(chat, OPERATOR, "setup_link", json!({})), Err(Refusal::SetupEnded.into()));
     let trail = chat.ask("ana", "audit_trail", json!({})).unwrap();
     let actions: Vec<_> = trail["events"].as_array().unwrap().iter().map(|it| &it["action"]).collect();
-    assert_eq!(actions, ["appoint", "guard_passwords", "admin_invitation"]);
+    assert_eq!(actions, ["appoint", "admin_invitation"]);
 }
 
 #[test]
@@ -62,6 +62,7 @@ fn an_existing_account_keeps_its_password_and_the_chat_its_rules() {
     let link = link(chat);
     assert_eq!(register(chat, "ana", &link), Err(Refusal::UserExists.into()));
     send(chat, OPERATOR, "require_second_factor", json!({})).unwrap();
+    send(chat, OPERATOR, "password_rules", json!({"guarded": false})).unwrap();
     set_up(chat, "ana", &link).unwrap();
     assert!(chat.state.is_admin(&name("ana")) && !chat.state.guards_passwords());
     assert_eq!(chat.state.password(&name("ana")).cloned(), password);

@@ -1,16 +1,15 @@
-//! Requests about messages: mentions, retries, and keys.
+//! Requests about messages: mentions and retries.
 
 use papo_access::{Moment, Received, find_mentions};
 use papo_core::chat::operation::{DeleteMessage, EditMessage};
 use papo_core::chat::views::Tables;
-use papo_core::chat::{Operation, Outcome, Refusal, RestoreStep};
-use papo_core::clock::Lamport;
-use papo_core::log::{Payload, RequestId, Text};
+use papo_core::chat::{Operation, Outcome, Refusal};
+use papo_core::log::RequestId;
 use papo_core::replica::Answer;
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::{TIME, name, operation};
 use papo_wire::reply::Reason;
-use papo_wire::request::{Body, Request, Sender};
+use papo_wire::request::{Body, Request};
 use serde_json::json;
 
 fn chat() -> MemoryChat {
@@ -66,35 +65,4 @@ fn a_target_beyond_the_log_is_no_message() {
             Received::from(Request { seen, ..Request::new(Body::Write(DeleteMessage::new(99).into())) });
         assert_eq!(request.told(&chat().state, &moment, Answer::BeyondLog { last: 5 }), Err(reason));
     }
-}
-
-#[test]
-fn a_restore_without_a_key_removes_no_text() {
-    let step = |operation| RestoreStep::Record {
-        operation,
-        time: TIME,
-        clock: Lamport::new(1),
-        is_authenticated: true,
-        is_tracked: true,
-    };
-    let mut chat = chat();
-    for (text, needs_key) in [(Some("oi"), true), (None, false)] {
-        let said =
-            Operation::read("publish", json!({"channel": "geral", "message": text})).expect("its keys");
-        let restored = Payload::Restore(step(said.expect("an operation")));
-        let target = chat.append(Some(&name("bia")), false, None, restored).expect("it is restored");
-        for removal in [DeleteMessage::new(target).into(), EditMessage::new(target, Text::from("olá")).into()]
-        {
-            let mut request = Received::from(Request::new(Body::Restore(step(removal))));
-            request.access.sender = Sender::OpenClient;
-            assert_eq!(request.lacks_key(&chat.state), needs_key, "{request:?}");
-        }
-    }
-    let age = Operation::read("retention", json!({"days": 1})).expect("its keys").expect("an operation");
-    let mut request = Received::from(Request::new(Body::Restore(step(age))));
-    request.access.sender = Sender::OpenClient;
-    assert!(request.lacks_key(&chat.state), "an age would erase what is here");
-    let revocation = papo_core::chat::operation::RevokeToken { id: 1 }.into();
-    request.body = Body::Restore(step(revocation));
-    assert!(request.lacks_key(&chat.state), "a revocation would end a token");
 }

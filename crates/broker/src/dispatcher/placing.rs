@@ -1,7 +1,7 @@
 //! Accepts requests and sends each one to a servidor, or answers it with an error.
 
 use papo_core::clock::{Instant, Now};
-use papo_transport::{is_trusted, is_unlimited};
+use papo_transport::{has_key, is_trusted, is_unlimited};
 use papo_wire::envelope::{Dispatch, ToServidor, Trust};
 use tracing::debug;
 
@@ -140,15 +140,14 @@ impl Dispatcher {
             counter: key.counter,
             seen: request.seen,
             deadline_ms: u32::try_from(left.as_millis()).unwrap_or(u32::MAX),
-            trust: if is_trusted(connection) {
-                Trust::Key
-            } else if is_unlimited(connection) {
+            trust: match self.policy.keyless {
+                _ if is_trusted(connection) => Trust::Key,
                 // It speaks for many people, each of whom has a session to show.
-                Trust::Gateway
-            } else if self.policy.open {
-                Trust::OpenMode
-            } else {
-                Trust::None
+                keyless if is_unlimited(connection) => Trust::Gateway { keyless },
+                Some(true) => Trust::OpenMode,
+                Some(false) => Trust::None,
+                None if has_key(connection) => Trust::ClientKey,
+                None => Trust::NoKey,
             },
         };
         let identity = self.links.identity(link).expect("it was just chosen");

@@ -22,8 +22,8 @@ pub struct Policy {
     pub most_payload: usize,
     /// The rate limit of one connection; `None` is no limit.
     pub rate: Option<RateLimit>,
-    /// Whether every client may speak under names without a password.
-    pub open: bool,
+    /// Whether clients with neither a key nor an account are let in. `None` leaves that to the chat.
+    pub keyless: Option<bool>,
 }
 
 impl Default for Policy {
@@ -37,7 +37,7 @@ impl Default for Policy {
             most_bytes: 64 << 20,
             most_payload: REQUEST_BYTES,
             rate: RateLimit::new(1000, 2000),
-            open: false,
+            keyless: Some(false),
         }
     }
 }

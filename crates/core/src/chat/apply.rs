@@ -237,6 +237,7 @@ impl ChatState {
                     self.require_allowance(operation, context)?;
                 }
                 let ends_tokens = !keeps_tokens && self.will_end_tokens(operation, context);
+                let appointments = self.accounts.appointments();
                 match scheduled {
                     Some(scheduled) => self.send_scheduled(scheduled, operation, context)?,
                     None if call => self.start_call(operation, context)?,
@@ -244,6 +245,9 @@ impl ChatState {
                 }
                 if ends_tokens {
                     self.end_tokens_with_sessions(context.author);
+                }
+                if operation.text().is_some() || self.accounts.appointments() > appointments {
+                    self.note_use();
                 }
                 if !keywords.is_empty()
                     && let Some(conversation) = operation.handler().conversation()

@@ -88,6 +88,7 @@ pub mod views;
 #[cfg(test)]
 mod tests;
 
+pub use accounts::admission::{ADMISSION_VERSION, RegistrationRule};
 pub use accounts::credentials::{Password, PasswordHash, SESSION_LIFETIME};
 pub use accounts::device_label::{DeviceLabel, DeviceProgram, DeviceSystem};
 pub use accounts::identify::{Candidate, Claims, Doubt, Identification, identify};

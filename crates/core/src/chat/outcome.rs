@@ -390,6 +390,9 @@ refusals! {
     /// The call has ended, or the asker may not be in it.
     NoSuchCall = 117, "no_such_call", "Esta chamada terminou, ou você não pode participar dela.",
         "This call has ended, or you may not take part in it.";
+    /// A flag of the servers decides this, or an operator has closed registration.
+    SetByOperator = 118, "set_by_operator", "Só quem opera os servidores pode mudar isso, com `--registration` ou `--mode`.",
+        "Only the operator of the servers can change this, with `--registration` or `--mode`.";
     /// The request would set the address that a recovery has suspended. Only a servidor says so, never the log.
     AddressSuspended = 125, "address_suspended", "Este e-mail está suspenso, porque um invasor pode tê-lo definido. Informe outro, ou apague-o. Se ele está certo, um administrador pode restabelecê-lo.",
         "This e-mail address is suspended, because a thief may have set it. Enter another one, or erase it. If it is right, an administrator can reinstate it.";

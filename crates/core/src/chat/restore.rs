@@ -187,11 +187,6 @@ impl ChatState {
             RestoreStep::Record { operation, .. } => {
                 operation.handler().apply(self, context)?;
                 self.note_restore_step();
-                // A text that was erased in this log has its hash, so every replica decides alike.
-                let has_expired = operation.extensions().is_some_and(|extensions| extensions.expired);
-                if operation.text() == Some(&Text::Erased([0; 16])) && !has_expired {
-                    self.note_restored_without_text(context.index);
-                }
                 Ok(())
             }
             // A name that is only reserved is not listed yet.

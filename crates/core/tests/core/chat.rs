@@ -2,6 +2,7 @@
 
 mod activity;
 mod administration;
+mod admission;
 mod apps;
 mod calls;
 mod channels;

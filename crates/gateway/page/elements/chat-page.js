@@ -256,7 +256,7 @@ export class ChatPage extends View {
     const { store } = client;
     const list = listOfAddress();
     if (store.shown && !list) return Object.assign(new ConversationView(), { client, conversation: store.get(store.shown) });
-    const administration = client.admin && adminPage(client, this.registration);
+    const administration = client.admin && adminPage(client);
     if (administration) return administration;
     if (isSearch(location.hash)) return Object.assign(new SearchPage(), { client, leave: () => this.#leaveSearch() });
     switch (list ?? location.hash) {

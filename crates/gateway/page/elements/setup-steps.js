@@ -30,11 +30,10 @@ const caveat = (symbol, [title, text]) => h('div', { class: 'caveat' }, icon(sym
 
 /** The steps of the setup that follow the account: naming the team, and inviting it. They fill the whole page. */
 export class SetupSteps extends View {
-  /** Who may register: everybody (`open`), or people with an invitation. */
-  registration = 'invite';
-
   /** The rules for passwords, once they are known. @type {import('../logic/connection.js').ChatEvent | undefined} */
   #rules;
+  /** Who gets in, once that is known. @type {Record<string, any> | undefined} */
+  #admission;
   #askForMissing = throttle(() => this.#fetchMissing(), RETRY);
   /** Whether the first answers have come. A later change must not take a form away. */
   #isReady = false;
@@ -47,7 +46,7 @@ export class SetupSteps extends View {
     // This is so while an upgrade is unfinished.
     if (features.offers('people') && !features.offers('team')) return this.#leave();
     if (connection.state === 'online' && team.hasAnswer && !this.#isReady) this.#askForMissing();
-    this.#isReady ||= !!this.#rules && !!directory.channels;
+    this.#isReady ||= !!this.#rules && !!this.#admission && !!directory.channels;
     const isInviting = location.hash === INVITING;
     const status = connection.state === 'online' ? '' : t.status[connection.state];
     /** @type {HTMLElement} */
@@ -61,6 +60,7 @@ export class SetupSteps extends View {
   async #fetchMissing() {
     const { connection, directory } = this.client;
     if (!directory.channels) directory.refresh();
+    this.#admission ??= await connection.ask('admission_rules').catch((failure) => (failure.reason === 'upgrade_unfinished' ? { keyless: true } : undefined));
     this.#rules ??= await connection.ask('login_rules').catch(() => undefined);
   }
 
@@ -77,11 +77,13 @@ export class SetupSteps extends View {
     name.dataset.first = '';
     const channel = h('input', { name: 'channel', value: lone?.channel ?? t.team.home.firstChannel, required: true, maxLength: 100, autocomplete: 'off' });
     const guard = h('input', { type: 'checkbox', name: 'guard' });
+    const keyless = h('input', { type: 'checkbox', name: 'keyless' });
     const save = async () => {
       if (!name.value.trim()) throw complaint(texts.needsName);
       if (name.value !== client.team.name) await client.team.rename(name.value);
       if (asksChannel) await this.#makeDefault(channelIn(channel.value));
       if (guard.checked) await client.connection.ask('password_rules', { guarded: true });
+      if (keyless.checked) await client.connection.ask('admission', { keyless: true });
       this.#goToInviting();
     };
     return form(save,
@@ -89,6 +91,7 @@ export class SetupSteps extends View {
       field(texts.name, name),
       asksChannel && field(texts.channel, channel, texts.channelHint),
       !this.#rules?.guarded && checkbox(guard, t.logins.passwords.guard, t.logins.passwords.guardHint),
+      !this.#admission?.keyless && !this.#admission?.keyless_fixed && checkbox(keyless, t.admin.security.keyless.label, t.admin.security.keyless.hint),
       h('button', { class: 'primary', type: 'submit' }, texts.next),
       button(texts.skip, () => this.#goToInviting(), 'quiet', { name: 'skip' }));
   }
@@ -117,7 +120,7 @@ export class SetupSteps extends View {
     return h('div', { class: 'setup-card' },
       h('h1', { tabIndex: -1, 'data-first': '' }, t.setup.invite.title),
       invitation,
-      this.registration === 'open' && !this.#rules?.off && caveat('people', t.setup.invite.open),
+      !!this.#admission?.open && !this.#rules?.off && caveat('people', t.setup.invite.open),
       location.protocol === 'http:' && caveat('lock', t.setup.invite.plainHttp),
       button(t.setup.invite.finish, () => this.#leave(), 'primary', { name: 'finish' }));
   }

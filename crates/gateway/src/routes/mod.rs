@@ -42,7 +42,6 @@ use axum::response::Response;
 use axum::routing::any;
 use axum::{Extension, Router};
 use papo_service::Failure;
-use papo_wire::request::Registration;
 use tokio::sync::watch;
 
 pub(crate) use self::api::Transfers;
@@ -65,7 +64,7 @@ type Web = Arc<Shared>;
 
 struct Shared {
     people: People,
-    registration: Registration,
+    registration: login::registration::WebRegistration,
     call_url: Option<Arc<CallUrl>>,
     /// `None` without LiveKit.
     calls: Option<call::Calls>,
@@ -98,7 +97,7 @@ pub(crate) fn router(
     let web = Arc::new(Shared {
         feed: Arc::new(Feed::new(people.clone(), &memory)),
         people,
-        registration: settings.registration(),
+        registration: settings.into(),
         call_url: settings.call_url.clone().map(Arc::new),
         calls: call::Calls::new(settings)?,
         share_command: settings.share_command.clone(),

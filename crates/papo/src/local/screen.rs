@@ -5,10 +5,10 @@ use std::net::SocketAddr;
 use std::path::Path;
 use std::time::Duration;
 
+use papo_core::chat::RegistrationRule;
 use papo_service::keys::{CLIENTS, FOLDER, Mode, NEARBY, OPERATORS};
 use papo_service::{Failure, Ports, print_line};
 use papo_wire::reply::Status;
-use papo_wire::request::Registration;
 
 use super::client::Client;
 use super::first_run::FirstRun;
@@ -113,7 +113,7 @@ fn welcome(system: &System<'_>, status: &Status, took: Duration, first_run: &Fir
             "\nIf the chat has no administrator yet, this command prints the link that sets it up:\n\n  {}\n",
             command("setup")
         )),
-        FirstRun::Unsupported if system.registration != Registration::Open => text.push_str(&format!(
+        FirstRun::Unsupported if matches!(system.registration, RegistrationRule::Invite | RegistrationRule::Closed) => text.push_str(&format!(
             "\nNew people need an invitation. For the first administrator, run this in another terminal:\n\n  {}\n",
             command("invite --admin")
         )),
@@ -166,6 +166,7 @@ fn page(web: SocketAddr, has_certificate: bool) -> String {
 fn keys(system: &System<'_>) -> String {
     let dir = shown(&system.home.join(FOLDER));
     match system.mode {
+        Mode::Auto => format!("{dir}; until the chat is set up, clients on this machine need none"),
         Mode::Open => format!("{dir}; clients on this machine need none; --mode strict requires them"),
         Mode::Strict => format!("{dir}; clients need {dir}/{CLIENTS}"),
     }
@@ -198,7 +199,7 @@ mod tests {
             brokers: 1,
             proxies: 2,
             mode: Mode::Open,
-            registration: Registration::Invite,
+            registration: RegistrationRule::Invite,
             web: Ports::new(15_555).web(),
             certificate: None,
             call_url: None,

@@ -5,10 +5,10 @@ use std::net::{Ipv4Addr, SocketAddr, TcpListener};
 use std::path::{Path, PathBuf};
 
 use clap::ValueEnum;
+use papo_core::chat::RegistrationRule;
 use papo_service::keys::{self, Mode};
 use papo_service::{Failure, Ports};
 use papo_transport::HostPort;
-use papo_wire::request::Registration;
 
 use super::calls::CallServer;
 
@@ -23,7 +23,7 @@ pub(super) struct System<'a> {
     pub(super) brokers: u16,
     pub(super) proxies: u16,
     pub(super) mode: Mode,
-    pub(super) registration: Registration,
+    pub(super) registration: RegistrationRule,
     /// The address for browsers.
     pub(super) web: SocketAddr,
     /// The files of the page's certificate and of its key.
@@ -118,7 +118,10 @@ impl System<'_> {
     fn gateway(&self) -> Program {
         let [brokers, proxies] = self.ways_in();
         // The gateway only asks for an invitation. The servidores decide whose invitations count.
-        let registration = if self.registration == Registration::Open { "open" } else { "invite" };
+        let registration = match self.registration {
+            RegistrationRule::Closed => "invite",
+            rule => rule.into(),
+        };
         let mut options = vec![
             brokers,
             proxies,
@@ -262,7 +265,7 @@ mod tests {
             brokers: 2,
             proxies: 1,
             mode: Mode::Open,
-            registration: Registration::Open,
+            registration: RegistrationRule::Open,
             web: Ports::new(lowest).web(),
             certificate: None,
             call_url: None,

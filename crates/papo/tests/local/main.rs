@@ -5,6 +5,7 @@
 mod archives;
 mod backups;
 mod calls;
+mod closing;
 mod drills;
 mod files;
 mod folders;

@@ -3,14 +3,14 @@
 
 use std::time::Duration;
 
-use papo_access::Received;
+use papo_access::{Received, Route};
 use papo_core::chat::operation::Requester;
 use papo_core::clock::Now;
 use papo_core::log::RequestId;
 use papo_core::replica::Replica;
 use papo_transport::Frames;
 use papo_wire::reply::{Failure, Reason};
-use papo_wire::request::{Access, BadRequest, Body, Sender};
+use papo_wire::request::{BadRequest, Body};
 use papo_wire::{admin, peer};
 
 use super::{ClientRequests, Origin, Outgoing, Pending};
@@ -74,8 +74,7 @@ impl<B> ClientRequests<B> {
         envelope: Frames,
         mut request: Received,
     ) -> Option<Outgoing<B>> {
-        request.access =
-            Access { sender: Sender::Operator, registration: self.registration, is_gateway: false };
+        request.arrive(replica.chat(), Route { trust: None, flag: self.registration });
         self.clock = self.clock.receive(request.clock);
         let (origin, service) = (Origin::Direct { envelope }, request.service());
         // Brokers cannot tell an operator from a service, and without an id, different requests would count as one.

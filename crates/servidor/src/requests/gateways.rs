@@ -60,7 +60,7 @@ impl Gateways {
 
     /// Looks at every request from a broker. Only a key makes it count, so strangers cannot report.
     pub(super) fn hear_request(&mut self, now: Instant, trust: Trust, service: Service, payload: &[u8]) {
-        if matches!(trust, Trust::Gateway | Trust::Key)
+        if matches!(trust, Trust::Gateway { .. } | Trust::Key)
             && service == Service::FEATURES
             && let Some(report) = decoding(|| GatewayReport::decode(payload)).flatten()
         {
@@ -116,7 +116,9 @@ mod tests {
 
     #[test]
     fn only_a_report_with_a_key_is_kept_and_echoed() {
-        for (trust, count) in [(Trust::None, 0), (Trust::OpenMode, 0), (Trust::Gateway, 1), (Trust::Key, 1)] {
+        for (trust, count) in
+            [(Trust::None, 0), (Trust::OpenMode, 0), (Trust::Gateway { keyless: None }, 1), (Trust::Key, 1)]
+        {
             let mut gateways = listening();
             gateways.hear_request(at(1), trust, Service::FEATURES, &GatewayReport::default().encode());
             assert_eq!(gateways.reachability(at(1)).gateways.len(), count, "{trust:?}");

@@ -91,14 +91,11 @@ impl<B> ClientRequests<B> {
         let request = &mut self.pending.get_mut(&token)?.request;
         let service = request.service();
         let has_time = replica.trusted_time(now).is_some();
-        let needs = || (request.lacks_key(replica.chat()), !has_time && request.takes_proof(replica.chat()));
-        let Ok((lacks_key, lacks_time)) = contain("arrive", service, needs) else {
-            return self.answer(now, replica, token, Err(BUG));
-        };
-        if lacks_key {
-            let Pending { origin, request, .. } = self.pending.remove(&token)?;
-            return Some(self.ask_for_key(now, replica, origin, &request));
-        }
+        let lacks_time = contain("arrive", service, || {
+            request.renew_access(replica.chat());
+            !has_time && request.takes_proof(replica.chat())
+        });
+        let Ok(lacks_time) = lacks_time else { return self.answer(now, replica, token, Err(BUG)) };
         if !has_time {
             if health::is_asked_by(request) {
                 return self.tell_health_alone(now, replica, token);
@@ -226,7 +223,11 @@ impl<B> ClientRequests<B> {
                 let (after, before) = asked.bounds();
                 Read::Page { query: PageQuery { timeline, before, after, limit }, asked }
             }
-            Plan::Since { timelines, topics, since, at, limit } => {
+            Plan::Since { timelines, mut topics, since, at, limit } => {
+                let request = &self.pending.get(&token)?.request;
+                for topic in topics.channels.iter_mut().chain([&mut topics.inbox]) {
+                    request.give_pass(replica.chat(), topic);
+                }
                 let query = SinceQuery { timelines, since, at, limit };
                 Read::Since { query, applied: replica.chat().last_applied(), topics }
             }
@@ -497,7 +498,7 @@ impl<B> ClientRequests<B> {
         let answer = answer.map_err(|reason| {
             let says_nothing = outcome == Some(Outcome::Done) && reason.is_worth_a_retry();
             let failure =
-                Failure::new(request.service(), if says_nothing { Reason::Unknown } else { reason });
+                request.failure(replica.chat(), if says_nothing { Reason::Unknown } else { reason });
             let locked = request.author.as_ref().filter(|_| reason == Refusal::TooManyCodes.into());
             let (chat, time) = (replica.chat(), replica.wall_time(now));
             Failure {

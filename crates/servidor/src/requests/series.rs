@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use papo_access::Step;
+use papo_access::{Route, Step};
 use papo_core::chat::{Operation, Outcome};
 use papo_core::clock::Now;
 use papo_core::log::{Index, RequestId};
@@ -17,7 +17,7 @@ use papo_wire::envelope::Dispatch;
 use papo_wire::request::Body;
 use papo_wire::{Service, series};
 
-use super::{ClientRequests, Origin, Outgoing, sender_of};
+use super::{ClientRequests, Origin, Outgoing};
 use crate::bugs::{contain, decode_request};
 
 /// How many writes of all series may wait for the core. A broker counts a series as one request, so its limits alone would not
@@ -75,7 +75,7 @@ impl<B> ClientRequests<B> {
         payload: &[u8],
     ) -> Option<(Service, WriteRequest)> {
         let (chat, mut request) = (replica.chat(), decode_request(payload)?.ok()?);
-        request.access.sender = sender_of(dispatch.trust);
+        request.arrive(chat, Route { trust: Some(dispatch.trust), flag: self.registration });
         let id = RequestId::Client(request.request_id.clone()?);
         let service = request.service();
         let moment = self.moment(now, replica, None);
@@ -84,9 +84,8 @@ impl<B> ClientRequests<B> {
             && !request.body.operation().is_some_and(Operation::is_upload)
             // Coordinators of earlier releases are not relied on.
             && chat.cluster_version() >= 2
-            // A servidor that lags behind may not know that a key is needed by now.
             && chat.last_applied() >= request.seen.max(dispatch.seen)
-            && !request.lacks_key(chat)
+            && !request.lacks_key()
             && request.step(chat, &moment) == Ok(Step::Order)
         };
         if !contain("check", service, is_ready).ok()? || !self.budget.admits(now.instant, chat, &request, &id)

@@ -6,7 +6,7 @@ use std::sync::mpsc;
 
 use papo_service::Metrics as Registry;
 use papo_wire::limits::PAGE_ITEMS;
-use papo_wire::request::Body;
+use papo_wire::request::{Body, Request};
 
 use super::*;
 use crate::recover::{Recovered, recover};
@@ -40,7 +40,7 @@ impl Room {
         );
         let Ok(Recovered { replica, store, .. }) = recovered else { panic!("it is new") };
         let metrics = Metrics::new(&Registry::new("servidor", "0"));
-        let requests = ClientRequests::new(About::default(), Registration::Open, salts(), metrics);
+        let requests = ClientRequests::new(About::default(), RegistrationRule::Open, salts(), metrics);
         Self { requests, replica, views: store.views, reads: mpsc::channel(), _temporary: temporary }
     }
 

@@ -1,10 +1,11 @@
-//! The writes that a servidor makes by itself: batches of read markers, due reminders, the end of guests and of unanswered commands, and
-//! the erasure of deleted channels.
+//! The writes that a servidor makes by itself: batches of read markers, due reminders, the end of guests and of unanswered commands, the
+//! erasure of deleted channels, and the flag that requires invitations.
 //!
 //! They go through the core like any write, so they reach whoever coordinates.
 
 use std::time::Duration;
 
+use papo_core::chat::operation::SetAdmission;
 use papo_core::chat::query::QueryReply;
 use papo_core::chat::{DueReminder, Operation, Outcome};
 use papo_core::clock::{Instant, Now};
@@ -94,8 +95,14 @@ impl<B> ClientRequests<B> {
             let guests = replica.chat().due_deactivations(time).map(|it| (None, it));
             let overdue =
                 replica.chat().overdue_interactions(replica.agreed_time(now)).map(|it| (None, it.into()));
-            let due: Vec<(_, Operation)> =
-                guests.chain(overdue).chain(reminders).take(REMINDERS_AT_ONCE).collect();
+            let flag = SetAdmission::keeping(replica.chat(), self.registration).map(|it| (None, it.into()));
+            let due: Vec<(_, Operation)> = flag
+                .into_iter()
+                .chain(guests)
+                .chain(overdue)
+                .chain(reminders)
+                .take(REMINDERS_AT_ONCE)
+                .collect();
             for (reminder, operation) in due {
                 let user = reminder.map(|(user, _)| user);
                 let token = self.submit(now, replica, user, operation.into());

@@ -6,9 +6,11 @@ use papo_core::log::DiskWrite;
 use papo_core::replica::{FETCH_BYTES, Input, Message, Notice, Output, StepDownReason};
 use papo_transport::{Net, SocketId};
 use papo_wire::envelope::ToBroker;
+use papo_wire::publication::Tip;
 
 use super::mending::without_bytes;
 use super::{Server, contradiction};
+use crate::proxies::Passes;
 use crate::requests::Outgoing;
 
 impl<N: Net> Server<N> {
@@ -30,8 +32,9 @@ impl<N: Net> Server<N> {
         for peer in self.requests.take_peers_to_ask() {
             self.links.ask_status(&mut self.net, &peer);
         }
+        let passes = Passes { chat: self.replica.chat(), flag: self.requests.registration() };
         for (topic, signal) in self.requests.take_signals() {
-            self.proxies.signal(&mut self.net, topic, signal);
+            self.proxies.signal(&mut self.net, passes, topic, signal);
         }
         for topic in self.requests.take_echoes() {
             self.handle_output(Output::PublishLastIndex { topic, index: 0 });
@@ -85,11 +88,13 @@ impl<N: Net> Server<N> {
             Output::Publish(mut delivery) => {
                 self.requests.link(&mut delivery.record);
                 self.metrics.published.inc();
-                self.proxies.publish(&mut self.net, *delivery);
+                let passes = Passes { chat: self.replica.chat(), flag: self.requests.registration() };
+                self.proxies.publish(&mut self.net, passes, *delivery);
             }
             Output::PublishLastIndex { topic, index } => {
                 let (time, clock) = self.requests.stamps(self.clocks.now(), &self.replica);
-                self.proxies.tip(&mut self.net, topic, index, time, clock);
+                let passes = Passes { chat: self.replica.chat(), flag: self.requests.registration() };
+                self.proxies.tip(&mut self.net, passes, Tip { of: topic, index, time, clock });
             }
             Output::Announce { epoch } => {
                 let (time, clock) = self.requests.stamps(self.clocks.now(), &self.replica);

@@ -217,6 +217,13 @@ impl Net for ZmqNet {
         true
     }
 
+    fn subscriber_lacks_key(&mut self, socket: SocketId) -> bool {
+        match self.socket(socket) {
+            Some(Either::ProxyOut(publisher)) => publisher.is_of_stranger(),
+            _ => true,
+        }
+    }
+
     fn unsubscribe(&mut self, socket: SocketId, topic: &[u8]) {
         match self.socket(socket) {
             Some(Either::Libzmq(socket)) => socket.unsubscribe(topic),

@@ -43,5 +43,5 @@ pub(crate) use self::door::Door;
 pub(crate) use self::mechanism::Side;
 pub(crate) use self::publisher::Publisher;
 pub(crate) use self::router::Router;
-pub use self::router::{is_trusted, is_unlimited};
+pub use self::router::{has_key, is_trusted, is_unlimited};
 pub use self::shares::{Home, Shares};

@@ -89,6 +89,12 @@ impl Publisher {
         !self.gone.is_empty()
     }
 
+    /// Whether the subscription received last is of a peer without a key, in a system that has keys.
+    pub(crate) fn is_of_stranger(&mut self) -> bool {
+        let peer = self.current.as_ref().and_then(|(token, _)| self.connections.peer(*token));
+        peer.is_none_or(|peer| peer.session.is_plain() && !peer.session.is_trusted())
+    }
+
     /// Accepts the subscription received last under this key, if its peer is still connected. Returns false if the peer
     /// or its address has reached its limit.
     pub(crate) fn accept_topic(&mut self, key: &[u8]) -> bool {

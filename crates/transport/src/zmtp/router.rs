@@ -21,6 +21,9 @@ const TRUSTED: usize = 1 << (usize::BITS - 1);
 /// The bit that is set in the ids of peers without a rate limit.
 const UNLIMITED: usize = TRUSTED >> 1;
 
+/// The bit that is set in the ids of peers with a key.
+const KEYED: usize = UNLIMITED >> 1;
+
 /// Whether a connection belongs to a service or an operator. `id` is the first frame of a message that a
 /// [`crate::Kind::Router`] received. In a system without keys every connection is trusted.
 #[must_use]
@@ -35,9 +38,15 @@ pub fn is_unlimited(id: &[u8]) -> bool {
     id.try_into().is_ok_and(|id| usize::from_be_bytes(id) & UNLIMITED != 0)
 }
 
+/// Whether a connection has any key of the system.
+#[must_use]
+pub fn has_key(id: &[u8]) -> bool {
+    id.try_into().is_ok_and(|id| usize::from_be_bytes(id) & KEYED != 0)
+}
+
 fn token_of(id: &[u8]) -> Option<Token> {
     let id = usize::from_be_bytes(id.try_into().ok()?);
-    Some(Token(id & !(TRUSTED | UNLIMITED)))
+    Some(Token(id & !(TRUSTED | UNLIMITED | KEYED)))
 }
 
 /// A socket that answers requests from many peers.
@@ -56,7 +65,8 @@ impl Router {
             if let (token, Arrival::Message(mut frames)) = self.connections.receive()? {
                 let flags = self.connections.peer(token).map_or(0, |peer| {
                     let trusted = if peer.session.is_trusted() { TRUSTED } else { 0 };
-                    trusted | if peer.session.is_unlimited() { UNLIMITED } else { 0 }
+                    let keyed = if peer.session.is_plain() { 0 } else { KEYED };
+                    trusted | keyed | if peer.session.is_unlimited() { UNLIMITED } else { 0 }
                 });
                 let id = token.0 | flags;
                 frames.insert(0, id.to_be_bytes().to_vec());

@@ -3,8 +3,6 @@ use super::header::{BadEnvelope, Header, VERSION, split, with_body, without_body
 
 const DISPATCH: u8 = 1;
 const WELCOME: u8 = 2;
-/// The byte that marks [`Trust::Gateway`].
-const GATEWAY: u8 = 1;
 
 /// A message from a broker to a servidor.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -38,24 +36,57 @@ pub struct Dispatch {
     pub seen: u64,
     /// The time left to answer, in milliseconds.
     pub deadline_ms: u32,
-    /// Why the sender is trusted, if it is.
+    /// What the broker knows of the sender.
     pub trust: Trust,
 }
 
-/// Why a broker trusts the sender of a request.
-///
-/// Release 2ec15c8 does not tell the two reasons apart: its brokers send 1 for both, and its servidores trust everything but 0.
+/// What a broker knows of the sender of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Trust {
-    /// It is not trusted.
-    None = 0,
+    /// It has a client's key, and the broker is in mode `strict`.
+    None,
     /// It has the key of an operator or a service.
-    Key = 1,
+    Key,
     /// The broker is in mode `open`.
-    OpenMode = 2,
-    /// It is a gateway: not trusted either, but it may say whom a provider of single sign-on has identified. It is sent as
-    /// [`Trust::None`] and one more byte, which release 2ec15c8 skips.
-    Gateway,
+    OpenMode,
+    /// It is a gateway: not trusted either, but it may say whom a provider of single sign-on has identified.
+    Gateway {
+        /// Whether the broker's mode lets in clients without a key, unless it leaves that to the chat.
+        keyless: Option<bool>,
+    },
+    /// It has a client's key, and the broker leaves the mode to the chat.
+    ClientKey,
+    /// It has no key, and the broker leaves the mode to the chat.
+    NoKey,
+}
+
+impl Trust {
+    /// Its bytes end the header. A servidor that reads fewer of them takes the last two variants for [`Trust::OpenMode`].
+    const fn bytes(self) -> &'static [u8] {
+        match self {
+            Self::None => &[0],
+            Self::Gateway { keyless: None } => &[0, 1],
+            Self::Gateway { keyless: Some(true) } => &[0, 1, 1],
+            Self::Gateway { keyless: Some(false) } => &[0, 1, 2],
+            Self::Key => &[1],
+            Self::OpenMode => &[2],
+            Self::ClientKey => &[2, 1],
+            Self::NoKey => &[2, 2],
+        }
+    }
+
+    fn read(header: &mut Header<'_>) -> Result<Self, BadEnvelope> {
+        Ok(match (header.u8()?, header.u8(), header.u8()) {
+            (0, Ok(1), Ok(1)) => Self::Gateway { keyless: Some(true) },
+            (0, Ok(1), Ok(2)) => Self::Gateway { keyless: Some(false) },
+            (0, Ok(1), _) => Self::Gateway { keyless: None },
+            (0, ..) => Self::None,
+            (1, ..) => Self::Key,
+            (_, Ok(1), _) => Self::ClientKey,
+            (_, Ok(2), _) => Self::NoKey,
+            _ => Self::OpenMode,
+        })
+    }
 }
 
 impl ToServidor {
@@ -107,10 +138,7 @@ impl Dispatch {
         header.extend(self.counter.to_le_bytes());
         header.extend(self.seen.to_le_bytes());
         header.extend(self.deadline_ms.to_le_bytes());
-        match self.trust {
-            Trust::Gateway => header.extend([Trust::None as u8, GATEWAY]),
-            trust => header.push(trust as u8),
-        }
+        header.extend(self.trust.bytes());
         header
     }
 
@@ -121,12 +149,7 @@ impl Dispatch {
             counter: header.u64()?,
             seen: header.u64()?,
             deadline_ms: header.u32()?,
-            trust: match header.u8()? {
-                0 if header.u8() == Ok(GATEWAY) => Trust::Gateway,
-                0 => Trust::None,
-                1 => Trust::Key,
-                _ => Trust::OpenMode,
-            },
+            trust: Trust::read(header)?,
         })
     }
 }

@@ -66,6 +66,12 @@ pub enum Reason {
 /// Clients know this refusal as `denied`, so only its description tells it from others.
 const KEY_REQUIRED: &str = "Só com as chaves de operador (--keys).";
 
+/// The course project's clients show only a description, so it has both languages.
+const CLOSED_CHAT: &str = "Este chat é de uma equipe. Entre com senha, convite ou chave (--keys), ou peça a quem o administra que admita \
+                           clientes sem chave, em Administração, Segurança. / This chat belongs to a team. Log in with a password, an \
+                           invitation or a key (--keys), or ask an administrator to let in clients without a key, under Administration, \
+                           Security.";
+
 /// Its reason is one that clients of earlier releases wait out, so only this sentence tells it from other limits.
 pub(super) const SLOWED_DOWN: &str = "O chat recebeu em 24 horas quase tantos pedidos quantos cabem na memória dos servidores, e por isso aceita \
                            poucos por segundo. Tente de novo, e peça mais memória a quem o opera.";
@@ -88,6 +94,11 @@ impl Failure {
     /// The refusal of an export or import that needs an operator's key.
     pub fn key_required(service: Service) -> Self {
         Self::explained(service, Refusal::Denied.into(), KEY_REQUIRED)
+    }
+
+    /// The refusal of a client that has neither a key nor a login, in a closed chat.
+    pub fn closed_chat(service: Service, reason: Reason) -> Self {
+        Self::explained(service, reason, CLOSED_CHAT)
     }
 
     /// Whether this is [`Failure::key_required`].

@@ -186,7 +186,16 @@ pub(crate) fn to_servidor() -> impl Strategy<Value = ToServidor> {
                     counter,
                     seen,
                     deadline_ms,
-                    trust: [Trust::None, Trust::Key, Trust::OpenMode, Trust::Gateway][(seen % 4) as usize]
+                    trust: [
+                        Trust::None,
+                        Trust::Key,
+                        Trust::OpenMode,
+                        Trust::ClientKey,
+                        Trust::NoKey,
+                        Trust::Gateway { keyless: None },
+                        Trust::Gateway { keyless: Some(true) },
+                        Trust::Gateway { keyless: Some(false) }
+                    ][(seen % 8) as usize]
                 },
                 payload,
             }

@@ -133,7 +133,10 @@ pub(super) fn lay_out(shape: Shape, ports: &Ports, folder: &Path, route: Route<'
         arguments.push(format!("--keys={}", keys.display()));
         // Clients of the old system have no keys.
         arguments.extend(["broker", "proxy"].contains(&binary).then(|| "--mode=open".to_owned()));
-        Process::new(name, binary, arguments, folder.join(format!("{name}.log")))
+        let mut process = Process::new(name, binary, arguments, folder.join(format!("{name}.log")));
+        // Tests register people at any time. This is a variable, so that a test's own flag wins.
+        process.set_variable("PAPO_REGISTRATION", "open");
+        process
     };
     let two = |name: &str, flags: [&str; 2]| {
         let (one, other) = ports.own(name);

@@ -387,6 +387,7 @@ fn decide_about_people(api: &mut Coverage<'_>, cluster: &Cluster, administrator:
         ("twin", json!({ "user": "eva", "other": "eva2", "same": true })),
         ("keep_account", json!({ "user": "eva", "other": "eva2" })),
         ("password_rules", json!({ "guarded": false })),
+        ("admission_rules", json!({})),
         ("directory_match", json!({ "user_name": "nina" })),
         ("directory_status", json!({ "user": "nina", "state": "active" })),
         ("guest", json!({ "user": "eva" })),

@@ -5,13 +5,14 @@ use std::io::Write;
 use std::sync::LazyLock;
 use std::time::Duration;
 
+use papo_core::chat::RegistrationRule;
 use papo_core::chat::query::Query;
 use papo_core::clock::WallTime;
 use papo_core::log::{Index, Name};
 use papo_import::{Chat, Scope, Stored};
 use papo_service::{Failure, MessageReserve};
 use papo_wire::reply::Reply;
-use papo_wire::request::{Registration, Request};
+use papo_wire::request::Request;
 use papo_wire::{names, series};
 use serde_json::{Value, json};
 
@@ -84,7 +85,7 @@ fn export(mut original: &mut Servidor) -> String {
 fn restore(backup: &str, time: WallTime) -> Servidor {
     let mut file = tempfile::tempfile().expect("a file");
     file.write_all(backup.as_bytes()).expect("there is room");
-    let mut restored = Servidor::start(2, Registration::Open, time);
+    let mut restored = Servidor::start(2, RegistrationRule::Open, time);
     let source = Stored::file(file).into();
     let chat = &mut restored;
     if let Err(failure) =

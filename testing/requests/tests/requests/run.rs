@@ -54,7 +54,7 @@ impl<'a> Run<'a> {
     fn start(seed: u64, player: &'a mut Player) -> Self {
         let mut run = Self { drawer: Drawer::new(seed), player };
         let registration =
-            run.drawer.pick(&["open", "open", "open", "open", "open", "open", "invite", "closed"]);
+            run.drawer.pick(&["open", "open", "open", "open", "auto", "auto", "invite", "closed"]);
         run.player.play(&Step::Start(registration.to_string()));
         if run.drawer.chance(30) {
             run.attempt("setup_link", None);

@@ -6,9 +6,8 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use papo_core::chat::operation::SingleSignOn;
-use papo_core::chat::{Mail, MailContent};
+use papo_core::chat::{Mail, MailContent, RegistrationRule};
 use papo_fuzz::samples::TIME;
-use papo_wire::request::Registration;
 use papo_wire::timestamp;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -67,7 +66,7 @@ impl Player {
             }
             Step::StartTeam(setting) => {
                 let servidor =
-                    Servidor::start_at_version(setting.cluster_version, 1, Registration::Invite, TIME);
+                    Servidor::start_at_version(setting.cluster_version, 1, RegistrationRule::Invite, TIME);
                 self.team = Some(Team::found(self.servidor.insert(servidor), *setting));
             }
             Step::Team(step) => {

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use fastrand::Rng;
 use papo_core::chat::query::QueryReply;
-use papo_core::chat::{CLUSTER_VERSION, ChatState, Mail, Refusal};
+use papo_core::chat::{CLUSTER_VERSION, ChatState, Mail, Refusal, RegistrationRule};
 use papo_core::clock::{Instant, Now, WallTime};
 use papo_core::log::{DiskWrite, Index, Salt, Vote};
 use papo_core::replica::{HardState, Input, Output, Recovery, Replica, Settings, WriteId};
@@ -16,7 +16,6 @@ use papo_servidor::requests::{About, ClientRequests, Cost, Job, JobDone, Outgoin
 use papo_store::{Store, StoreEvent, StoreThreads};
 use papo_wire::envelope::{Dispatch, ToBroker, Trust};
 use papo_wire::reply::{Answer, Reason, Reply};
-use papo_wire::request::Registration;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
@@ -69,14 +68,14 @@ pub(crate) struct Servidor {
 
 impl Servidor {
     /// Founds a chat, which serves at `time`.
-    pub(crate) fn start(seed: u64, registration: Registration, time: WallTime) -> Self {
+    pub(crate) fn start(seed: u64, registration: RegistrationRule, time: WallTime) -> Self {
         Self::start_at_version(CLUSTER_VERSION, seed, registration, time)
     }
 
     pub(crate) fn start_at_version(
         version: u32,
         seed: u64,
-        registration: Registration,
+        registration: RegistrationRule,
         time: WallTime,
     ) -> Self {
         // In memory, a sync takes no time.
@@ -140,7 +139,7 @@ impl Servidor {
         let trust = match via {
             Via::Client => Trust::None,
             Via::OpenChat => Trust::OpenMode,
-            Via::Gateway => Trust::Gateway,
+            Via::Gateway => Trust::Gateway { keyless: None },
             Via::Key | Via::Operator => Trust::Key,
         };
         let answer = if via == Via::Operator {

@@ -84,6 +84,9 @@ impl<'a> Author<'a> {
         if service == "join_stream" {
             keys["writer"] = 7.into();
         }
+        if service == "admission" {
+            keys["keyless"] = keys["earlier"].clone();
+        }
         if service == "device_copies" {
             keys["off"] = keys["earlier"].clone();
         }

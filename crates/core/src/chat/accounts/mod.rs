@@ -1,11 +1,13 @@
 //! Who exists: people and bots.
 //!
-//! **Keeps** their names, passwords, roles, display names and entries in a company's directory, and the key that signs sessions.
+//! **Keeps** their names, passwords, roles, display names and entries in a company's directory, the key that signs sessions, and
+//! who is admitted without an invitation.
 //!
 //! **Uses** no other subject, except to show a person. The read `people` asks `channels`, `files`, `attention` and `logins`, and
 //! [`ChatState::label`] asks `channels` whom a guest may see. To tell who somebody is, it asks `logins` for their single sign-on, and
 //! `channels` whether they are a guest.
 
+pub(super) mod admission;
 pub(super) mod bots;
 mod candidates;
 pub(super) mod credentials;
@@ -31,6 +33,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
+use self::admission::Admission;
 use self::bots::Bot;
 use self::credentials::{Account, AccountState};
 use self::directory::Directory;
@@ -73,6 +76,7 @@ pub(super) struct Accounts {
     /// The people who have registered the name of former hooks.
     named_by_hooks: BTreeSet<Index>,
     profiles: Profiles,
+    admission: Admission,
     recent_people: RecentPeople,
     /// How often somebody has become an administrator.
     appointments: u64,

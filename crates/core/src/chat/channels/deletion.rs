@@ -49,6 +49,7 @@ impl ChatState {
         self.channels.defaults.remove(&channel);
         self.channels.tips.remove(ConversationId::Channel(channel));
         self.channels.private_topics.drop_notices(ConversationId::Channel(channel));
+        self.remove_pass(ConversationId::Channel(channel));
         self.channels.deletions.insert(index);
         self.channels.purging.insert(channel);
     }

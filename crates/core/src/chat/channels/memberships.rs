@@ -122,7 +122,7 @@ impl ChatState {
         self.channels.private_topics.notify_devices(user, index);
         self.note_loss(user, index);
         let Some(access) = self.channels.access.get_mut(&channel).filter(|access| access.is_private) else {
-            return;
+            return self.replace_pass(ConversationId::Channel(channel), index);
         };
         self.channels.private_topics.change(ConversationId::Channel(channel), index);
         if let Some(group) = &mut access.group {

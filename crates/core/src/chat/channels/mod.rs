@@ -11,6 +11,7 @@ mod memberships;
 mod nameless;
 pub(super) mod operations;
 mod partners;
+mod passes;
 pub(super) mod permissions;
 pub(super) mod reads;
 pub(super) mod rights;
@@ -58,6 +59,7 @@ pub(super) struct Channels {
     /// The entries that deleted a channel.
     deletions: BTreeSet<Index>,
     private_topics: PrivateTopics,
+    passes: PrivateTopics,
     tips: Tips,
 }
 

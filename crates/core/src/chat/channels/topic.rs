@@ -96,8 +96,6 @@ pub(super) struct PrivateTopics {
     /// The entry that gave each private conversation its current topic.
     topic_set_at: BTreeMap<ConversationId, Index>,
     notices: BTreeSet<SyncNotice>,
-    /// Whether a private channel was made public.
-    has_opened_channel: bool,
 }
 
 /// Asks subscribers of a topic to send a `sync` request, which returns what they missed. It is published
@@ -127,6 +125,17 @@ impl PrivateTopics {
         self.topic_set_at.insert(of, index);
     }
 
+    /// The entry that gave the conversation its current topic, if that is secret.
+    pub(super) fn set_at(&self, of: ConversationId) -> Option<Index> {
+        self.topic_set_at.get(&of).copied()
+    }
+
+    /// Gives the conversation a new topic, and tells those who listen on the one that the entry `before` has set.
+    pub(super) fn replace(&mut self, of: ConversationId, before: Index, index: Index) {
+        self.topic_set_at.insert(of, before);
+        self.change(of, index);
+    }
+
     pub(super) fn make_public(&mut self, of: ConversationId) {
         self.topic_set_at.remove(&of);
     }
@@ -135,7 +144,6 @@ impl PrivateTopics {
     pub(super) fn open_channel(&mut self, channel: Index, index: Index) {
         self.notify(ConversationId::Channel(channel), index);
         self.make_public(ConversationId::Channel(channel));
-        self.has_opened_channel = true;
     }
 
     pub(super) fn drop_notices(&mut self, of: ConversationId) {
@@ -153,7 +161,7 @@ impl PrivateTopics {
     /// Asks subscribers of the current topic to send a `sync` request, which returns what they missed up to
     /// the entry `index`.
     pub(super) fn notify(&mut self, of: ConversationId, index: Index) {
-        let topic_set_at = self.topic_set_at.get(&of).copied();
+        let topic_set_at = self.set_at(of);
         self.notices.insert(SyncNotice { index, of, topic_set_at });
         if self.notices.len() > MAX_NOTICES {
             self.notices.pop_first();
@@ -162,15 +170,9 @@ impl PrivateTopics {
 }
 
 impl ChatState {
-    /// Whether the chat has ever had a password or a private channel. Each gets a secret topic.
-    pub fn has_had_private_data(&self) -> bool {
-        let topics = &self.channels.private_topics;
-        !topics.topic_set_at.is_empty() || topics.has_opened_channel
-    }
-
     /// The current topic of that conversation.
     pub fn topic(&self, of: ConversationId) -> ConversationTopic {
-        self.topic_set_at(of, self.channels.private_topics.topic_set_at.get(&of).copied())
+        self.topic_set_at(of, self.channels.private_topics.set_at(of))
     }
 
     /// The topics of the later names of a public channel. Clients that take a channel's name for its topic subscribe to these.
@@ -183,7 +185,7 @@ impl ChatState {
     }
 
     /// The topic that the conversation got at the entry `index`; its public topic for `None`.
-    fn topic_set_at(&self, of: ConversationId, index: Option<Index>) -> ConversationTopic {
+    pub(super) fn topic_set_at(&self, of: ConversationId, index: Option<Index>) -> ConversationTopic {
         let name = match of {
             ConversationId::Channel(channel) => {
                 ConversationName::Channel(self.channels.names.display(channel).to_owned())
@@ -214,17 +216,20 @@ impl ChatState {
     pub fn recent_tips(&self, since: Index) -> impl Iterator<Item = (ConversationTopic, Index)> {
         let tips =
             self.channels.tips.recent(since).map(|(conversation, tip)| (self.topic(conversation), tip));
-        let notices =
-            self.channels.private_topics.notices.iter().rev().take_while(move |notice| notice.index > since);
+        let notices = [&self.channels.private_topics, &self.channels.passes]
+            .into_iter()
+            .flat_map(move |it| it.notices.iter().rev().take_while(move |notice| notice.index > since));
         tips.chain(notices.map(|notice| (self.topic_set_at(notice.of, notice.topic_set_at), notice.index)))
     }
 
     /// Replaces every topic that ended sessions of the user may know.
     pub(in crate::chat) fn replace_topics_of(&mut self, user: Index, index: Index) {
         self.channels.private_topics.change(ConversationId::User(user), index);
-        for channel in self.channels.memberships.channels_of(user).map(ConversationId::Channel) {
+        for channel in self.channels_of(user).map(ConversationId::Channel).collect::<Vec<_>>() {
             if self.channels.private_topics.is_private(channel) {
                 self.channels.private_topics.change(channel, index);
+            } else {
+                self.replace_pass(channel, index);
             }
         }
     }

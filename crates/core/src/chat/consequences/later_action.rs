@@ -39,6 +39,12 @@ pub enum LaterAction {
     ReinstateLogin,
     ShowAddresses,
     HideAddresses,
+    RegistrationAuto,
+    RegistrationOpen,
+    RegistrationInvite,
+    RegistrationClosed,
+    AdmitKeyless,
+    RefuseKeyless,
 }
 
 impl LaterAction {

@@ -169,6 +169,12 @@ pub enum Matter {
     /// Whether passwords are turned off.
     #[strum(to_string = "turning off of passwords")]
     PasswordBan,
+    /// Who may register.
+    #[strum(to_string = "rule for registration")]
+    Registration,
+    /// Whether clients without a key are let in.
+    #[strum(to_string = "admission of clients without a key")]
+    KeylessClients,
     /// That a private channel has become public.
     #[strum(to_string = "visibility")]
     Visibility,
@@ -283,6 +289,8 @@ impl Matter {
             | Self::Notices
             | Self::PasswordGuard
             | Self::PasswordBan
+            | Self::Registration
+            | Self::KeylessClients
             | Self::Visibility
             | Self::TeamName
             | Self::TeamPicture

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::operation::ApplyContext;
-use crate::chat::{ChatState, Refusal, SessionKind};
+use crate::chat::{ADMISSION_VERSION, ChatState, Refusal, SessionKind};
 use crate::clock::WallTime;
 use crate::log::Index;
 
@@ -25,7 +25,8 @@ const COMMON_WORDS: [&str; 14] = [
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Passwords {
-    pub(super) is_guarded: bool,
+    /// `None` until somebody has chosen.
+    pub(super) is_guarded: Option<bool>,
     pub(super) off_since: Option<WallTime>,
     /// The people whom an operator has invited since then.
     pub(super) exempt: BTreeSet<Index>,
@@ -49,8 +50,8 @@ pub fn check_new_password(user: &str, password: &str) -> Result<(), Refusal> {
 
 impl ChatState {
     /// Whether programs too need a reasonable new password, and the present one.
-    pub const fn guards_passwords(&self) -> bool {
-        self.logins.passwords.is_guarded
+    pub fn guards_passwords(&self) -> bool {
+        self.logins.passwords.is_guarded.unwrap_or_else(|| self.cluster_version() >= ADMISSION_VERSION)
     }
 
     /// Whether a password may open that account, or a new one.

@@ -69,11 +69,6 @@ impl ChatState {
         Some(InvitationGrant::single(id, until, is_named))
     }
 
-    /// Whether the chat's only account was made with this link. Then stricter rules for passwords cannot break anybody's program.
-    pub fn has_begun_with(&self, link: &Invitation) -> bool {
-        self.logins.invitations.has(link.id) && self.people_with_accounts().nth(1).is_none()
-    }
-
     pub(in crate::chat) fn people_with_accounts(&self) -> impl Iterator<Item = Index> {
         self.user_names().listed().filter(|user| self.is_person(*user))
     }

@@ -36,8 +36,6 @@ pub(super) struct Messages {
     /// For each edited message, the entry that holds its text; `None` for a deleted message. The views know this too, but
     /// only applying can decide what the second of two simultaneous edits erases.
     revisions: Revisions,
-    /// The messages that a restore brought without their text.
-    textless: Revisions,
     /// For each message with controls or a layout, the entry that holds them.
     controls: Revisions,
     parts: Parts,
@@ -54,7 +52,7 @@ pub(super) struct Messages {
 impl Messages {
     /// About how many bytes of memory edits and deletions take.
     pub(super) fn memory(&self) -> u64 {
-        self.revisions.memory() + self.textless.memory() + self.controls.memory()
+        self.revisions.memory() + self.controls.memory()
     }
 }
 
@@ -99,15 +97,6 @@ impl ChatState {
         self.messages.revisions.get(message) == Some(None)
     }
 
-    /// Whether a restore brought this message without its text, because it is deleted.
-    pub fn was_restored_without_text(&self, message: Index) -> bool {
-        self.messages.textless.get(message).is_some()
-    }
-
-    pub(super) fn note_restored_without_text(&mut self, message: Index) {
-        self.messages.textless.insert(message, None);
-    }
-
     /// Erases the text and the files of a message that has reached its age, or of an entry that changed one.
     pub(super) fn expire_entry(&mut self, entry: Index) {
         let edit = self.revision(entry);
@@ -115,7 +104,6 @@ impl ChatState {
         self.end_files_of(entry);
         self.remove_extras(entry);
         self.messages.revisions.remove(entry);
-        self.messages.textless.remove(entry);
         if self.messages.just_expired.len() == JUST_EXPIRED {
             self.messages.just_expired.pop_front();
         }

@@ -169,6 +169,7 @@ operations! {
     "answer" apps::answer::AnswerInteraction,
     "call_answer" calls::call_answer::NoteCallAnswer,
     "end_call" calls::end_call::EndCall,
+    "admission" logins::admission::SetAdmission,
 }
 pub use self::invalid::InvalidKey;
 pub use self::reply::{OperationReply, Uncalled};

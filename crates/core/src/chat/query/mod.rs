@@ -74,6 +74,7 @@ pub use super::files::reads::download::FilePart;
 pub use super::files::reads::file::FileState;
 pub use super::files::reads::storage::{AccountStorage, StorageInfo};
 pub use super::handles::reads::handles::{HandleInfo, HandleList};
+pub use super::logins::reads::admission_rules::AdmissionRules;
 pub use super::logins::reads::devices::{DeviceInfo, DeviceList};
 pub use super::logins::reads::invitations::{OpenInvitation, OpenInvitations};
 pub use super::logins::reads::login_rules::PasswordRules;
@@ -207,11 +208,12 @@ queries! {
     "short_about" 5 channels::short_about::ShortAbout => ShortChannelInfo,
     "changed_lists" 5 attention::changed_lists::ChangedLists => ListChanges,
     "suspensions" 6 recovery::suspensions::ListSuspensions => SuspensionPage,
+    "admission_rules" 6 logins::admission_rules::DescribeAdmission => AdmissionRules,
 }
 
 /// Handles one kind of query.
 pub trait QueryHandler {
-    /// Who may ask. In mode `strict`, clients need a session for every query.
+    /// Who may ask. In a closed chat, clients need a session for every query.
     fn audience(&self) -> Audience<'_>;
 
     /// Its fields that are names. They are checked where a request enters.
@@ -250,7 +252,7 @@ pub enum Audience<'a> {
     Authenticated,
     /// Such a user, or an operator, who gives no name.
     AuthenticatedOrOperator,
-    /// Operators' tools, but no client of a chat in mode `strict`.
+    /// Operators' tools, but no client of a closed chat.
     Tools,
     /// Whoever may export the chat.
     Backups,
@@ -380,6 +382,7 @@ impl Query {
             | Self::PeopleChanges(_)
             | Self::PeopleUpdates(_)
             | Self::LoginRules(_)
+            | Self::DescribeAdmission(_)
             | Self::RefusedLogins(_)
             | Self::NamedInvitations(_)
             | Self::Notices(_)

@@ -87,6 +87,9 @@ fn opening_of_later(action: LaterAction, act: Act) -> Option<Opening> {
         | LaterAction::PasswordsOn
         | LaterAction::PasswordsOff
         | LaterAction::ShowAddresses
+        | LaterAction::RegistrationAuto
+        | LaterAction::RegistrationOpen
+        | LaterAction::AdmitKeyless
         | LaterAction::DeviceCopiesOn => Some(setting(act)),
         LaterAction::ReinstateAddress => Some(Opening::Address),
         LaterAction::ConnectLogin
@@ -105,6 +108,9 @@ fn opening_of_later(action: LaterAction, act: Act) -> Option<Opening> {
         | LaterAction::ChangeAddress
         | LaterAction::ChangePassword
         | LaterAction::HideAddresses
+        | LaterAction::RegistrationInvite
+        | LaterAction::RegistrationClosed
+        | LaterAction::RefuseKeyless
         | LaterAction::ReinstateLogin => None,
     }
 }

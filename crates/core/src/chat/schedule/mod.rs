@@ -56,11 +56,6 @@ impl Schedule {
 }
 
 impl ChatState {
-    /// Whether any message waits. It is private, even in a chat without passwords.
-    pub fn has_scheduled_messages(&self) -> bool {
-        !self.schedule.all.is_empty()
-    }
-
     /// Erases a scheduled message, and those of its files that are neither sent nor `kept`.
     fn end_scheduled(&mut self, author: Index, entry: Index, kept: &[FileId]) {
         let Some(ended) = self.schedule.all.remove(&(author, entry)) else { return };

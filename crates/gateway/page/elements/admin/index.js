@@ -18,7 +18,6 @@ const narrow = matchMedia('(max-width: 1040px)');
 const addressOf = ({ path }) => `${ADMIN}/${path}`;
 
 class Administration extends View {
-  registration = 'open';
   #address = location.hash;
   /** Each address gets a new screen, which takes over the focus from the one before. */
   #inheritsFocus = !!document.activeElement?.closest('papo-admin');
@@ -69,7 +68,7 @@ class Administration extends View {
     const { client } = this;
     const back = backButton(client, t.admin.title, () => goBack(ADMIN));
     const header = h('header', null, back, h('div', { class: 'title' }, h('h1', null, title)));
-    const page = h('div', { class: 'page', tabIndex: 0, role: 'region', 'aria-label': title }, create(client, this.registration));
+    const page = h('div', { class: 'page', tabIndex: 0, role: 'region', 'aria-label': title }, create(client));
     return keep(path, h('div', { class: 'pane admin-section' }, header, page));
   }
 }
@@ -78,14 +77,14 @@ customElements.define('papo-admin', Administration);
 
 /**
  * The screen of the administration that the address selects, if any.
- * @param {Client} client @param {string} registration @returns {HTMLElement | undefined}
+ * @param {Client} client @returns {HTMLElement | undefined}
  */
-export function adminPage(client, registration) {
+export function adminPage(client) {
   const moved = SECTIONS.find(({ formerly }) => formerly === location.hash);
   if (moved) {
     redirect(addressOf(moved));
     return h('div');
   }
   const isInside = location.hash === ADMIN || location.hash.startsWith(`${ADMIN}/`);
-  return isInside ? Object.assign(new Administration(), { client, registration }) : undefined;
+  return isInside ? Object.assign(new Administration(), { client }) : undefined;
 }

@@ -21,7 +21,7 @@ import { teamSection } from './team.js';
  * @property {string} path  What follows the administration's address.
  * @property {string} title
  * @property {Parameters<typeof import('../../dom.js').icon>[0]} symbol
- * @property {(client: Client, registration: string) => HTMLElement} create  The content, without a header.
+ * @property {(client: Client) => HTMLElement} create  The content, without a header.
  * @property {string} [needs]  A service without which the section is not offered.
  * @property {() => boolean} [isOff]  Whether the operator has left the feature out.
  * @property {string} [formerly]  An address of earlier releases that leads here.

@@ -9,26 +9,12 @@ import { withProvider } from '../../sso.js';
 import { explain } from '../complaint.js';
 import { passwordRules } from '../password-rules.js';
 import { View } from '../view.js';
+import { admissionRules } from './admission.js';
 import { answerOf } from './answer.js';
 
 /** @typedef {import('../../logic/client.js').Client} Client */
 
 const texts = t.admin.security;
-
-/** Registration is a setting of the servers, so the page can only say how to change it. @param {string} registration @returns {HTMLElement} */
-function registrationPart(registration) {
-  const other = registration === 'invite' ? 'open' : 'invite';
-  const settings = [
-    ['make run', `make run ARGS="--registration ${other}"`],
-    ['papo local', `papo local --registration ${other}`],
-    ['Compose', `echo PAPO_REGISTRATION=${other} >> .env && docker compose up -d`],
-    ['Helm', `helm upgrade papo helm/papo --reset-then-reuse-values --set servidor.settings.registration=${other} --set gateway.settings.registration=${other}`],
-  ];
-  const ways = settings.map(([way, command]) => h('div', null, h('dt', null, way), h('dd', null, h('code', null, command))));
-  return section({ title: texts.registration },
-    h('p', { 'data-registration': registration }, texts.modes[registration]),
-    h('details', { class: 'how' }, h('summary', null, texts.changeTo[other]), h('dl', null, ways)));
-}
 
 /** @param {boolean} isRequired @returns {Promise<boolean>} whether it was done */
 async function requireFactor(isRequired) {
@@ -57,7 +43,6 @@ function devicesPart(client) {
 }
 
 class SecuritySection extends View {
-  registration = 'open';
   /** The name of the provider of single sign-on. @type {string | undefined} */
   #provider;
 
@@ -72,7 +57,7 @@ class SecuritySection extends View {
   render() {
     const { client } = this;
     return [
-      keep('registration', registrationPart(this.registration)),
+      client.features.offers('admission') && keep('admission', section({ title: texts.registration }, admissionRules(client))),
       client.features.offers('password_rules') && keep('passwords', section({ title: texts.passwords }, passwordRules(client, () => !!this.#provider))),
       client.features.offers('require_second_factor') && keep('factor', factorPart(client)),
       section({ title: t.sso.title }, h('p', null, this.#provider ? texts.signOn(this.#provider) : texts.noSignOn)),
@@ -83,5 +68,5 @@ class SecuritySection extends View {
 
 customElements.define('papo-admin-security', SecuritySection);
 
-/** @param {Client} client @param {string} registration @returns {HTMLElement} */
-export const securitySection = (client, registration) => Object.assign(new SecuritySection(), { client, registration });
+/** @param {Client} client @returns {HTMLElement} */
+export const securitySection = (client) => Object.assign(new SecuritySection(), { client });

@@ -33,12 +33,28 @@ export default {
 
   security: {
     registration: 'Registration',
-    modes: {
-      open: 'Open: anybody who reaches the web app can create an account.',
-      invite: 'By invitation: a new account needs an invitation from an administrator.',
-      closed: 'Closed: only the operator of the servers can invite people.',
+    rules: {
+      auto: ['By invitation', 'People need an invitation. Programs that hold a key of the servers, such as the operator’s terminal, need none.'],
+      invite: ['By invitation, without exceptions', 'Programs and terminals need an invitation too.'],
+      open: ['Open', 'Anybody who reaches the chat can create an account.'],
+      closed: ['Closed', 'Only the operator of the servers can invite people.'],
     },
-    changeTo: { invite: 'How to require an invitation', open: 'How to open registration' },
+    fixed: 'The operator has set this with `--registration` or `PAPO_REGISTRATION`.',
+    confirmOpen: {
+      title: 'Open registration?',
+      text: 'Anybody who reaches the chat can then create an account, and read all public channels with their history.',
+      action: 'Open registration',
+    },
+    keyless: {
+      label: 'Let in clients without a key',
+      hint: 'The course project’s clients need this. Any program that reaches the ZeroMQ ports can then read public channels and write in them.',
+      fixed: 'The operator has set this with --mode or PAPO_MODE.',
+      question: {
+        title: 'Let in clients without a key?',
+        text: 'Any program that reaches the ZeroMQ ports can then read public channels with their history, without an account.',
+        action: 'Let them in',
+      },
+    },
     passwords: 'Passwords',
     signOn: (label) => `People can log in with ${label}.`,
     noSignOn: 'Not set up. The operator can add a provider (docs/managing/single-sign-on.md).',

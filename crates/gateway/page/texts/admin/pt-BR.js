@@ -38,13 +38,29 @@ export default {
 
   security: {
     registration: 'Cadastro',
-    /** @type {Record<string, string>} */
-    modes: {
-      open: 'Aberto: quem chega ao aplicativo web pode criar uma conta.',
-      invite: 'Por convite: uma conta nova precisa de um convite da administração.',
-      closed: 'Fechado: só o operador pode convidar.',
+    /** @type {Record<string, string[]>} */
+    rules: {
+      auto: ['Por convite', 'As pessoas precisam de convite. Programas que têm uma chave dos servidores, como o terminal do operador, não precisam.'],
+      invite: ['Por convite, sem exceções', 'Programas e terminais também precisam de convite.'],
+      open: ['Aberto', 'Quem acessa o chat pode criar uma conta.'],
+      closed: ['Fechado', 'Só o operador dos servidores pode convidar.'],
     },
-    changeTo: { invite: 'Como exigir convite', open: 'Como abrir o cadastro' },
+    fixed: 'O operador definiu isso com `--registration` ou `PAPO_REGISTRATION`.',
+    confirmOpen: {
+      title: 'Abrir o cadastro?',
+      text: 'Quem acessa o chat poderá criar uma conta e ler todos os canais públicos, com o histórico.',
+      action: 'Abrir o cadastro',
+    },
+    keyless: {
+      label: 'Admitir clientes sem chave',
+      hint: 'Os clientes do projeto da disciplina precisam disso. Qualquer programa que alcance as portas ZeroMQ poderá ler os canais públicos e escrever neles.',
+      fixed: 'O operador definiu isso com --mode ou PAPO_MODE.',
+      question: {
+        title: 'Admitir clientes sem chave?',
+        text: 'Qualquer programa que alcance as portas ZeroMQ poderá ler os canais públicos, com o histórico, sem ter conta.',
+        action: 'Admitir',
+      },
+    },
     passwords: 'Senhas',
     /** @type {Named} */
     signOn: (label) => `As pessoas podem entrar com ${label}.`,

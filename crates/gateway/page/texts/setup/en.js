@@ -44,7 +44,7 @@ export default {
     closed: 'Registration is closed in this chat. For each person, run `papo invite` where the chat runs, and send them the code with this page’s address.',
     open: [
       'Registration is open',
-      'Anybody who reaches the chat can create an account, also without the link. To admit only invited people, restart it with `PAPO_REGISTRATION=invite`.',
+      'Anybody who reaches the chat can create an account, also without the link. To admit only invited people, restart it without `--registration open`.',
     ],
     plainHttp: [
       'Some things need HTTPS',

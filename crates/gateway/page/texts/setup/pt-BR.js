@@ -45,7 +45,7 @@ export default {
     closed: 'O cadastro deste chat está fechado. Para cada pessoa, execute `papo invite` onde o chat roda, e mande a ela o código com o endereço desta página.',
     open: [
       'O cadastro está aberto',
-      'Quem acessa o chat pode criar uma conta, mesmo sem o link. Para admitir só quem tem convite, reinicie-o com `PAPO_REGISTRATION=invite`.',
+      'Quem acessa o chat pode criar uma conta, mesmo sem o link. Para admitir só quem tem convite, reinicie-o sem `--registration open`.',
     ],
     plainHttp: [
       'Alguns recursos precisam de HTTPS',

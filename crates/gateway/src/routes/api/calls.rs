@@ -12,7 +12,7 @@ use papo_client::{Answer, Expectation, Failure, Operation, Reason, Refusal, Serv
 use papo_core::chat::HOOK_PREFIX;
 use papo_wire::json::Bounds;
 use papo_wire::reply::Reply;
-use papo_wire::request::{Body, Registration, Request, RequestExtras};
+use papo_wire::request::{Body, Request, RequestExtras};
 use papo_wire::{json, text};
 use serde_json::{Map, Value};
 
@@ -296,7 +296,7 @@ async fn log_in(
     extras: RequestExtras,
 ) -> Result<(Request, Reply), Refused> {
     let mut request = decoding(|| json::request(service, &data))??;
-    if web.registration != Registration::Open && request.invitation.is_none() {
+    if request.register && request.invitation.is_none() && !web.registration.is_open(&web.people).await? {
         if data.get("register") == Some(&Value::Bool(true)) {
             return Err(Failure::new(service, Reason::InvitationRequired).into());
         }

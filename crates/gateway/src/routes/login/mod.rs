@@ -3,6 +3,7 @@
 pub(super) mod cookie;
 mod greeting;
 pub(super) mod oidc;
+pub(super) mod registration;
 pub(super) mod second_factor;
 pub(super) mod sessions;
 

@@ -13,7 +13,7 @@ use papo_client::{
 };
 use papo_core::chat::{DeviceLabel, PAGE_LOGIN, SessionClaims, check_new_password};
 use papo_wire::limits::REQUEST_ID_BYTES;
-use papo_wire::request::{Body, Registration, Request, RequestExtras};
+use papo_wire::request::{Body, Request, RequestExtras};
 use serde::Deserialize;
 use serde_json::{Value, json};
 use tokio::time::timeout;
@@ -80,17 +80,20 @@ pub(super) async fn renew(
     headers: HeaderMap,
 ) -> Result<Response, Refused> {
     let cookies = Cookies::read(&headers);
-    let (chat, forget) = if cookies.is_empty() {
-        (timeout(GLANCE, chat_id(&web)).await.ok().and_then(Result::ok), HeaderMap::new())
-    } else {
-        match enter(&web, &cookies).await? {
-            (own, Some(Resumed { proof, done, .. })) => {
-                return Ok(welcome(&web, visitor, &own, &proof, &done));
-            }
-            (own, None) => (Some(own.chat.clone()), own.forget()),
+    let find = async {
+        if cookies.is_empty() {
+            return Ok(None);
         }
+        enter(&web, &cookies).await.map(Some)
     };
-    let registration: &str = web.registration.into();
+    let (found, registration) = tokio::join!(find, registration(&web));
+    let (chat, forget) = match found? {
+        None => (timeout(GLANCE, chat_id(&web)).await.ok().and_then(Result::ok), HeaderMap::new()),
+        Some((own, Some(Resumed { proof, done, .. }))) => {
+            return Ok(welcome(&web, visitor, &own, &proof, &done, registration));
+        }
+        Some((own, None)) => (Some(own.chat.clone()), own.forget()),
+    };
     let mut body = json!({ "registration": registration, "reason": Reason::InvalidSession.as_str() });
     if let Some(chat) = chat {
         body["chat"] = chat.into();
@@ -116,7 +119,7 @@ pub(super) async fn begin(
     Json(login): Json<Login>,
 ) -> Result<Response, Refused> {
     let Login { user, password, register, invitation, code, request_id } = login;
-    if register && invitation.is_none() && web.registration != Registration::Open {
+    if register && invitation.is_none() && !web.registration.is_open(&web.people).await.map_err(Refused)? {
         return Err(Refused::by("login", Reason::InvitationRequired));
     }
     let register = register || invitation.is_some();
@@ -140,7 +143,7 @@ pub(super) async fn begin(
     let proof =
         Proof { user: done.user.clone().unwrap_or(user), token: done.session.clone().unwrap_or_default() };
     let own = cookies.own(done.cluster.clone().ok_or_else(Refused::unavailable)?, is_older_valid);
-    Ok(welcome(&web, visitor, &own, &proof, &done))
+    Ok(welcome(&web, visitor, &own, &proof, &done, registration(&web).await))
 }
 
 /// Changes the user's password. This ends the user's other sessions.
@@ -164,7 +167,7 @@ pub(super) async fn change(
     extras.keep_tokens = keep_tokens;
     let done = call(&web, "password", keys, extras).await?;
     let proof = Proof { user, token: done.session.clone().unwrap_or_default() };
-    Ok(welcome(&web, visitor, &own, &proof, &done))
+    Ok(welcome(&web, visitor, &own, &proof, &done, registration(&web).await))
 }
 
 /// Checks a password by logging in, since the request `password` ignores it if the account has none.
@@ -290,6 +293,14 @@ async fn are_passwords_off(web: &Web) -> bool {
     matches!(answer, Ok(Ok(Answer::Read(QueryReply::LoginRules(rules)))) if rules.off)
 }
 
+/// This only arranges the page, so a chat that is too slow to answer counts as needing invitations.
+async fn registration(web: &Web) -> &'static str {
+    match timeout(GLANCE, web.registration.is_open(&web.people)).await {
+        Ok(Ok(true)) => "open",
+        _ => "invite",
+    }
+}
+
 impl Proof {
     /// Returns the request that resumes this session at `positions`.
     pub(in crate::routes) fn ask(&self, positions: Saved) -> Ask {
@@ -346,8 +357,14 @@ async fn answer(
     }
 }
 
-fn welcome(web: &Web, visitor: Visitor, own: &OwnCookies, proof: &Proof, done: &OperationReply) -> Response {
-    let registration: &str = web.registration.into();
+fn welcome(
+    web: &Web,
+    visitor: Visitor,
+    own: &OwnCookies,
+    proof: &Proof,
+    done: &OperationReply,
+    registration: &str,
+) -> Response {
     let mut body = json!({
         "user": proof.user, "admin": done.admin, "guest": done.guest, "second_factor_required": done.second_factor_required,
         "registration": registration, "chat": own.chat,

@@ -2,6 +2,8 @@
 
 use std::time::Duration;
 
+use papo_core::chat::RegistrationRule;
+
 use super::comeback::{bring_back, delete};
 use super::facts::Facts;
 use super::separate_ways::finish_deletions;
@@ -303,6 +305,25 @@ fn a_pin_and_a_reaction_that_were_taken_back_later_stay_away() {
     let before = Facts::of(&mut chat);
     merge(&mut chat, &mut original);
     assert_eq!(Facts::of(&mut chat), before);
+}
+
+#[test]
+fn a_backup_brings_back_who_gets_in_but_opens_no_chat_that_is_in_use() {
+    let is_open = |chat: &MemoryChat| {
+        [
+            chat.state.is_open_to_newcomers(RegistrationRule::Auto),
+            chat.state.admits_keyless(RegistrationRule::Auto),
+        ]
+    };
+    let (mut in_use, mut opened) = parted(team());
+    in_use.must("ana", "publish", json!({"channel": "geral", "message": "só para nós"}));
+    opened.must("ana", "admission", json!({"keyless": true}));
+    opened.must("ana", "admission", json!({"registration": "open"}));
+    merge(&mut in_use, &mut opened);
+    assert_eq!(is_open(&in_use), [false; 2]);
+    let mut empty = MemoryChat::new();
+    merge(&mut empty, &mut opened);
+    assert_eq!(is_open(&empty), [true; 2]);
 }
 
 #[test]

@@ -51,9 +51,6 @@ fn a_restored_chat_lacks_what_had_expired_and_goes_on_erasing() {
         (texts(&restored), restored.state.retention_days(None)),
         (vec!["resposta nova".to_owned()], Some(30))
     );
-    assert!(
-        restored.messages().into_iter().all(|message| !restored.state.was_restored_without_text(message))
-    );
     pass(&mut restored, 20);
     restored.expire();
     import(&mut restored, &backup).expect("it can be repeated");

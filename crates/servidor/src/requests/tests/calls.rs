@@ -26,7 +26,7 @@ fn waiting_start() -> (ClientRequests<()>, Replica) {
     let origin = Origin::Direct { envelope: Vec::new() };
     let id = RequestId::Client("start".to_owned());
     let metrics = Metrics::new(&Registry::new("servidor", "0"));
-    let mut requests = ClientRequests::new(About::default(), Registration::Open, salts(), metrics);
+    let mut requests = ClientRequests::new(About::default(), RegistrationRule::Open, salts(), metrics);
     requests.pending.insert(TOKEN, Pending::new(origin, start, id, NOW.instant + direct::PATIENCE));
     (requests, coordinator(&chat))
 }

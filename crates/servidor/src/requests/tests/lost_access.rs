@@ -101,7 +101,7 @@ fn reveals_the_secret(service: &str, meanwhile: (&str, &str, Value)) -> bool {
     let session = chat.state.sign_session(&name("bia"), TIME, 0);
     let request = Request { session, ..Request::new(Body::Read(query.expect("its keys").expect("a query"))) };
     let metrics = Metrics::new(&Registry::new("servidor", "0"));
-    let mut requests = ClientRequests::<()>::new(About::default(), Registration::Open, salts(), metrics);
+    let mut requests = ClientRequests::<()>::new(About::default(), RegistrationRule::Open, salts(), metrics);
     let mut answer = requests.asked_directly(NOW, &mut coordinator(&chat), Vec::new(), &[request.encode()]);
     assert!(answer.is_none(), "{service} waits for the disk: {answer:?}");
 

@@ -26,7 +26,7 @@ fn waiting_login() -> (ClientRequests<()>, Replica) {
     let mut pending = Pending::new(origin, login, id, NOW.instant + direct::PATIENCE);
     pending.request.hashed("$argon2id$nova");
     let metrics = Metrics::new(&Registry::new("servidor", "0"));
-    let mut requests = ClientRequests::new(About::default(), Registration::Open, salts(), metrics);
+    let mut requests = ClientRequests::new(About::default(), RegistrationRule::Open, salts(), metrics);
     requests.pending.insert(TOKEN, pending);
     (requests, coordinator(&chat))
 }

@@ -33,7 +33,8 @@ const GREETING: &str = "bom dia";
 const SAFE_PASSWORD: &str = "uma frase que ninguém viu";
 
 /// These succeed for any stranger at the login form.
-const PUBLIC: [&str; 8] = [
+const PUBLIC: [&str; 9] = [
+    "admission_rules",
     "features",
     "forgot_password",
     "greeting",

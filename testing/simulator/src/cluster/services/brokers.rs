@@ -48,7 +48,7 @@ impl Cluster {
         broker.wakes_at = None;
         let incarnation = ((broker.number as u64 + 1) << 32) | broker.life;
         // No rate limit: simulated clients are few and quick.
-        let policy = Policy { rate: None, open, ..Policy::default() };
+        let policy = Policy { rate: None, keyless: Some(open), ..Policy::default() };
         broker.dispatcher = Some(Dispatcher::new(policy, incarnation));
     }
 

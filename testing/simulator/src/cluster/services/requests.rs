@@ -5,8 +5,8 @@ use std::sync::OnceLock;
 use std::sync::mpsc;
 use std::time::Duration;
 
-use papo_core::chat::ViewUpdate;
 use papo_core::chat::views::{self, List, Order, Row, Rows, Tables};
+use papo_core::chat::{RegistrationRule, ViewUpdate};
 use papo_core::clock::Now;
 use papo_core::log::{Entry, Index};
 use papo_core::replica::{Answer, Replica, RequestToken};
@@ -17,7 +17,6 @@ use papo_transport::Frames;
 use papo_wire::envelope::{ServidorHeartbeat, ToBroker, ToServidor};
 use papo_wire::publication::Publication;
 use papo_wire::reply::Reply;
-use papo_wire::request::Registration;
 use papo_wire::stamp::Stamp;
 
 use super::brokers::identity;
@@ -55,7 +54,7 @@ impl AllRequests {
             };
             // Only a servidor that serves sends mail.
             let about = About { is_serving: true, ..About::default() };
-            let mut requests = ClientRequests::new(about, Registration::Open, Box::new(salts), metrics());
+            let mut requests = ClientRequests::new(about, RegistrationRule::Open, Box::new(salts), metrics());
             requests.turn_on_mail(Duration::from_secs(5));
             requests
         })

@@ -7,7 +7,7 @@ use crate::chat::operation::{ApplyContext, Field, InvalidKey, OperationHandler, 
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
 
-/// Tells later imports what has become of something from another chat. It changes nothing, and only `papo import` writes it.
+/// Tells later imports what has become of something from another chat. Only `papo import` writes it.
 ///
 /// Without a name it says that the thing was imported. Backups keep that even after they have dropped a deleted channel.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
@@ -54,6 +54,7 @@ impl OperationHandler for ImportMark {
         self.channel
             .iter()
             .try_for_each(|channel| chat.channel_names().require(channel, Refusal::NoSuchChannel))?;
+        chat.note_imported_people();
         if let Some(user) = &self.user {
             chat.note_history(user.id(context.index));
         }

@@ -60,6 +60,9 @@ impl OperationHandler for Provision {
         chat.list_user(user);
         chat.note_provisioned_user(user);
         chat.set_directory_entry(user, context.index, [&self.user_name, &self.external_id, &self.attributes]);
+        if context.is_restored {
+            chat.note_imported_people();
+        }
         // Importers write as an operator, and directories with an administrator's token.
         if context.author != OPERATOR {
             chat.note_blank(user);

@@ -1,6 +1,7 @@
 //! Each of these operations also has a line in [the list](crate::chat::operation).
 
 pub(in crate::chat) mod accept_invitation;
+pub(in crate::chat) mod admission;
 pub(in crate::chat) mod connect_login;
 pub(in crate::chat) mod device_note;
 pub(in crate::chat) mod disable_second_factor;

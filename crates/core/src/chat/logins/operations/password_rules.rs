@@ -58,7 +58,7 @@ impl OperationHandler for SetPasswordRules {
             return Err(Refusal::NoSignOn);
         }
         let rules = &mut chat.logins.passwords;
-        rules.is_guarded = self.guarded.unwrap_or(rules.is_guarded);
+        rules.is_guarded = self.guarded.or(rules.is_guarded);
         if self.off == Some(false) {
             rules.off_since = None;
         }

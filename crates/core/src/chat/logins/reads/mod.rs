@@ -1,5 +1,6 @@
 //! Each of these reads also has a line in [the list](crate::chat::query).
 
+pub(in crate::chat) mod admission_rules;
 pub(in crate::chat) mod devices;
 pub(in crate::chat) mod invitations;
 pub(in crate::chat) mod login_rules;

@@ -1,0 +1,120 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::accounts::roles::OPERATOR;
+use crate::chat::consequences::{
+    Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Policy, Scene, Senders,
+};
+use crate::chat::operation::invalid::require;
+use crate::chat::operation::{ApplyContext, InvalidKey, OperationHandler, Requester};
+use crate::chat::views::Change;
+use crate::chat::{ADMISSION_VERSION, ChatState, Refusal, RegistrationRule};
+use crate::log::NameRef;
+
+/// Changes who gets into the chat. It has one of its two keys. The author is an administrator or an operator.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[serde(default)]
+pub struct SetAdmission {
+    /// Who may register. Only an operator chooses `closed`, or ends it.
+    pub registration: Option<RegistrationRule>,
+    /// Whether ZeroMQ clients with neither a key nor an account, such as the course project's, may read public channels and talk.
+    pub keyless: Option<bool>,
+}
+
+impl SetAdmission {
+    /// The write that keeps a flag which requires invitations, so that a start without it does not open the chat.
+    pub fn keeping(chat: &ChatState, flag: RegistrationRule) -> Option<Self> {
+        let is_strict = matches!(flag, RegistrationRule::Invite | RegistrationRule::Closed);
+        (is_strict && chat.cluster_version() >= ADMISSION_VERSION && chat.admission().registration != flag)
+            .then_some(Self { registration: Some(flag), keyless: None })
+    }
+
+    /// Whether it is of a backup, and would open a team's chat to which that backup is only added.
+    fn is_overruled(&self, chat: &ChatState, context: ApplyContext) -> bool {
+        let present = chat.admission().registration;
+        let opens = match self.registration {
+            Some(RegistrationRule::Open) => true,
+            Some(RegistrationRule::Auto) => present != RegistrationRule::Open,
+            Some(RegistrationRule::Invite) => present == RegistrationRule::Closed,
+            Some(RegistrationRule::Closed) => false,
+            None => self.keyless == Some(true),
+        };
+        opens && context.is_restored && chat.is_in_use()
+    }
+}
+
+impl OperationHandler for SetAdmission {
+    fn since_version(&self) -> u32 {
+        ADMISSION_VERSION
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::AuthenticatedOrOperator
+    }
+
+    fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
+        require(
+            self.registration.is_some() != self.keyless.is_some(),
+            "keyless",
+            "true ou false, se e somente se falta `registration`",
+            "true or false, if and only if `registration` is absent",
+        )
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        context.require(chat.administers(context.author))?;
+        let concerns_closing = self
+            .registration
+            .is_some_and(|rule| [rule, chat.admission().registration].contains(&RegistrationRule::Closed));
+        if concerns_closing && context.author != OPERATOR && !context.is_restored {
+            return Err(Refusal::SetByOperator);
+        }
+        if self.is_overruled(chat, context) {
+            return Ok(());
+        }
+        let admission = chat.admission_mut();
+        admission.changed_at = context.index;
+        admission.registration = self.registration.unwrap_or(admission.registration);
+        admission.keyless = self.keyless.or(admission.keyless);
+        chat.note(Change::Team);
+        Ok(())
+    }
+}
+
+impl Consequences for SetAdmission {
+    fn policy() -> Policy {
+        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: false }
+    }
+
+    fn effects(&self, _: &NameRef) -> Effects {
+        match self.keyless {
+            Some(is_on) => Effects::new().switches(Matter::KeylessClients.of_chat(), is_on),
+            None => Effects::new().sets(Matter::Registration.of_chat()),
+        }
+    }
+
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        let opens = self.keyless == Some(true) || self.registration == Some(RegistrationRule::Open);
+        (!opens).then(|| "the rules for getting into the chat were changed".to_owned())
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        let action = match self.registration {
+            Some(RegistrationRule::Auto) => LaterAction::RegistrationAuto,
+            Some(RegistrationRule::Open) => LaterAction::RegistrationOpen,
+            Some(RegistrationRule::Invite) => LaterAction::RegistrationInvite,
+            Some(RegistrationRule::Closed) => LaterAction::RegistrationClosed,
+            None if self.keyless? => LaterAction::AdmitKeyless,
+            None => LaterAction::RefuseKeyless,
+        };
+        (!self.is_overruled(scene.chat, scene.context)).then(|| scene.act(action))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::logged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        false
+    }
+}
