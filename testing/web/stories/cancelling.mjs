@@ -1,7 +1,7 @@
 /** Nothing happens against the user's last decision: not after Cancel, not unseen later, and not twice. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { inspect } from '../inspect.mjs';
+import { inspect, inspectInBothSizes } from '../inspect.mjs';
 import { Account } from '../live/account.mjs';
 import { network } from '../network.mjs';
 import { eventually, go, LANGUAGES, PHONE, WIDE } from '../people.mjs';
@@ -94,7 +94,7 @@ for (const screen of SCREENS) {
     await gone(page, QUESTION);
     await page.keyboard.press('Escape');
     await page.waitForSelector(`body > ${waits('unsure')}`);
-    await inspect(page, `write-unsure-${locale}`);
+    await inspectInBothSizes(page, `write-unsure-${locale}`);
     await revive();
     await page.waitForSelector(`.notice:text-is("${t.errorText({ reason: 'withdrawn' })}")`);
     await gone(page, waits('unsure'));
