@@ -128,7 +128,6 @@ class AccessReview {
     const client = this.#client;
     const explained = explain(['reinstate', 'email'].includes(service) ? { denied: t.logins.onlyOperator } : {});
     const sendAll = async () => {
-      client.requireConnection();
       for (const keys of requests) await client.connection.ask(service, keys).catch(explained);
     };
     client.attempt(sendAll().finally(() => this.fetch()));

@@ -38,7 +38,6 @@ export async function deleteAccount(client, user, words = t.team.manage) {
   const closing = new AbortController();
 
   const submit = async () => {
-    client.requireConnection();
     /** @type {('deactivate' | 'delete_messages')[]} */
     const steps = deactivates ? ['deactivate', 'delete_messages'] : ['delete_messages'];
     const options = { first: withMessages.checked ? steps : [], waiting: () => setText(progress, texts.waiting), signal: closing.signal };

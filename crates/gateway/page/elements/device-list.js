@@ -83,7 +83,6 @@ export class DeviceList extends View {
   #endButton(id, name, question) {
     const end = async () => {
       if (!(await confirm({ ...question, action: texts.end }))) return;
-      this.client.requireConnection();
       await this.client.connection.ask('end_device', { id }).finally(() => this.#fetch());
       this.focus({ preventScroll: true });
     };

@@ -15,7 +15,6 @@ const texts = t.accounts.email;
 
 /** @param {import('../logic/client.js').Client} client @param {{user?: string, email?: string}} keys @returns {Promise<void>} */
 async function save(client, keys) {
-  client.requireConnection();
   await client.connection.ask('email', keys).catch(explain({ denied: t.logins.onlyOperator }));
   await client.people.fetch();
 }

@@ -118,7 +118,6 @@ export function openManagement(client, user) {
  */
 async function askAndSend(client, question, service, keys, done) {
   if (!(await confirm(question))) return false;
-  client.requireConnection();
   await client.connection.ask(service, keys);
   client.people.refresh();
   client.notice(() => done);
@@ -195,7 +194,6 @@ async function deactivate(client, user) {
   const handover = features.offers('departure') && drawHandover(people, user, await connection.ask('departure', { person: user }));
   const twins = await twinWarnings(client, user);
   return ask({ title: texts.title(name), text: texts.text, action: t.team.manage.remove, isDangerous: true }, [...twins, handover], async () => {
-    client.requireConnection();
     await connection.ask(features.offers('deactivate') ? 'deactivate' : 'remove', { user });
     client.notice(() => texts.done(name));
   }).isDone;
