@@ -49,8 +49,8 @@ impl Received {
         Ok(())
     }
 
-    /// Makes the request a message of its hook, in the hook's channel, or the preview of one. Otherwise a hook can only ask for
-    /// `features`, which shows a gateway that the token is valid.
+    /// Makes the request a message of its hook, in the hook's channel, or the preview or the file of one. Otherwise a hook can only
+    /// ask for `features`, which shows a gateway that the token is valid.
     pub(crate) fn prove_hook(&mut self, chat: &ChatState) -> Result<(), Reason> {
         let hook = self.session.as_deref().and_then(|token| chat.verify_hook(token));
         match (hook, &mut self.request.body) {
@@ -61,8 +61,16 @@ impl Received {
                 (self.author, self.authenticated_user) = (Some(chat.account_name(user)), Some(user));
                 Ok(())
             }
-            // Only a gateway may request this, and only for a message of the same author.
-            (Some((user, _)), Body::Write(Operation::AddPreview(_))) => {
+            // Only a gateway may request a preview, and only for a message of the same author. A file holds a text that is too long.
+            (
+                Some((user, _)),
+                Body::Write(
+                    Operation::AddPreview(_)
+                    | Operation::StartUpload(_)
+                    | Operation::UploadChunk(_)
+                    | Operation::CancelUpload(_),
+                ),
+            ) => {
                 (self.author, self.authenticated_user) = (Some(chat.account_name(user)), Some(user));
                 Ok(())
             }

@@ -28,7 +28,7 @@ pub use mention::{AT_SIGNS, Crowd};
 pub use node::{Align, Node, Token};
 pub use shorten::{OMISSION, shorten};
 pub use silence::silence;
-pub use split::{Piece, split};
+pub use split::{Piece, ends, split};
 
 /// The most levels of a tree, counting its leaves. Deeper nesting is flattened.
 pub const MAX_DEPTH: usize = 8;

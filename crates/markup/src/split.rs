@@ -45,20 +45,53 @@ pub fn split(text: &str, most: usize) -> Vec<Piece> {
             break;
         }
         let end = start + good_end(&rest[..reach(rest, room - RESERVE)]);
-        let cut = Cut::near(text, start..end, &elements);
-        let after = &text[cut.at..];
-        // The spaces of code have a meaning. Elsewhere, a space beside a mark would undo that mark.
-        let (kept, after) = if cut.closing.starts_with('\n') {
-            (&text[start..cut.at], after.strip_prefix('\n').unwrap_or(after))
-        } else {
-            (text[start..cut.at].trim_end(), after.trim_start_matches(' ').trim_start_matches('\n'))
-        };
-        pieces.push(Piece { opening, range: start..start + kept.len(), closing: cut.closing });
-        start = text.len() - after.len();
-        opening = table_head(text, start).filter(|_| cut.opening.is_empty()).unwrap_or(cut.opening);
+        let (piece, next) = divide(text, Piece { opening, range: start..end, ..Piece::default() }, &elements);
+        pieces.push(piece);
+        start = next.range.start;
+        opening = next.opening;
     }
     pieces.retain(|piece| !text[piece.range.clone()].trim().is_empty());
     pieces
+}
+
+/// Returns the beginning and the end of a text, which together have at most `most` bytes, as for [`split`]. Returns `None` if all of it fits.
+pub fn ends(text: &str, most: usize) -> Option<[Piece; 2]> {
+    if reach(text, most) == text.len() {
+        return None;
+    }
+    let elements = elements(text);
+    let mut used = 0;
+    let beyond = text.rfind(|letter| {
+        used += cost(letter);
+        used > most / 2 - NEAR
+    })?;
+    let before = text.floor_char_boundary(beyond.saturating_sub(NEAR / 2));
+    let range = before..before + good_end(&text[before..beyond]);
+    let (_, last) = divide(text, Piece { range, ..Piece::default() }, &elements);
+    let room = most.saturating_sub(last.of(text).chars().map(cost).sum::<usize>() + RESERVE);
+    let rest = &text[..last.range.start];
+    let range = 0..good_end(&rest[..reach(rest, room)]);
+    let (first, _) = divide(text, Piece { range, ..Piece::default() }, &elements);
+    Some([first, last])
+}
+
+/// Ends a piece at or shortly before the end of its range. Returns it, and all that follows it.
+fn divide(text: &str, piece: Piece, elements: &[(Range<usize>, Option<String>)]) -> (Piece, Piece) {
+    let start = piece.range.start;
+    let cut = Cut::near(text, piece.range, elements);
+    let after = &text[cut.at..];
+    // The spaces of code have a meaning. Elsewhere, a space beside a mark would undo that mark.
+    let (kept, after) = if cut.closing.starts_with('\n') {
+        (&text[start..cut.at], after.strip_prefix('\n').unwrap_or(after))
+    } else {
+        (text[start..cut.at].trim_end(), after.trim_start_matches(' ').trim_start_matches('\n'))
+    };
+    let next = text.len() - after.len();
+    let opening = table_head(text, next).filter(|_| cut.opening.is_empty()).unwrap_or(cut.opening);
+    (
+        Piece { opening: piece.opening, range: start..start + kept.len(), closing: cut.closing },
+        Piece { opening, range: next..text.len(), closing: String::new() },
+    )
 }
 
 fn cost(letter: char) -> usize {

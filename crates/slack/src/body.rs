@@ -6,9 +6,9 @@ use papo_wire::json::Bounds;
 use serde_json::{Map, Value};
 
 use crate::encoding::{decode, narrow};
-use crate::fields::ITEMS;
+use crate::fields::{ITEMS, TEXT_BYTES};
 use crate::repair::repair;
-use crate::{PayloadError, form};
+use crate::{PayloadError, abridge, form, transcript};
 
 type Arguments = Map<String, Value>;
 
@@ -107,20 +107,73 @@ const OF_ATTACHMENT: &[&str] = &[
 /// # Errors
 /// Fails if the body is neither a form nor a JSON object, or has too many values.
 pub fn arguments(body: &[u8], content_type: &str) -> Result<Map<String, Value>, PayloadError> {
+    let arguments = read(body, content_type, Reading::FromStart)?.arguments;
+    Ok(with_embedded(arguments))
+}
+
+/// The same for a body that is too long, whose texts and lists then lack their middles instead of their ends.
+pub(crate) fn abridged_arguments(body: &[u8], content_type: &str) -> Result<Arguments, PayloadError> {
+    let arguments = read(body, content_type, Reading::BothEnds)?.arguments;
+    Ok(with_embedded(arguments))
+}
+
+/// Returns all the content of a body as plain text, for a message that cannot show all of it.
+///
+/// # Errors
+/// Fails as [`arguments`] does, and if a form has a file that is no text.
+pub fn whole_text(body: &[u8], content_type: &str) -> Result<String, PayloadError> {
+    let Payload { arguments, json, unread } = read(body, content_type, Reading::FromStart)?;
+    if unread.iter().any(|text| text.contains('\0')) {
+        return Err(PayloadError::BinaryFile);
+    }
+    let json = json.unwrap_or_else(|| Value::Object(arguments).to_string());
+    let keys = [CONTENT, OF_ATTACHMENT, OF_MATTERMOST, &["initial_comment"]].concat();
+    let mut text = transcript::of(&json, &keys);
+    for more in &unread {
+        text.extend(["\n\n", more]);
+    }
+    Ok(text)
+}
+
+/// Which part of a long text or list is read.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Reading {
+    FromStart,
+    BothEnds,
+}
+
+#[derive(Default)]
+struct Payload {
+    arguments: Arguments,
+    /// The JSON that they were read from, unless they are the fields of a form.
+    json: Option<String>,
+    /// What else was sent: the files of a form, and whatever follows the JSON.
+    unread: Vec<String>,
+}
+
+fn read(body: &[u8], content_type: &str, reading: Reading) -> Result<Payload, PayloadError> {
     let body = narrow(body);
-    let mut arguments = match body.trim_ascii_start() {
-        [] => Map::new(),
+    let mut payload = match body.trim_ascii_start() {
+        [] => Payload::default(),
         form @ [first, ..] if !b"{[\"'".contains(first) && form.contains(&b'=') => {
-            from_form(form, content_type)?
+            from_form(form, content_type, reading)?
         }
-        _ => from_json(&decode(&body, content_type))?,
+        _ => from_json(&decode(&body, content_type), reading)?,
     };
+    if !payload.unread.is_empty() {
+        payload.arguments.insert(CUT.to_owned(), true.into());
+    }
+    Ok(payload)
+}
+
+/// Forms, and some senders of JSON, have lists and objects as texts.
+fn with_embedded(mut arguments: Arguments) -> Arguments {
     for key in ["files", "blocks", "attachments", "chunks", "props", "priority", "fields", "prompts"] {
         if let Some(value) = arguments.get(key).and_then(|it| embedded(it.as_str()?, &arguments)) {
             arguments.insert(key.to_owned(), value);
         }
     }
-    Ok(arguments)
+    arguments
 }
 
 /// Whether some of a payload's content was not read.
@@ -128,23 +181,30 @@ pub(crate) fn is_cut(arguments: &Arguments) -> bool {
     let of_props = arguments.get("props").map(|props| &props["attachments"]);
     let content =
         || CONTENT.iter().chain(OF_ATTACHMENT).filter_map(|key| arguments.get(*key)).chain(of_props);
+    // These lists are read after the sender's own data, which may have used up their room.
+    let has_late_list = of_props.into_iter().chain(arguments.get("fields")).any(Value::is_array);
     arguments.contains_key(CUT)
+        || has_late_list && 1 + arguments.values().map(count).sum::<usize>() >= SHORTEN_AFTER
         || 1 + content().map(count).sum::<usize>() >= SHORTEN_AFTER
-        || content().any(has_long_list)
+        || content().chain(arguments.get("props").map(|props| &props["card"])).any(has_long_part)
 }
 
-fn from_form(body: &[u8], content_type: &str) -> Result<Arguments, PayloadError> {
+fn from_form(body: &[u8], content_type: &str, reading: Reading) -> Result<Payload, PayloadError> {
     let mut fields = Map::new();
+    let mut files = Vec::new();
     let mut add = |name: &str, value: String, is_file: bool| {
         let name = name.to_ascii_lowercase();
         let is_content = name == "payload" || CONTENT.contains(&&*name) || OF_MATTERMOST.contains(&&*name);
         if is_file && !is_content {
-            fields.insert(CUT.to_owned(), true.into());
+            files.push(value);
         } else if is_content
             || name == VIEW
             || [OF_WEB_API, OF_ATTACHMENT, OF_BOTS].iter().any(|keys| keys.contains(&&*name))
         {
-            fields.entry(name).or_insert_with(|| value.into());
+            let is_abridged = reading == Reading::BothEnds && name != "payload";
+            fields
+                .entry(name)
+                .or_insert_with(|| if is_abridged { abridge::text(&value) } else { value }.into());
         }
     };
     let mut payload = None;
@@ -154,20 +214,24 @@ fn from_form(body: &[u8], content_type: &str) -> Result<Arguments, PayloadError>
         form::multipart(body, boundary, add)?;
     } else {
         form::urlencoded(body, content_type, |name, value| add(name, value, false));
-        payload = form::unencoded_payload(&decode(body, content_type)).find_map(|json| from_json(&json).ok());
+        payload = form::unencoded_payload(&decode(body, content_type))
+            .find_map(|json| from_json(&json, reading).ok());
     }
     let mut payload = match (payload, fields.remove("payload")) {
         (Some(payload), _) => payload,
-        (None, Some(Value::String(json))) => from_json(&json)?,
-        _ => return Ok(fields),
+        (None, Some(Value::String(json))) => from_json(&json, reading)?,
+        _ => Payload { arguments: fields, ..Payload::default() },
     };
-    payload.extend(fields.remove_entry(CUT));
+    payload.unread.append(&mut files);
     Ok(payload)
 }
 
-fn from_json(text: &str) -> Result<Arguments, PayloadError> {
+fn from_json(text: &str, reading: Reading) -> Result<Payload, PayloadError> {
     // The command line of Windows passes single quotes on.
-    let (json, rest) = repair(text.trim_start_matches(['\u{feff}', '\'']));
+    let (mut json, rest) = repair(text.trim_start_matches(['\u{feff}', '\'']));
+    if reading == Reading::BothEnds {
+        json = abridge::json(&json);
+    }
     let mut arguments = match parse(&json, Some(CONTENT), &Map::new()) {
         Ok(Value::Object(content)) => content,
         Ok(_) => return Err(PayloadError::NoObject),
@@ -178,12 +242,13 @@ fn from_json(text: &str) -> Result<Arguments, PayloadError> {
     for keys in [OF_WEB_API, OF_MATTERMOST, OF_ATTACHMENT, OF_BOTS] {
         if let Ok(Value::Object(more)) = parse(&json, Some(keys), &arguments) {
             arguments.extend(more);
+        } else if [OF_MATTERMOST, OF_ATTACHMENT].contains(&keys) && !transcript::of(&json, keys).is_empty() {
+            arguments.insert(CUT.to_owned(), true.into());
         }
     }
-    if !rest.trim_start().starts_with('&') && rest.contains(['{', '"']) {
-        arguments.insert(CUT.to_owned(), true.into());
-    }
-    Ok(arguments)
+    let has_more = !rest.trim_start().starts_with('&') && rest.contains(['{', '"']);
+    let unread = has_more.then(|| rest.trim_matches('\0').trim().to_owned());
+    Ok(Payload { arguments, json: Some(json), unread: unread.into_iter().collect() })
 }
 
 /// Parses the objects that a text holds. `[1] failed` stays a text.
@@ -233,6 +298,8 @@ fn count(value: &Value) -> usize {
     1 + children(value).map(count).sum::<usize>()
 }
 
-fn has_long_list(value: &Value) -> bool {
-    value.as_array().is_some_and(|items| items.len() > ITEMS) || children(value).any(has_long_list)
+fn has_long_part(value: &Value) -> bool {
+    value.as_array().is_some_and(|items| items.len() > ITEMS)
+        || value.as_str().is_some_and(|text| text.len() > TEXT_BYTES)
+        || children(value).any(has_long_part)
 }

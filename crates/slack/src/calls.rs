@@ -6,13 +6,13 @@
 use std::collections::BTreeSet;
 
 use papo_core::chat::layout::Formatted;
-use papo_markup::{AT_SIGNS, MAX_MENTIONS, mentions, shorten, silence, split};
+use papo_markup::{AT_SIGNS, MAX_MENTIONS, OMISSION, Piece, ends, mentions, shorten, silence, split};
 use papo_wire::limits::{MESSAGE_BYTES, NAME_BYTES};
 use serde_json::Value;
 
 use crate::angle::{Angle, replace_angles};
-use crate::fields::LONG_BYTES;
 use crate::fields::Origin::Hook;
+use crate::fields::TEXT_BYTES;
 use crate::rich_text;
 
 /// Before `<@ana>` or `<!here>`. In code and in plain text the brackets stay, so that no at sign follows the tag.
@@ -109,12 +109,37 @@ fn is_call(inner: &str) -> bool {
 
 /// Returns the text of the message. `unseen` is not shown, but its brackets call too.
 pub(crate) fn finish(markdown: &str, unseen: &str) -> String {
-    let text = untagged(markdown, MESSAGE_BYTES);
+    finish_by(markdown, unseen, |markdown| untagged(markdown, MESSAGE_BYTES))
+}
+
+/// The same, but a text that is too long loses its middle instead of its end.
+pub(crate) fn finish_with_both_ends(markdown: &str, unseen: &str) -> String {
+    finish_by(markdown, unseen, |markdown| {
+        let (text, calls) = find_calls(markdown);
+        let gap = format!("\n\n{OMISSION}\n\n");
+        let Some([first, last]) = ends(&text, MESSAGE_BYTES - gap.len()) else {
+            return silence(&text, &calls, MESSAGE_BYTES);
+        };
+        let beginning = first.of(&text) + &gap;
+        let kept: Vec<_> =
+            calls_in(&first, &calls, 0).chain(calls_in(&last, &calls, beginning.len())).collect();
+        silence(&(beginning + &last.of(&text)), &kept, MESSAGE_BYTES)
+    })
+}
+
+/// The offsets of the calls in a piece, once that stands at `start`.
+fn calls_in(piece: &Piece, calls: &[usize], start: usize) -> impl Iterator<Item = usize> {
+    let own = calls.iter().filter(|at| piece.range.contains(at));
+    own.map(move |at| at - piece.range.start + piece.opening.len() + start)
+}
+
+fn finish_by(markdown: &str, unseen: &str, fit: impl Fn(&str) -> String) -> String {
+    let text = fit(markdown);
     let names = all_called(markdown, unseen);
     if heard(&text, &names).len() == names.len() {
         return text;
     }
-    untagged(&with_calls(&names, markdown), MESSAGE_BYTES)
+    fit(&with_calls(&names, markdown))
 }
 
 /// The same as several messages, of which only one calls each name. `done` has the names that earlier messages have called.
@@ -132,12 +157,13 @@ pub(crate) fn finish_in_parts(markdown: &str, unseen: &str, done: &mut BTreeSet<
 
 fn in_parts(markdown: &str, names: &[&str], done: &mut BTreeSet<String>) -> Vec<String> {
     let (text, calls) = find_calls(markdown);
-    let text = shorten(&text, LONG_BYTES);
+    let text = shorten(&text, TEXT_BYTES);
     let mut parts = Vec::new();
     for piece in split(&text, MESSAGE_BYTES) {
         let is_repeated = |at: usize| name_at(&text, at, names).is_some_and(|name| done.contains(name));
-        let own = calls.iter().filter(|at| piece.range.contains(at) && !is_repeated(**at));
-        let own: Vec<_> = own.map(|at| at - piece.range.start + piece.opening.len()).collect();
+        let new: Vec<_> =
+            calls.iter().copied().filter(|at| piece.range.contains(at) && !is_repeated(*at)).collect();
+        let own: Vec<_> = calls_in(&piece, &new, 0).collect();
         let part = silence(&piece.of(&text), &own, MESSAGE_BYTES);
         done.extend(heard(&part, names).into_iter().map(str::to_owned));
         parts.push(part);

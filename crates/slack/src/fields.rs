@@ -10,7 +10,7 @@ use crate::mrkdwn::Dialect;
 /// The most bytes of all parts of a message. The 40,000 characters that Slack takes fit in any script.
 pub(crate) const LONG_BYTES: usize = 128 << 10;
 /// The most bytes that are read of one text. It may shrink when entities are decoded.
-const TEXT_BYTES: usize = LONG_BYTES + LONG_BYTES / 4;
+pub(crate) const TEXT_BYTES: usize = LONG_BYTES + LONG_BYTES / 4;
 /// The most items that are read of one list. Slack allows a hundred.
 pub(crate) const ITEMS: usize = 2048;
 

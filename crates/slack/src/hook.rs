@@ -4,9 +4,10 @@ use papo_markup::OMISSION;
 use papo_wire::limits::MESSAGE_BYTES;
 use serde_json::{Map, Value};
 
+use crate::fields::LONG_BYTES;
 use crate::fields::Origin::Hook;
 use crate::mrkdwn::{Dialect, convert};
-use crate::{Message, attachment, blocks, body, calls, color, elements};
+use crate::{Message, PayloadError, attachment, blocks, body, calls, color, elements};
 
 /// The parts of an attachment that may stand at the top of a body. Two come before the text, and two after it.
 const AROUND_TEXT: [&[&str]; 4] = [
@@ -24,13 +25,47 @@ pub(crate) struct Draft {
     pub(crate) color: Option<String>,
 }
 
-/// Returns `None` if the payload has no content.
-pub(crate) fn message(arguments: &Map<String, Value>) -> Option<Message> {
-    let Draft { markdown, unseen, color } = draft(arguments, MESSAGE_BYTES)?;
-    Some(Message { text: calls::finish(&markdown, &unseen), color })
+pub(crate) fn message(body: &[u8], content_type: &str) -> Result<Message, PayloadError> {
+    let arguments = body::arguments(body, content_type)?;
+    let unfurls_links = unfurls_links(&arguments);
+    let mut shown = draft(&arguments, MESSAGE_BYTES).ok_or(PayloadError::NoText)?;
+    let lacks_end = body::is_cut(&arguments) || calls::length(&shown.markdown) > LONG_BYTES;
+    // Each reading of a long body takes megabytes.
+    drop(arguments);
+    if let Some(text) = shown.whole_message().filter(|_| !lacks_end) {
+        return Ok(Message { text, color: shown.color, unfurls_links, whole_text: None });
+    }
+    let abridged =
+        lacks_end.then(|| draft(&body::abridged_arguments(body, content_type).ok()?, MESSAGE_BYTES));
+    if let Some(Draft { markdown, unseen, color }) = abridged.flatten() {
+        shown = Draft { markdown, unseen: shown.unseen + &unseen, color: shown.color.or(color) };
+    }
+    let text = calls::finish_with_both_ends(&shown.markdown, &shown.unseen);
+    Ok(Message {
+        text,
+        color: shown.color,
+        unfurls_links,
+        whole_text: Some(body::whole_text(body, content_type)?),
+    })
 }
 
-/// The same before it is shortened to `most` bytes.
+impl Draft {
+    /// Returns the text of its message, if all of it fits there. Mentions can make it longer.
+    fn whole_message(&self) -> Option<String> {
+        let text = (calls::length(&self.markdown) <= MESSAGE_BYTES)
+            .then(|| calls::finish(&self.markdown, &self.unseen))?;
+        Some(text).filter(|text| {
+            !text.ends_with(OMISSION) || calls::without_tags(&self.markdown).ends_with(OMISSION)
+        })
+    }
+}
+
+/// Returns as much of a payload as one message shows, or `None` if it has no content.
+pub(crate) fn beginning(arguments: &Map<String, Value>) -> Option<String> {
+    draft(arguments, MESSAGE_BYTES).map(|draft| calls::finish(&draft.markdown, &draft.unseen))
+}
+
+/// Converts a payload that will be shortened to `most` bytes. Returns `None` if it has no content.
 pub(crate) fn draft(arguments: &Map<String, Value>, most: usize) -> Option<Draft> {
     let get = |key: &str| arguments.get(key).unwrap_or(&Value::Null);
     let is_off = |key| matches!(Hook.text(get(key)).trim().to_ascii_lowercase().as_str(), "false" | "0");

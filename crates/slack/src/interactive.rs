@@ -62,7 +62,7 @@ impl Interactive {
         if controls.is_empty() {
             return None;
         }
-        let caption = hook::message(&rest).map(|it| it.text).filter(|it| it != OMISSION).unwrap_or_default();
+        let caption = hook::beginning(&rest).filter(|it| it != OMISSION).unwrap_or_default();
         Some(Self { controls, caption, is_cut })
     }
 }

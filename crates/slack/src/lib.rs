@@ -1,11 +1,13 @@
 //! Turns the payload of a Slack or Mattermost webhook into one message and its colour.
 //!
 //! An alert that arrives incomplete is better than one that is refused. So faulty JSON is repaired, control characters are dropped,
-//! and what is cut or cannot be shown leaves a mark. `channel`, `username` and icons are ignored: the hook decides those.
+//! and what cannot be shown leaves a mark. A payload that is too long shows both its ends, and comes with its [`whole_text`].
+//! `channel`, `username` and icons are ignored: the hook decides those.
 //!
 //! The messages in an export have the same layout, and are read by [`history`]. Bots also need [`to_mrkdwn`], [`replace_ids`]
 //! and [`LongMessage`].
 
+mod abridge;
 mod angle;
 mod attachment;
 mod blocks;
@@ -34,13 +36,13 @@ mod quick;
 mod repair;
 mod rich_text;
 mod source;
+mod transcript;
 
-use serde_json::{Map, Value};
 use thiserror::Error;
 
 pub use crate::angle::encode;
 use crate::body::VALUES;
-pub use crate::body::arguments;
+pub use crate::body::{arguments, whole_text};
 pub use crate::encoding::decompress;
 pub use crate::fields::one_line;
 pub use crate::hook::unfurls_links;
@@ -58,6 +60,10 @@ pub struct Message {
     pub text: String,
     /// The worst colour of an attachment, as `#rrggbb`.
     pub color: Option<String>,
+    /// Whether its link is to get a preview.
+    pub unfurls_links: bool,
+    /// The [`whole_text`], if `text` lacks some of it.
+    pub whole_text: Option<String>,
 }
 
 /// Why a request's body gives no message. It never quotes the body.
@@ -69,6 +75,9 @@ pub enum PayloadError {
     /// The body is declared as a multipart form, but is none.
     #[error("The multipart form is incomplete, or lacks the boundary that Content-Type names.")]
     Multipart,
+    /// A form has a file that cannot be kept as a text.
+    #[error("The form has a file that is no text. Upload it with a bot's token, and send a link.")]
+    BinaryFile,
     /// Even with its lists shortened, the JSON would take too much memory.
     #[error("The JSON has too many values: the limit is {}, not counting the ends of long lists.", VALUES)]
     TooManyValues,
@@ -93,6 +102,10 @@ impl PayloadError {
                 "O formulário multipart está incompleto ou não tem o delimitador indicado em Content-Type."
                     .to_owned()
             }
+            Self::BinaryFile => {
+                "O formulário tem um arquivo que não é texto. Envie-o com o token de um bot, e mande um link."
+                    .to_owned()
+            }
             Self::TooManyValues => {
                 format!("O JSON tem valores demais: o máximo é {VALUES}, sem contar o fim das listas longas.")
             }
@@ -108,16 +121,16 @@ impl Message {
     /// Reads a body that has no content type.
     ///
     /// # Errors
-    /// Fails as [`arguments`] and [`Self::from_arguments`] do.
+    /// Fails as [`Self::read_as`] does.
     pub fn read(body: &[u8]) -> Result<Self, PayloadError> {
-        Self::from_arguments(&arguments(body, "")?)
+        Self::read_as(body, "")
     }
 
-    /// Makes a message of [`arguments`]. A plain `@name` calls only from the formatted `text`, and not with `link_names: false`.
+    /// Reads a body. A plain `@name` calls only from the formatted `text`, and not with `link_names: false`.
     ///
     /// # Errors
-    /// Fails if there is nothing to show.
-    pub fn from_arguments(arguments: &Map<String, Value>) -> Result<Self, PayloadError> {
-        hook::message(arguments).ok_or(PayloadError::NoText)
+    /// Fails as [`whole_text`] does, and if there is nothing to show.
+    pub fn read_as(body: &[u8], content_type: &str) -> Result<Self, PayloadError> {
+        hook::message(body, content_type)
     }
 }

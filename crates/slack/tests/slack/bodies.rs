@@ -17,7 +17,7 @@ pub(crate) fn multipart(fields: &[(&str, &str)]) -> Vec<u8> {
 }
 
 fn text(body: &[u8], content_type: &str) -> String {
-    let message = arguments(body, content_type).and_then(|it| Message::from_arguments(&it));
+    let message = Message::read_as(body, content_type);
     message.map_or_else(|error| error.to_string(), |it| it.text)
 }
 

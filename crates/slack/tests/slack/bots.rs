@@ -66,7 +66,7 @@ fn an_id_mentions_its_owner_whatever_the_label_says() {
             let mut arguments = arguments(&payload);
             assert_eq!(Vec::from_iter(mentioned_ids(&arguments)), ["U0AB"]);
             replace_ids(&mut arguments, &|_| Some(name.to_owned()));
-            let text = Message::from_arguments(&arguments).unwrap().text;
+            let text = Message::read(&serde_json::to_vec(&arguments).unwrap()).unwrap().text;
             assert_eq!(
                 papo_markup::mentions(&text, |typed| [name, "bia"].into_iter().find(|it| *it == typed)),
                 [name],

@@ -100,6 +100,6 @@ fn shortening_uncovers_no_name() {
             &json!({ "attachments": { "text": unit.repeat(1600) } }),
             if unit.contains('<') { "here" } else { "" },
         );
-        assert!(text.ends_with(papo_markup::OMISSION));
+        assert!(text.contains(papo_markup::OMISSION));
     }
 }

@@ -52,7 +52,7 @@ pub(crate) fn value() -> impl Strategy<Value = Value> {
 
 /// A servidor must accept every message, unchanged.
 fn check(body: &[u8]) {
-    let Ok(Message { text, color }) = Message::read(body) else { return };
+    let Ok(Message { text, color, .. }) = Message::read(body) else { return };
     assert_eq!(check_message(&text).as_ref(), Ok(&text));
     assert!(!text.trim().is_empty());
     assert!(color.is_none_or(|color| color.len() == 7 && u32::from_str_radix(&color[1..], 16).is_ok()));
@@ -124,9 +124,9 @@ proptest! {
     fn shortening_breaks_nothing(padding in 0..64_usize, separator in select(vec![" ", "\n"])) {
         let unit = format!("*é b* <https://a.org/x|c d> `e f` https://a.org/x{separator}");
         let text = read(&json!({ "text": format!("{} {}", "q".repeat(padding), unit.repeat(300)) })).text;
-        prop_assert!(text.len() <= MESSAGE_BYTES && text.ends_with(OMISSION));
+        prop_assert!(text.len() <= MESSAGE_BYTES && text.contains(OMISSION));
         prop_assert!(links(&text).iter().all(|href| href == "https://a.org/x"));
-        prop_assert!(!shown(text.trim_end_matches(OMISSION)).contains(['*', '`', '[', '(']));
+        prop_assert!(!shown(&text.replace(OMISSION, "")).contains(['*', '`', '[', '(']));
     }
 }
 

@@ -151,11 +151,13 @@ fn rich_text_keeps_its_styles() {
 }
 
 #[test]
-fn a_storm_keeps_its_first_alerts_and_its_colour() {
+fn a_storm_keeps_its_first_and_last_alerts_and_its_colour() {
     let alert = |number| json!({ "title": format!("Alert {number}"), "title_link": "https://a.org/x", "color": "danger" });
     let message = read(&json!({ "attachments": (0..5000).map(alert).collect::<Vec<_>>() }));
     assert!(
-        message.text.starts_with("**[Alert 0](") && message.text.ends_with(&format!(")**\n\n{OMISSION}"))
+        message.text.starts_with("**[Alert 0](")
+            && message.text.ends_with("**[Alert 4999](https://a.org/x)**")
+            && message.text.contains(&format!(")**\n\n{OMISSION}\n\n**["))
     );
     assert!(links(&message.text).len() > 200);
     assert_eq!(message.color.as_deref(), Some("#d00000"));
@@ -180,7 +182,8 @@ fn the_parts_of_an_attachment_count_at_the_top_of_a_body() {
         "color": "danger", "pretext": "Alert", "author_name": "cron", "title": "Disk", "title_link": "https://a.org", "text": "Full",
         "fields": [{ "title": "Owner", "value": "<@ana>, not @all" }], "footer": "db1", "fallback": "unseen",
     });
-    let expected = read(&json!({ "attachments": [parts] }));
+    let attached = read(&json!({ "attachments": [parts] }));
+    let expected = papo_slack::Message { unfurls_links: true, ..attached.clone() };
     assert_eq!(read(&parts), expected);
     let mut form = form_urlencoded::Serializer::new(String::new());
     for (key, value) in parts.as_object().unwrap() {
@@ -189,7 +192,7 @@ fn the_parts_of_an_attachment_count_at_the_top_of_a_body() {
     assert_eq!(papo_slack::Message::read(form.finish().as_bytes()).unwrap(), expected);
     assert_eq!(
         read(&json!({ "color": "good", "fields": parts["fields"], "attachments": [parts] })),
-        expected
+        attached
     );
     assert_eq!(read(&json!({ "fields": [{ "title": "a", "value": 1 }], "fallback": "b" })).text, "**a:** 1");
     assert!(papo_slack::Message::read(br#"{"title": "Disk", "message": "Full"}"#).is_err());

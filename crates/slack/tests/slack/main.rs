@@ -13,6 +13,7 @@ mod memory;
 mod outgoing;
 mod senders;
 mod texts;
+mod whole_texts;
 
 use papo_markup::Node;
 use papo_slack::Message;

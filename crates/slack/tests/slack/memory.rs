@@ -37,11 +37,11 @@ fn data_of_the_sender_crowds_nothing_out() {
 fn the_fields_of_a_form_share_their_bounds() {
     let items = vec![r#"{"":{"":{"":{}}}}"#; 10_000].join(",");
     let form = format!("text=report&blocks=[{items}]&attachments=[{items}]&props=[{items}]");
-    assert_eq!(read_within_bounds(&form).text, "report\n\n[…]");
+    assert_eq!(read_within_bounds(&form).text.replace("\n\n[…]", "…").trim_end_matches('…'), "report");
 }
 
 #[test]
-fn seven_thousand_alerts_give_the_same_message_as_their_beginning() {
+fn seven_thousand_alerts_show_the_first_and_the_last() {
     let alert = |number| {
         let fields = json!([{ "title": "host", "value": format!("node-{number}"), "short": true }]);
         json!({ "title": format!("Alert {number}"), "text": "disk is full", "color": "danger", "fields": fields })
@@ -49,11 +49,11 @@ fn seven_thousand_alerts_give_the_same_message_as_their_beginning() {
     let body = |count: u32| {
         json!({ "attachments": Vec::from_iter((0..count).map(alert)), "text": "firing" }).to_string()
     };
-    let message = read_within_bounds(&body(7000));
-    assert!(message.text.starts_with("firing") && message.text.ends_with(OMISSION));
-    assert_eq!(message, read_within_bounds(&body(300)));
     let form = form_urlencoded::Serializer::new(String::new()).append_pair("payload", &body(4000)).finish();
-    assert_eq!(message, read_within_bounds(&form));
+    for (body, last) in [(body(7000), "node-6999"), (form, "node-3999")] {
+        let text = read_within_bounds(&body).text;
+        assert!(text.contains("Alert 0") && text.contains(OMISSION) && text.ends_with(last), "{text}");
+    }
 }
 
 #[test]

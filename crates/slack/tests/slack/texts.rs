@@ -112,7 +112,8 @@ fn a_long_text_is_shortened_visibly() {
     for lines in [1000, 50_000] {
         let text = convert(&format!("*Log*\n```\n{}```\nend", "línea *1*\n".repeat(lines)));
         assert!((MESSAGE_BYTES - 1024..=MESSAGE_BYTES).contains(&text.len()));
-        assert!(text.ends_with(&format!("línea *1*\n```\n\n{OMISSION}")), "{text}");
+        assert!(text.contains(&format!("línea *1*\n```\n\n{OMISSION}\n\n```\nlínea *1*\n")), "{text}");
+        assert!(text.starts_with("**Log**") && text.ends_with("end"), "{text}");
         assert!(nodes(&text).contains(&Node::Text(OMISSION.to_owned())));
     }
 }

@@ -23,7 +23,7 @@ fn content(length: usize) -> Vec<u8> {
 }
 
 /// Like [`small_cluster`], with further arguments for its servidor.
-fn cluster_with(arguments: &[&str]) -> Cluster {
+pub(crate) fn cluster_with(arguments: &[&str]) -> Cluster {
     let shape = Shape { servidores: 1, brokers: 1, proxies: 1, ..Shape::default() };
     let mut cluster = Cluster::lay_out(shape, &std::env::temp_dir(), &|_, _, port| local(port));
     let arguments: Vec<_> = arguments.iter().map(|&argument| argument.to_owned()).collect();

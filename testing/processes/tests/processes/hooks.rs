@@ -8,6 +8,8 @@ use papo_kit::cluster::{Cluster, Gateway, PATIENCE, local};
 use papo_kit::{HttpResponse, PlainClient, get, until};
 use serde_json::{Value, json};
 
+use crate::files::cluster_with;
+
 const HELLO: &str = r#"{"text": "hello"}"#;
 const PAYLOADS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../crates/slack/tests/slack/payloads");
 
@@ -21,7 +23,10 @@ struct Chat {
 
 impl Chat {
     fn start(arguments: &[&str]) -> Self {
-        let cluster = Cluster::start();
+        Self::on(Cluster::start(), arguments)
+    }
+
+    fn on(cluster: Cluster, arguments: &[&str]) -> Self {
         let gateway = Gateway::start(&cluster, "gateway", arguments);
         let mut client = cluster.plain_client("broker-1");
         let login = json!({ "user": "ana", "password": "um bom segredo", "request_id": "login" });
@@ -154,6 +159,47 @@ fn a_delivery_is_stored_once_and_ok_needs_a_majority() {
     chat.cluster.wait_until_whole();
     assert_eq!(chat.messages().len(), 8);
     chat.assert_secret(&token);
+}
+
+fn build_log(lines: usize) -> String {
+    (0..lines).map(|number| format!("step {number} has passed\n")).collect::<String>()
+        + "the last step has FAILED"
+}
+
+#[test]
+fn a_long_text_is_one_message_with_both_ends_and_a_file_however_often_it_is_sent() {
+    let mut chat = Chat::on(cluster_with(&[]), &[]);
+    let (token, _) = chat.hook();
+    for (before, lines) in [650, 30_000].into_iter().enumerate() {
+        let (log, key) = (build_log(lines), format!("idempotency-key: {lines}\r\n"));
+        for _ in 0..2 {
+            chat.deliver(&token, &key, &json!({ "text": log }).to_string());
+        }
+        let other = json!({ "text": log.replace("step 300 ", "step 003 ") }).to_string();
+        assert_refused(&chat.post(&token, &key, &other), 422, "Idempotency-Key");
+        let messages = chat.messages();
+        assert_eq!(messages.len(), before + 1);
+        let (text, file) = (messages[before]["message"].as_str().unwrap(), &messages[before]["files"][0]);
+        assert!(text.starts_with("step 0 ") && text.contains("[…]") && text.ends_with("FAILED"), "{text}");
+        let stored = chat.gateway.download(chat.session.as_str().unwrap(), file["id"].as_str().unwrap(), &[]);
+        assert!(stored.bytes == log.as_bytes(), "{} bytes", stored.bytes.len());
+    }
+}
+
+#[test]
+fn without_room_for_a_file_a_long_text_arrives_in_parts_or_is_refused() {
+    for limit in ["--max-file-size=0", "--chat-file-quota=1000"] {
+        let mut chat = Chat::on(cluster_with(&[limit]), &[]);
+        let (token, _) = chat.hook();
+        for _ in 0..2 {
+            chat.deliver(&token, "idempotency-key: 1\r\n", &json!({ "text": build_log(1000) }).to_string());
+        }
+        let too_long = json!({ "text": build_log(30_000) }).to_string();
+        assert_refused(&chat.post(&token, "", &too_long), 413, "Nothing was posted");
+        let parts: Vec<_> =
+            chat.messages().iter().map(|it| it["message"].as_str().unwrap().to_owned()).collect();
+        assert_eq!(parts.join("\n"), build_log(1000), "{limit}");
+    }
 }
 
 #[test]

@@ -2,6 +2,7 @@
 //!
 //! The path is a secret. Nothing here logs it or repeats it in an answer.
 
+mod delivery;
 mod wrong_tokens;
 
 use axum::body::{Body, Bytes};
@@ -13,14 +14,13 @@ use axum::routing::any;
 use axum::{Extension, Router};
 use papo_client::{Failure, Reason, Refusal};
 use papo_core::chat::HOOK_PREFIX;
-use papo_core::chat::operation::{Extensions, SendToChannel};
 use papo_slack::{Message, PayloadError};
 use papo_transport::Home;
 use papo_wire::request::{self, Request};
 
+use self::delivery::Delivery;
 pub(super) use self::wrong_tokens::WrongTokens;
 use super::language::Language;
-use super::posting::{self, Additions};
 use super::{Web, status};
 use crate::admission::body::{self, NO_MEMORY, Unread};
 use crate::admission::visit::Visitor;
@@ -29,10 +29,8 @@ use crate::memory::Lease;
 const PATH: &str = "/hooks";
 /// The hexadecimal digits of a token.
 const DIGITS: usize = 40;
-/// The most bytes of a body. A group of a thousand alerts fits, although only its beginning is shown.
+/// The most bytes of a body. A group of a thousand alerts fits.
 const BODY: usize = 1024 * 1024;
-/// The headers that are the same in every attempt of one delivery.
-const DELIVERY_IDS: [&str; 2] = ["idempotency-key", "x-gitea-delivery"];
 
 /// Why a message was not stored, or may not have been.
 enum Refused {
@@ -42,6 +40,7 @@ enum Refused {
     Compressed,
     Unread(Unread),
     Payload(PayloadError),
+    TooLongWithoutFile,
     Chat(Failure),
 }
 
@@ -66,7 +65,7 @@ async fn serve(
                 // Mattermost also finds the form in the address.
                 let query = uri.query().filter(|_| body.is_empty());
                 let body = query.map_or(body, |query| query.to_owned().into());
-                deliver(&web, visitor.home, token, &headers, body).await
+                deliver(&web, visitor.home, token, &headers, body, &lease).await
             }
             Err(unread) => Err(Refused::Unread(unread)),
         },
@@ -116,40 +115,43 @@ async fn deliver(
     token: &str,
     headers: &HeaderMap,
     body: Bytes,
+    lease: &Lease,
 ) -> Result<(), Refused> {
     let head = headers.clone();
-    let (message, additions) =
-        body::parse_in_turn(&web.memory, move || read(&head, &body)).await.map_err(Refused::Chat)??;
-    let request = publication(token, headers, message);
-    match posting::send(web, token, request, additions).await.map_err(|refused| refused.failure) {
-        Ok(_) => {
+    let (message, body) =
+        body::parse_in_turn(&web.memory, move || read(&head, body)).await.map_err(Refused::Chat)??;
+    lease.set(body.len() + message.whole_text.as_ref().map_or(0, String::len));
+    match (Delivery { web, token, headers, body, message }).publish().await {
+        Ok(()) => {
             web.wrong_tokens.trust(token);
             Ok(())
         }
-        Err(failure) if failure.reason == Reason::InvalidSession => Err(wrong_token(web, home, token)),
-        Err(failure) => Err(Refused::Chat(failure)),
+        Err(Refused::Chat(failure)) if failure.reason == Reason::InvalidSession => {
+            Err(wrong_token(web, home, token))
+        }
+        Err(refused) => Err(refused),
     }
 }
 
-fn read(headers: &HeaderMap, body: &[u8]) -> Result<(Message, Additions), Refused> {
-    let header = |name| headers.get(name).and_then(|value| value.to_str().ok()).unwrap_or_default();
-    let message = |body: &[u8]| {
-        let arguments = papo_slack::arguments(body, header(CONTENT_TYPE))?;
-        let additions =
-            Additions { no_preview: !papo_slack::unfurls_links(&arguments), ..Additions::default() };
-        Ok((Message::from_arguments(&arguments)?, additions))
-    };
-    let coding = header(CONTENT_ENCODING).to_ascii_lowercase();
+/// Returns the message, and the decompressed body.
+fn read(headers: &HeaderMap, body: Bytes) -> Result<(Message, Bytes), Refused> {
+    let message = |body: Bytes| Ok((Message::read_as(&body, content_type(headers))?, body));
+    let coding = headers.get(CONTENT_ENCODING).and_then(|value| value.to_str().ok());
+    let coding = coding.unwrap_or_default().to_ascii_lowercase();
     let is_known = matches!(coding.as_str(), "gzip" | "x-gzip" | "deflate");
-    match is_known.then(|| papo_slack::decompress(body, BODY + 1)).flatten() {
+    match is_known.then(|| papo_slack::decompress(&body, BODY + 1)).flatten() {
         Some(body) if body.len() > BODY => Err(Refused::Unread(Unread::TooLarge)),
-        Some(body) => message(&body).map_err(Refused::Payload),
+        Some(body) => message(body.into()).map_err(Refused::Payload),
         // Mattermost ignores the header, and some senders put their charset there.
         None => message(body).map_err(|error| {
             let is_compressed = is_known || matches!(coding.as_str(), "br" | "zstd" | "compress");
             if is_compressed { Refused::Compressed } else { Refused::Payload(error) }
         }),
     }
+}
+
+fn content_type(headers: &HeaderMap) -> &str {
+    headers.get(CONTENT_TYPE).and_then(|value| value.to_str().ok()).unwrap_or_default()
 }
 
 fn wrong_token(web: &Web, home: Home, token: &str) -> Refused {
@@ -159,28 +161,6 @@ fn wrong_token(web: &Web, home: Home, token: &str) -> Refused {
 fn is_hook_token(token: &str) -> bool {
     let digits = token.strip_prefix(HOOK_PREFIX).unwrap_or_default();
     digits.len() == DIGITS && digits.bytes().all(|byte| byte.is_ascii_hexdigit())
-}
-
-fn publication(token: &str, headers: &HeaderMap, message: Message) -> Request {
-    let color = message.color.and_then(|color| color.parse().ok());
-    let operation = SendToChannel {
-        // The servidor puts the hook's channel here.
-        channel: "hook".into(),
-        message: message.text.into(),
-        extensions: Extensions { color, ..Extensions::default() },
-    };
-    Request {
-        session: Some(token.to_owned()),
-        request_id: request_id(token, headers),
-        ..Request::new(request::Body::Write(operation.into()))
-    }
-}
-
-/// Hooks of one name share their request ids, so the id depends on the token too. It does not reveal the token.
-fn request_id(token: &str, headers: &HeaderMap) -> Option<String> {
-    let key = DELIVERY_IDS.iter().filter_map(|name| headers.get(*name)).find(|key| !key.is_empty())?;
-    let hash = blake3::hash(&[token.as_bytes(), key.as_bytes()].concat());
-    Some(hash.to_hex()[..32].to_owned())
 }
 
 impl Refused {
@@ -210,7 +190,7 @@ impl Refused {
             Self::WrongToken => StatusCode::NOT_FOUND,
             Self::TooManyWrongTokens => StatusCode::TOO_MANY_REQUESTS,
             Self::Compressed => StatusCode::UNSUPPORTED_MEDIA_TYPE,
-            Self::Unread(Unread::TooLarge) => StatusCode::PAYLOAD_TOO_LARGE,
+            Self::Unread(Unread::TooLarge) | Self::TooLongWithoutFile => StatusCode::PAYLOAD_TOO_LARGE,
             Self::Unread(Unread::NoMemory) => StatusCode::SERVICE_UNAVAILABLE,
             Self::Unread(Unread::Broken) | Self::Payload(_) => StatusCode::BAD_REQUEST,
             // As Slack answers.
@@ -237,6 +217,10 @@ impl Refused {
             Self::Unread(Unread::TooLarge) => {
                 ("The body is too large: the limit is 1 MiB.", "O corpo é grande demais: o máximo é 1 MiB.")
             }
+            Self::TooLongWithoutFile => (
+                "Nothing was posted. A text of over 128 KiB needs a file, but this chat has files turned off, has no room for them, or has not finished its upgrade.",
+                "Nada foi publicado. Um texto de mais de 128 KiB precisa de um arquivo, mas este chat não aceita arquivos, não tem espaço para eles, ou não terminou a atualização.",
+            ),
             Self::Unread(Unread::Broken) => ("The body is incomplete.", "O corpo chegou incompleto."),
             Self::Unread(Unread::NoMemory) => NO_MEMORY,
             Self::Payload(error) => return language.pick(error.to_string(), error.description()),

@@ -25,6 +25,8 @@ pub(super) struct Arguments {
     scalars: HashMap<String, String>,
     /// The text, blocks and attachments, or the comment of an upload.
     pub(super) message: Option<LongMessage>,
+    /// All that was sent, if the message lacks its end.
+    pub(super) whole_text: Option<String>,
     pub(super) has_attachments: bool,
     pub(super) unfurls_links: bool,
     pub(super) bad_metadata: Option<BadMetadata>,
@@ -72,9 +74,18 @@ impl Arguments {
         let files = files.map(|file| file["id"].as_str().unwrap_or_default().to_owned()).collect();
         let prompts = all.remove("prompts").and_then(|list| serde_json::from_value(list).ok());
         let scalars = all.into_iter().filter_map(|(key, value)| Some((key, scalar(value)?))).collect();
+        drop(content);
+        let whole_text = if message.as_ref().is_some_and(|message| message.is_cut) {
+            let texts =
+                [papo_slack::whole_text(query.as_bytes(), FORM)?, papo_slack::whole_text(body, media_type)?];
+            Some(Vec::from_iter(texts.into_iter().filter(|text| !text.is_empty())).join("\n"))
+        } else {
+            None
+        };
         Ok(Self {
             scalars,
             message,
+            whole_text,
             has_attachments,
             unfurls_links,
             bad_metadata,

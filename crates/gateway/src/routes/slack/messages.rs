@@ -13,6 +13,7 @@ use super::names::Place;
 use super::parts::{ATTEMPTS, Purpose, StoredParts, Writer, index_of, is};
 use super::{shapes, sources, uploads};
 use crate::admission::body;
+use crate::routes::api::files::WholeText;
 use crate::routes::refused::Refused;
 
 pub(super) async fn post(call: &Call<'_>) -> Result<Value, Error> {
@@ -48,21 +49,31 @@ pub(super) async fn destination(
 pub(super) async fn send(call: &Call<'_>, place: &Place, files: &[String]) -> Result<Value, Error> {
     let mut writer = Writer::new(call, Purpose::Post).await?;
     let mut keys = destination(call, place, &mut writer).await?;
-    keys["files"] = if files.is_empty() { json!(uploads::linked(call).await?) } else { json!(files) };
+    let mut attached: Vec<String> = files.to_vec();
+    if files.is_empty() {
+        attached.extend(uploads::linked(call).await?.iter().map(ToString::to_string));
+    }
+    let whole_text = store_whole_text(call).await?;
+    let text_file = Vec::from_iter(whole_text.iter().map(|upload| upload.file.to_string()));
+    keys["files"] = attached.into_iter().chain(text_file.clone()).collect();
     let sent = loop {
         let refused = match writer.post(keys.clone(), 0, None).await {
             Ok(sent) => break sent,
             Err(refused) => refused,
         };
-        let (key, warning) = match refused.failure.reason {
-            Reason::Refused(Refusal::NoSuchMessage) => ("reply_to", "thread_not_found"),
-            Reason::Refused(Refusal::NoSuchFile) if files.is_empty() => ("files", "files_not_attached"),
-            Reason::UpgradeUnfinished => ("also_to_channel", "reply_not_broadcast"),
-            _ => return Err(refused.into()),
+        let lesser = match refused.failure.reason {
+            Reason::Refused(Refusal::NoSuchMessage) => Some(("reply_to", Value::Null, "thread_not_found")),
+            Reason::Refused(Refusal::NoSuchFile) if files.is_empty() => {
+                Some(("files", json!(text_file), "files_not_attached"))
+            }
+            Reason::UpgradeUnfinished => Some(("also_to_channel", Value::Null, "reply_not_broadcast")),
+            _ => None,
         };
-        if keys[key].take().is_null() {
+        let Some((key, value, warning)) = lesser.filter(|(key, value, _)| keys[*key] != *value) else {
+            whole_text.iter().for_each(|upload| upload.give_up(&refused));
             return Err(refused.into());
-        }
+        };
+        keys[key] = value;
         writer.warn(warning);
         writer.attempt += 1;
     };
@@ -77,6 +88,21 @@ pub(super) async fn send(call: &Call<'_>, place: &Place, files: &[String]) -> Re
         answer["message"]["thread_ts"] = call.arguments.get("thread_ts").into();
     }
     Ok(writer.with_warnings(answer))
+}
+
+/// Uploads all that was sent, if the message lacks its end.
+async fn store_whole_text(call: &Call<'_>) -> Result<Option<WholeText>, Error> {
+    let Some(text) = &call.arguments.whole_text else { return Ok(None) };
+    match WholeText::store(&call.web, &call.token, call.request_id("upload", 0)?.as_deref(), text).await {
+        Ok(upload) => Ok(Some(upload)),
+        Err(refused) if matches!(refused.failure.reason, Reason::Refused(_)) => Err(too_long()),
+        Err(refused) => Err(refused.into()),
+    }
+}
+
+/// Refuses a message that lacks its end, where no file can hold that.
+pub(super) fn require_whole(call: &Call<'_>) -> Result<(), Error> {
+    if call.arguments.whole_text.is_some() { Err(too_long()) } else { Ok(()) }
 }
 
 /// What remains of a message if the call leaves it out.
@@ -96,6 +122,7 @@ pub(super) async fn update_at(call: &Call<'_>, place: &Place, ts: &str, kept: Ke
     if kept != Kept::Everything || call.arguments.content.is_none() {
         call.arguments.message.as_ref().ok_or(PayloadError::NoText)?;
     }
+    require_whole(call)?;
     let target = target(call, place, ts).await?;
     let mut stored = StoredParts::read(call, index_of(&target)).await?;
     let completed = complete(call, &stored, kept).await?;
@@ -103,7 +130,7 @@ pub(super) async fn update_at(call: &Call<'_>, place: &Place, ts: &str, kept: Ke
     let message = call.arguments.message.as_ref().ok_or(PayloadError::NoText)?;
     let mut writer = Writer::new(call, Purpose::Update).await?;
     // Apps post the rest themselves when Slack refuses an update.
-    if kept == Kept::Everything && (message.is_cut || message.parts.len() > 1 && !writer.has_layouts) {
+    if message.is_cut || message.parts.len() > 1 && !writer.has_layouts {
         return Err(too_long());
     }
     while let Err(refused) = writer.rewrite(&stored).await {

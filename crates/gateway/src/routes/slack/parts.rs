@@ -6,9 +6,8 @@ use papo_client::operation::SetControls;
 use papo_client::query::{LookedUp, LookupReply};
 use papo_client::{Expectation, Failure, Reason, Refusal};
 use papo_core::log::Index;
-use papo_markup::{OMISSION, shorten};
+use papo_markup::OMISSION;
 use papo_slack::{BadMetadata, LongMessage, Part, Source};
-use papo_wire::limits::MESSAGE_BYTES;
 use serde_json::{Value, json};
 
 use super::call::{Call, Caller};
@@ -215,11 +214,6 @@ impl<'a> Writer<'a> {
         for number in 0..count.min(stored.parts.len()) {
             self.edit(stored, number).await?;
         }
-        // The next update would not find further parts, and would post them again.
-        if count > 1 && !self.has_layouts {
-            self.warn("message_truncated");
-            return Ok(());
-        }
         let keys = json!({ "channel": channel, "dst": with, "reply_to": first.reply_to, "also_to_channel": first.also_to_channel });
         let last = stored.parts.last().map_or(first.index, |part| part.message.index);
         self.post_from(&keys, stored.parts.len(), last).await?;
@@ -232,9 +226,6 @@ impl<'a> Writer<'a> {
         let text = match (self.parts(), &old.message) {
             // Attachments with nothing but a colour leave the text as it is.
             ([only], Some(old)) if only.text == OMISSION => old.clone(),
-            ([first, _, ..], _) if !self.has_layouts => {
-                shorten(&format!("{}\n\n{OMISSION}", first.text), MESSAGE_BYTES)
-            }
             (parts, _) => parts[number].text.clone(),
         };
         // An empty colour removes the bar, and none keeps it.

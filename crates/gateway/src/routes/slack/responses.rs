@@ -193,6 +193,7 @@ pub(super) async fn serve(web: &Web, visitor: Visitor, head: &Parts, body: Bytes
             ticket.readers(answer)
         })
         .await?;
+        messages::require_whole(&call)?;
         let answer = Writer::new(&call, Purpose::Post).await?.with_warnings(json!({}));
         ticket.respond(call, Timestamp::now().micros()).await.map(|()| answer)
     };
@@ -201,6 +202,7 @@ pub(super) async fn serve(web: &Web, visitor: Visitor, head: &Parts, body: Bytes
 
 pub(super) async fn post_ephemeral(call: &Call<'_>) -> Result<Value, Error> {
     call.arguments.message.as_ref().ok_or(PayloadError::NoText)?;
+    messages::require_whole(call)?;
     let place = call.place().await?;
     let (person, _) = find_person(call, call.arguments.require("user")?).await?;
     let ts = Timestamp::now();

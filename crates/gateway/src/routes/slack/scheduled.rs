@@ -24,6 +24,7 @@ const LEAD_MICROS: i64 = 3_000_000;
 pub(super) async fn schedule(call: &Call<'_>) -> Result<Value, Error> {
     let place = call.place().await?;
     call.arguments.message.as_ref().ok_or(PayloadError::NoText)?;
+    messages::require_whole(call)?;
     let at = time_in(call, "post_at")?.ok_or_else(|| Error::bad_argument("post_at"))?;
     if at.seconds() > Timestamp::now().seconds() + HORIZON.as_secs() {
         return Err(Error::new(

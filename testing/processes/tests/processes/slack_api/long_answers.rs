@@ -79,3 +79,18 @@ fn a_stream_is_whole_although_its_calls_reach_two_gateways_and_the_coordinator_i
     assert_eq!(shown(&chat), text + ". [button: Go]");
     assert_eq!(chat.slack(&chat.bot, "chat.appendStream", &last)["error"], "message_not_in_streaming_state");
 }
+
+#[test]
+fn a_text_of_over_128_kib_is_attached_to_a_post_and_refused_everywhere_else() {
+    let chat = Chat::start();
+    let text = words(15_000);
+    let ts = chat.done("chat.postMessage", &json!({ "channel": "ops", "text": "soon" }))["ts"].take();
+    let post_at = UNIX_EPOCH.elapsed().expect("it is later").as_secs() + 3600;
+    let arguments = json!({ "channel": "ops", "text": text, "ts": ts, "post_at": post_at, "user": "ana" });
+    for method in ["chat.update", "chat.scheduleMessage", "chat.postEphemeral"] {
+        assert_eq!(chat.slack(&chat.bot, method, &arguments)["error"], "msg_too_long", "{method}");
+    }
+    assert_eq!(shown(&chat), "soon");
+    assert_eq!(chat.done("chat.postMessage", &arguments)["warning"], "message_truncated");
+    assert!(chat.download(&chat.messages()[1]["files"][0]["id"]).bytes == text.as_bytes());
+}

@@ -14,6 +14,7 @@ mod refusals;
 mod source;
 mod ticket;
 mod upload;
+mod whole_text;
 mod zip_stream;
 
 use std::time::{Duration, SystemTime};
@@ -33,6 +34,7 @@ pub(in crate::routes) use self::refusals::name_limit;
 pub(in crate::routes) use self::ticket::Ticket;
 use self::ticket::TicketKey;
 pub(super) use self::upload::PART_BYTES;
+pub(in crate::routes) use self::whole_text::WholeText;
 use crate::GatewaySettings;
 use crate::admission::body;
 use crate::admission::visit::{Visit, Visitor};

@@ -77,6 +77,7 @@ fn line_id(call: &Call<'_>) -> Result<u64, Error> {
 }
 
 async fn line_of(call: &Call<'_>, id: u64) -> Result<String, Error> {
+    messages::require_whole(call)?;
     let content = call.arguments.content.clone().unwrap_or_else(|| "{}".into());
     let read = move || papo_slack::journal::line(id, &serde_json::from_slice(&content).ok()?);
     let line = body::parse_in_turn(&call.web.memory, read).await?;

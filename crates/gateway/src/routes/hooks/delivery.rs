@@ -1,0 +1,112 @@
+//! Publishes what a hook has sent, and loses none of it.
+//!
+//! A text that is too long becomes one message with a file. Where the chat takes no file, it becomes several messages.
+
+use axum::body::Bytes;
+use axum::http::HeaderMap;
+use papo_client::Reason;
+use papo_core::chat::FileId;
+use papo_core::chat::operation::{Color, Extensions, SendToChannel};
+use papo_slack::{IdNames, LongMessage, Message};
+use papo_wire::request::{Body, Request};
+
+use super::Refused;
+use crate::admission::body;
+use crate::routes::api::files::WholeText;
+use crate::routes::posting::{self, Additions};
+use crate::routes::{Web, refused};
+
+/// The headers that are the same in every attempt of one delivery.
+const DELIVERY_IDS: [&str; 2] = ["idempotency-key", "x-gitea-delivery"];
+/// The cluster version from which on every servidor takes the upload of a hook.
+const FILES_VERSION: u32 = 6;
+
+pub(super) struct Delivery<'a> {
+    pub(super) web: &'a Web,
+    pub(super) token: &'a str,
+    pub(super) headers: &'a HeaderMap,
+    /// The body, decompressed.
+    pub(super) body: Bytes,
+    pub(super) message: Message,
+}
+
+impl Delivery<'_> {
+    pub(super) async fn publish(&self) -> Result<(), Refused> {
+        let Some(whole_text) = &self.message.whole_text else {
+            return Ok(self.post(&self.message.text, None, 0).await?);
+        };
+        if self.web.people.has_version(FILES_VERSION, Some(self.token)).await.map_err(Refused::Chat)? {
+            match WholeText::store(self.web, self.token, self.request_id(0).as_deref(), whole_text).await {
+                Ok(upload) => {
+                    let posted = self.post(&self.message.text, Some(upload.file), 0).await;
+                    let Err(refused) = posted else { return Ok(()) };
+                    upload.give_up(&refused);
+                    // The first attempt may have been stored in parts.
+                    if refused.failure.reason != Reason::IdReused {
+                        return Err(refused.into());
+                    }
+                    return match self.post_in_parts().await {
+                        Err(Refused::TooLongWithoutFile) => Err(refused.into()),
+                        result => result,
+                    };
+                }
+                Err(refused) if matches!(refused.failure.reason, Reason::Refused(_)) => {}
+                Err(refused) => return Err(refused.into()),
+            }
+        }
+        self.post_in_parts().await
+    }
+
+    async fn post_in_parts(&self) -> Result<(), Refused> {
+        let (body, content_type) = (self.body.clone(), super::content_type(self.headers).to_owned());
+        let read = move || {
+            let mut arguments = papo_slack::arguments(&body, &content_type).ok()?;
+            papo_slack::layout::identify(&mut arguments);
+            let message =
+                LongMessage::read(&arguments, &IdNames::default()).filter(|message| !message.is_cut)?;
+            Some(Vec::from_iter(message.parts.into_iter().map(|part| part.text)))
+        };
+        let parts = body::parse_in_turn(&self.web.memory, read).await.map_err(Refused::Chat)?;
+        for (number, text) in parts.ok_or(Refused::TooLongWithoutFile)?.iter().enumerate() {
+            self.post(text, None, number).await?;
+        }
+        Ok(())
+    }
+
+    async fn post(&self, text: &str, file: Option<FileId>, part: usize) -> Result<(), refused::Refused> {
+        let color: Option<Color> = self.message.color.as_ref().and_then(|color| color.parse().ok());
+        let operation = SendToChannel {
+            // The servidor puts the hook's channel here.
+            channel: "hook".into(),
+            message: text.into(),
+            extensions: Extensions {
+                color,
+                files: file.into_iter().map(Into::into).collect(),
+                ..Extensions::default()
+            },
+        };
+        let request = Request {
+            session: Some(self.token.to_owned()),
+            request_id: self.request_id(part),
+            ..Request::new(Body::Write(operation.into()))
+        };
+        let additions =
+            Additions { no_preview: part > 0 || !self.message.unfurls_links, ..Additions::default() };
+        posting::send(self.web, self.token, request, additions).await.map(drop)
+    }
+
+    /// Hooks of one name share their request ids, so the id depends on the token too. It does not reveal the token.
+    fn request_id(&self, part: usize) -> Option<String> {
+        let key =
+            DELIVERY_IDS.iter().filter_map(|name| self.headers.get(*name)).find(|key| !key.is_empty())?;
+        let hash = blake3::hash(&[self.token.as_bytes(), key.as_bytes()].concat());
+        let id = &hash.to_hex()[..32];
+        Some(if part == 0 { id.to_owned() } else { format!("{id}-{part}") })
+    }
+}
+
+impl From<refused::Refused> for Refused {
+    fn from(refused: refused::Refused) -> Self {
+        Self::Chat(refused.failure)
+    }
+}
