@@ -5,11 +5,14 @@
 //! Unreadable messages are counted and dropped: everything important is sent again or arrives by another path.
 //!
 //! The messages of [mending] begin with the byte 2 instead, and go only to servidores whose greeting shows that they know them.
+//! [Copies of read markers](MarkerCopies) begin with the byte 3.
 
+use papo_core::chat::MarkerCopies;
 use papo_core::log::ClusterId;
 use papo_core::mending;
 use papo_core::replica::Message;
 use papo_core::voters::{DiskId, ServerId};
+use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
@@ -19,6 +22,8 @@ mod validate;
 pub(crate) const VERSION: u8 = 1;
 /// The first byte of a message about chunks.
 const MENDING: u8 = 2;
+/// The first byte of a message with read markers.
+const MARKERS: u8 = 3;
 
 /// The sender of a message.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -93,15 +98,33 @@ pub(crate) fn decode(frames: &[Vec<u8>]) -> Result<PeerMessage, BadPeerMessage> 
 
 /// Encodes both frames of a message about chunks.
 pub(crate) fn encode_mending(sender: &Sender, message: &mending::Message) -> Vec<Vec<u8>> {
-    let mut header = sender.encode();
-    header[0] = MENDING;
-    vec![header, rmp_serde::to_vec(message).expect("writing to memory does not fail")]
+    encode_as(MENDING, sender, message)
 }
 
 /// Decodes a message about chunks; `None` for anything else.
 pub(crate) fn decode_mending(frames: &[Vec<u8>]) -> Option<(Sender, mending::Message)> {
+    decode_as(MENDING, frames)
+}
+
+/// Encodes both frames of a message with read markers.
+pub(crate) fn encode_markers(sender: &Sender, copies: &MarkerCopies) -> Vec<Vec<u8>> {
+    encode_as(MARKERS, sender, copies)
+}
+
+/// Decodes a message with read markers; `None` for anything else.
+pub(crate) fn decode_markers(frames: &[Vec<u8>]) -> Option<(Sender, MarkerCopies)> {
+    decode_as(MARKERS, frames)
+}
+
+fn encode_as(kind: u8, sender: &Sender, message: &impl Serialize) -> Vec<Vec<u8>> {
+    let mut header = sender.encode();
+    header[0] = kind;
+    vec![header, rmp_serde::to_vec(message).expect("writing to memory does not fail")]
+}
+
+fn decode_as<T: DeserializeOwned>(kind: u8, frames: &[Vec<u8>]) -> Option<(Sender, T)> {
     let [header, body] = frames else { return None };
-    let sender = papo_encoding::decode(header.strip_prefix(&[MENDING])?).ok()?;
+    let sender = papo_encoding::decode(header.strip_prefix(&[kind])?).ok()?;
     Some((sender, papo_encoding::decode(body).ok()?))
 }
 

@@ -240,6 +240,18 @@ impl MemoryChat {
         self.append(Some(&author), true, Some(id), payload).expect("it is sent")
     }
 
+    /// Logs writes of a servidor.
+    pub fn log_all(&mut self, writes: Vec<Operation>) {
+        for write in writes {
+            self.append(None, false, None, write.into()).expect("it is never refused");
+        }
+    }
+
+    /// Erases the statuses that have ended, as a coordinator does.
+    pub fn end_statuses(&mut self) {
+        self.log_all(self.state.ended_statuses(self.time).map(Operation::from).collect());
+    }
+
     /// Logs the reminders that are due, as a coordinator does.
     pub fn remind(&mut self) {
         for (user, remind) in self.state.due_reminders(self.time).collect::<Vec<_>>() {

@@ -2,7 +2,8 @@
 
 use std::time::Duration;
 
-use papo_core::chat::{DeviceId, DeviceLabel, Operation, Refusal};
+use papo_core::chat::operation::NoteDevices;
+use papo_core::chat::{DeviceId, DeviceLabel, DeviceProgram, DeviceSystem, Refusal};
 use papo_core::clock::timestamp;
 use papo_core::log::{NameKind, Salt};
 use serde_json::json;
@@ -12,7 +13,7 @@ use crate::apps::{checked, write};
 use crate::chat::USERS;
 use crate::samples::name;
 
-pub(crate) const SERVICES: [&str; 18] = [
+pub(crate) const SERVICES: [&str; 21] = [
     "handle",
     "free_handle",
     "schedule",
@@ -31,6 +32,9 @@ pub(crate) const SERVICES: [&str; 18] = [
     "end_device",
     "keywords",
     "notify_default",
+    "status_ended",
+    "device_listed",
+    "device_used",
 ];
 
 const HANDLES: [&str; 2] = ["equipe", "plantao"];
@@ -54,6 +58,11 @@ pub(crate) fn act(
         }
         "free_handle" | "device_note" | "end_device" | "keywords" | "notify_default"
             if chat.state.cluster_version() < 5 => {}
+        "status_ended" | "device_listed" | "device_used" if chat.state.cluster_version() < 6 => {}
+        "status_ended" => {
+            write(chat, person, "set_status", &json!({"text": text, "until": timestamp::format(chat.time)}));
+            chat.end_statuses();
+        }
         "keywords" => {
             let keywords = [text.as_str(), "C++"];
             write(chat, person, service, &json!({"keywords": keywords[..random.usize(..=2)]}));
@@ -61,11 +70,18 @@ pub(crate) fn act(
         "notify_default" => {
             write(chat, person, service, &json!({"level": random.choice(["all", "mentions", "none"])}));
         }
-        "device_note" | "end_device" => {
+        "device_note" | "device_listed" | "device_used" | "end_device" => {
             let id = random.u64(..3);
             let session = chat.state.sign_session(&name(person), chat.time, id).unwrap_or_default();
-            if let Some(note) = chat.state.note_before_giving(&session, DeviceLabel::default()) {
-                chat.append(None, false, None, Operation::from(note).into()).expect("it is never refused");
+            let claims = Vec::from_iter(chat.state.verify_session(&session, chat.time));
+            let label = DeviceLabel::new(DeviceProgram::Firefox, DeviceSystem::Linux);
+            let notes = match service {
+                "device_note" => vec![NoteDevices::new(claims.clone(), label).into()],
+                _ => Vec::from_iter(chat.state.note_before_giving(&session, label)),
+            };
+            chat.log_all(notes);
+            if service == "device_used" {
+                chat.log_all(chat.state.notes_of_uses(claims, chat.time.plus(Duration::from_hours(2))));
             }
             if service == "end_device" {
                 let id = if id == 2 { DeviceId::Older } else { DeviceId::Session(id) };

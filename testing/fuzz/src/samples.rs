@@ -83,6 +83,10 @@ fn own_keys(service: &str, bot: &str, text: &str) -> Value {
         "device_note" => json!({
             "sessions": [{"user": 7, "valid_from": 7, "until": TIME, "id": 9}], "device": {"program": "firefox", "system": "linux"},
         }),
+        "device_listed" => json!({
+            "session": {"user": 7, "valid_from": 7, "until": TIME, "id": 9}, "sort": 1, "label": r#"{"program":"firefox"}"#,
+        }),
+        "status_ended" => json!({"person": 7}),
         "listen" => json!({"keep_position": true}),
         "handle" | "free_handle" => json!({"handle": "equipe"}),
         "schedule" => json!({"dst": null, "at": "2025-11-10T12:00:00.000000Z", "files": [FILE]}),

@@ -30,7 +30,7 @@ pub struct ApplyResult {
     pub delivery: Option<Box<Delivery>>,
     /// What to add to the store's views; `None` if it changed nothing in the chat.
     pub view_update: Option<ViewUpdate>,
-    /// Whether it was refused, and its text and the name that it has for a channel must not stay on the disks.
+    /// Whether it was refused or is a retry, and has texts or a new name. Nothing refers to those, so nothing else would erase them.
     pub is_discarded: bool,
 }
 
@@ -81,14 +81,7 @@ impl ChatState {
         };
         if let Some(known) = key.and_then(|key| self.recall_attempt(key, entry.payload.is_imported())) {
             let RecordedOutcome { index, outcome } = known;
-            // Nothing refers to this copy, so nothing else would erase it.
-            let is_discarded = entry
-                .payload
-                .operation()
-                .is_some_and(|it| it.is_upload() || it.handler().is_erased_if_refused())
-                || entry.payload.expectation().is_some()
-                || entry.extras().scheduled.is_some();
-            return ApplyResult { outcome, retry_of: Some(index), is_discarded, ..result };
+            return ApplyResult { outcome, retry_of: Some(index), is_discarded: has_texts(entry), ..result };
         }
         let context = self.context_of(entry);
         let operation = entry.payload.operation();
@@ -118,22 +111,7 @@ impl ChatState {
             Err(refusal) => {
                 self.changes.clear();
                 self.erasures.clear();
-                let is_erased = operation.is_some_and(|operation| operation.handler().is_erased_if_refused())
-                    || entry.extras().scheduled.is_some();
-                // Deleting an archived channel would not find what it has refused.
-                let is_discarded = is_erased
-                    || entry.extras().writing.after.is_some()
-                    || entry.extras().call
-                    || entry.payload.expectation().is_some()
-                    || matches!(
-                        refusal,
-                        Refusal::Archived
-                            | Refusal::AnnouncementsOnly
-                            | Refusal::GuestOutOfReach
-                            | Refusal::BotLoop
-                    )
-                    || self.is_guest(context.author) && refusal == Refusal::Denied;
-                ApplyResult { outcome: Outcome::Refused(refusal), is_discarded, ..result }
+                ApplyResult { outcome: Outcome::Refused(refusal), is_discarded: has_texts(entry), ..result }
             }
         };
         if let Some(key) = key {
@@ -345,4 +323,9 @@ impl ChatState {
             self.record(entry).map(|record| Box::new(Delivery { record, topic, previous, copy, aliases }));
         ApplyResult { delivery, view_update, ..result }
     }
+}
+
+/// Counts erased texts too, because a start repeats the erasures that a crash may have interrupted.
+fn has_texts(entry: &Entry) -> bool {
+    entry.payload.operation().is_some_and(|operation| !operation.clone().texts().is_empty())
 }

@@ -104,6 +104,7 @@ pub use apps::settings::SUBSCRIPTIONS;
 pub use apps::sockets::SOCKET_LEASE;
 pub use attention::keywords::{KeywordIndex, KeywordMatches};
 pub use attention::live::{Live, Signal};
+pub use attention::marker_copies::MarkerCopies;
 pub use attention::notification::{
     DueReminder, Notification, Notifier, NotifierRead, NotifierReadDone, NotifierStep, Route,
 };

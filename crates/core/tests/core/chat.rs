@@ -10,6 +10,7 @@ mod colors;
 mod consequences;
 mod dates;
 mod devices;
+mod erasing;
 mod file_texts;
 mod files;
 mod finding;
@@ -62,6 +63,12 @@ fn team_of_version(cluster_version: u32) -> MemoryChat {
     chat.must("ana", "channel", json!({"channel": "cofre", "private": true}));
     chat.must("ana", "invite", json!({"channel": "cofre", "user": "bia"}));
     chat
+}
+
+/// Whether any entry of the log still holds that text.
+fn is_in_log(chat: &MemoryChat, text: &str) -> bool {
+    let plaintexts = chat.tables.log.iter().flat_map(|entry| entry.clone().take_plaintexts());
+    plaintexts.flatten().any(|plaintext| plaintext.text.contains(text))
 }
 
 /// The team after this many random steps.

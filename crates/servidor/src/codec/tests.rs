@@ -37,6 +37,16 @@ fn survive(frames: &[Vec<u8>]) -> Result<PeerMessage, BadPeerMessage> {
 }
 
 #[test]
+fn read_markers_keep_their_encoding() {
+    let bytes = b"\x93\x07\xc3\x91\x93\x02\x92\x81\xa7Channel\x03\x04\x05".to_vec();
+    let copies = papo_encoding::decode(&bytes).expect("it is a marker in a thread");
+    let frames = encode_markers(&sender(), &copies);
+    assert_eq!((frames[0][0], &frames[1]), (3, &bytes));
+    assert_eq!(decode_markers(&frames), Some((sender(), copies)));
+    assert!(decode_mending(&frames).is_none() && decode(&frames).is_err());
+}
+
+#[test]
 fn an_unknown_version_is_reported() {
     let mut header = sender().encode();
     header[0] = 9;

@@ -4,8 +4,7 @@ use std::collections::{BTreeMap, HashMap};
 use std::time::Duration;
 
 use papo_access::Received;
-use papo_core::chat::operation::NoteDevices;
-use papo_core::chat::{DeviceLabel, Operation, Outcome, SessionClaims};
+use papo_core::chat::{Outcome, SessionClaims};
 use papo_core::clock::{Instant, Now};
 use papo_core::log::Index;
 use papo_core::replica::{Answer as Verdict, Replica, RequestToken};
@@ -13,10 +12,8 @@ use papo_wire::reply::{Answer, Failure, Reason};
 
 use super::{ClientRequests, Origin, Outgoing, audit};
 
-/// How long a use waits for others to share its entry.
+/// How long a use waits for others to be logged together.
 const BATCH_TIME: Duration = Duration::from_secs(5);
-/// The most uses in one entry.
-const BATCH_SIZE: usize = 256;
 
 /// The answer to a request, before it is sent.
 pub(super) struct Finished<B> {
@@ -64,7 +61,7 @@ impl<B> ClientRequests<B> {
             && let Some(session) = &done.session
             && let Some(note) = replica.chat().note_before_giving(session, request.extras.device)
         {
-            let token = self.submit(now, replica, None, Operation::from(note).into());
+            let token = self.submit(now, replica, None, note.into());
             self.devices.held.insert(token, finished);
             return None;
         }
@@ -97,12 +94,9 @@ impl<B> ClientRequests<B> {
         if self.devices.batch_due.take_if(|due| *due <= now.instant).is_none() {
             return;
         }
-        let mut uses: Vec<_> = std::mem::take(&mut self.devices.uses).into_values().collect();
-        // Another servidor may have logged some of them meanwhile.
-        uses.retain(|session| replica.chat().lacks_use(session, replica.wall_time(now)));
-        for batch in uses.chunks(BATCH_SIZE) {
-            let note = NoteDevices::new(batch.to_vec(), DeviceLabel::default());
-            self.submit(now, replica, None, Operation::from(note).into());
+        let uses = std::mem::take(&mut self.devices.uses).into_values().collect();
+        for note in replica.chat().notes_of_uses(uses, replica.wall_time(now)) {
+            self.submit(now, replica, None, note.into());
         }
     }
 }

@@ -1,5 +1,5 @@
-//! The writes that a servidor makes by itself: batches of read markers, due reminders, the end of guests and of unanswered commands, the
-//! erasure of deleted channels, and the flag that requires invitations.
+//! The writes that a servidor makes by itself: batches of read markers, due reminders, the end of guests, statuses and unanswered commands,
+//! the erasure of deleted channels, and the flag that requires invitations.
 //!
 //! They go through the core like any write, so they reach whoever coordinates.
 
@@ -7,9 +7,9 @@ use std::time::Duration;
 
 use papo_core::chat::operation::SetAdmission;
 use papo_core::chat::query::QueryReply;
-use papo_core::chat::{DueReminder, Operation, Outcome};
+use papo_core::chat::{DueReminder, MarkerCopies, Operation, Outcome};
 use papo_core::clock::{Instant, Now};
-use papo_core::log::{Index, Payload, RequestId, Salt};
+use papo_core::log::{Epoch, Index, Payload, RequestId, Salt};
 use papo_core::replica::{
     Answer as Verdict, ClientRequest, Input, Replica, ReplicaRequest, RequestToken, WriteRequest,
 };
@@ -77,6 +77,9 @@ impl<B> ClientRequests<B> {
         answers.extend(self.give_up_on_mender(now, replica));
         answers.extend(self.give_up_on_bucket(now, replica));
         answers.extend(self.finish_survey(now, replica));
+        if let Some(epoch) = applied_epoch(replica) {
+            self.live.adopt_markers(epoch);
+        }
         if now.instant < self.upkeep.paused_until {
             return answers;
         }
@@ -95,12 +98,14 @@ impl<B> ClientRequests<B> {
             let guests = replica.chat().due_deactivations(time).map(|it| (None, it));
             let overdue =
                 replica.chat().overdue_interactions(replica.agreed_time(now)).map(|it| (None, it.into()));
+            let statuses = replica.chat().ended_statuses(time).map(|it| (None, it.into()));
             let flag = SetAdmission::keeping(replica.chat(), self.registration).map(|it| (None, it.into()));
             let due: Vec<(_, Operation)> = flag
                 .into_iter()
                 .chain(guests)
                 .chain(overdue)
                 .chain(reminders)
+                .chain(statuses)
                 .take(REMINDERS_AT_ONCE)
                 .collect();
             for (reminder, operation) in due {
@@ -136,6 +141,17 @@ impl<B> ClientRequests<B> {
             // All of them were of channels or accounts that are gone.
             self.live.saved();
         }
+    }
+
+    /// Returns the read markers to send to all other servidores. Call it after each turn.
+    pub fn take_marker_copies(&mut self, now: Now, replica: &Replica) -> Option<MarkerCopies> {
+        let epoch = applied_epoch(replica).filter(|_| replica.has_taken_over());
+        self.live.take_marker_copies(replica.chat(), epoch, now.instant)
+    }
+
+    /// Holds the read markers that a coordinator has sent.
+    pub fn hold_markers(&mut self, copies: MarkerCopies) {
+        self.live.hold_markers(copies);
     }
 
     fn finish_markers(&mut self, now: Now, replica: &Replica) -> Vec<Outgoing<B>> {
@@ -235,4 +251,9 @@ impl<B> ClientRequests<B> {
         replica.handle(now, Input::Request(ReplicaRequest { token, deadline, request }));
         token
     }
+}
+
+/// The epoch of the last applied entry.
+fn applied_epoch(replica: &Replica) -> Option<Epoch> {
+    replica.recent_entry(replica.chat().last_applied()).map(|entry| entry.epoch)
 }

@@ -79,13 +79,22 @@ impl<N: Net> Server<N> {
         self.unreadable.log_overdue();
     }
 
+    /// Another chat, or a restored copy of this one, has other chunks and messages at the same indices.
+    fn hears(&self, sender: &codec::Sender) -> bool {
+        !self.replica.voter_history().is_foreign(self.replica.me(), &sender.id, sender.cluster)
+            && !self.links.cut.severs(&sender.id.name)
+    }
+
     fn take_peer_message(&mut self, frames: &[Vec<u8>]) {
         if let Some((sender, message)) = codec::decode_mending(frames) {
-            // Another chat, or a restored copy of this one, has other chunks at the same indices.
-            let is_ours =
-                !self.replica.voter_history().is_foreign(self.replica.me(), &sender.id, sender.cluster);
-            if is_ours && !self.links.cut.severs(&sender.id.name) {
+            if self.hears(&sender) {
                 self.mend(mending::Input::Received { from: sender.id.name, message });
+            }
+            return;
+        }
+        if let Some((sender, copies)) = codec::decode_markers(frames) {
+            if self.hears(&sender) {
+                self.requests.hold_markers(copies);
             }
             return;
         }

@@ -10,6 +10,7 @@ use papo_wire::publication::Tip;
 
 use super::mending::without_bytes;
 use super::{Server, contradiction};
+use crate::codec;
 use crate::proxies::Passes;
 use crate::requests::Outgoing;
 
@@ -29,6 +30,13 @@ impl<N: Net> Server<N> {
             self.send_answer(Some(answer));
         }
         self.handle_outputs();
+        if let Some(copies) = self.requests.take_marker_copies(self.clocks.now(), &self.replica) {
+            let frames = codec::encode_markers(&self.header.sender, &copies);
+            for (peer, _) in self.links.addresses() {
+                // What is lost here is repeated in a few seconds.
+                self.links.send_frames(&mut self.net, peer, frames.clone());
+            }
+        }
         for peer in self.requests.take_peers_to_ask() {
             self.links.ask_status(&mut self.net, &peer);
         }

@@ -135,6 +135,23 @@ fn a_marker_reaches_other_devices_outside_the_log_and_outlives_the_coordinator()
 }
 
 #[test]
+fn a_marker_outlives_two_coordinators_that_are_killed() {
+    let mut cluster = Cluster::start();
+    let [mut ana, mut bia] = team(&cluster);
+    let (first, _) = (ana.say("obras", "oi"), ana.say("obras", "olhe, @bia"));
+    bia.must("read", json!({"channel": "obras", "upto": first}));
+    // Once the followers have a later entry, the marker has had its turn too.
+    let last = ana.say("obras", "e então?");
+    for _ in 0..2 {
+        let coordinator = cluster.coordinator();
+        cluster.process(&coordinator).kill9();
+        assert_eq!(until("another one answers", PATIENCE, || bia.unread(&last)), (2, 1));
+        cluster.start_all();
+        cluster.wait_until_whole();
+    }
+}
+
+#[test]
 fn a_renamed_channel_keeps_its_old_name_and_a_deleted_one_leaves_no_word() {
     let mut cluster = Cluster::start();
     let [mut ana, mut bia] = team(&cluster);

@@ -25,10 +25,7 @@ impl Erased {
     pub fn applied(&mut self, entry: &Entry, outcome: Outcome) {
         let (index, operation) = (entry.index, entry.payload.operation());
         if outcome != Outcome::Done {
-            if let Some(Operation::EditMessage(_)) = operation {
-                self.erase(ErasableData::Text(index), index);
-            }
-            return;
+            return self.discarded(index);
         }
         let with = |lists: &BTreeMap<Index, Vec<Index>>, first: &Index| {
             lists.get(first).into_iter().flatten().chain([first]).copied().collect::<Vec<_>>()
@@ -58,6 +55,12 @@ impl Erased {
         {
             self.channels.entry(*channel).or_default().push(index);
         }
+    }
+
+    /// Records an entry that was refused, or is a retry.
+    pub fn discarded(&mut self, index: Index) {
+        self.erase(ErasableData::Text(index), index);
+        self.erase(ErasableData::ChannelName(index), index);
     }
 
     /// Records that the entry `by` erased `erased`.

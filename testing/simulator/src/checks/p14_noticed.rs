@@ -1,6 +1,6 @@
 //! P14: a message that calls somebody stays marked until they have read it.
 //!
-//! A servidor may lose markers, and so mark more than the model does. It must never mark less.
+//! Markers are lost if all servidores that hold them crash, so a servidor may mark more than the model does. It must never mark less.
 
 use std::collections::BTreeMap;
 
@@ -81,6 +81,19 @@ pub fn marked(person: &str, calls: &[Unseen], reply: &QueryReply) -> Check {
         let (index, service) = (call.message.index, reply.wire_name());
         broken("P14 noticed", format!("{person} has not read {index}, but `{service}` does not mark it"))
     })
+}
+
+/// Checks a coordinator that sends markers to its followers.
+///
+/// # Errors
+/// If one of those may run a release that cannot read them.
+pub fn may_copy_markers(chat: &ChatState) -> Check {
+    match chat.cluster_version() {
+        version @ ..6 => {
+            broken("P14 noticed", format!("markers are sent to followers in cluster version {version}"))
+        }
+        _ => Ok(()),
+    }
 }
 
 #[cfg(test)]

@@ -123,6 +123,7 @@ enum Event {
 enum Packet {
     Replica { from: ServerId, cluster: Option<ClusterId>, message: Message },
     Mending { from: ServerName, message: mending::Message },
+    Markers(papo_core::chat::MarkerCopies),
 }
 
 struct Scheduled {
@@ -364,6 +365,9 @@ impl Cluster {
             }
             Event::Arrives { to, packet: Packet::Mending { from, message } } => {
                 self.deliver(to, Incoming::Mending(mending::Input::Received { from, message }));
+            }
+            Event::Arrives { to, packet: Packet::Markers(copies) } => {
+                self.deliver(to, Incoming::Markers(copies))
             }
             Event::Asked { node, token, request, patience } => {
                 self.deliver(node, Incoming::Request { token, request, patience });

@@ -31,6 +31,8 @@ pub enum Incoming {
         /// How long the servidor has to answer.
         patience: Time,
     },
+    /// Read markers from a coordinator.
+    Markers(papo_core::chat::MarkerCopies),
     /// A client's request, sent by a broker.
     Dispatch {
         /// The broker.

@@ -110,6 +110,8 @@ impl ReferenceLog {
         }
         if applied.retry_of.is_none() {
             self.erased.applied(entry, applied.outcome);
+        } else {
+            self.erased.discarded(entry.index);
         }
         if applied.retry_of.is_none() && applied.outcome == Outcome::Done {
             require(self.ages.accepted(entry, self.log.entries(), &self.true_time));
@@ -125,7 +127,10 @@ impl ReferenceLog {
         {
             require(self.names.took_effect(&record));
         }
-        applied.erasures().for_each(|erased| self.erased.erase(erased, entry.index));
+        // A servidor that gets the use of a device after its erasure finds the one before it only at the next use.
+        if !matches!(entry.payload.operation(), Some(Operation::NoteDeviceUse(_))) {
+            applied.erasures().for_each(|erased| self.erased.erase(erased, entry.index));
+        }
         match told.filter(|_| applied.view_update.is_some()) {
             Some(Operation::DeleteAccount(DeleteAccount { user: Some(user) })) => {
                 self.names.give_back(user.display());

@@ -87,6 +87,7 @@ impl Cluster {
                 return;
             }
             self.publishes_signals(node);
+            self.copies_markers(node);
         }
         self.starts_jobs(node);
         self.take_snapshot(node);
@@ -127,6 +128,7 @@ impl Cluster {
             Incoming::Direct { body } => return self.takes_direct(node, Vec::new(), &body),
             Incoming::Operator { body } => return self.takes_direct(node, vec![b"operator".to_vec()], &body),
             Incoming::Mending(input) => return self.tell_mender(node, input),
+            Incoming::Markers(copies) => return self.holds_markers(node, copies),
             Incoming::Done(done) => return self.takes_done(node, done),
         };
         if let Input::LogRead { entries, .. } = &input {

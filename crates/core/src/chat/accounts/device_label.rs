@@ -1,4 +1,4 @@
-//! What a device says that it is. Both lists are closed, so the log gets no text that would have to be erased.
+//! What a device says that it is. Both lists are closed, so a device cannot put words of its own into the list.
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};

@@ -21,15 +21,23 @@ const USE_PRECISION: Duration = Duration::from_hours(1);
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(in crate::chat) struct Device {
     pub(in crate::chat) label: DeviceLabel,
+    /// Stands for a label that is erasable.
+    pub(in crate::chat) sort: u8,
     pub(in crate::chat) first_seen: WallTime,
     pub(in crate::chat) last_used: WallTime,
     /// No renewal of its session works from then on.
     pub(in crate::chat) until: WallTime,
+    /// Its row stays until then, because erasable uses may move `until` that far.
+    pub(in crate::chat) kept_until: WallTime,
 }
 
 impl Device {
+    pub(in crate::chat) const fn new(label: DeviceLabel, now: WallTime, until: WallTime) -> Self {
+        Self { label, sort: 0, first_seen: now, last_used: now, until, kept_until: until }
+    }
+
     /// A use in the future does not count, because the clock has been set back since.
-    fn was_just_used(&self, now: WallTime) -> bool {
+    pub(in crate::chat) fn was_just_used(&self, now: WallTime) -> bool {
         now < self.last_used.plus(USE_PRECISION) && self.last_used < now.plus(USE_PRECISION)
     }
 }
@@ -42,15 +50,14 @@ pub(in crate::chat) struct Devices {
 }
 
 impl Devices {
-    /// Whether a use of that session would tell nothing new.
-    pub(in crate::chat) fn knows_use(&self, session: u64, now: WallTime) -> bool {
-        // More sessions in use than there are rows would otherwise displace each other without end.
-        let shared = self.older.as_ref().filter(|_| self.by_session.len() >= MAX_DEVICES);
-        self.by_session.get(&session).or(shared).is_some_and(|device| device.was_just_used(now))
+    /// The row that counts the uses of sessions without one. More sessions in use than there are rows would otherwise displace each
+    /// other without end.
+    pub(in crate::chat) fn shared_row(&self) -> Option<Device> {
+        self.older.filter(|_| self.by_session.len() >= MAX_DEVICES)
     }
 
     pub(in crate::chat) fn expire(&mut self, now: WallTime) {
-        self.by_session.retain(|_, device| now < device.until);
+        self.by_session.retain(|_, device| now < device.kept_until);
         self.older.take_if(|older| older.until <= now);
     }
 
@@ -68,6 +75,7 @@ impl Devices {
         let device = self.by_session.entry(session).or_insert(seen);
         device.last_used = seen.last_used;
         device.until = device.until.max(seen.until);
+        device.kept_until = device.kept_until.max(seen.until);
         if device.label == DeviceLabel::default() {
             device.label = seen.label;
         }
@@ -75,7 +83,7 @@ impl Devices {
 
     /// The least recently used device of the most frequent sort makes room, so a script displaces only its own logins.
     fn make_room(&mut self) {
-        let sort_of = |session: u64, device: &Device| (SessionKind::of(session), device.label);
+        let sort_of = |session: u64, device: &Device| (SessionKind::of(session), device.label, device.sort);
         let mut counts = BTreeMap::<_, usize>::new();
         for (session, device) in &self.by_session {
             *counts.entry(sort_of(*session, device)).or_default() += 1;
@@ -86,9 +94,10 @@ impl Devices {
             .max_by_key(|(session, device)| (counts[&sort_of(**session, device)], Reverse(device.last_used)));
         let Some((&session, &device)) = chosen else { return };
         self.by_session.remove(&session);
-        let older = self.older.get_or_insert(Device { label: DeviceLabel::default(), ..device });
+        let older = self.older.get_or_insert(Device { label: DeviceLabel::default(), sort: 0, ..device });
         older.first_seen = older.first_seen.min(device.first_seen);
         older.last_used = older.last_used.max(device.last_used);
-        older.until = older.until.max(device.until);
+        older.until = older.until.max(device.kept_until);
+        older.kept_until = older.until;
     }
 }

@@ -1,7 +1,7 @@
 //! What a servidor knows outside the log: who is online, which bots are connected, how mail fares, and read markers that are not logged yet.
 //!
 //! Brokers send the requests that use this to the coordinator, so it is in one place. A crash loses it. Presence returns
-//! with the next heartbeats, and markers fall back to the last ones in the log.
+//! with the next heartbeats, and the followers hold [copies](super::marker_copies) of the markers.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -9,6 +9,7 @@ use std::time::Duration;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use super::marker_copies::Copies;
 use super::recent_marks::RecentMarks;
 use crate::chat::apps::sockets::Sockets;
 use crate::chat::apps::streams::Streams;
@@ -269,6 +270,7 @@ pub struct Live {
     /// The markers that were handed out for logging, as they were then.
     saving: Vec<(Index, Place, Index)>,
     count: usize,
+    pub(super) copies: Copies,
     recent_marks: BTreeMap<Index, RecentMarks>,
     online_until: BTreeMap<Index, Instant>,
     pub(in crate::chat) sockets: Sockets,
@@ -297,6 +299,11 @@ impl Live {
     /// Advances a marker.
     pub(super) fn mark(&mut self, user: Index, place: Place, upto: Index, applied: Index) {
         self.recent_marks.entry(user).or_default().note_marker(place, upto, applied);
+        self.advance_marker(user, place, upto);
+    }
+
+    pub(super) fn advance_marker(&mut self, user: Index, place: Place, upto: Index) {
+        self.copies.unsent.push((user, place, upto));
         let marker = self.markers.entry(user).or_default().entry(place).or_insert_with(|| {
             self.count += 1;
             upto
@@ -305,7 +312,19 @@ impl Live {
     }
 
     pub(in crate::chat) fn markers_of(&self, user: Index) -> BTreeMap<Place, Index> {
-        self.markers.get(&user).cloned().unwrap_or_default()
+        let mut markers = self.markers.get(&user).cloned().unwrap_or_default();
+        for (place, upto) in self.copies.of(user) {
+            let marker = markers.entry(*place).or_default();
+            *marker = (*marker).max(*upto);
+        }
+        markers
+    }
+
+    pub(super) fn all_unsaved_markers(&self) -> Vec<(Index, Place, Index)> {
+        let of_user = |(user, markers): (&Index, &BTreeMap<Place, Index>)| {
+            markers.iter().map(|(place, upto)| (*user, *place, *upto)).collect::<Vec<_>>()
+        };
+        self.markers.iter().flat_map(of_user).collect()
     }
 
     pub(super) fn recent_marks(&self, user: Index) -> Option<&RecentMarks> {
@@ -319,10 +338,7 @@ impl Live {
 
     /// Returns the operations that log all markers. They stay here until [`Live::saved`], so that no answer lacks them.
     pub fn save(&mut self, chat: &ChatState) -> Vec<SaveMarkers> {
-        let of_user = |(user, markers): (&Index, &BTreeMap<Place, Index>)| {
-            markers.iter().map(|(place, upto)| (*user, *place, *upto)).collect::<Vec<_>>()
-        };
-        self.saving = self.markers.iter().flat_map(of_user).collect();
+        self.saving = self.all_unsaved_markers();
         self.saving.sort_unstable_by_key(|&(user, place, upto)| (place, upto, user));
         let user = |id| NameRef::from(chat.user_names().name(id));
         let is_shared = |one: &(Index, Place, Index), other: &(Index, Place, Index)| {

@@ -8,6 +8,7 @@
 
 pub(super) mod keywords;
 pub(super) mod live;
+pub(super) mod marker_copies;
 pub(super) mod notification;
 pub(super) mod operations;
 pub(super) mod personal;
@@ -31,6 +32,7 @@ use self::subscriptions::Subscriptions;
 use super::ChatState;
 use super::ending::{EndedSessions, Ending};
 use super::snapshot::Texts;
+use crate::clock::WallTime;
 use crate::log::Index;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -42,6 +44,8 @@ pub(super) struct Attention {
     default_levels: BTreeMap<Index, NotifyLevel>,
     keywords: Keywords,
     personal: BTreeMap<Index, Personal>,
+    /// The statuses that end by themselves, by that time, their entry and their user.
+    status_ends: BTreeSet<(WallTime, Index, Index)>,
     reminders: Reminders,
     subscriptions: Subscriptions,
 }

@@ -7,9 +7,10 @@ use serde::{Deserialize, Serialize};
 
 use super::working_hours::Schedule;
 use crate::chat::erasable_text::ErasableText;
+use crate::chat::operation::EndStatus;
 use crate::chat::state::ChatState;
 use crate::chat::views::Change;
-use crate::chat::{ConversationId, Refusal};
+use crate::chat::{ConversationId, DueTime, Refusal};
 use crate::clock::{WallTime, timestamp};
 use crate::log::{ErasableData, Index};
 
@@ -82,11 +83,40 @@ impl ChatState {
         self.personal(user).status.as_ref()
     }
 
+    /// Erases the user's status, and gives them this one.
+    pub(super) fn replace_status(&mut self, user: Index, status: Option<(ErasableText, Option<WallTime>)>) {
+        self.forget_end_of_status(user);
+        if let Some((text, Some(until))) = &status {
+            self.attention.status_ends.insert((*until, text.set, user));
+        }
+        let replaced =
+            std::mem::replace(&mut self.attention.personal.entry(user).or_default().status, status);
+        self.erasures.extend(replaced.map(|(text, _)| ErasableData::Text(text.set)));
+        self.note(Change::Person { user });
+    }
+
+    fn forget_end_of_status(&mut self, user: Index) {
+        let end = self.stored_status(user).and_then(|(text, until)| Some(((*until)?, text.set, user)));
+        if let Some(end) = end {
+            self.attention.status_ends.remove(&end);
+        }
+    }
+
+    /// The writes that erase the statuses which have ended. The coordinator submits them.
+    pub fn ended_statuses(&self, now: impl Into<DueTime>) -> impl Iterator<Item = EndStatus> {
+        let now = now.into();
+        let may_write =
+            self.cluster_version() >= EndStatus::SINCE_VERSION && !self.is_restoring(now.timestamp);
+        let ended = now.select(&self.attention.status_ends, |(_, entry, _)| *entry);
+        ended.take_while(move |_| may_write).map(|&(_, target, person)| EndStatus { person, target })
+    }
+
     pub(in crate::chat) fn stored_time_zone(&self, user: Index) -> Option<&ErasableText> {
         self.personal(user).time_zone.as_ref()
     }
 
     pub(super) fn erase_personal(&mut self, user: Index) {
+        self.forget_end_of_status(user);
         let mut own = self.attention.personal.remove(&user).unwrap_or_default();
         self.erasures.extend(own.texts_mut().map(|(text, _)| ErasableData::Text(text.set)));
         own.saved.keys().for_each(|message| self.attention.reminders.remove(user, *message));

@@ -88,8 +88,7 @@ impl ChatState {
             Room::Test(owner) => owner == user && self.administers(user),
         };
         // The list lacks a session of an earlier release until its use is logged.
-        let device = self.accounts.devices(user).and_then(|devices| devices.by_session.get(&id));
-        let until = device.map_or(WallTime::from_nanos(i64::MAX), |device| device.until);
+        let until = self.device(user, id).map_or(WallTime::from_nanos(i64::MAX), |device| device.until);
         has_access
             && self.is_session_valid(&SessionClaims { user, valid_from, until, id }, now)
             && !self.is_session_barred(user, id)

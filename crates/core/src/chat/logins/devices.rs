@@ -7,9 +7,10 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
+use super::device_details::DETAILS_VERSION;
 use crate::chat::accounts::devices::Device;
 use crate::chat::operation::NoteDevices;
-use crate::chat::{ChatState, DeviceLabel, SESSION_LIFETIME, SessionClaims, SessionKind};
+use crate::chat::{ChatState, DeviceLabel, Operation, SESSION_LIFETIME, SessionClaims, SessionKind};
 use crate::clock::WallTime;
 use crate::log::Index;
 
@@ -17,6 +18,8 @@ use crate::log::Index;
 pub(in crate::chat) const DEVICES_VERSION: u32 = 5;
 /// A row outlasts its session by this, so that a renewal waits for the log only after a day without use.
 const RENEWAL_MARGIN: Duration = Duration::from_hours(24);
+/// The most uses in one entry of cluster version 5.
+const BATCH_SIZE: usize = 256;
 
 /// Sessions may have been given out of which the log knows nothing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -27,17 +30,56 @@ pub(super) struct UnknownSessions {
     until: WallTime,
 }
 
+impl SessionClaims {
+    /// Until when its row must be shown after a use.
+    pub(super) fn listed_until(&self, used_at: WallTime) -> WallTime {
+        if SessionKind::of(self.id) == SessionKind::SignOn {
+            self.until
+        } else {
+            // A session in use may be renewed, or subscribe to pushes, for a whole lifetime from now.
+            self.until.max(used_at.plus(SESSION_LIFETIME)).plus(RENEWAL_MARGIN)
+        }
+    }
+}
+
 impl ChatState {
     /// What must be in the log before a reply hands out that new or renewed session, if anything.
-    pub fn note_before_giving(&self, session: &str, label: DeviceLabel) -> Option<NoteDevices> {
+    pub fn note_before_giving(&self, session: &str, label: DeviceLabel) -> Option<Operation> {
         let session =
             self.session_key()?.read(session).filter(|session| self.lists_devices_of(session.user))?;
-        let device = self.accounts.devices(session.user)?.by_session.get(&session.id);
-        let is_listed = device.is_some_and(|device| {
-            let gains_label = device.label == DeviceLabel::default() && label != device.label;
-            session.until <= device.until && !gains_label
-        });
-        (!is_listed).then(|| NoteDevices::new(vec![session], label))
+        let is_labelled = |device: &Device| device.label != DeviceLabel::default() || label == device.label;
+        let device = self.device(session.user, session.id).filter(is_labelled);
+        if device.is_some_and(|device| session.until <= device.until) {
+            return None;
+        }
+        if self.cluster_version() < DETAILS_VERSION {
+            return Some(NoteDevices::new(vec![session], label).into());
+        }
+        let renewed_at =
+            session.until.shifted(-i64::try_from(SESSION_LIFETIME.as_nanos()).unwrap_or(i64::MAX));
+        Some(match device.filter(|device| session.listed_until(renewed_at) <= device.kept_until) {
+            Some(device) => Self::use_of(&session, &device, renewed_at).into(),
+            None => self.listing_of(session, label).into(),
+        })
+    }
+
+    /// The writes that log these uses, unless the log has recent ones.
+    pub fn notes_of_uses(&self, mut sessions: Vec<SessionClaims>, now: WallTime) -> Vec<Operation> {
+        sessions.retain(|session| self.lacks_use(session, now));
+        if self.cluster_version() < DETAILS_VERSION {
+            let note =
+                |batch: &[SessionClaims]| NoteDevices::new(batch.to_vec(), DeviceLabel::default()).into();
+            return sessions.chunks(BATCH_SIZE).map(note).collect();
+        }
+        let mut notes = Vec::new();
+        for session in sessions {
+            let device = self.device(session.user, session.id);
+            if device.is_none_or(|device| device.kept_until < session.listed_until(now)) {
+                notes.push(self.listing_of(session, DeviceLabel::default()).into());
+            }
+            notes.extend(device.map(|device| Operation::from(Self::use_of(&session, &device, now))));
+        }
+        notes
     }
 
     /// Returns the content of a valid session whose use the log should get.
@@ -48,9 +90,10 @@ impl ChatState {
     }
 
     /// Whether the log has no recent use of that session.
-    pub fn lacks_use(&self, session: &SessionClaims, now: WallTime) -> bool {
-        self.accounts.devices(session.user).is_some_and(|devices| !devices.knows_use(session.id, now))
-            && self.lists_devices_of(session.user)
+    fn lacks_use(&self, session: &SessionClaims, now: WallTime) -> bool {
+        let Some(devices) = self.accounts.devices(session.user) else { return false };
+        let row = self.device(session.user, session.id).or_else(|| devices.shared_row());
+        !row.is_some_and(|device| device.was_just_used(now)) && self.lists_devices_of(session.user)
     }
 
     /// A name without a password has only the session of its first login, which cannot end.
@@ -66,13 +109,7 @@ impl ChatState {
         }
         let Some(devices) = self.accounts.devices_mut(session.user) else { return };
         devices.expire(erasing_time);
-        let until = if SessionKind::of(session.id) == SessionKind::SignOn {
-            session.until
-        } else {
-            // A session in use may be renewed, or subscribe to pushes, for a whole lifetime from now.
-            session.until.max(now.plus(SESSION_LIFETIME)).plus(RENEWAL_MARGIN)
-        };
-        devices.note(session.id, Device { label, first_seen: now, last_used: now, until });
+        devices.note(session.id, Device::new(label, now, session.listed_until(now)));
     }
 
     /// Notes that an earlier release, or the original of a restored chat, may have given out or renewed sessions until now.
@@ -82,6 +119,7 @@ impl ChatState {
         for (session, device) in self.accounts.all_devices_mut().flat_map(|devices| &mut devices.by_session) {
             if SessionKind::of(*session) != SessionKind::SignOn {
                 device.until = device.until.max(until);
+                device.kept_until = device.kept_until.max(until);
             }
         }
     }

@@ -5,6 +5,7 @@
 //! **Uses** `accounts`, `channels`, `programs` and `attention`, because topics, tokens and push subscriptions end with a session.
 //! Against the order, it asks `mail` about the invitations that were mailed.
 
+pub(super) mod device_details;
 pub(super) mod devices;
 mod identities;
 mod invitation_links;
@@ -30,6 +31,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
+use self::device_details::DeviceDetails;
 use self::devices::UnknownSessions;
 use self::identities::Identities;
 use self::invitation_links::InvitationLinks;
@@ -58,6 +60,7 @@ pub(super) struct Logins {
     refusals: Refusals,
     passwords: Passwords,
     unknown_sessions: Option<UnknownSessions>,
+    device_details: DeviceDetails,
 }
 
 impl Logins {
@@ -70,6 +73,7 @@ impl Logins {
         for (text, key) in self.refusals.values_mut().flat_map(|it| it.texts.iter_mut().zip(refusals::KEYS)) {
             texts.fill(text, key)?;
         }
+        self.device_details.load(texts)?;
         self.second_factors.load(texts)
     }
 }
@@ -77,6 +81,7 @@ impl Logins {
 impl ChatState {
     fn forget_user_in_logins(&mut self, user: Index) {
         self.remove_second_factor(user);
+        self.erase_device_details(user);
         self.end_invitations_by(user);
         self.logins.identities.remove_user(user);
         self.logins.sign_on_times.last.remove(&user);
@@ -113,7 +118,8 @@ impl ChatState {
             }
             Ending::AccountDeactivated(user) => self.remove_second_factor(user),
             Ending::AccountDeleted(user) => self.forget_user_in_logins(user),
-            Ending::Sessions(..) | Ending::ChannelDeleted(_) => {}
+            Ending::Sessions(user, _) => self.erase_details_without_rows(user),
+            Ending::ChannelDeleted(_) => {}
         }
     }
 }

@@ -170,6 +170,9 @@ operations! {
     "call_answer" calls::call_answer::NoteCallAnswer,
     "end_call" calls::end_call::EndCall,
     "admission" logins::admission::SetAdmission,
+    "status_ended" attention::status_ended::EndStatus,
+    "device_listed" logins::device_listed::ListDevice,
+    "device_used" logins::device_used::NoteDeviceUse,
 }
 pub use self::invalid::InvalidKey;
 pub use self::reply::{OperationReply, Uncalled};
@@ -435,11 +438,6 @@ pub trait OperationHandler {
     /// The reason for the refusal.
     fn check_limits(&self, _rows: &dyn Rows, _author: Index) -> Result<(), Refusal> {
         Ok(())
-    }
-
-    /// Whether a refusal erases its text, because that belongs to a message or a channel which may be deleted.
-    fn is_erased_if_refused(&self) -> bool {
-        false
     }
 
     /// Data that is erased from all disks once this is applied. Called just before that.

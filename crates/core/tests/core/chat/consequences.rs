@@ -36,6 +36,10 @@ fn every_operation_that_erases_something_says_so() {
     for service in ["acknowledge", "answer", "interact", "show_view", "expire_interactions", "skip_backlog"] {
         silent.remove(service);
     }
+    // These erase what has ended by itself, or is noted again at the next use.
+    for service in ["status_ended", "device_listed", "device_used"] {
+        silent.remove(service);
+    }
     // These erase the waiting copy of what they have sent: a scheduled message, or the address of a letter.
     for service in ["publish", "message", "mail_note"] {
         silent.remove(service);

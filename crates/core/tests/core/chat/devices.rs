@@ -2,9 +2,11 @@
 
 use std::time::Duration;
 
-use papo_core::chat::operation::{EndDevice, NoteDevices, OperationHandler};
-use papo_core::chat::{DeviceId, DeviceLabel, DeviceProgram, DeviceSystem, ForkStep, Operation, Refusal};
-use papo_core::log::{ClusterId, Payload};
+use papo_core::chat::operation::{EndDevice, OperationHandler};
+use papo_core::chat::{
+    ChatState, DeviceId, DeviceLabel, DeviceProgram, DeviceSystem, ForkStep, Operation, Refusal,
+};
+use papo_core::log::{ClusterId, ErasableData, NameRef, Payload};
 use papo_fuzz::samples::{TIME, name};
 
 use super::subscriptions::{endpoints, subscribe};
@@ -22,14 +24,14 @@ fn log(chat: &mut MemoryChat, payload: Payload) {
 fn log_in(chat: &mut MemoryChat, id: u64, label: DeviceLabel) -> String {
     let session = chat.state.sign_session(&name("bia"), chat.time, id).expect("an account");
     if let Some(note) = chat.state.note_before_giving(&session, label) {
-        log(chat, Operation::from(note).into());
+        chat.log_all(vec![note]);
     }
     session
 }
 
 fn use_session(chat: &mut MemoryChat, session: &str) {
     if let Some(used) = chat.state.unnoted_use(session, chat.time) {
-        log(chat, Operation::from(NoteDevices::new(vec![used], DeviceLabel::default())).into());
+        chat.log_all(chat.state.notes_of_uses(vec![used], chat.time));
     }
 }
 
@@ -183,4 +185,76 @@ fn a_restored_chat_says_that_it_may_lack_the_later_logins_of_its_original() {
     assert!(works(&chat, &unknown) && is_incomplete(&mut chat, "bia"));
     chat.must("bia", "end_device", json!({"id": "older"}));
     assert!(!works(&chat, &unknown) && !is_incomplete(&mut chat, "bia"));
+}
+
+/// Bia uses her phone every six hours, for ten days.
+fn team_with_uses() -> (MemoryChat, Index) {
+    let mut chat = team();
+    let mut session = log_in(&mut chat, 1, PHONE);
+    let logged_in_at = chat.state.last_applied();
+    for _ in 0..40 {
+        chat.time = chat.time.plus(DAY / 4);
+        use_session(&mut chat, &session);
+        session = log_in(&mut chat, 1, PHONE);
+    }
+    (chat, logged_in_at)
+}
+
+#[test]
+fn the_log_holds_only_the_last_use_and_no_use_or_browser_of_a_deleted_account() {
+    let (mut chat, logged_in_at) = team_with_uses();
+    let uses = &chat.tables.log[logged_in_at as usize..];
+    assert!(uses.len() == 40 && uses.iter().all(|entry| entry.author == NameRef::NONE));
+    assert!(uses.iter().all(|entry| matches!(entry.payload.operation(), Some(Operation::NoteDeviceUse(_)))));
+    assert_eq!(uses.iter().filter(|entry| entry.holds(ErasableData::Text(entry.index))).count(), 1);
+    assert_eq!(listed(&mut chat, "last_used"), [papo_core::clock::timestamp::format(chat.time)]);
+    assert!(is_in_log(&chat, "safari") && is_in_log(&chat, "session"));
+
+    let mut logged_out = chat.clone();
+    logged_out.must("bia", "logout", json!({"session_id": 1}));
+    chat.must("bia", "forget", json!({}));
+    for chat in [chat, logged_out] {
+        assert!(!is_in_log(&chat, "session") && !is_in_log(&chat, "safari"));
+        assert!(!format!("{:?}", chat.tables.log).contains("Safari"));
+    }
+}
+
+#[test]
+fn a_replica_that_learns_the_log_after_its_erasures_has_the_same_state_and_list() {
+    let (mut chat, _) = team_with_uses();
+    log_in(&mut chat, 2, SCRIPT);
+    chat.must("bia", "end_device", json!({"id": "2"}));
+    let mut late = chat.clone();
+    late.state = ChatState::new();
+    chat.tables.log.iter().for_each(|entry| drop(late.state.apply(entry)));
+    assert_eq!(late.state, chat.state);
+    assert_eq!(late.ask("bia", "devices", json!({})), chat.ask("bia", "devices", json!({})));
+}
+
+#[test]
+fn a_device_that_is_used_for_months_never_loses_its_row() {
+    let mut chat = team();
+    let mut session = log_in(&mut chat, 1, PHONE);
+    for other in 2..14 {
+        chat.time = chat.time.plus(29 * DAY);
+        // Another login removes the rows that have expired.
+        log_in(&mut chat, other, SCRIPT);
+        assert!(works(&chat, &session) && listed(&mut chat, "program").contains(&json!("safari")));
+        session = log_in(&mut chat, 1, DeviceLabel::default());
+    }
+}
+
+#[test]
+fn only_the_notes_of_the_release_before_are_written_during_an_upgrade() {
+    let mut chat = team_of_version(5);
+    let session = log_in(&mut chat, 1, PHONE);
+    chat.time = chat.time.plus(DAY);
+    use_session(&mut chat, &session);
+    let notes = chat.tables.log.iter().rev().take(2).filter_map(|entry| entry.payload.operation());
+    assert_eq!(Vec::from_iter(notes.map(Operation::wire_name)), ["device_note"; 2]);
+    log(&mut chat, Payload::RaiseClusterVersion(6));
+    chat.time = chat.time.plus(DAY);
+    use_session(&mut chat, &session);
+    assert_eq!(listed(&mut chat, "program"), ["safari"]);
+    assert_eq!(listed(&mut chat, "last_used"), [papo_core::clock::timestamp::format(chat.time)]);
 }

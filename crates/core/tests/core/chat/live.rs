@@ -142,3 +142,57 @@ fn a_heartbeat_says_when_the_counts_must_be_read_again() {
     assert_eq!(heartbeat(&mut chat, "bia", marked)["stale_before"], marked);
     assert_eq!(heartbeat(&mut chat, "ana", marked)["stale_before"], 1, "the first entry of the epoch");
 }
+
+/// Returns what the coordinator of epoch 1 sends now.
+fn copies(chat: &mut MemoryChat) -> Option<papo_core::chat::MarkerCopies> {
+    chat.live.take_marker_copies(&chat.state, Some(1), chat.now)
+}
+
+#[test]
+fn a_follower_logs_the_markers_of_a_coordinator_that_has_gone() {
+    let mut chat = team();
+    let said = [(); 3].map(|()| say(&mut chat, "ana", "geral", "oi"));
+    let mut follower = Live::default();
+    for upto in &said[..2] {
+        read(&mut chat, "bia", *upto);
+        follower.hold_markers(copies(&mut chat).expect("it is sent at once"));
+    }
+    assert_eq!(copies(&mut chat), None);
+
+    chat.live = follower;
+    chat.live.adopt_markers(1);
+    assert_eq!((unread(&mut chat), chat.live.unsaved_markers()), (json!(1), 0));
+    chat.live.adopt_markers(2);
+    chat.save_markers();
+    chat.live = Live::default();
+    assert_eq!(unread(&mut chat), 1);
+}
+
+#[test]
+fn lost_copies_are_repeated_and_logged_ones_are_forgotten() {
+    let mut chat = team();
+    let said = say(&mut chat, "ana", "geral", "oi");
+    read(&mut chat, "bia", said);
+    let _lost = copies(&mut chat);
+    let mut follower = Live::default();
+    for unsaved in [1, 0] {
+        chat.now = chat.now + Duration::from_secs(5);
+        follower.hold_markers(copies(&mut chat).expect("all are repeated"));
+        let mut successor = follower.clone();
+        successor.adopt_markers(2);
+        assert_eq!(successor.unsaved_markers(), unsaved);
+        chat.save_markers();
+    }
+    chat.now = chat.now + Duration::from_secs(5);
+    assert_eq!(copies(&mut chat), None);
+}
+
+#[test]
+fn no_markers_are_sent_until_an_upgrade_is_finished() {
+    let mut chat = team_of_version(5);
+    let said = say(&mut chat, "ana", "geral", "oi");
+    read(&mut chat, "bia", said);
+    assert_eq!(copies(&mut chat), None);
+    chat.append(None, false, None, papo_core::log::Payload::RaiseClusterVersion(6)).expect("it is logged");
+    assert!(copies(&mut chat).is_some());
+}

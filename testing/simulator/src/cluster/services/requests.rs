@@ -6,7 +6,7 @@ use std::sync::mpsc;
 use std::time::Duration;
 
 use papo_core::chat::views::{self, List, Order, Row, Rows, Tables};
-use papo_core::chat::{RegistrationRule, ViewUpdate};
+use papo_core::chat::{MarkerCopies, RegistrationRule, ViewUpdate};
 use papo_core::clock::Now;
 use papo_core::log::{Entry, Index};
 use papo_core::replica::{Answer, Replica, RequestToken};
@@ -23,12 +23,12 @@ use super::brokers::identity;
 use super::wires::End;
 use super::{ServiceEvent, Side};
 use crate::checks::p3_convergence::at;
-use crate::checks::{p13_private, require};
-use crate::cluster::Cluster;
+use crate::checks::{p13_private, p14_noticed, require};
 use crate::cluster::client_requests::{FIRST, salt};
 use crate::cluster::disk::Health;
 use crate::cluster::node::{Incoming, Node};
 use crate::cluster::time::{MS, US};
+use crate::cluster::{Cluster, Packet};
 use crate::coverage::Happening;
 
 /// A broker's number, and the number of its process.
@@ -124,6 +124,20 @@ impl Cluster {
     pub(in crate::cluster) fn saves_markers(&mut self, node: usize) {
         let (now, requests, replica) = self.process(node);
         requests.save_markers(now, replica);
+    }
+
+    /// Sends a coordinator's read markers to the other servidores.
+    pub(in crate::cluster) fn copies_markers(&mut self, node: usize) {
+        let (now, requests, replica) = self.process(node);
+        let Some(copies) = requests.take_marker_copies(now, replica) else { return };
+        require(p14_noticed::may_copy_markers(replica.chat()));
+        for other in (0..self.nodes.len()).filter(|other| *other != node) {
+            self.transmit((node, other), Packet::Markers(copies.clone()));
+        }
+    }
+
+    pub(in crate::cluster) fn holds_markers(&mut self, node: usize, copies: MarkerCopies) {
+        self.process(node).1.hold_markers(copies);
     }
 
     pub(in crate::cluster) fn publishes_signals(&mut self, node: usize) {

@@ -40,10 +40,6 @@ impl OperationHandler for SetDirectoryEntry {
         "by"
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
         check_texts([&mut self.user_name, &mut self.external_id, &mut self.attributes])
     }

@@ -33,10 +33,6 @@ impl OperationHandler for SetDisplayName {
         "by"
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
         let texts = [("display_name", &mut self.display_name), ("display_key", &mut self.display_key)];
         let texts = texts.into_iter().filter_map(|(key, text)| Some(Field::Text(key, text.as_mut()?)));

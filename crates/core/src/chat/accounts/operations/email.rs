@@ -45,10 +45,6 @@ impl OperationHandler for SetEmail {
         "by"
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
         check_address(&mut self.email)
     }

@@ -44,10 +44,6 @@ impl OperationHandler for KeepTraces {
         Requester::Servidor
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
         self.traces.iter_mut().map(|traces| Field::Text("traces", traces)).collect()
     }

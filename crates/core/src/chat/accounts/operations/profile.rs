@@ -33,10 +33,6 @@ impl OperationHandler for SetProfile {
         texts.into_iter().filter_map(|(key, text)| Some(Field::Text(key, text.as_mut()?))).collect()
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let user = context.author;
         chat.accounts.names.require(&NameRef::ById(user), Refusal::NoSuchUser)?;

@@ -76,10 +76,6 @@ impl OperationHandler for SetDirectoryStatus {
         "by"
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
         [Field::ExistingName(NameKind::User, "user", &mut self.user)]
             .into_iter()

@@ -34,10 +34,6 @@ impl OperationHandler for Provision {
         Requester::AuthenticatedOrOperator
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
         check_texts([&mut self.user_name, &mut self.external_id, &mut self.attributes])
     }

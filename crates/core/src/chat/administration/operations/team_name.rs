@@ -56,10 +56,6 @@ impl OperationHandler for SetTeamName {
         self.name.iter_mut().map(|name| Field::Text("name", name)).collect()
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         chat.require_admin(context)?;
         chat.set_team_name(self.name.as_ref().map(|name| ErasableText::new(context.index, name)));

@@ -50,10 +50,6 @@ impl OperationHandler for AnswerInteraction {
         Requester::Authenticated
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
         let texts = [("errors", &mut self.errors), ("options", &mut self.options)];
         texts.into_iter().filter_map(|(key, text)| Some(Field::Text(key, text.as_mut()?))).collect()

@@ -195,10 +195,6 @@ impl OperationHandler for SetBotSettings {
         self.check_shortcuts()
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let keys = &*self.0;
         chat.user_names().require(&keys.bot, Refusal::NoSuchUser)?;

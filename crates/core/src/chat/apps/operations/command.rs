@@ -72,10 +72,6 @@ impl OperationHandler for SetCommand {
         }
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         chat.user_names().require(&self.bot, Refusal::NoSuchUser)?;
         let bot = chat.require_bot(self.bot.id(context.index))?;

@@ -160,10 +160,6 @@ impl OperationHandler for Interact {
         Requester::Authenticated
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
         let keys = &mut *self.0;
         let mut fields = target::fields(&mut keys.channel, &mut keys.dst);

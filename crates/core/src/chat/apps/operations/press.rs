@@ -253,10 +253,6 @@ impl OperationHandler for Press {
         }
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let conversation = target::conversation(self.channel.as_ref(), self.dst.as_ref());
         let (Some(bot), Some(conversation), Some(_)) = (&self.bot, conversation, &self.control) else {

@@ -71,10 +71,6 @@ impl OperationHandler for RunCommand {
         }
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let bot = chat.apps.commands.get(&self.name).map(|command| command.bot);
         let bot = bot.filter(|bot| chat.may_use_bot(context.author, *bot)).ok_or(Refusal::NoSuchCommand)?;

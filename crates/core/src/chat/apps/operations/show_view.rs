@@ -239,10 +239,6 @@ impl OperationHandler for ShowView {
         Requester::Authenticated
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
         let keys = &mut *self.0;
         let texts = [

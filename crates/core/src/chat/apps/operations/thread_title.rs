@@ -70,10 +70,6 @@ impl OperationHandler for SetThreadTitle {
         Ok(())
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         context.require(true)?;
         target::require_changeable(chat, context, self.target, self.conversation())?;

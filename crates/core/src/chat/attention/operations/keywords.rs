@@ -64,10 +64,6 @@ impl OperationHandler for SetKeywords {
         self.keywords.iter_mut().map(|keyword| Field::Text("keywords", keyword)).collect()
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let lines =
             (!self.keywords.is_empty()).then(|| ErasableText::of_lines(context.index, &self.keywords));

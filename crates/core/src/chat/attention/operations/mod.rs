@@ -15,6 +15,7 @@ pub(in crate::chat) mod remind;
 pub(in crate::chat) mod save;
 pub(in crate::chat) mod section;
 pub(in crate::chat) mod set_status;
+pub(in crate::chat) mod status_ended;
 pub(in crate::chat) mod subscribe;
 pub(in crate::chat) mod time_zone;
 pub(in crate::chat) mod unsubscribe;

@@ -59,10 +59,6 @@ impl OperationHandler for SetSection {
         self.section.iter_mut().collect()
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let own = chat.attention.personal.entry(context.author).or_default();
         let name = ErasableText::new(context.index, self.name.as_ref().unwrap_or(&"".into()));

@@ -5,10 +5,9 @@ use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::operation::invalid::{InvalidKey, normalize_line, normalize_time, require};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
-use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
 use crate::clock::timestamp;
-use crate::log::{ErasableData, NameRef, Text};
+use crate::log::{NameRef, Text};
 
 const MAX_TEXT: usize = 100;
 
@@ -18,7 +17,7 @@ const MAX_TEXT: usize = 100;
 pub struct SetStatus {
     /// Up to 100 characters. Without them, the status is removed.
     pub text: Option<Text>,
-    /// When it ends by itself (RFC 3339).
+    /// When it ends by itself, and is erased (RFC 3339).
     pub until: Option<String>,
 }
 
@@ -51,17 +50,10 @@ impl OperationHandler for SetStatus {
         self.text.iter_mut().map(|text| Field::Text("text", text)).collect()
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let until = self.until.as_deref().and_then(timestamp::parse);
         let status = self.text.as_ref().map(|text| (ErasableText::new(context.index, text), until));
-        let replaced =
-            std::mem::replace(&mut chat.attention.personal.entry(context.author).or_default().status, status);
-        chat.erasures.extend(replaced.map(|(text, _)| ErasableData::Text(text.set)));
-        chat.note(Change::Person { user: context.author });
+        chat.replace_status(context.author, status);
         Ok(())
     }
 }

@@ -81,10 +81,6 @@ impl OperationHandler for Subscribe {
         self.0.signing_key = hex(&chat.push_signing_key().unwrap_or_default()).into();
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let (user, session_id) = (context.author, self.0.session_id);
         if context.is_restored {

@@ -49,10 +49,6 @@ impl OperationHandler for SetTimeZone {
         self.time_zone.iter_mut().map(|zone| Field::Text("time_zone", zone)).collect()
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let zone = self.time_zone.as_ref().map(|zone| ErasableText::new(context.index, zone));
         let personal = chat.attention.personal.entry(context.author).or_default();

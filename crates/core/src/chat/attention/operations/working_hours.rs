@@ -69,10 +69,6 @@ impl OperationHandler for SetWorkingHours {
         self.time_zone.iter_mut().map(|zone| Field::Text("time_zone", zone)).collect()
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let Self { time_zone, days, start, end } = self.clone();
         let schedule = time_zone.map(|zone| Schedule {

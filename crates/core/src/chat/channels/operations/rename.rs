@@ -64,10 +64,6 @@ impl OperationHandler for RenameChannel {
         Some(ConversationRef::Channel(&self.channel))
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let channel = chat.require_moderator(context, &self.channel)?;
         match &self.name {

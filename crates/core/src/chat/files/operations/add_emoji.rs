@@ -59,10 +59,6 @@ impl OperationHandler for AddEmoji {
         vec![Field::Text("name", &mut self.name)]
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         context.require(true)?;
         chat.add_emoji(context, self)?;

@@ -97,10 +97,6 @@ impl OperationHandler for UploadChunk {
         vec![Field::Text("seal", &mut self.seal)]
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         chat.add_chunk(context, self)
     }

@@ -42,10 +42,6 @@ impl OperationHandler for NoteFileText {
         vec![Field::Text("text", &mut self.text)]
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         if context.is_imported {
             return Err(Refusal::Denied);

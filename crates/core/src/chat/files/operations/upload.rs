@@ -68,10 +68,6 @@ impl OperationHandler for StartUpload {
         vec![Field::Text("name", &mut self.name)]
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         chat.start_upload(context, self)
     }

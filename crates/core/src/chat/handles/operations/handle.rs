@@ -85,10 +85,6 @@ impl OperationHandler for SetHandle {
         if is_allowed && is_wanted { Err(Refusal::HandleTaken) } else { Ok(()) }
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let channel = chat.require_moderator(context, &self.channel)?;
         context.require(true)?;

@@ -7,7 +7,7 @@ use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
 use crate::chat::{ChatState, DeviceLabel, Refusal, SessionClaims};
 use crate::log::NameRef;
 
-/// A servidor notes that sessions were given out or used. Those that have ended since are skipped.
+/// In cluster version 5, a servidor notes that sessions were given out or used. Those that have ended since are skipped.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
 #[non_exhaustive]

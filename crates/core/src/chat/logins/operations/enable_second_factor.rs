@@ -36,10 +36,6 @@ impl OperationHandler for EnableSecondFactor {
         Requester::Authenticated
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn check(&mut self, is_restored: bool) -> Result<(), InvalidKey> {
         require(
             is_restored || self.totp().is_some(),

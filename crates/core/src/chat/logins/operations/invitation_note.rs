@@ -57,10 +57,6 @@ impl OperationHandler for NoteInvitation {
         "by"
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
         let user = self.user.iter_mut().map(|user| Field::ExistingName(NameKind::User, "user", user));
         user.chain([Field::Text("name", &mut self.name), Field::Text("key", &mut self.key)]).collect()

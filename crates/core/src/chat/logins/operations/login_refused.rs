@@ -55,10 +55,6 @@ impl OperationHandler for RefuseLogin {
         "by"
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
         check_identity(&self.0.identity)
     }

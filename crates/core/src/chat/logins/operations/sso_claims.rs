@@ -63,10 +63,6 @@ impl OperationHandler for SsoClaims {
         Requester::Gateway
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     /// An odd claim is left out, because it must keep nobody from logging in.
     fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
         if check_address(&mut self.0.email).is_err() {

@@ -33,10 +33,6 @@ impl OperationHandler for SsoEmail {
         Requester::Gateway
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
         crate::chat::accounts::operations::email::check_address(&mut self.email)
     }

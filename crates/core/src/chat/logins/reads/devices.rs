@@ -70,10 +70,11 @@ impl QueryHandler for ListDevices {
 
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (user, now) = (asker.user()?, asker.time);
-        let mut known = asker.chat.accounts.devices(user).cloned().unwrap_or_default();
+        let mut known = asker.chat.devices_with_details(user);
         known.expire(now);
+        known.by_session.retain(|_, device| now < device.until);
         if let Some(SessionClaims { id, until, .. }) = self.asker {
-            known.note(id, Device { label: DeviceLabel::default(), first_seen: now, last_used: now, until });
+            known.note(id, Device::new(DeviceLabel::default(), now, until));
         }
         let is_current = |session| self.asker.is_some_and(|own| own.id == session);
         let mut listed = Vec::from_iter(known.by_session);

@@ -38,10 +38,6 @@ impl OperationHandler for ConfirmEmail {
         self.email.iter_mut().map(|email| Field::Text("email", email)).collect()
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         context.require(chat.may_choose_address(context.author))?;
         chat.set_confirmed_email(context.author, context.index, self.email.as_ref());

@@ -37,10 +37,6 @@ impl OperationHandler for KeepInvitedEmail {
         self.email.iter_mut().map(|email| Field::Text("email", email)).collect()
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let ApplyContext { author, index, .. } = context;
         context.require(true)?;

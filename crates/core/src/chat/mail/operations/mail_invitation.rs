@@ -82,10 +82,6 @@ impl OperationHandler for MailInvitation {
         user.chain(self.email.iter_mut().map(|email| Field::Text("email", email))).collect()
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
         check_address(&mut self.email)?;
         let given = [self.email.is_some(), self.user.is_some(), self.everybody];

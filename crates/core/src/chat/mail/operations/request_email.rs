@@ -33,10 +33,6 @@ impl OperationHandler for RequestEmail {
         self.email.iter_mut().map(|email| Field::Text("email", email)).collect()
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
         check_address(&mut self.email)?;
         require(self.email.is_some(), "email", "informado", "given")

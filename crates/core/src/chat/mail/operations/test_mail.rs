@@ -32,10 +32,6 @@ impl OperationHandler for TestMail {
         self.email.iter_mut().map(|email| Field::Text("email", email)).collect()
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
         check_address(&mut self.email)
     }

@@ -226,10 +226,6 @@ impl OperationHandler for SetControls {
             .ok_or(Refusal::NotABot)
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         target::require_changeable(chat, context, self.target, self.conversation())?;
         context.require(true)?;

@@ -170,10 +170,6 @@ impl OperationHandler for EditMessage {
         vec![ErasableData::Text(chat.revision(self.target).unwrap_or(self.target))]
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         self.apply_as(chat, context, Writing::default())
     }

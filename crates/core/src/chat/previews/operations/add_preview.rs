@@ -118,10 +118,6 @@ impl OperationHandler for AddPreview {
         if target::is_author(chat, author, entry) { Ok(()) } else { Err(Refusal::Denied) }
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let message = self.0.target;
         context.require(context.is_authenticated)?;

@@ -34,10 +34,6 @@ impl OperationHandler for CreateBot {
         if is_allowed && chat.is_promised(&self.name) { Err(Refusal::UserExists) } else { Ok(()) }
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         context.require(chat.may_create_bot(context.author))?;
         let bot = chat.add_bot(context, &self.name, Bot::Program { owner: context.author })?;

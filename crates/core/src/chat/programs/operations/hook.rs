@@ -56,10 +56,6 @@ impl OperationHandler for CreateHook {
         if is_allowed && chat.is_promised(&self.name) { Err(Refusal::UserExists) } else { Ok(()) }
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let channel = chat.require_writer(context, &self.channel)?;
         let is_new = chat.programs.tokens.is_new(&self.digest);

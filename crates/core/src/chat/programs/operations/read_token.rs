@@ -38,10 +38,6 @@ impl OperationHandler for CreateReadToken {
         self.keys.token_mut()
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        self.keys.is_erased_if_refused()
-    }
-
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         self.keys.apply(chat, context)?;
         // A backup also has the tokens that had ended.

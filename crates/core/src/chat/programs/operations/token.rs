@@ -48,10 +48,6 @@ impl OperationHandler for CreateToken {
         Some((TOKEN_PREFIX, &mut self.digest))
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         // It had ended when the backup was made. A text that was erased in this log has its hash.
         if context.is_restored && self.name == Text::Erased([0; 16]) {

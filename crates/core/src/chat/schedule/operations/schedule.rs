@@ -191,10 +191,6 @@ impl OperationHandler for ScheduleMessage {
         Ok(())
     }
 
-    fn is_erased_if_refused(&self) -> bool {
-        true
-    }
-
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let ApplyContext { author, index, .. } = context;
         context.require(true)?;
