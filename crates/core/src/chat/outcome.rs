@@ -399,6 +399,9 @@ refusals! {
     /// The request would connect the login that a recovery has suspended.
     LoginSuspended = 126, "login_suspended", "Este login está suspenso, porque um invasor pode tê-lo conectado. Se ele está certo, um administrador pode restabelecê-lo.",
         "This login is suspended, because a thief may have connected it. If it is right, an administrator can reinstate it.";
+    /// A scheduled message has lost its channel.
+    ChannelDeleted = 140, "channel_deleted", "O canal foi apagado. Esta mensagem agora está endereçada a você.",
+        "The channel was deleted. This message is now addressed to you.";
 }
 
 /// An outcome as a number. It is part of the state's digest.

@@ -45,6 +45,7 @@ impl Scheduled {
             }
             Operation::Unschedule(it) => _ = self.waiting.remove(&it.target),
             Operation::ReturnScheduled(it) => _ = self.waiting.remove(&it.target),
+            // These are returned, or erased before cluster version 6.
             Operation::DeleteChannel(gone) => {
                 self.waiting.retain(|_, it| it.channel.as_ref() != Some(&gone.channel));
             }

@@ -16,11 +16,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 
 use super::ending::{EndedSessions, Ending};
-use super::operation::ScheduleMessage;
+use super::operation::{ScheduleFields, ScheduleMessage};
 use super::views::Change;
 use super::{ChatState, ConversationId, FileId, Refusal};
 use crate::clock::WallTime;
-use crate::log::{ErasableData, Index};
+use crate::log::{ErasableData, Index, NameRef};
 
 /// The most scheduled messages of one account.
 const MAX_SCHEDULED: usize = 1000;
@@ -42,6 +42,22 @@ struct Scheduled {
     continues: Option<Index>,
     /// Why it was returned to its author, who can change or withdraw it.
     refusal: Option<Refusal>,
+}
+
+impl Scheduled {
+    /// Corrects the fields of its entry, if its channel has been deleted since.
+    fn readdress(&self, logged: &mut ScheduleFields) {
+        if let ConversationId::User(author) = self.conversation
+            && logged.channel.take().is_some()
+        {
+            logged.dst = Some(NameRef::ById(author));
+            logged.reply_to = None;
+            logged.also_to_channel = false;
+            // The message that it has replaced is left out of backups with the channel, and so is a first part that was sent.
+            logged.target = None;
+            logged.additions = None;
+        }
+    }
 }
 
 impl Schedule {
@@ -97,7 +113,11 @@ impl ChatState {
         entry: Index,
         scheduled: &mut ScheduleMessage,
     ) {
-        let waits = self.schedule.all.contains_key(&(author, entry));
+        let waiting = self.schedule.all.get(&(author, entry));
+        let waits = waiting.is_some();
+        if let Some(waiting) = waiting {
+            waiting.readdress(&mut scheduled.0);
+        }
         scheduled.0.message.take_if(|_| !waits);
         scheduled.0.additions.take_if(|_| !waits);
         scheduled.0.files.retain(|file| waits && self.is_held_upload(*file));
@@ -115,8 +135,21 @@ impl ChatState {
             self.schedule.all.iter().filter(|(_, it)| it.conversation == ConversationId::Channel(channel));
         let keys: Vec<_> = there.map(|(key, _)| *key).collect();
         for (author, entry) in keys {
-            self.end_scheduled(author, entry, &[]);
+            if self.cluster_version() >= 6 {
+                self.address_to_author(author, entry);
+            } else {
+                self.end_scheduled(author, entry, &[]);
+            }
         }
+    }
+
+    /// Returns a message whose channel is deleted. As a note to its author, it needs no channel to be shown, changed or backed up.
+    fn address_to_author(&mut self, author: Index, entry: Index) {
+        if let Some(scheduled) = self.schedule.all.get_mut(&(author, entry)) {
+            scheduled.conversation = ConversationId::User(author);
+            scheduled.refusal = Some(Refusal::ChannelDeleted);
+        }
+        self.return_scheduled(author, entry, Refusal::ChannelDeleted);
     }
 
     pub(super) fn end_in_schedule(&mut self, ending: Ending) {

@@ -73,7 +73,7 @@ fn what_was_scheduled_for_a_private_channel_is_not_sent_in_public() {
 
 #[test]
 fn whatever_ends_it_while_it_is_on_its_way_wins_and_erases_it() {
-    for service in ["unschedule", "schedule", "delete_channel", "delete_messages", "forget"] {
+    for service in ["unschedule", "schedule", "delete_messages", "forget"] {
         let chat = &mut team();
         chat.invite("ana", true);
         let target = schedule(chat, json!({"channel": "geral"})).unwrap();
@@ -208,4 +208,63 @@ fn a_scheduled_note_to_oneself_is_unread_and_a_plain_one_is_not() {
     chat.must("bia", "mark_read", json!({"target": reply}));
     assert_eq!(unread(chat), [second]);
     assert_eq!(listed(chat, "activity"), [reply, second, first]);
+}
+
+#[test]
+fn deleting_a_channel_returns_its_messages_as_notes_to_their_authors() {
+    let chat = &mut team();
+    let root = chat.must("ana", "publish", json!({"channel": "geral", "message": "pauta"}));
+    let file = chat.upload("bia", "ata", b"linhas", true).unwrap();
+    let target = schedule(chat, json!({"channel": "geral", "reply_to": root, "files": [file]})).unwrap();
+    let on_its_way = due_in_an_hour(chat);
+    let message = on_its_way.message(&chat.state).unwrap();
+    chat.must("ana", "delete_channel", json!({"channel": "geral"}));
+    chat.purge();
+    chat.must("ana", "channel", json!({"channel": "geral"}));
+    assert!(send(chat, &on_its_way, &message).is_err() && due(chat).is_empty());
+
+    let returned = chat.ask("bia", "scheduled", json!({})).unwrap()["messages"][0].take();
+    let shown = ["message", "refused", "dst", "channel", "reply_to"].map(|key| returned[key].clone());
+    assert_eq!(json!(shown), json!(["surpresa", "channel_deleted", "bia", null, null]));
+    assert_eq!(returned["files"][0]["name"], "ata");
+
+    let target = schedule(chat, json!({"dst": "bia", "target": target, "files": [file]})).unwrap();
+    chat.must("bia", "unschedule", json!({ "target": target }));
+    assert!(!is_in_log(chat, "surpresa"));
+}
+
+#[test]
+fn a_channel_that_was_deleted_before_the_upgrade_has_erased_its_messages() {
+    let chat = &mut team_of_version(5);
+    schedule(chat, json!({"channel": "geral"})).unwrap();
+    chat.must("ana", "delete_channel", json!({"channel": "geral"}));
+    assert!(
+        chat.ask("bia", "scheduled", json!({})).unwrap()["messages"] == json!([])
+            && !is_in_log(chat, "surpresa")
+    );
+}
+
+#[test]
+fn no_end_of_access_takes_the_text_from_its_author() {
+    let channel = json!({"channel": "cofre"});
+    for (author, service, destination) in [
+        ("ana", "archive", &channel),
+        ("ana", "remove", &channel),
+        ("bia", "leave", &channel),
+        ("ana", "delete_channel", &channel),
+        ("caio", "forget", &json!({"dst": "caio"})),
+    ] {
+        let chat = &mut team();
+        schedule(chat, destination.clone()).unwrap();
+        let user = (service == "remove").then_some("bia");
+        chat.must(author, service, json!({"channel": "cofre", "user": user}));
+        chat.time = chat.time.plus(HOUR);
+        for due in due(chat) {
+            let refusal =
+                due.message(&chat.state).and_then(|message| send(chat, &due, &message)).unwrap_err();
+            chat.log_all(vec![due.returned(refusal)]);
+        }
+        let returned = &chat.ask("bia", "scheduled", json!({})).unwrap()["messages"][0];
+        assert!(returned["message"] == "surpresa" && returned["refused"].is_string(), "{service}");
+    }
 }

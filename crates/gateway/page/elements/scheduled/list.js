@@ -112,7 +112,8 @@ export class ReturnedBar extends View {
     const [first] = returned;
     if (!first?.refused) return [];
     const place = isolate(labelOf(client.scheduled.conversationOf(first)));
-    const sentence = returned.length > 1 ? texts.returnedMany(returned.length) : `${texts.returned(place)} ${whyReturned(first.refused)}`;
+    const news = first.refused === 'channel_deleted' ? texts.returnedToYou : texts.returned(place);
+    const sentence = returned.length > 1 ? texts.returnedMany(returned.length) : `${news} ${whyReturned(first.refused)}`;
     return [icon('alert'), h('span', null, sentence, ' ', listButton(client))];
   }
 }

@@ -38,10 +38,12 @@ export default {
   gone: 'This message was sent, changed or withdrawn meanwhile.',
   goneOrNoThread: 'This reply was sent, changed or withdrawn meanwhile, or its thread was deleted.',
   returned: (place) => `Your scheduled message for ${place} came back.`,
+  returnedToYou: 'Your scheduled message came back.',
   returnedMany: (n) => `${n.toLocaleString('en')} of your scheduled messages came back, and will not be sent.`,
   otherReason: (reason) => `The chat refused it (${reason}).`,
   reasons: {
     restored: 'The chat was restored, so it is held back. Check whether it was sent before you send it again.',
+    channel_deleted: 'Its channel was deleted, so it is now addressed to you. Copy its text to send it elsewhere.',
     archived: 'That channel is archived.',
     sessions_ended: 'Your password was changed or all your sessions were ended, so it is held back. Send it only if you wrote it.',
     denied: 'You may no longer post there.',

@@ -44,6 +44,7 @@ export default {
   goneOrNoThread: 'Esta resposta já foi enviada, alterada ou descartada, ou a mensagem original foi apagada.',
   /** @param {string} place */
   returned: (place) => `Sua mensagem agendada para ${place} foi devolvida.`,
+  returnedToYou: 'Sua mensagem agendada foi devolvida.',
   /** @param {number} n */
   returnedMany: (n) => `${n.toLocaleString('pt-BR')} das suas mensagens agendadas foram devolvidas, e não serão enviadas.`,
   /** @param {string} reason */
@@ -51,6 +52,7 @@ export default {
   /** Why a message was returned, where the usual sentence does not fit. @type {Record<string, string>} */
   reasons: {
     restored: 'O chat foi restaurado, por isso ela ficou retida. Veja se já foi enviada antes de enviar de novo.',
+    channel_deleted: 'O canal dela foi apagado, por isso agora está endereçada a você. Copie o texto para enviá-lo em outro lugar.',
     archived: 'Esse canal está arquivado.',
     sessions_ended: 'Sua senha mudou ou todas as suas sessões foram encerradas, por isso ela ficou retida. Só a envie se foi você quem escreveu.',
     denied: 'Você não pode mais publicar lá.',

@@ -107,7 +107,7 @@ impl Comeback {
         let meaning = saved.meaning(self.has_ids);
         let channel = meaning.channel().map(|it| it.id).filter(|id| self.channels.by_id.contains_key(id));
         let Some(channel) = channel else { return Ok(!self.is_selective) };
-        // The deletion has ended it, and no remnant tells whether it was sent or withdrawn before.
+        // The deletion has returned or ended it, and no remnant tells whether it was sent or withdrawn before.
         if matches!(saved.old.operation, Operation::ScheduleMessage(_)) {
             return Ok(!self.is_selective && !self.was_here(saved)?);
         }

@@ -156,9 +156,24 @@ fn only_waiting_messages_are_restored_and_none_is_due() {
         assert_eq!(column(restored, "scheduled", "messages", "files")[0][0]["name"], "planta");
         assert!(restored.state.due_messages(papo_core::clock::WallTime::NEVER).is_none());
     }
-    // The withdrawal stays in the backup, and its message goes with the channel.
+    // The withdrawal stays in the backup, and its message goes with the channel. The waiting one has returned to its author.
     delete(&mut chat, "bia", "cofre");
-    assert_same(&restore(&mut chat), &chat);
+    let restored = &mut restore(&mut chat);
+    assert_same(restored, &chat);
+    assert_eq!(column(restored, "scheduled", "messages", "message"), ["texto 3"]);
+    assert_eq!(column(restored, "scheduled", "messages", "dst"), ["caio"]);
+    assert_eq!(column(restored, "scheduled", "messages", "files")[0][0]["name"], "planta");
+}
+
+#[test]
+fn a_scheduled_message_whose_recipient_or_thread_is_gone_is_restored() {
+    let mut chat = team();
+    let root = chat.must("bia", "publish", json!({"channel": "cofre", "message": "pauta"}));
+    schedule(&mut chat, 1, json!({ "reply_to": root }));
+    chat.must("caio", "schedule", json!({"dst": "bia", "message": "texto 2", "now": true}));
+    chat.must("bia", "delete", json!({ "target": root }));
+    chat.must("bia", "forget", json!({}));
+    assert_eq!(column(&mut restore(&mut chat), "scheduled", "messages", "message"), ["texto 1", "texto 2"]);
 }
 
 #[test]
@@ -196,8 +211,10 @@ fn a_channel_comes_back_without_scheduled_messages_and_withdrawn_previews() {
     let is_done = (1..100).any(|answers_left| {
         chat.answers_left = answers_left;
         let is_done = import(&mut chat, &backup).is_ok();
-        assert!(stored_texts(&chat).is_subset(&[4].into()));
+        assert!(stored_texts(&chat).is_subset(&[1, 4].into()));
         is_done
     });
     assert!(is_done && stored_texts(&chat).contains(&4));
+    // Its author has it since the deletion, and gets no second copy.
+    assert_eq!(column(&mut chat, "scheduled", "messages", "refused"), ["channel_deleted"]);
 }

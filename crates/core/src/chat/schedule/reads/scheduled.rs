@@ -58,7 +58,7 @@ pub struct ScheduledMessage {
     /// Its files.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub files: Vec<FileInfo>,
-    /// Why it is not sent unless it is scheduled again: the `reason` of a refusal, `restored` or `sessions_ended`.
+    /// Why it is not sent unless it is scheduled again: the `reason` of a refusal, `restored`, `sessions_ended` or `channel_deleted`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub refused: Option<String>,
     /// When it was scheduled.
@@ -73,7 +73,8 @@ impl ScheduledMessage {
     /// `None` if it has ended while it was read.
     fn of(chat: &ChatState, author: Index, entry: &Entry) -> Option<Self> {
         let waiting = chat.schedule.all.get(&(author, entry.index))?;
-        let Operation::ScheduleMessage(logged) = entry.payload.operation()? else { return None };
+        let Operation::ScheduleMessage(mut logged) = entry.payload.operation()?.clone() else { return None };
+        waiting.readdress(&mut logged.0);
         let (channel, dst) = chat.conversation_keys(waiting.conversation);
         let files = waiting.files.iter().filter(|file| chat.is_held_upload(**file));
         Some(Self {
