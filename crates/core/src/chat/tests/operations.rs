@@ -68,6 +68,12 @@ fn samples() -> impl Iterator<Item = Operation> {
                 fields[key] = json!(TEXTS[3]);
             }
         }
+        if *wire_name == "status_ended" {
+            fields["person"] = json!(1);
+        }
+        if *wire_name == "device_listed" {
+            fields["label"] = json!(TEXTS[3]);
+        }
         if *wire_name == "end_device" {
             fields["id"] = json!("older");
         }
