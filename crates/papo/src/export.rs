@@ -153,6 +153,9 @@ fn write_readable(
     } else {
         println!("{summary}, in {}", path.display());
     }
+    for note in &summary.notes {
+        eprintln!("{note}");
+    }
     if lacks_private {
         eprintln!("It has only public channels. --private adds the other conversations.");
     }

@@ -16,8 +16,12 @@ use crate::source::Source;
 /// For each [`TakeoutMessage::conversation`], its position in [`Contents::conversations`].
 pub(crate) type Positions = BTreeMap<(Index, Index), u64>;
 
+/// Added to the index of a person, it stands for the webhooks that had their name before.
+const FORMER_HOOK: Index = 1 << 62;
+
 /// What the messages refer to.
 pub(crate) struct Census {
+    accounts: BTreeMap<Index, TakeoutPerson>,
     conversations: BTreeMap<(Index, Index), Activity>,
     /// Those who wrote or reacted.
     people: BTreeSet<Index>,
@@ -37,10 +41,20 @@ impl Census {
         // Of two emoji with one name, the older one counts.
         let emoji = source.list(TakeoutPart::Emoji, |page| page.emoji)?.into_iter().rev();
         let emoji = emoji.map(|(name, picture)| (name, (picture, false))).collect();
-        Ok(Self { conversations: BTreeMap::new(), people: BTreeSet::new(), emoji, file_bytes: 0 })
+        let accounts = source.list(TakeoutPart::People, |page| page.people)?;
+        let accounts = accounts.into_iter().map(|account| (account.index, account)).collect();
+        Ok(Self { accounts, conversations: BTreeMap::new(), people: BTreeSet::new(), emoji, file_bytes: 0 })
     }
 
-    pub(crate) fn count(&mut self, message: &TakeoutMessage) {
+    /// Also gives the message of a webhook an author of its own, if a person has taken its name.
+    pub(crate) fn count(&mut self, message: &mut TakeoutMessage) {
+        if message.present.bot
+            && let Some(account) = self.accounts.get(&message.author).filter(|account| is_person(account))
+        {
+            let hook = former_hook(account);
+            message.author = hook.index;
+            self.accounts.entry(hook.index).or_insert(hook);
+        }
         let activity = self.conversations.entry(message.conversation).or_default();
         self.people.insert(message.author);
         activity.first = activity.first.into_iter().chain(timestamp::parse(&message.present.timestamp)).min();
@@ -67,19 +81,24 @@ impl Census {
         let is_whole = contents.limits.user.is_none() && contents.limits.channel.is_none();
         let (positions, needed) = self.add_conversations(contents, source)?;
         let only = contents.limits.user.as_deref().map(names::key);
-        for mut account in source.list(TakeoutPart::People, |page| page.people)? {
+        for mut account in self.accounts.into_values() {
             let key = names::key(&account.person.user);
-            if needed.contains(&account.index) || account.listed && is_whole || only.as_ref() == Some(&key) {
+            let holds_name = account.index < FORMER_HOOK && account.person.user != Name::DELETED_USER;
+            let is_subject = holds_name && only.as_ref() == Some(&key);
+            if needed.contains(&account.index) || account.listed && is_whole || is_subject {
+                if !contents.limits.addresses && !is_subject {
+                    account.person.email = None;
+                }
+                account.address_suspended &= is_subject || contents.limits.addresses && only.is_none();
+                contents.restrictions.add_person(&account);
                 let picture = account
                     .picture
                     .take()
                     .map(|file| copier.copy_picture(source, file))
                     .transpose()?
                     .flatten();
-                let index = account.index;
-                let person = person(account, picture);
-                contents.names.extend(person.name.is_some().then_some((key, index)));
-                contents.people.insert(index, person);
+                contents.names.extend(holds_name.then_some((key, account.index)));
+                contents.people.insert(account.index, person(account, picture));
             }
         }
         // The log of the old system may refer to somebody who never had an account.
@@ -113,6 +132,12 @@ impl Census {
         source: &mut Source<'_>,
     ) -> Result<(Positions, BTreeSet<Index>), Failure> {
         let channels = source.list(TakeoutPart::Channels, |page| page.channels)?;
+        let is_of_one = contents.limits.user.is_some();
+        for channel in &channels {
+            if !is_of_one || self.conversations.contains_key(&(channel.index, 0)) {
+                contents.restrictions.add_channel(channel, &self.accounts);
+            }
+        }
         let pairs: Vec<_> = self.conversations.keys().copied().filter(|(_, other)| *other != 0).collect();
         // A large team has tens of thousands of pairs.
         contents.conversations.reserve_exact(channels.len() + pairs.len());
@@ -129,7 +154,6 @@ impl Census {
             )
         });
         let all = channels.into_iter().map(|listed| ((listed.index, 0), channel(listed))).chain(direct);
-        let is_of_one = contents.limits.user.is_some();
         let mut positions = Positions::new();
         let mut needed = std::mem::take(&mut self.people);
         for (place, mut conversation) in all {
@@ -147,6 +171,21 @@ impl Census {
         }
         Ok((positions, needed))
     }
+}
+
+/// Nothing says any more whether a deleted account was a bot's.
+fn is_person(account: &TakeoutPerson) -> bool {
+    !account.person.bot && account.person.user != Name::DELETED_USER
+}
+
+fn former_hook(namesake: &TakeoutPerson) -> TakeoutPerson {
+    let mut hook = TakeoutPerson::default();
+    hook.index = namesake.index + FORMER_HOOK;
+    hook.id = format!("{}B", namesake.id);
+    hook.person.user.clone_from(&namesake.person.user);
+    hook.person.bot = true;
+    hook.person.removed = true;
+    hook
 }
 
 fn person(TakeoutPerson { id, person, .. }: TakeoutPerson, picture: Option<String>) -> Person {

@@ -9,6 +9,7 @@ mod files;
 mod html;
 mod model;
 mod paths;
+mod restrictions;
 mod slack;
 mod source;
 mod spool;
@@ -51,11 +52,13 @@ pub struct Summary {
     messages: u64,
     files: u64,
     lost_files: u64,
+    /// What the operator should know, one line each.
+    pub notes: Vec<String>,
 }
 
 impl fmt::Display for Summary {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { people, conversations, messages, files, lost_files } = self;
+        let Self { people, conversations, messages, files, lost_files, .. } = self;
         write!(
             f,
             "{people} account(s), {conversations} conversation(s), {messages} message(s) and {files} file(s)"
@@ -74,18 +77,21 @@ impl fmt::Display for Summary {
 pub fn write(
     chat: &mut dyn Chat,
     format: &Format,
-    limits: Limits,
+    mut limits: Limits,
     mut target: Target,
 ) -> Result<Summary, Failure> {
     let (kind, file_path): (_, fn(&File) -> String) = match format {
         Format::Slack => (TakeoutFormat::Slack, slack::file_path),
         Format::Html(_) => (TakeoutFormat::Html, html::file_path),
     };
+    let is_for_a_move = kind == TakeoutFormat::Slack;
+    // Importers need the addresses.
+    limits.addresses |= is_for_a_move;
     let (mut source, mut contents) = Source::start(chat, kind, limits)?;
     let mut census = Census::new(&mut source)?;
     let mut timelines = Timelines::new();
-    source.each_message(|message| {
-        census.count(&message);
+    source.each_message(|mut message| {
+        census.count(&mut message);
         timelines.push(message)
     })?;
     let mut copier = Copier::new(&mut target, file_path, contents.limits.no_files);
@@ -106,6 +112,7 @@ pub fn write(
         messages,
         files,
         lost_files,
+        notes: contents.restrictions.lines(is_for_a_move),
     })
 }
 

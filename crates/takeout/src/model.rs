@@ -9,6 +9,8 @@ use papo_core::log::Index;
 use papo_wire::names;
 use serde::{Deserialize, Serialize};
 
+use crate::restrictions::Restrictions;
+
 /// A folder or a zip, which takes one file at a time. What is written goes into the file that was begun last.
 pub(crate) trait Output: Write {
     /// Ends the file before. The path is relative, has `/` between its parts, and is used once. With a `/` at its end, it is an empty folder.
@@ -43,12 +45,22 @@ pub(crate) struct Contents {
     pub(crate) conversations: Vec<Conversation>,
     /// The paths of the custom emoji, by their names without colons.
     pub(crate) emoji: BTreeMap<String, String>,
+    pub(crate) restrictions: Restrictions,
 }
 
 impl Contents {
-    /// The person whom a word after an `@` means.
-    pub(crate) fn mentioned(&self, word: &str) -> Option<&Person> {
-        self.people.get(self.names.get(&names::key(word))?)
+    /// The person whom a word after an `@` means in that message. Somebody else may have that name by now.
+    pub(crate) fn mentioned(&self, message: &Message, word: &str) -> Option<&Person> {
+        let key = names::key(word);
+        let holder = self.names.get(&key);
+        // The chat itself goes by the name in such a message.
+        let Some(mentioned) = &message.mentioned else { return self.people.get(holder?) };
+        if let Some(holder) = holder.filter(|holder| mentioned.contains(holder)) {
+            return self.people.get(holder);
+        }
+        let people = mentioned.iter().filter_map(|index| self.people.get(index));
+        let mut fitting = people.filter(|person| person.is_also_known_as(&key));
+        fitting.next().filter(|_| fitting.next().is_none())
     }
 }
 
@@ -68,6 +80,8 @@ pub struct Limits {
     pub private: bool,
     /// Whether the bytes of files are left out.
     pub no_files: bool,
+    /// Whether web pages have the e-mail addresses of others than `user`.
+    pub addresses: bool,
 }
 
 /// A person, a bot or a hook.
@@ -84,6 +98,16 @@ pub(crate) struct Person {
     pub(crate) is_guest: bool,
     pub(crate) is_bot: bool,
     pub(crate) is_deactivated: bool,
+}
+
+impl Person {
+    /// Whether their name or their display name begins with the words of this key.
+    fn is_also_known_as(&self, key: &str) -> bool {
+        let begins_so = |name: &String| {
+            names::key(name).strip_prefix(key).is_some_and(|rest| rest.is_empty() || rest.starts_with(' '))
+        };
+        self.name.iter().chain(&self.display_name).any(begins_so)
+    }
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -132,6 +156,8 @@ pub(crate) struct Message {
     pub(crate) author: Index,
     /// Markdown, as it was typed. A poll is a text with reactions.
     pub(crate) text: String,
+    /// The accounts that its text mentions, if the chat has decided that.
+    pub(crate) mentioned: Option<Vec<Index>>,
     pub(crate) edited: Option<WallTime>,
     /// As `#rrggbb`.
     pub(crate) color: Option<String>,

@@ -14,6 +14,7 @@ use papo_wire::reply::{Answer, Reason, Reply};
 use papo_wire::request::{Body, Request};
 
 use crate::model::{Contents, Limits};
+use crate::restrictions::Restrictions;
 
 pub(crate) struct Source<'a> {
     pub(crate) chat: &'a mut dyn Chat,
@@ -47,8 +48,11 @@ impl<'a> Source<'a> {
             ));
         }
         let (upto, time) = (reply.index, reply.time);
-        let TakeoutPage { team, team_name, .. } = page(reply)?;
-        let contents = Contents { team_key: team, team_name, time, limits, ..Contents::default() };
+        let start = page(reply)?;
+        let restrictions = Restrictions::of_chat(&start);
+        let TakeoutPage { team, team_name, .. } = start;
+        let contents =
+            Contents { team_key: team, team_name, time, limits, restrictions, ..Contents::default() };
         Ok((Self { chat, upto, query }, contents))
     }
 

@@ -103,11 +103,12 @@ impl Timelines {
     }
 }
 
-fn message(TakeoutMessage { present, author, reactions, .. }: TakeoutMessage) -> Message {
+fn message(TakeoutMessage { present, author, reactions, mentioned, .. }: TakeoutMessage) -> Message {
     let bare = Message { index: present.index, author, ..Message::default() };
     let Some(text) = present.message else { return Message { absence: Some(Absence::Deleted), ..bare } };
     Message {
         text,
+        mentioned,
         edited: present.edited.as_deref().and_then(timestamp::parse),
         color: present.color.map(|color| color.to_string()),
         is_pinned: present.pinned,

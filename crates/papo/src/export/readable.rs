@@ -15,6 +15,9 @@ pub(super) struct Readable {
     /// Include private channels, groups and direct conversations
     #[arg(long, requires = "format", hide_env = true)]
     private: bool,
+    /// Show everybody's e-mail address on web pages. Members cannot see those in the chat
+    #[arg(long, requires = "format", conflicts_with = "user", hide_env = true)]
+    addresses: bool,
     /// Only what this account wrote. With --private, also what others wrote in its direct conversations and present groups
     #[arg(long, alias = "person", value_name = "NAME", requires = "format", hide_env = true)]
     user: Option<String>,
@@ -50,6 +53,7 @@ impl Readable {
         limits.user = self.user;
         limits.channel = self.channel;
         limits.private = self.private;
+        limits.addresses = self.addresses;
         limits.no_files = no_files;
         [limits.since, limits.until] = typed_time::period(self.since, self.until, self.time_zone.as_ref())?;
         let zone = self.time_zone.unwrap_or(TimeZone::UTC);

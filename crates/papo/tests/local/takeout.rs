@@ -186,3 +186,69 @@ fn an_export_that_fails_or_is_interrupted_leaves_nothing() {
     assert_eq!(running.wait().expect("it ends").code(), Some(130));
     assert!(is_empty());
 }
+
+#[test]
+fn an_export_goes_by_ids_and_keeps_or_names_what_the_chat_restricts() {
+    let home = tempfile::tempdir().expect("a directory");
+    let mut chat = Local::new(&home, lowest_port(), &["--servidores=1"]);
+    chat.start();
+    let (ports, keys) = (format!("--ports={}", chat.lowest), chat.keys());
+    let tool = |words: &[&str]| papo_says(&[words, &[&ports, &keys]].concat());
+    let invite = |words: &[&str]| {
+        let invitation = tool(&[&["invite"], words].concat());
+        let login = json!({"user": words[0], "password": "um bom segredo", "invitation": invitation.trim()});
+        assert!(chat.settle("login", &login).is_ok());
+        log_in(&chat, words[0])
+    };
+    let (chefe, ana) = (invite(&["chefe", "--admin"]), invite(&["ana"]));
+    drop((invite(&["rui"]), invite(&["gil"])));
+    chefe("channel", json!({"channel": "geral"}));
+    ana("join", json!({"channel": "geral"}));
+    ana("profile", json!({"display_name": "Marta Lima"}));
+    chefe("publish", json!({"channel": "geral", "message": "@Marta, veja"}));
+    let hook = chefe("hook", json!({"channel": "geral", "name": "marta"}));
+    let posted = json!({"session": hook["token"], "channel": "geral", "message": "do gancho"});
+    assert!(chat.settle("publish", &posted).is_ok());
+    chefe("revoke_token", json!({"id": hook["id"]}));
+    invite(&["marta"])("publish", json!({"channel": "geral", "message": "da pessoa"}));
+    chefe("guest", json!({"user": "gil", "until": "2099-01-01T00:00:00Z"}));
+    chefe("remove", json!({"user": "rui", "channel": "geral"}));
+    chefe("announcements", json!({"channel": "geral"}));
+    chefe("retention", json!({"channel": "geral", "days": 90}));
+    chefe("email", json!({"user": "rui", "email": "ladrao@example.net"}));
+    tool(&["logout", "chefe"]);
+    log_in(&chat, "chefe")("email", json!({"user": "ana", "email": "ana@example.org"}));
+
+    let export = |flags: &[&str]| {
+        let output = papo(&[&["export", "-", &chat.broker(), &keys], flags].concat());
+        (unzip(&output.stdout), String::from_utf8_lossy(&output.stderr).into_owned())
+    };
+    let (files, said) = export(&["--format=slack"]);
+    assert!(has(&files, "ana@example.org") && !has(&files, "ladrao"));
+    for words in
+        ["suspended theirs: rui", "gil at 2099", "rui in #geral", "post: #geral", "#geral after 90 days"]
+    {
+        assert!(said.contains(words), "{said}");
+    }
+    let lists = files.iter().filter(|(path, _)| path.ends_with(".json"));
+    let records: Vec<Value> =
+        lists.flat_map(|(_, bytes)| serde_json::from_slice::<Vec<Value>>(bytes).expect("a list")).collect();
+    let find = |key: &str, value: &Value| records.iter().find(|it| it[key] == *value).expect("it is there");
+    let author = |text: &str| find("id", &find("text", &json!(text))["user"]);
+    assert!(author("do gancho")["is_bot"] == true && author("da pessoa")["is_bot"] == false);
+    let mention = format!("<@{}>, veja", find("name", &json!("ana"))["id"].as_str().expect("an id"));
+    assert_eq!(author(&mention)["name"], "chefe");
+
+    for (flags, has_address) in
+        [(&[][..], false), (&["--channel=geral"], false), (&["--addresses"], true), (&["--user=ana"], true)]
+    {
+        let (pages, _) = export(&[&["--format=html"], flags].concat());
+        assert_eq!(
+            (has(&pages, "ana@example.org"), has(&pages, "ladrao")),
+            (has_address, false),
+            "{flags:?}"
+        );
+    }
+    drop((chefe, ana));
+    chat.stop();
+}

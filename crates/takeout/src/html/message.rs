@@ -53,7 +53,7 @@ impl Site<'_> {
         let is_vote = |emoji: &str| poll.as_ref().is_some_and(|poll| poll.has_option(emoji));
         let text = match &poll {
             Some(poll) => self.poll(poll, message),
-            None => self.text(&message.text),
+            None => self.text(message, &message.text),
         };
         html! {
             @if let Some(color) = &message.color {

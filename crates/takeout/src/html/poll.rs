@@ -55,11 +55,11 @@ impl Site<'_> {
     pub(super) fn poll(self, poll: &Poll<'_>, message: &Message) -> Markup {
         let total: usize = poll.options.iter().map(|(option, _)| voters(message, *option).len()).sum();
         html! {
-            (self.text(poll.question))
+            (self.text(message, poll.question))
             @for (option, line) in &poll.options {
                 @let voters = voters(message, *option);
                 div.option style={ "--share:" (100 * voters.len() / total.max(1)) "%" } {
-                    (self.text(line))
+                    (self.text(message, line))
                     div.note {
                         (self.count(voters.len() as u64, ["voto", "votos"], ["vote", "votes"]))
                         @if !voters.is_empty() { ": " (self.names(&voters)) }

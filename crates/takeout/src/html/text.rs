@@ -8,10 +8,12 @@ use papo_service::contain_panic;
 
 use super::files::address;
 use super::{ROOT, Site};
+use crate::model::Message;
 
 impl Site<'_> {
-    pub(super) fn text(self, markdown: &str) -> Markup {
-        let is_known = |word: &str| self.contents.mentioned(word).is_some() || Crowd::of(word).is_some();
+    pub(super) fn text(self, message: &Message, markdown: &str) -> Markup {
+        let is_known =
+            |word: &str| self.contents.mentioned(message, word).is_some() || Crowd::of(word).is_some();
         let parse = || papo_markup::parse(markdown, |word| is_known(word).then(String::new));
         let as_typed = || vec![Node::Text(markdown.to_owned())];
         let tree = contain_panic("markdown", AssertUnwindSafe(parse)).unwrap_or_else(as_typed);

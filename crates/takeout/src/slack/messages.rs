@@ -21,7 +21,7 @@ pub(super) fn ts(time: WallTime) -> String {
 /// Everything but its thread and its pin.
 pub(super) fn record(message: &Message, directory: &Directory<'_>) -> Value {
     let user = directory.user_id(message.author);
-    let text = mrkdwn(&message.text, directory);
+    let text = mrkdwn(message, directory);
     let mut record =
         json!({ "type": "message", "user": user, "ts": ts(message.time), "text": text, "papo": {} });
     if text != message.text {
@@ -51,8 +51,9 @@ pub(super) fn record(message: &Message, directory: &Directory<'_>) -> Value {
 }
 
 /// A text that makes the parser panic goes as it was typed, or no export would get past it.
-fn mrkdwn(text: &str, directory: &Directory<'_>) -> String {
-    let person = |word: &str| directory.contents.mentioned(word).map(user_id);
+fn mrkdwn(message: &Message, directory: &Directory<'_>) -> String {
+    let text = &message.text;
+    let person = |word: &str| directory.contents.mentioned(message, word).map(user_id);
     let channel_id = |word: &str| directory.public_channel(word).map(|place| place.id.clone());
     let listed_name = |word: &str| directory.public_channel(word).map(|place| place.folder.clone());
     let convert = || papo_slack::to_exported_mrkdwn(text, &person, &channel_id, &listed_name);

@@ -174,6 +174,15 @@ impl ChatState {
         self.channels.access.get(&channel).is_some_and(|access| access.banned.contains(&user)) && !inherits()
     }
 
+    pub(in crate::chat) fn banned_from(&self, channel: Index) -> impl Iterator<Item = Index> {
+        let banned = self.channels.access.get(&channel).into_iter().flat_map(|access| &access.banned);
+        banned.copied().filter(move |user| self.is_banned(*user, channel))
+    }
+
+    pub(in crate::chat) fn is_for_announcements(&self, channel: Index) -> bool {
+        self.posters(channel).is_some()
+    }
+
     /// The present name of a channel, if it differs from its first one.
     pub(in crate::chat) fn title(&self, channel: Index) -> Option<&str> {
         let title = &*self.channels.access.get(&channel)?.title.as_ref()?.text;

@@ -56,6 +56,10 @@ impl ChatState {
         self.logins.second_factors.by_user.contains_key(&user)
     }
 
+    pub(in crate::chat) const fn is_second_factor_required(&self) -> bool {
+        self.logins.second_factors.is_required
+    }
+
     pub(super) fn has_password_only(&self, user: Index) -> bool {
         self.accounts.password(user).is_some() && !self.has_second_factor(user)
     }

@@ -73,6 +73,15 @@ pub struct TakeoutPage {
     pub team: String,
     /// Its name.
     pub team_name: Option<String>,
+    /// After how many days the whole chat erases messages.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub retention_days: Option<u32>,
+    /// Whether a password needs a second factor.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub requires_second_factor: bool,
+    /// Whether people must use single sign-on.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub passwords_off: bool,
     /// See [`TakeoutPart::People`].
     pub people: Vec<TakeoutPerson>,
     /// See [`TakeoutPart::Channels`].
@@ -136,6 +145,9 @@ impl QueryHandler for Takeout {
             TakeoutPart::Start => TakeoutPage {
                 team: chat.team_id(),
                 team_name: chat.team_name().map(str::to_owned),
+                retention_days: chat.retention_days(None),
+                requires_second_factor: chat.is_second_factor_required(),
+                passwords_off: !chat.allows_password(None),
                 ..TakeoutPage::default()
             },
             TakeoutPart::People => lists::people(&asker, &scope, self.after),

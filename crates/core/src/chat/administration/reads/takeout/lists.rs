@@ -27,6 +27,9 @@ pub struct TakeoutPerson {
     pub listed: bool,
     /// Its profile. An export of one person has nobody else's address.
     pub person: Person,
+    /// Whether its address is left out, because a recovery has suspended it.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub address_suspended: bool,
     /// Its profile picture.
     pub picture: Option<FileInfo>,
 }
@@ -58,6 +61,15 @@ pub struct TakeoutChannel {
     pub archived: bool,
     /// Whether new accounts join it.
     pub default: bool,
+    /// Whether only some people may post in it.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub announcements: bool,
+    /// After how many days it erases its messages.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub retention_days: Option<u32>,
+    /// Who was removed from it, and may not join again.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub banned: Vec<Index>,
 }
 
 pub(super) fn people(asker: &Asker<'_>, scope: &Scope, after: Index) -> TakeoutPage {
@@ -65,7 +77,8 @@ pub(super) fn people(asker: &Asker<'_>, scope: &Scope, after: Index) -> TakeoutP
     let mut page = TakeoutPage::default();
     for (index, id) in chat.lasting_ids_after(NameKind::User, after).take(PAGE_ITEMS) {
         let mut person = Person::seen_by(asker, index);
-        if scope.person.is_some_and(|only| only.user != index) {
+        let address_suspended = chat.has_suspended_address(index) && person.email.is_some();
+        if address_suspended || scope.person.is_some_and(|only| only.user != index) {
             person.email = None;
         }
         let picture = person.avatar.and_then(|file| chat.file_info(file));
@@ -74,6 +87,7 @@ pub(super) fn people(asker: &Asker<'_>, scope: &Scope, after: Index) -> TakeoutP
             id,
             listed: chat.user_names().is_listed(index),
             person,
+            address_suspended,
             picture,
         });
         page.next = Some(index);
@@ -98,7 +112,7 @@ pub(super) fn channels(chat: &ChatState, scope: &Scope, after: Index) -> Plan {
         let channel = describe(chat, scope, index, id);
         bytes += CHANNEL_BYTES
             + channel.subject.as_ref().map_or(0, String::len)
-            + INDEX_BYTES * channel.members.len();
+            + INDEX_BYTES * (channel.members.len() + channel.banned.len());
         if bytes > PAGE_BYTES && !page.channels.is_empty() {
             break;
         }
@@ -129,5 +143,8 @@ fn describe(chat: &ChatState, scope: &Scope, index: Index, id: String) -> Takeou
         group: chat.is_group(index),
         archived: chat.is_archived(index),
         default: chat.is_default_channel(index),
+        announcements: chat.is_for_announcements(index),
+        retention_days: chat.retention_days(Some(index)),
+        banned: chat.banned_from(index).collect(),
     }
 }

@@ -29,6 +29,9 @@ pub struct TakeoutMessage {
     pub author: Index,
     /// Each emoji with its people, in the order given.
     pub reactions: Vec<(String, Vec<Index>)>,
+    /// The accounts and handles that it mentions. It is absent for a message from before the log held mentions, or from another chat.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub mentioned: Option<Vec<Index>>,
     /// When the root of its thread was written.
     pub root_timestamp: Option<String>,
 }
@@ -54,7 +57,8 @@ pub(super) fn plan(scope: Scope, after: Index, upto: Index) -> Plan {
         for message in found.iter().filter_map(|found| describe(chat, &scope, found)) {
             let reactions =
                 message.reactions.iter().map(|(emoji, users)| emoji.len() + INDEX_BYTES * users.len());
-            bytes += show::size(&message.present) + reactions.sum::<usize>();
+            let mentions = INDEX_BYTES * message.mentioned.as_ref().map_or(0, Vec::len);
+            bytes += show::size(&message.present) + reactions.sum::<usize>() + mentions;
             if bytes > PAGE_BYTES && !page.messages.is_empty() {
                 page.next = Some(message.present.index - 1);
                 break;
@@ -98,9 +102,13 @@ fn describe(
             None => reactions.push((emoji.clone(), vec![row.value])),
         }
     }
+    let present = show::message(chat, stored, &|_| {})?;
+    let named = stored.mentions().into_iter().flat_map(|mentions| &mentions.0).map(|name| name.id(0));
+    let mentioned: Vec<_> = named.chain(stored.newcomers.iter().map(|(user, _)| *user)).collect();
+    let is_decided = chat.context_of(&stored.entry).is_tracked || !mentioned.is_empty();
     Some(TakeoutMessage {
-        // The export finds the mentions in the text.
-        present: show::message(chat, stored, &|_| {})?,
+        mentioned: is_decided.then_some(mentioned),
+        present,
         conversation,
         author: stored.entry.author.id(stored.entry.index),
         reactions,

@@ -23,7 +23,7 @@ pub(in crate::chat) struct Stored {
     pub(super) last_reply: Option<Entry>,
     pub(super) pin: Option<Entry>,
     /// The users whom a `mention` has called since the text was written, each with that entry.
-    pub(super) newcomers: Vec<(Index, Index)>,
+    pub(in crate::chat) newcomers: Vec<(Index, Index)>,
     /// The entries of its [`List::Details`].
     pub(in crate::chat) details: Vec<Entry>,
     pub(in crate::chat::messages) repliers: Vec<Index>,
