@@ -12,13 +12,16 @@
 - .topic
 - .topics
 - .inbox
-# A backup has only a part of the audit trail.
-- audit
-- audit_trail
-# Invitations for one person are lost, and so are mails.
+- audit.index
+- audit_trail.index
+- audit_trail.by_number
+- audit_trail.user_number
+- audit_trail.channel_number
+# The import names the open invitations for one person, whose links end with the install. So do its mails.
+- audit_trail.email
 - named_invitations
 - mail_status
-# A backup has neither replaced passwords nor who has invited a person. `own_mail` and `people` show what is suspended.
+# It counts a restored invitation for every administrator, and no replaced password. `own_mail` and `people` show what is suspended.
 - review
 # A place in the log, and 30 days without single sign-on, which count from the restore.
 - suspensions.next
@@ -29,17 +32,17 @@
 - devices
 # Scheduled messages return to their authors.
 - scheduled.refused
-# Bots get no events from before the restore, and show their views anew.
+# Bots may have handled the earlier events after the backup, so they get none again. They show their views anew.
 - bot_events
 - views
 - bot_status.behind
 - bot_status.behind_since
 - bot_status.connected
-# Uploads that were never sent are lost.
+# An upload that no message has taken belongs to a session, and expires.
 - storage.account_used
 - storage.accounts
 - storage.chat_used
-# A backup does not say why a message has no preview.
+# This only stops a gateway that is fetching a preview, and none fetches one for a restored message.
 - previews.declined
 
 # These reads change something, or draw a new secret each time.

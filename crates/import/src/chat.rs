@@ -118,6 +118,7 @@ impl Pages {
             return Err(Failure::broken_invariant(format!("the page after {start} ends at {upto}")));
         }
         drop_upto(&mut page, self.after);
+        place_supplements(&mut page);
         let is_usual = (PAGE_ITEMS..2 * PAGE_ITEMS).contains(&(upto.saturating_sub(start) as usize));
         self.is_predictable = is_usual && reply.index == self.seen;
         self.after = self.after.max(upto);
@@ -146,4 +147,15 @@ fn drop_upto(page: &mut ExportPage, index: Index) {
     page.entries.drain(..repeated);
     page.provenance.drain(..repeated.min(page.provenance.len()));
     page.remnants.retain(|(record, _)| record.index > index);
+}
+
+/// Puts each supplement among the records, behind that of its entry.
+fn place_supplements(page: &mut ExportPage) {
+    let supplements =
+        page.remnants.extract_if(.., |(record, _)| record.operation.supplement_number().is_some());
+    for (record, provenance) in supplements {
+        let at = page.entries.partition_point(|it| it.index <= record.index);
+        page.entries.insert(at, record);
+        page.provenance.insert(at.min(page.provenance.len()), provenance);
+    }
 }

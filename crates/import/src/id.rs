@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use papo_core::chat::{Disguise, FileId, IdOf, Provenance, Record};
+use papo_core::chat::{Disguise, FileId, IdOf, Operation, Provenance, Record};
 use papo_core::clock::{Lamport, WallTime};
 use papo_core::log::Index;
 use papo_service::Failure;
@@ -52,6 +52,22 @@ impl Id {
     pub(crate) fn of_record(record: &Record, provenance: &Provenance) -> Self {
         let imported = Self::imported(record.request_id.as_deref(), Some(provenance));
         imported.unwrap_or_else(|| Self::of_place(record.time, record.clock, record.index, None))
+    }
+
+    /// The id of a [supplement](papo_core::chat::Supplements). It is the same in every chat that has its entry.
+    pub(crate) fn of_supplement(operation: &Operation, time: WallTime, clock: Lamport) -> Option<Self> {
+        let number = operation.supplement_number()?;
+        let is_act = matches!(operation, Operation::PastAct(_));
+        Some(if is_act {
+            Self::of_act(time, clock, number)
+        } else {
+            Self::at(time, clock).child(("calls", number))
+        })
+    }
+
+    /// The id of the supplement that stands for an act of the audit trail.
+    pub(crate) fn of_act(time: WallTime, clock: Lamport, number: u64) -> Self {
+        Self::at(time, clock).child(("act", number))
     }
 
     /// The id of a record that was first written at this index.

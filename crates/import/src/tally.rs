@@ -27,6 +27,8 @@ pub(crate) enum Omission {
     NothingToEnd,
     #[strum(to_string = "it needs the operators' key; its message has the last text")]
     NeedsKey,
+    #[strum(to_string = "its guest would read what was written here before the two channels were merged")]
+    ForeignHistory,
     #[strum(to_string = "--channel does not ask for it")]
     NotChosen,
     #[strum(to_string = "it does not come back with its channel")]
@@ -47,7 +49,11 @@ impl Omission {
             | Self::DeletedChannel
             | Self::NothingToEnd
             | Self::NeedsKey => true,
-            Self::NotChosen | Self::NoComeback | Self::Foreign | Self::NeedsUpgrade => false,
+            Self::ForeignHistory
+            | Self::NotChosen
+            | Self::NoComeback
+            | Self::Foreign
+            | Self::NeedsUpgrade => false,
         }
     }
 }

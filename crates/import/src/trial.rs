@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use papo_core::chat::operation::OperationReply;
-use papo_core::chat::{CLUSTER_VERSION, ChatState, NameResolver, Operation, Outcome, Refusal};
+use papo_core::chat::{CLUSTER_VERSION, ChatState, NameResolver, Operation, Outcome, Refusal, Supplements};
 use papo_core::clock::{Lamport, WallTime};
 use papo_core::log::{Bootstrap, ClusterId, Entry, Index, Name, Payload, RequestId, Salt};
 use papo_service::Failure;
@@ -73,7 +73,13 @@ impl Trial {
             }
             Body::Export { after, .. } => {
                 let next = self.kept.get(&(after + 1)).cloned();
-                Ok(Answer::Export(ExportPage::of(&self.state, next.as_slice(), false, index)))
+                Ok(Answer::Export(ExportPage::of(
+                    &self.state,
+                    next.as_slice(),
+                    &Supplements::default(),
+                    false,
+                    index,
+                )))
             }
             body => {
                 let payload =

@@ -33,7 +33,7 @@ Examples:
 ///
 /// A backup is what `papo export` or `papo backup` wrote, also compressed with gzip. It is checked first: nothing is
 /// written if it is damaged, or if somebody else has one of its accounts here. People log in with their passwords as
-/// before. A name with private data and no password needs `papo invite NAME`.
+/// before. A name with messages or private data and no password needs `papo invite NAME`.
 ///
 /// Where the chat and the backup disagree, the newer decision wins. The records that are left out are named.
 ///

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use papo_bucket::{Bucket, BucketError};
 use papo_core::chat::query::{self, Asker, FilePart, Query, QueryReply};
-use papo_core::chat::{ChatState, ChunkAddress, FileId, Live, Refusal};
+use papo_core::chat::{ChatState, ChunkAddress, FileId, Live, Refusal, Supplements};
 use papo_core::clock::Instant;
 use papo_core::log::Index;
 use papo_import::Chat;
@@ -77,7 +77,9 @@ impl RescuedChat {
         let read = || {
             let (entries, more) = self.copy.records(query).map_err(Failure::disk)?;
             let upto = entries.last().filter(|_| more).map_or(self.state.last_applied(), |last| last.index);
-            Ok(ExportPage::of(&self.state, &entries, more, upto))
+            let found =
+                self.copy.tables(|tables| Supplements::read(tables, &entries)).map_err(Failure::disk)?;
+            Ok(ExportPage::of(&self.state, &entries, &found, more, upto))
         };
         contain_panic("export", AssertUnwindSafe(read)).unwrap_or_else(|| {
             let first = query.after + 1;

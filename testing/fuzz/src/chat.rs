@@ -28,12 +28,14 @@ pub const CHANNELS: [&str; 4] = ["geral", "cofre", "obras", "sala"];
 /// The names that [`MemoryChat::act`] gives to bots, hooks and tokens.
 const BOTS: [&str; 2] = ["robo", "alertas"];
 /// These are not drawn, because no user can write them.
-const WITHOUT_AUTHOR: [&str; 7] = [
+const WITHOUT_AUTHOR: [&str; 9] = [
     "accept_clock",
     "call_answer",
     "export_note",
     "file_text",
     "make_public",
+    "past_act",
+    "past_calls",
     "record_archive",
     "retire_archive",
 ];

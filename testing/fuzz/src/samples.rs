@@ -79,6 +79,11 @@ fn own_keys(service: &str, bot: &str, text: &str) -> Value {
         "export_note" => {
             json!({"format": "html", "person": bot, "since": "2025-11-03T12:00:00.000000Z", "private": true})
         }
+        "past_act" => json!({
+            "action": "delete_channel", "source": "person", "deleted_channel": ID, "was_private": true, "server": "servidor-1", "version": 6,
+            "export": {"format": "html", "until": "2025-11-10T12:00:00.000000Z"},
+        }),
+        "past_calls" => json!({"called_at": 2, "dst": null}),
         "end_device" => json!({"id": "older"}),
         "device_note" => json!({
             "sessions": [{"user": 7, "valid_from": 7, "until": TIME, "id": 9}], "device": {"program": "firefox", "system": "linux"},

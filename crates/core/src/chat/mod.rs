@@ -82,6 +82,7 @@ pub mod search;
 mod shortlist;
 mod snapshot;
 mod state;
+mod supplements;
 mod timekeeping;
 pub mod views;
 
@@ -157,6 +158,7 @@ pub use retention::{ExpiredEntry, Expiry, SweepRead, SweepReadDone, Sweeper, Swe
 pub use schedule::sending::{DueMessage, DueRead};
 pub use snapshot::SnapshotSource;
 pub use state::{CLUSTER_VERSION, ChatState};
+pub use supplements::Supplements;
 pub use timekeeping::due_time::DueTime;
 pub(crate) use timekeeping::logged_clock::LoggedClock;
 pub use timekeeping::logged_clock::{ClockReading, ClockState};

@@ -106,6 +106,9 @@ impl ChatState {
     /// who did what, without any text. An import that brings the channel back learns from it what followed its backup.
     pub fn remnant(&self, entry: &Entry) -> Option<(Record, Provenance)> {
         let entry = &self.for_backup(entry)?;
+        if entry.payload.operation()?.supplement_number().is_some() {
+            return None;
+        }
         let (mut record, provenance) = self.with_provenance(entry)?;
         // The disks may not have erased them yet.
         record.operation.texts().into_iter().for_each(|text| *text = Text::Erased([0; 16]));
@@ -142,7 +145,7 @@ impl ChatState {
         Some(copy)
     }
 
-    fn with_provenance(&self, entry: &Entry) -> Option<(Record, Provenance)> {
+    pub(super) fn with_provenance(&self, entry: &Entry) -> Option<(Record, Provenance)> {
         let index = entry.index;
         // A backup keeps the mentions of former handles, which its ids tell apart.
         let mut record = self.record_with(entry, entry.payload.operation()?.clone());

@@ -124,8 +124,10 @@ impl<'a, S: Sink> Writer<'a, S> {
     }
 
     pub(crate) fn write(&mut self, record: &Record, provenance: Option<&Provenance>) -> io::Result<()> {
-        if matches!(&record.operation, Operation::SaveMarkers(batch) if batch.markers.is_empty()) {
-            return Ok(());
+        match &record.operation {
+            Operation::SaveMarkers(batch) if batch.markers.is_empty() => return Ok(()),
+            Operation::PastCalls(calls) if calls.users.is_empty() => return Ok(()),
+            _ => {}
         }
         let (operation, file) = (&record.operation, self.file_of(record));
         let service = match (file, operation) {

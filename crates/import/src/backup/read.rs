@@ -25,12 +25,22 @@ pub const RECORD_FILES: [&str; 5] = [USERS, CHANNELS, MESSAGES, OTHERS, REST];
 /// How many damaged records are named.
 const MAX_NAMED: usize = 10;
 
+/// A supplement has the index of its entry. It gets a multiple of this added, because a restore tells records apart by their indices.
+const SUPPLEMENT_STEP: Index = 1 << 50;
+/// How many supplements of one entry are told apart.
+const MAX_SUPPLEMENTS: u64 = 4096;
+
+/// The entry to which the record with this [index](Saved::index) belongs.
+pub(crate) const fn entry_of(index: Index) -> Index {
+    index % SUPPLEMENT_STEP
+}
+
 /// A record of a backup.
 #[derive(Clone)]
 pub(crate) struct Saved {
     pub(crate) place: SourceLocation,
     pub(crate) old: Old,
-    /// Its index in the log that it is from.
+    /// Its index in the log that it is from, unless it is a supplement: see [`entry_of`].
     pub(crate) index: Index,
     /// The id under which it was imported into that log, if it was.
     pub(crate) id: Option<Id>,
@@ -307,6 +317,15 @@ fn saved(place: SourceLocation, value: &Value) -> Result<Saved, String> {
         _ => shape::any_operation(service, value),
     }?;
     let provenance = Option::deserialize(&value["provenance"]).map_err(|error| error.to_string())?;
+    if let Some(id) = Id::of_supplement(&old.operation, old.time, old.clock) {
+        let position = if let Operation::PastCalls(calls) = &old.operation {
+            2 + calls.number % MAX_SUPPLEMENTS
+        } else {
+            1
+        };
+        let index = entry_of(index) + position * SUPPLEMENT_STEP;
+        return Ok(Saved { place, old, index, id: Some(id), mistaken_id: None, provenance });
+    }
     let request_id = value["request_id"].as_str();
     let id = Id::imported(request_id, provenance.as_ref());
     let mistaken_id = request_id.filter(|_| id.is_none()).and_then(Id::read);

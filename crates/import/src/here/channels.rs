@@ -123,15 +123,19 @@ impl Here {
 
     /// Whether the history of another chat's public channel may go into this one.
     pub(crate) fn may_merge_into(&self, channel: &Channel) -> bool {
-        let is_guest = |key| self.users.get(key).is_some_and(|user: &User| user.is_guest == Some(true));
-        let has_guests = channel.has_guest_link
-            || channel.is_default.is_some() && self.has_demoted_member
-            || channel.members.iter().any(|(key, it)| *it != Membership::Ended && is_guest(key));
         channel.is_public
             && !channel.is_linked
             && !channel.is_renamed
             && channel.is_archived != Some(true)
-            && !has_guests
+            && !self.has_guests(channel)
+    }
+
+    /// Whether a guest may be in the channel, or may come with a link.
+    pub(crate) fn has_guests(&self, channel: &Channel) -> bool {
+        let is_guest = |key| self.users.get(key).is_some_and(|user: &User| user.is_guest == Some(true));
+        channel.has_guest_link
+            || channel.is_default.is_some() && self.has_demoted_member
+            || channel.members.iter().any(|(key, it)| *it != Membership::Ended && is_guest(key))
     }
 
     pub(super) fn add_to_channel(&mut self, logged: &mut Logged) {
@@ -154,7 +158,7 @@ impl Here {
                 stamp: logged.stamp(),
             });
         }
-        let needs_members = self.purpose == Purpose::OtherChat;
+        let needs_members = self.purpose != Purpose::OldSystem;
         let channel = self.channel_mut(named);
         channel.add(logged);
         if !needs_members {

@@ -133,6 +133,11 @@ impl Decisions {
         Ok(self.history(thing)?.is_some())
     }
 
+    /// Whether a record that was first written in this chat has decided the thing.
+    pub(crate) fn is_decided_here(&self, thing: &Thing) -> Result<bool, Failure> {
+        Ok(self.history(thing)?.is_some_and(|history| history.rivals(None).any(|it| !it.is_imported)))
+    }
+
     /// Whether the thing is granted. What an import has granted after `moment` does not count, since it may be this same import.
     pub(crate) fn is_held(&self, thing: &Thing, moment: Moment) -> Result<bool, Failure> {
         let History { granted, losses, .. } = self.history(thing)?.unwrap_or_default();

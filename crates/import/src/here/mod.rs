@@ -57,6 +57,8 @@ pub(crate) struct Here {
     pub(crate) users: HashMap<String, User>,
     pub(crate) channels: HashMap<String, Channel>,
     pub(crate) creations: Vec<channels::Creation>,
+    /// The index of the first message of each channel that has one, by the channel's id.
+    pub(crate) first_messages: HashMap<Index, Index>,
     /// The records that give an account its name, without repeated single sign-ons, which grow with the years.
     pub(crate) logins: BTreeMap<Index, Login>,
     /// The users of whom `logins` has a single sign-on.
@@ -172,6 +174,9 @@ impl Here {
             self.deleted.add_remnant(logged);
             return Ok(());
         }
+        if logged.record.operation.supplement_number().is_some() {
+            return self.records.add(&logged.record, &logged.provenance, false);
+        }
         // The record of a deleted channel has a placeholder for its name.
         let has_channel = !logged.meaning.deletes_a_channel();
         for named in logged.meaning.named.iter().filter(|it| has_channel || it.kind == NameKind::User) {
@@ -187,6 +192,8 @@ impl Here {
             self.add_to_people(&logged);
             self.add_to_deleted(&logged);
             self.add_settings(&logged.meaning);
+        } else if let Some(channel) = logged.meaning.channel() {
+            self.first_messages.entry(channel.id).or_insert(logged.record.index);
         }
         self.decisions.add_all(&logged.meaning.effects, logged.actors(), logged.stamp())
     }

@@ -83,7 +83,17 @@ impl Records {
         is_for_backup: bool,
     ) -> Result<(), Failure> {
         let Record { time, clock, .. } = *record;
-        let at = Id::at(time, clock);
+        let (at, operation) = (Id::at(time, clock), &record.operation);
+        if operation.supplement_number().is_some() {
+            return self.add_ids(record, None).map(drop);
+        }
+        // If a later backup has only the act of this record, the audit trail must not get that twice.
+        let may_be_act = operation.text().is_none() && operation.handler().target_entry().is_none();
+        // A restored revocation may have brought no act, so only its supplement shows that.
+        let may_be_act = may_be_act && !matches!(operation, Operation::RevokeToken(_));
+        if is_for_backup && may_be_act && clock.get() > 0 {
+            self.remember(&Id::of_act(time, clock, 0).key(time, clock), Found::of(record))?;
+        }
         if !self.add_ids(record, Some(provenance))? {
             // Another program may have imported it without a clock.
             let id = if clock.get() > 0 { at } else { Id::of_record(record, provenance) };
@@ -104,7 +114,8 @@ impl Records {
         provenance: Option<&Provenance>,
     ) -> Result<bool, Failure> {
         let Record { time, clock, .. } = *record;
-        let id = Id::imported(record.request_id.as_deref(), provenance);
+        let id = Id::of_supplement(&record.operation, time, clock)
+            .or_else(|| Id::imported(record.request_id.as_deref(), provenance));
         let login =
             matches!(record.operation, Operation::Login(_)).then(|| login_id(&record.from, time, clock));
         for id in id.into_iter().chain(login) {
@@ -137,6 +148,9 @@ impl Records {
     /// The chat's copy of a record of a backup.
     pub(crate) fn find_saved(&self, saved: &Saved) -> Result<Option<Found>, Failure> {
         let (time, clock) = (saved.old.time, saved.old.clock);
+        if let Some(id) = Id::of_supplement(&saved.old.operation, time, clock) {
+            return self.get(&id.key(time, clock));
+        }
         let user = saved.old.author.as_deref().filter(|_| matches!(saved.old.operation, Operation::Login(_)));
         let written = (clock.get() > 0).then(|| Id::at(time, clock));
         // If a client has chosen the id, a later backup has the record without it.

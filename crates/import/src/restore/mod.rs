@@ -15,9 +15,9 @@ mod uploads;
 mod vanished;
 mod verdict;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 
-use papo_core::chat::consequences::Matter;
+use papo_core::chat::consequences::{Matter, Ruling};
 use papo_core::chat::operation::{
     Ban, CreateBot, DeleteAccount, Field, Leave, Login, RevokeToken, Unschedule,
 };
@@ -83,6 +83,8 @@ pub(crate) struct Restore<'a> {
     files: Option<String>,
     /// Whether it has brought an age at which messages are erased.
     has_retention: bool,
+    /// The names and addresses whose invitations were open.
+    invitees: BTreeSet<String>,
     /// The highest index here of the records that have arrived.
     latest: Index,
 }
@@ -123,6 +125,7 @@ impl<'a> Restore<'a> {
             deleted,
             files: None,
             has_retention: false,
+            invitees: BTreeSet::new(),
             latest: 0,
         })
     }
@@ -210,6 +213,7 @@ impl<'a> Restore<'a> {
     ) -> Result<(), Failure> {
         let mut outbox = Outbox::new(chat.in_flight(), self.sender.keeps_order);
         let mut stage = Stage::new(chat.activity(), "records").with_total(self.records);
+        let mut acts = HashSet::new();
         for mut saved in self.comeback.records(self.source)? {
             stage.advance();
             let here = self.here.records.find_saved(&saved)?.map(|found| found.index);
@@ -222,6 +226,14 @@ impl<'a> Restore<'a> {
                 self.skipped(saved.index)?;
                 continue;
             }
+            if let (None, Operation::PastAct(act)) = (here, &mut saved.old.operation) {
+                self.invitees.extend(act.0.invitee.take());
+                // A channel that came back, and was deleted again, has its acts twice.
+                if !acts.insert(saved.id) {
+                    tallies[saved.place.file].omit(saved.place, service, Omission::Replaced);
+                    continue;
+                }
+            }
             if let Operation::SetRetention(setting) = &mut saved.old.operation {
                 setting.replaced |= scope.no_retention;
             }
@@ -230,8 +242,9 @@ impl<'a> Restore<'a> {
             if let Some(index) = here {
                 self.arrived(tallies, place, in_backup, index)?;
             } else {
+                let before = self.leaving_before(&saved)?;
                 match self.translate(saved) {
-                    Ok(waiting) => outbox.push_logged(waiting),
+                    Ok(waiting) => before.into_iter().chain([waiting]).for_each(|it| outbox.push_logged(it)),
                     Err(why) => {
                         self.skipped(in_backup)?;
                         tallies[place.file].omit(place, service, why);
@@ -371,8 +384,7 @@ impl<'a> Restore<'a> {
 
             let exists = kind == NameKind::Channel && self.here.channels.contains_key(&party.name.key);
             if !party.is_listed && !exists && (party.is_referred_to || party.is_deleted) {
-                let (id, mut import) =
-                    (Id::of(&("introduce", &party.name.key)), introduction(kind, party.name.clone()));
+                let (id, mut import) = party.introduction(kind);
                 if kind == NameKind::Channel || self.here.records.find_imported(id, &import)?.is_none() {
                     let is_new =
                         || self.here.logins.values().all(|it| names::key(&it.user.name) != party.name.key);
@@ -427,6 +439,12 @@ impl<'a> Restore<'a> {
         if let Some(why) = self.survey.why_void(&meaning).or(is_lifted.then_some(Omission::Replaced)) {
             return Err(why);
         }
+        let is_mixed = |id: &PartyId| id.0 == NameKind::Channel && self.comeback.namesakes.is_mixed(id.1);
+        let is_admission = meaning.decision(Matter::Membership).is_some_and(|it| it.ruling == Ruling::Grant);
+        if is_admission && named.iter().any(is_mixed) && self.comeback.is_guest(meaning.last_user().id) {
+            return Err(Omission::ForeignHistory);
+        }
+        let is_link = matches!(old.operation, Operation::CreateInvitationLink(_));
         if !self.survey.fit_scheduled(&mut old.operation) {
             return Err(Omission::NothingToEnd);
         }
@@ -438,7 +456,7 @@ impl<'a> Restore<'a> {
         for ((_, name), id) in old.operation.fields_mut().into_iter().filter_map(Field::into_name).zip(&named)
         {
             *name = match &parties[id] {
-                _ if is_gone(id) => NameRef::NONE,
+                _ if is_gone(id) || is_link && is_mixed(id) => NameRef::NONE,
                 party if party.is_handle && meaning.origin().is_none() => NameRef::ById(id.1),
                 party if party.is_gone_at(index) => NameRef::ById(id.1),
                 party => party.name.clone().into(),
@@ -465,6 +483,36 @@ impl<'a> Restore<'a> {
             import,
             original: Original { index, is_counted: true, is_authenticated, is_tracked, deletion },
         })
+    }
+
+    /// A restored login joins the default channels of this chat. A member who becomes a guest must not keep those.
+    fn leaving_before(&self, saved: &Saved) -> Result<Vec<Waiting>, Failure> {
+        let (time, clock) = (saved.old.time, saved.old.clock);
+        let is_demotion = matches!(&saved.old.operation, Operation::SetGuest(guest) if !guest.remove);
+        let user = saved.ids(self.has_ids).get(1).filter(|id| is_demotion && self.comeback.is_guest(**id));
+        let user = user.map(|id| &self.survey.parties[&(NameKind::User, *id)]);
+        let Some(user) = user.filter(|user| !user.is_deleted && !user.is_deleted_here()) else {
+            return Ok(Vec::new());
+        };
+        let account = self.here.id_of(NameKind::User, &user.name.display).map(NameRef::ById);
+        let mut leaving = Vec::new();
+        for channel in self.comeback.namesakes.closed_to_guests() {
+            // What somebody has decided in this chat stays.
+            if let Some(account) = &account {
+                let membership = Matter::Membership.of_user(account).in_channel(&NameRef::ById(channel.id));
+                if self.here.decisions.is_decided_here(&membership)? {
+                    continue;
+                }
+            }
+            let operation = Leave { channel: channel.name.as_str().into() }.into();
+            leaving.push(Waiting {
+                place: saved.place,
+                id: Id::of_saved(saved).child(("leave", channel.id)),
+                import: Import { author: Some(user.name.clone()), operation, time, clock },
+                original: Original { deletion: Some(clock.get()), ..Original::authenticated() },
+            });
+        }
+        Ok(leaving)
     }
 
     /// If the backup does not say when an account was deleted, it leaves each private channel after its last trace there.
@@ -507,7 +555,7 @@ impl<'a> Restore<'a> {
         let is_locked_out = |party: &Party| {
             party.is_pending
                 && !party.is_settled()
-                && party.is_private
+                && party.needs_lock()
                 && !party.has_password
                 && !party.is_deleted
                 && party.expelled_at.is_none()
@@ -520,9 +568,15 @@ impl<'a> Restore<'a> {
         let users: Vec<&str> = users.map(|(_, party)| party.name.display.as_str()).collect();
         if !users.is_empty() {
             notes.push(format!(
-                "These names have private data or own a channel, and have no password. Each needs an invitation \
-                 (`papo invite NAME`): {}",
+                "These names have written, have private data or own a channel, and have no password. Each needs an \
+                 invitation (`papo invite NAME`): {}",
                 users.join(", ")
+            ));
+        }
+        if !self.invitees.is_empty() {
+            notes.push(format!(
+                "The open invitations for these people do not work here. Invite them again (`papo invite`): {:?}",
+                Vec::from_iter(&self.invitees)
             ));
         }
         let changed =

@@ -13,11 +13,13 @@ use super::comeback::Comeback;
 use super::handles::Handles;
 use super::judge::{Case, Judge};
 use super::vanished::Vanished;
-use crate::backup::read::Saved;
+use crate::backup::read::{Saved, entry_of};
 use crate::here::{Found, Here};
+use crate::id::Id;
 use crate::named::{Meaning, Named};
 use crate::names::Names;
 use crate::scratch::Table;
+use crate::send::{Import, introduction};
 use crate::tally::{Omission, Tally};
 
 /// A user or a channel of a backup.
@@ -35,6 +37,8 @@ pub(super) struct Party {
     pub(super) is_pending: bool,
     /// A private channel, or a user who has something that a stranger must not get with the name.
     pub(super) is_private: bool,
+    /// Whether it is the author of a message.
+    has_written: bool,
     /// Whether a record so far has made this private channel public. It is still never merged with a namesake.
     is_made_public: bool,
     /// Whether the chat has this channel as a private one, and the backup makes it public.
@@ -68,7 +72,7 @@ impl Party {
 
     /// Whether it is an account that was deleted before that record. Only its id finds it then.
     pub(super) fn is_gone_at(&self, index: Index) -> bool {
-        self.deleted_at.is_some_and(|deletion| deletion < index)
+        self.deleted_at.is_some_and(|deletion| deletion < entry_of(index))
     }
 
     /// Whether the chat has deleted this account. What the chat lacks of it is restored under a stand-in, which is then deleted.
@@ -106,8 +110,18 @@ impl Party {
         if is_same { here.id_of(kind, &self.name.display) } else { None }
     }
 
+    /// Whether it is a user whose name no stranger may get, because that could read or rewrite what is theirs.
+    pub(super) const fn needs_lock(&self) -> bool {
+        self.is_private || self.has_written
+    }
+
+    /// The record that lists it if the backup has none, and the id of that.
+    pub(super) fn introduction(&self, kind: NameKind) -> (Id, Import) {
+        (Id::of(&("introduce", &self.name.key)), introduction(kind, self.name.clone()))
+    }
+
     pub(super) fn reservation(&self) -> Reservation {
-        match (self.is_private, self.known_at.is_empty()) {
+        match (self.needs_lock(), self.known_at.is_empty()) {
             (false, _) => Reservation::Open,
             (true, true) => Reservation::Locked,
             (true, false) => Reservation::LockedAgain,
@@ -176,7 +190,9 @@ impl Survey {
             }
             let mut meaning = survey.identify(&saved);
             survey.note_participants(&mut saved.old.operation, &meaning);
-            survey.recognize(&meaning, found, here, comeback);
+            // What the chat has for a supplement may be the login of somebody else.
+            let copy = found.filter(|_| saved.old.operation.supplement_number().is_none());
+            survey.recognize(&meaning, copy, here, comeback);
             survey.count(&saved, &meaning, found);
             survey.vanished.note(&saved, &meaning, found);
             if let Some(found) = found {
@@ -208,7 +224,18 @@ impl Survey {
         }
         survey.set_handles_apart();
         survey.assign_names(here);
+        survey.find_introductions(here)?;
         Ok(survey)
+    }
+
+    /// The login by which an earlier import has listed an author is no stranger's. It proves too little for private data.
+    fn find_introductions(&mut self, here: &Here) -> Result<(), Failure> {
+        for party in self.parties.values_mut().filter(|it| it.has_written && !it.is_listed && !it.is_private)
+        {
+            let (id, import) = party.introduction(NameKind::User);
+            party.known_at.extend(here.records.find_imported(id, &import)?.map(|found| found.index));
+        }
+        Ok(())
     }
 
     fn count(&mut self, saved: &Saved, meaning: &Meaning, found: Option<Found>) {
@@ -451,6 +478,7 @@ impl Survey {
                 None => self.party(id).is_pending = true,
             }
             let party = self.party(id);
+            party.has_written |= Some(id) == author && saved.old.operation.text().is_some();
             party.is_referred_to |=
                 needs_names && named.contains(&id) || is_by_a_member || private.is_some() && gives_rights;
             party.is_private |= id.0 == NameKind::User && (gives_rights || is_secret || party.is_deleted);
@@ -505,7 +533,7 @@ impl Survey {
                     let mut others =
                         logins.get(key)?.iter().filter(|(index, _)| !party.known_at.contains(index));
                     let is_taken = others.any(|(_, is_invited)| is_new || !is_invited);
-                    (party.is_private && is_taken)
+                    (party.needs_lock() && is_taken)
                         .then(|| format!("this chat has another account {display:?}"))
                 }
             }

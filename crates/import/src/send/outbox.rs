@@ -123,8 +123,11 @@ impl Outbox {
     /// chat keeps its place, and is usually sent alone. So is one with files, which a backup has in that order.
     pub(crate) fn push_logged(&mut self, mut waiting: Waiting) {
         let import = &mut waiting.import;
-        // A backup has very many markers and joins. If one is refused, the records behind it still reach no stranger.
-        let may_share = matches!(import.operation, Operation::SaveMarkers(_) | Operation::Join(_));
+        // A backup has very many markers, joins and acts. If one is refused, the records behind it still reach no stranger.
+        let may_share = matches!(
+            import.operation,
+            Operation::SaveMarkers(_) | Operation::Join(_) | Operation::PastAct(_)
+        );
         let follows = if self.keeps_order && may_share {
             Follows::All
         } else if import.changes_state() || import.has_files() {

@@ -69,8 +69,7 @@ fn backups_are_verified_rotated_and_outlive_an_emptied_chat() {
     assert!(refusal(&["backup", dir, "--latest"]).contains("cut off"));
     assert!(refusal(&["import", text(&kept[1]), &chat.broker()]).contains("Nothing was imported"));
 
-    // Nobody has a password, so this needs no key.
-    let notes = papo_says(&["import", text(&kept[0]), &chat.broker()]);
+    let notes = papo_says(&["import", text(&kept[0]), &chat.broker(), &chat.keys()]);
     assert!(notes.contains("(`papo invite NAME`): ana\n"), "{notes}");
     for record in [
         json!({"service": "forget", "by": "ana"}),

@@ -51,12 +51,20 @@ fn the_disk_of_a_killed_servidor_gives_the_backup_of_the_running_chat() {
     let rescued = ends_with(&rescue, 0, "may have been behind");
     assert_eq!(checksums(&folder), before);
     // The log may have grown by the audit trail's note of the export.
-    let without_end = |line| {
-        let mut line: Value = serde_json::from_str(line).expect("JSON");
-        line["end"].take();
-        line
+    let without_note = |text| {
+        let mut line: Value = serde_json::from_str(text).expect("JSON");
+        let mut records: Vec<Value> = serde_json::from_value(line["also"].take()).unwrap_or_default();
+        records.retain(|record| record["action"] != "export");
+        if line.get("end").is_some() {
+            for total in ["end", "records", "checksum"] {
+                line[total].take();
+            }
+        }
+        // The checksums of files go on from that of the records.
+        line["checksum"].take();
+        (records, line)
     };
-    assert!(rescued.lines().map(without_end).eq(exported.lines().map(without_end)));
+    assert!(rescued.lines().map(without_note).eq(exported.lines().map(without_note)));
 
     fs::remove_dir_all(folder.join("files")).expect("it has files");
     let backup = other.path().join("backup.jsonl");

@@ -70,7 +70,7 @@ pub(super) fn sync(chat: &ChatState, since: &Since, applied: Index, topics: Sync
 
 /// Returns a page of records of the log. It is cut if it is too long for a reply.
 pub(super) fn export(chat: &ChatState, records: &Records) -> Answer {
-    Answer::Export(ExportPage::of(chat, &records.entries, records.more, records.up_to))
+    Answer::Export(ExportPage::of(chat, &records.entries, &records.supplements, records.more, records.up_to))
 }
 
 /// Returns the status of this servidor. `about` has what the replica does not know.

@@ -1,4 +1,4 @@
-use papo_core::chat::Timeline;
+use papo_core::chat::{Supplements, Timeline};
 use papo_core::clock::WallTime;
 use papo_core::log::{Entry, Index};
 
@@ -69,6 +69,8 @@ pub struct RecordsQuery {
 pub struct Records {
     /// The operations, ascending by index.
     pub entries: Vec<Entry>,
+    /// What a backup adds to them.
+    pub supplements: Supplements,
     /// The index up to which this is complete. The next query continues from here.
     pub up_to: Index,
     /// Whether there is more after that.

@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 use std::path::PathBuf;
 
-use papo_core::chat::Timeline;
 use papo_core::chat::views::{List, Order, Row, Rows, Tables, present};
+use papo_core::chat::{Supplements, Timeline};
 use papo_core::log::{Blob, Entry, ErasableData, Index};
 use rusqlite::{Connection, params};
 
@@ -54,7 +54,8 @@ impl ReadContext<'_> {
     pub(super) fn records(&self, query: RecordsQuery) -> Result<Records, ReadError> {
         let indices = self.explain(self.record_indices(query))?;
         let (entries, up_to, more) = self.cut(indices, query.after, query.limit)?;
-        Ok(Records { entries, up_to, more, applied: self.applied })
+        let supplements = self.tables(|tables| Supplements::read(tables, &entries))?;
+        Ok(Records { entries, supplements, up_to, more, applied: self.applied })
     }
 
     /// The indices of a page, ascending, and whether there are more.

@@ -1,4 +1,4 @@
-use papo_core::chat::{ChatState, ConversationTopic, Provenance, Record};
+use papo_core::chat::{ChatState, ConversationTopic, Provenance, Record, Supplements};
 use papo_core::log::{Entry, Index, Text};
 
 use crate::codec;
@@ -46,7 +46,8 @@ pub struct ExportPage {
     pub entries: Vec<Record>,
     /// One for each record; empty if the servidor is of an earlier release.
     pub provenance: Vec<Provenance>,
-    /// [What is left](ChatState::remnant) of the records of deleted channels. No backup holds it.
+    /// [What is left](ChatState::remnant) of the records of deleted channels, which no backup holds. The
+    /// [supplements](ChatState::supplements) travel here too, because readers of `entries` expect each index once.
     pub remnants: Vec<(Record, Provenance)>,
     /// Whether there are more records after these.
     pub more: bool,
@@ -56,20 +57,21 @@ pub struct ExportPage {
 
 impl ExportPage {
     /// The page of these accepted entries. It is cut if it is too long for a reply.
-    pub fn of(chat: &ChatState, entries: &[Entry], more: bool, upto: Index) -> Self {
-        let show =
-            |entry| chat.exported(entry).map(|it| (it, false)).or_else(|| Some((chat.remnant(entry)?, true)));
-        let mut shown: Vec<_> = entries.iter().filter_map(show).collect();
+    pub fn of(chat: &ChatState, entries: &[Entry], found: &Supplements, more: bool, upto: Index) -> Self {
         let mut page = Self { more, upto, ..Self::default() };
-        let fits = fitting(shown.iter().map(|((record, _), _)| size_bound(record)));
-        if fits < shown.len() {
-            shown.truncate(fits);
-            (page.more, page.upto) = (true, shown.last().map_or(upto, |((record, _), _)| record.index));
-        }
-        for ((record, provenance), is_remnant) in shown {
-            if is_remnant {
-                page.remnants.push((record, provenance));
-            } else {
+        let mut bytes = 0;
+        for entry in entries {
+            let own = chat.exported(entry);
+            let mut others = chat.supplements(entry, own.is_some(), found);
+            others.extend(own.is_none().then(|| chat.remnant(entry)).flatten());
+            let size: usize = own.iter().chain(&others).map(|(record, _)| size_bound(record)).sum();
+            if bytes > 0 && bytes + size > PAGE_BYTES {
+                (page.more, page.upto) = (true, entry.index - 1);
+                break;
+            }
+            bytes += size;
+            page.remnants.append(&mut others);
+            if let Some((record, provenance)) = own {
                 page.entries.push(record);
                 page.provenance.push(provenance);
             }

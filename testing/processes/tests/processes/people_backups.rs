@@ -134,9 +134,9 @@ fn people_survive_export_and_import() {
         assert_eq!(company.shown(&restored), shown);
         company.assert_logins(&restored);
         assert_eq!(restored.audit("--user hugo --action deactivate")[0]["source"], "chat");
-        assert!(
-            restored.audit("--action export").is_empty() && !restored.audit("--action import").is_empty()
-        );
+        for action in ["export", "invitation", "delete_channel", "import"] {
+            assert!(!restored.audit(&format!("--action {action}")).is_empty(), "{action}");
+        }
     }
 
     chat.transfer(&["import", &older, "--channel", "velho"]);

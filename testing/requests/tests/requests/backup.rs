@@ -131,10 +131,13 @@ impl Comparison<'_> {
             while let Some(question) = questions.pop() {
                 let translated = self.translate(&question);
                 let before = ask(self.original, sessions[0].as_deref(), service, question.clone());
-                let after = ask(&mut self.restored, sessions[1].as_deref(), service, translated);
+                let mut after = ask(&mut self.restored, sessions[1].as_deref(), service, translated);
                 // A busy machine cuts a search short, and a deleted channel ends a page of `sync`.
                 if ["more", "cut_short"].iter().any(|key| before[key] == true || after[key] == true) {
                     continue;
+                }
+                if service.starts_with("audit") {
+                    drop_new_acts(&before, &mut after);
                 }
                 if before["error"] == "invalid_session" {
                     questions.clear();
@@ -231,6 +234,13 @@ impl Comparison<'_> {
     }
 }
 
+/// A record of the old system, such as the making of a channel, becomes an act once it is restored.
+fn drop_new_acts(before: &Value, after: &mut Value) {
+    if let (Some(old), Some(Value::Array(new))) = (before["events"].as_array(), after.get_mut("events")) {
+        new.retain(|event| old.iter().any(|it| it["timestamp"] == event["timestamp"]));
+    }
+}
+
 /// The questions for the threads of a page of messages.
 fn threads_in(page: &Value, question: &Value) -> impl Iterator<Item = Value> {
     let roots = page["messages"].as_array().into_iter().flatten().filter(|message| message["replies"] != 0);
@@ -248,6 +258,16 @@ fn ask(servidor: &mut Servidor, session: Option<&str>, service: &str, mut data: 
     let mut reply = servidor.receive_json(ticket);
     for stamp in ["index", "timestamp", "clock"] {
         reply[stamp].take();
+    }
+    if service.starts_with("audit")
+        && let Some(Value::Array(events)) = reply.get_mut("events")
+    {
+        // The restore is an act too, and `audit` has the address of a newcomer under `user`.
+        events.retain(|event| event["action"] != "import");
+        for event in events.iter_mut().filter(|event| service == "audit" && event["action"] == "invitation") {
+            event["user"].take();
+        }
+        events.sort_by_cached_key(|event| format!("{} {}", event["timestamp"], event["action"]));
     }
     // An import keeps the order only within each conversation.
     if !is_one_conversation && let Some(Value::Array(messages)) = reply.get_mut("messages") {

@@ -13,7 +13,7 @@ use super::reference_log::ReferenceLog;
 use crate::checks::files::{File, Place, content};
 
 /// The operations that only this module draws, and those that need a picture or an import, which runs lack.
-pub(super) const OPERATIONS: [&str; 10] = [
+pub(super) const OPERATIONS: [&str; 12] = [
     "upload",
     "chunk",
     "cancel_upload",
@@ -24,6 +24,8 @@ pub(super) const OPERATIONS: [&str; 10] = [
     "attach",
     "detach",
     "import_mark",
+    "past_act",
+    "past_calls",
 ];
 
 impl Author<'_> {

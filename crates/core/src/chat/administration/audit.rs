@@ -4,11 +4,12 @@
 
 use std::time::Duration;
 
-use crate::chat::consequences::{Act, AuditAction, Scene};
+use crate::chat::accounts::roles::OPERATOR;
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, AuditSource, Scene};
 use crate::chat::operation::ApplyContext;
 use crate::chat::views::Change;
-use crate::chat::{ChatState, ForkStep};
-use crate::log::{Entry, Payload};
+use crate::chat::{ChatState, ForkStep, Operation};
+use crate::log::{Entry, Index, Payload};
 
 /// Records that follow each other within this time count as one import.
 const IMPORT_PAUSE: Duration = Duration::from_mins(1);
@@ -43,5 +44,36 @@ impl ChatState {
             // Before a deletion removes the row that names the author.
             self.changes.insert(0, Change::Audited(act));
         }
+    }
+
+    /// To whom an act was done. The erased name of a handle must not look like a deleted account.
+    pub(in crate::chat) fn user_of_act(&self, act: Act) -> Option<Index> {
+        Some(act.user).filter(|user| *user != 0 && self.channel_of_former_handle(*user).is_none())
+    }
+}
+
+/// Whether the act stands for an import into this log. Its entry is then only the first record of that.
+pub(in crate::chat) fn is_import(act: Act, entry: &Entry) -> bool {
+    act.action == AuditAction::Import.into()
+        && !matches!(entry.payload.operation(), Some(Operation::PastAct(_)))
+}
+
+pub(in crate::chat) fn actor_of(act: Act, entry: &Entry) -> (AuditSource, Option<Index>) {
+    match (details_of(act, entry).source, entry.author.id(entry.index)) {
+        (Some(source), _) => (source, None),
+        (None, OPERATOR) => (AuditSource::Operator, None),
+        (None, author) => (AuditSource::Person, Some(author)),
+    }
+}
+
+pub(in crate::chat) fn details_of(act: Act, entry: &Entry) -> AuditDetails {
+    let plain = AuditDetails::default();
+    match &entry.payload {
+        _ if is_import(act, entry) => AuditDetails { source: Some(AuditSource::Operator), ..plain },
+        &Payload::RaiseClusterVersion(version) => AuditDetails { version: Some(version), ..plain },
+        Payload::AddDesiredMember { name } | Payload::RemoveDesiredMember { name } => {
+            AuditDetails { server: Some(name.clone()), ..plain }
+        }
+        payload => payload.operation().map_or(plain, |operation| operation.consequences().audit_details()),
     }
 }

@@ -13,7 +13,7 @@ pub(super) mod operations;
 pub(super) mod reads;
 mod team;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
@@ -27,6 +27,8 @@ pub(super) struct Administration {
     imported_at: Option<WallTime>,
     /// The expulsions that were in force while channels were inherited, and so may have decided who owns one.
     binding_expulsions: BTreeSet<Index>,
+    /// The numbers that a restored audit trail has for the channels which were deleted before its backup, by their lasting ids.
+    past_channels: BTreeMap<String, Index>,
     places: archives::Places,
     team_name: Option<ErasableText>,
     are_device_copies_off: bool,

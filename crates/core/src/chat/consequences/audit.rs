@@ -136,7 +136,7 @@ impl Act {
 }
 
 /// Who acts.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum AuditSource {
     /// An account.
@@ -178,6 +178,10 @@ pub struct AuditDetails {
     pub place: Option<String>,
     /// The format and the limits of an export.
     pub export: Option<ExportDetails>,
+    /// A servidor that is added or removed.
+    pub server: Option<String>,
+    /// The cluster version that it puts in force.
+    pub version: Option<u32>,
 }
 
 impl AuditDetails {

@@ -105,6 +105,16 @@ impl ChatState {
         note.letter.zip(note.user)
     }
 
+    /// The name or the address for which that entry has made an invitation, while that is open.
+    pub(in crate::chat) fn open_invitee(&self, entry: Index) -> Option<String> {
+        let now = self.wall_time();
+        if let Some(note) = self.logins.invitation_notes.by_id.get(&entry) {
+            let is_open = self.is_open_note(entry, note, now) && !self.has_note_ended(entry, now);
+            return is_open.then(|| note.name.text.to_string());
+        }
+        self.awaited_newcomer(entry, now)
+    }
+
     pub(super) fn has_note_ended(&self, id: u64, now: WallTime) -> bool {
         self.logins.invitation_notes.by_id.get(&id).is_some_and(|note| note.has_ended)
             || self.mail_of_note(id).is_some_and(|(entry, user)| !self.is_open_claim(entry, user, now))

@@ -234,6 +234,11 @@ impl ChatState {
         newcomers.chain(accounts.filter(|id| id.user != 0).filter_map(describe).take(limit))
     }
 
+    /// The address to which that entry has mailed an invitation for a newcomer, while that is open.
+    pub(in crate::chat) fn awaited_newcomer(&self, entry: Index, now: WallTime) -> Option<String> {
+        self.describe_mail(LetterId::of_newcomer(entry), now)?.email
+    }
+
     /// Of the mails that give one invitee the same access, only the newest is listed.
     fn describe_mail(&self, id: LetterId, now: WallTime) -> Option<NamedInvitation> {
         let invitation = self.mails.invitations.get(id)?;

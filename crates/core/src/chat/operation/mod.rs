@@ -173,10 +173,13 @@ operations! {
     "status_ended" attention::status_ended::EndStatus,
     "device_listed" logins::device_listed::ListDevice,
     "device_used" logins::device_used::NoteDeviceUse,
+    "past_act" administration::past_act::PastAct,
+    "past_calls" attention::past_calls::PastCalls,
 }
 pub use self::invalid::InvalidKey;
 pub use self::reply::{OperationReply, Uncalled};
 pub use super::accounts::listings::DirectoryStatus;
+pub use super::administration::operations::past_act::{PastActFields, PastExport};
 pub use super::apps::operations::bot_settings::{BotSettingsFields, Shortcut, ShortcutKind};
 pub use super::apps::operations::interact::{BotTab, InteractFields};
 pub use super::apps::operations::press::PressFields;

@@ -55,7 +55,9 @@ impl ChatState {
         act: Option<Act>,
     ) -> Option<WaysIn> {
         let is_foreign = context.is_imported && !context.is_restored;
-        let may_open = if repeats_address(operation) {
+        let may_open = if matches!(operation, Operation::PastAct(_)) {
+            false
+        } else if repeats_address(operation) {
             // A thief's new account is deactivated, but one that has waited returns to its person, and must lose the address.
             self.is_provisioned(context.author)
         } else {

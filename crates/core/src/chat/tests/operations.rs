@@ -74,6 +74,9 @@ fn samples() -> impl Iterator<Item = Operation> {
         if *wire_name == "device_listed" {
             fields["label"] = json!(TEXTS[3]);
         }
+        if *wire_name == "past_act" {
+            fields["source"] = json!("person");
+        }
         if *wire_name == "end_device" {
             fields["id"] = json!("older");
         }

@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 
 use super::update::Conversation;
-use super::{EVERYBODY, List, Progress, Row, Rows};
+use super::{EVERYBODY, List, Progress, Row, RowKind, Rows};
 use crate::chat::{ConversationId, HandleCall, KeywordMatches};
 use crate::log::Index;
 
@@ -77,6 +77,20 @@ impl CallRow {
     }
 }
 
+/// The value of a row in [`List::UnnamedCalls`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::chat) enum UnnamedCall {
+    Handle,
+    /// Also whatever a restore has called in the place of one.
+    Keyword,
+}
+
+impl UnnamedCall {
+    pub(in crate::chat) const fn of(value: u64) -> Self {
+        if value == Self::Handle as u64 { Self::Handle } else { Self::Keyword }
+    }
+}
+
 /// A message that may call people.
 #[derive(Clone, Copy)]
 pub(super) struct Message {
@@ -105,6 +119,7 @@ impl Conversation<'_> {
                 self.mention(message, name, at);
                 continue;
             };
+            self.note_unnamed_call(at, UnnamedCall::Handle);
             // The handle's own row tells an edit that its members have been called.
             let own = Call { mentioned_at: Some(at), ..Call::default() };
             self.rows.put(List::Notified(message.index), Row::new(name, own.value()));
@@ -120,15 +135,38 @@ impl Conversation<'_> {
     /// Calls the users whose keywords the entry `at` brings. As with a handle, they do not follow the thread by this.
     pub(super) fn add_keyword_calls(&mut self, message: Message, keywords: &KeywordMatches, at: Index) {
         for &user in keywords.now.difference(&keywords.before) {
-            let old = Call::find(self.rows, message.index, user);
-            if old.mentioned_at.is_some() {
-                continue;
+            if Call::find(self.rows, message.index, user).mentioned_at.is_none() {
+                self.call_by_keyword(message, user, at);
             }
-            if old.is_addressed {
-                self.remove_call(message.index, user);
+        }
+    }
+
+    fn call_by_keyword(&mut self, message: Message, user: Index, at: Index) {
+        let is_addressed = self.remove_call(message.index, user).is_addressed || message.thread.is_some();
+        self.add_call(message, user, Call { mentioned_at: Some(at), is_addressed, is_keyword: true });
+        self.note_unnamed_call(at, UnnamedCall::Keyword);
+    }
+
+    fn note_unnamed_call(&mut self, at: Index, kind: UnnamedCall) {
+        if kind == UnnamedCall::Keyword || self.rows.get(List::UnnamedCalls, at).is_none() {
+            self.rows.put(List::UnnamedCalls, Row::new(at, kind as u64));
+        }
+    }
+
+    /// Lets the restored entry `at` call users as a keyword does, so that the edits which follow keep those calls.
+    pub(super) fn recall(&mut self, index: Index, thread: Option<Index>, users: &[Index], at: Index) {
+        self.note_unnamed_call(at, UnnamedCall::Keyword);
+        let list = thread.map_or(List::Timeline(self.timeline), List::Thread);
+        let Some(RowKind::Message { author, .. }) = self.rows.get(list, index).map(RowKind::of) else {
+            return;
+        };
+        let is_also_in_channel =
+            thread.is_some() && at == index && self.kind_of(index).is_some_and(RowKind::is_shown);
+        for &user in users {
+            self.call_by_keyword(Message { index, thread, author }, user, at);
+            if is_also_in_channel {
+                self.rows.put(List::Ticked(user, self.timeline.seen_by(user)), Row::new(index, index));
             }
-            let is_addressed = old.is_addressed || message.thread.is_some();
-            self.add_call(message, user, Call { mentioned_at: Some(at), is_addressed, is_keyword: true });
         }
     }
 
@@ -194,6 +232,7 @@ impl Conversation<'_> {
                 Some(_) if has_keyword => {
                     let kept = Call { is_keyword: true, ..call };
                     self.rows.put(List::Notified(message.index), Row::new(user, kept.value()));
+                    self.note_unnamed_call(call.at(message.index), UnnamedCall::Keyword);
                 }
                 Some(_) => self.unmention(message, user),
                 None if call.is_keyword && !has_keyword && keywords.before.contains(&user) => {

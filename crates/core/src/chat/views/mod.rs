@@ -13,7 +13,7 @@ mod update;
 
 use std::ops::RangeInclusive;
 
-pub(super) use calls::{Call, CallRow};
+pub(super) use calls::{Call, CallRow, UnnamedCall};
 pub(super) use present::timeline_of;
 pub use present::{present, present_with_mentions, was_accepted};
 pub use reading::Mark;
@@ -97,6 +97,8 @@ pub enum List {
     Choosers(Index),
     /// The roots of the threads in which a user has made that choice.
     Choices(Index, ConversationId),
+    /// The messages and edits that have called somebody without naming them, each with the strongest way in which it did.
+    UnnamedCalls,
     /// The audit trail: what each entry did, and to whom.
     Acts,
     /// The channels of those acts. The value is twice the id, plus one if it is private.
@@ -167,6 +169,7 @@ impl List {
             Self::Choosers(root) => (53, root, 0),
             Self::Acts => (54, 0, 0),
             Self::ActChannels => (55, 0, 0),
+            Self::UnnamedCalls => (57, 0, 0),
             Self::Reacted(emoji) => (60, emoji, 0),
             Self::Colors => (61, 0, 0),
             Self::Rewinds(timeline) => of_timeline(62, timeline),

@@ -59,6 +59,14 @@ pub enum Change {
     Streamed { message: Index, author: Index, thread: Option<Index>, mentions: Vec<Index> },
     /// The mention of a user in a message is to call them, because they have joined its channel since.
     Mentioned { message: Index, author: Index, thread: Option<Index>, user: Index },
+    /// A restored message, or its edit `called_at`, has called these users without naming them.
+    Recalled {
+        timeline: Timeline,
+        message: Index,
+        thread: Option<Index>,
+        called_at: Index,
+        users: Vec<Index>,
+    },
     /// An edit also changed or removed the bar beside the message.
     Recolored { message: Index, color: Option<Color> },
     /// A message was deleted.
@@ -191,6 +199,9 @@ pub fn index(rows: &mut dyn RowsMut, update: &ViewUpdate) {
             (&Change::Marked { user, conversation, message, thread, mark }, _) => {
                 Conversation { rows, timeline: Timeline::between(user, conversation) }
                     .mark(at, user, message, thread, mark);
+            }
+            (&Change::Recalled { timeline, message, thread, called_at, ref users }, _) => {
+                Conversation { rows, timeline }.recall(message, thread, users, called_at);
             }
             (&Change::CallSummary { message }, _) => rows.put(List::Details(message), Row::new(CALL_ROW, at)),
             (Change::Repeated, _) => note_repeat(rows, at),

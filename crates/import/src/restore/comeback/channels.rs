@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, HashSet};
 
 use papo_core::chat::Operation;
 use papo_core::chat::consequences::{Matter, Origin, Ruling, Thing};
-use papo_core::log::Index;
+use papo_core::log::{Index, NameKind};
 use papo_service::Failure;
 use papo_service::stage::Stage;
 use papo_wire::names;
@@ -24,9 +24,15 @@ pub(crate) struct Channel {
     /// Its last name.
     pub(crate) title: String,
     /// The keys of all its names.
-    keys: Vec<String>,
+    pub(super) keys: Vec<String>,
     pub(super) creation: Option<Saved>,
     pub(crate) messages: u64,
+    /// Whether it erases messages at an age.
+    pub(super) has_retention: bool,
+    /// Those whom a record has put into it, and none has taken out.
+    members: HashSet<Index>,
+    has_guest_link: bool,
+    has_been_default: bool,
 }
 
 impl Channel {
@@ -52,6 +58,8 @@ pub(crate) struct Channels {
     pub(super) revoked: HashSet<Thing>,
     /// The users who are guests at the end of the backup.
     pub(super) guests: HashSet<Index>,
+    /// Those who were members before they became guests. They are in the default channels, which no record says.
+    demoted: HashSet<Index>,
 }
 
 impl Channels {
@@ -78,12 +86,20 @@ impl Channels {
             && let Some(user) = decision.thing.user
         {
             if decision.ruling == Ruling::Revoke {
-                self.guests.insert(user);
+                if self.guests.insert(user) && meaning.origin().is_none() {
+                    self.demoted.insert(user);
+                }
             } else {
                 self.guests.remove(&user);
+                self.demoted.remove(&user);
             }
         }
         self.revoked.extend(meaning.ended(Matter::Token).cloned());
+        if meaning.decision(Matter::InvitationLink).is_some() {
+            for named in meaning.named.iter().filter(|it| it.kind == NameKind::Channel) {
+                self.by_id.entry(named.id).and_modify(|channel| channel.has_guest_link = true);
+            }
+        }
         let Some(Named { id, name, .. }) = meaning.channel() else { return };
         let channel = self.by_id.entry(*id).or_default();
         if channel.keys.is_empty() {
@@ -94,11 +110,27 @@ impl Channels {
         if let Operation::RenameChannel(rename) = &saved.old.operation {
             rename.title.as_str().into_iter().for_each(|it| channel.call(it));
         }
+        if let Operation::SetRetention(age) = &saved.old.operation {
+            channel.has_retention = age.days > 0;
+        }
+        match meaning.decision(Matter::Membership).map(|decision| decision.ruling) {
+            Some(Ruling::Grant) => _ = channel.members.insert(meaning.last_user().id),
+            Some(_) => _ = channel.members.remove(&meaning.last_user().id),
+            None => {}
+        }
+        channel.has_been_default |= meaning.decision(Matter::DefaultChannel).is_some();
         if meaning.makes_a_channel() {
             channel.creation.get_or_insert(saved);
         } else if meaning.deletes_a_channel() {
             self.by_id.remove(id);
         }
+    }
+
+    /// Whether a guest may be in the channel, or may come with a link.
+    pub(super) fn has_guests(&self, channel: &Channel) -> bool {
+        channel.has_guest_link
+            || channel.has_been_default && !self.demoted.is_empty()
+            || !channel.members.is_disjoint(&self.guests)
     }
 
     fn find(&self, name: &str) -> Result<Index, Failure> {

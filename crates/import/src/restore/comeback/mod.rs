@@ -1,9 +1,11 @@
 //! Brings back deleted channels without undoing what happened after the backup.
 //!
 //! It only amends the records on their way to the [restore](super): it leaves out what was not asked for, removes
-//! the texts that were withdrawn, so that no disk gets them again, and adds the [`Sequel`].
+//! the texts that were withdrawn, so that no disk gets them again, and adds the [`Sequel`]. It also renames the channels
+//! that must not be merged with their [`Namesakes`].
 
 mod channels;
+mod namesakes;
 mod sequel;
 
 use std::collections::HashSet;
@@ -22,6 +24,7 @@ use crate::here::Here;
 use crate::input::source::Source;
 use crate::named::{Named, id_of_name};
 use crate::tally::Omission;
+use namesakes::Namesakes;
 use sequel::{Sequel, Withdrawn};
 
 pub(crate) use channels::Channels;
@@ -39,6 +42,7 @@ pub(crate) struct Comeback {
     /// Those whose messages go into another channel of their name, which keeps its owner, members and settings.
     merged: HashSet<Index>,
     sequel: Sequel,
+    pub(crate) namesakes: Namesakes,
 }
 
 impl Comeback {
@@ -51,18 +55,21 @@ impl Comeback {
         wanted: &[String],
     ) -> Result<Self, Failure> {
         let (has_ids, is_selective) = (inspection.has_ids(), !wanted.is_empty());
-        if !is_selective && (here.deleted.creations.is_empty() || !inspection.is_backup()) {
+        let has_had_channels = !here.channels.is_empty() || !here.deleted.creations.is_empty();
+        if !(is_selective || has_had_channels && inspection.is_backup()) {
             return Ok(Self::default());
         }
         let mut channels = Channels::read(source, inspection, wanted)?;
-        channels.by_id.retain(|_, channel| is_selective || channel.is_deleted(here));
+        let comes_back = |channel: &channels::Channel| is_selective || channel.is_deleted(here);
+        let namesakes = Namesakes::plan(&channels, here, comes_back)?;
+        channels.by_id.retain(|_, channel| comes_back(channel));
         if channels.by_id.is_empty() {
-            return Ok(Self::default());
+            return Ok(Self { channels, namesakes, ..Self::default() });
         }
         let mut merged = HashSet::new();
         for (id, channel) in channels.by_id.iter().filter(|(_, it)| it.is_public()) {
             if let Some(creation) = &channel.creation
-                && here.channel(&channel.name).is_some()
+                && here.channel(namesakes.name_here(&channel.name)).is_some()
                 && here.records.find_saved(creation)?.is_none()
             {
                 merged.insert(*id);
@@ -70,7 +77,7 @@ impl Comeback {
         }
         let sequel = Sequel::read(chat, source, has_ids, &channels, here)?;
         await_erasure(chat, &sequel, here.last)?;
-        Ok(Self { has_ids, is_selective, channels, merged, sequel })
+        Ok(Self { has_ids, is_selective, channels, merged, sequel, namesakes })
     }
 
     /// The records of the backup, with those of the sequel in their places. Each must be [amended](Self::amend).
@@ -83,7 +90,11 @@ impl Comeback {
             let sequel = after(saved.index);
             std::iter::once(saved).chain(sequel)
         };
-        Ok(read::records(source)?.flat_map(with_sequel).chain(after(Index::MAX)))
+        let renamed = |mut saved: Saved| {
+            self.namesakes.rename_in(&mut saved.old.operation);
+            saved
+        };
+        Ok(read::records(source)?.flat_map(with_sequel).chain(after(Index::MAX)).map(renamed))
     }
 
     /// Those of the [records](Self::records) that the backup does not have.
@@ -119,6 +130,7 @@ impl Comeback {
             || matches!(operation, Operation::EndCall(_));
         if self.merged.contains(&channel) && !is_about_a_message
             || meaning.decision(Matter::Reading).is_some()
+            || matches!(operation, Operation::PastCalls(_))
         {
             return Ok(false);
         }
@@ -184,7 +196,7 @@ impl Comeback {
         let note = |(id, channel): (&Index, &channels::Channel)| {
             let title = &channel.title;
             Some(match () {
-                () if !has_changed(&channel.name) => {
+                () if !has_changed(self.namesakes.name_here(&channel.name)) => {
                     self.is_selective.then(|| format!("the chat lacks nothing of the channel {title:?}"))?
                 }
                 () if self.merged.contains(id) => {
@@ -198,7 +210,7 @@ impl Comeback {
                 ),
             })
         };
-        self.channels.by_id.iter().filter_map(note).collect()
+        self.namesakes.notes.iter().cloned().chain(self.channels.by_id.iter().filter_map(note)).collect()
     }
 }
 

@@ -70,7 +70,7 @@ impl Sequel {
         let mut reader = Reader::default();
         let mut place = None;
         let mut hooks = Vec::new();
-        for mut saved in read::records(source)? {
+        for mut saved in read::records(source)?.filter(|it| it.old.operation.supplement_number().is_none()) {
             let meaning = saved.meaning(has_ids);
             if meaning.origin().is_some()
                 && let Some(login) =
@@ -95,6 +95,9 @@ impl Sequel {
         let Some(place): Option<SourceLocation> = place else { return Ok(reader.sequel) };
         each_page(chat, Pages::new(0, here.last), "reading deleted channels", |page| {
             for Logged { record, provenance, meaning, is_remnant } in Logged::all_of(page) {
+                if record.operation.supplement_number().is_some() {
+                    continue;
+                }
                 let id = Some(Id::of_record(&record, &provenance));
                 let author = Some(record.from).filter(|name| !name.is_empty());
                 let old = Old { author, operation: record.operation, time: record.time, clock: record.clock };
@@ -127,7 +130,7 @@ impl Sequel {
     }
 
     pub(super) fn was_here(&self, index: Index) -> Result<bool, Failure> {
-        Ok(index >= BEYOND || self.matched.get(&index.to_be_bytes())?.is_some())
+        Ok(read::entry_of(index) >= BEYOND || self.matched.get(&index.to_be_bytes())?.is_some())
     }
 
     pub(super) fn withdrawn(&self, message: Index) -> Result<Option<Withdrawn>, Failure> {

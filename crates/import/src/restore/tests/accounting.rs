@@ -19,8 +19,8 @@ fn what_a_restore_leaves_out_is_named() {
     let backup = stream(exported(&mut original));
     let one_channel = Scope { channel: vec!["cofre".to_owned()], ..Scope::default() };
     for (scope, count, rest) in [
-        (Scope::default(), 9, "1 no longer in force\n1 left out, each because other records"),
-        (one_channel, 3, "7 skipped\n7 left out, each because --channel"),
+        (Scope::default(), 10, "1 no longer in force\n1 left out, each because other records"),
+        (one_channel, 3, "8 skipped\n8 left out, each because --channel"),
     ] {
         let mut chat = MemoryChat::new();
         for (taken, present) in [(count, 0), (0, count)] {
@@ -29,7 +29,7 @@ fn what_a_restore_leaves_out_is_named() {
                 said.starts_with(&format!("{taken} taken, {present} there already, 0 not taken, {rest}")),
                 "{said}"
             );
-            assert!(said.contains("`password` (backup, line "), "{said}");
+            assert!(said.contains("`password`") && said.contains("` (backup, line "), "{said}");
         }
     }
 }

@@ -9,7 +9,8 @@ use std::time::Duration;
 use papo_core::chat::operation::{OperationReply, Requester, UploadChunk};
 use papo_core::chat::query::{Asker, Download, FilePart, Plan, Query, QueryReply};
 use papo_core::chat::{
-    CHUNK_BYTES, CLUSTER_VERSION, FileId, Media, Operation, Record, Refusal, Timeline, ViewUpdate,
+    CHUNK_BYTES, CLUSTER_VERSION, FileId, Media, Operation, Record, Refusal, Supplements, Timeline,
+    ViewUpdate,
 };
 use papo_core::clock::Lamport;
 use papo_core::log::{Index, Name, NameKind, RequestId};
@@ -369,7 +370,8 @@ impl MemoryChat {
                 let page: Vec<Index> = page.take(limit).collect();
                 let entries: Vec<_> = page.iter().filter_map(|index| self.tables.present(*index)).collect();
                 let (more, upto) = (page.len() == limit, page.last().copied().unwrap_or(index));
-                let page = ExportPage::of(&self.state, &entries, more, upto);
+                let found = Supplements::read(&self.tables, &entries);
+                let page = ExportPage::of(&self.state, &entries, &found, more, upto);
                 meanwhile(self);
                 Ok(Answer::Export(page))
             }

@@ -8,6 +8,7 @@ mod facts;
 mod files;
 mod lost_files;
 mod meanwhile;
+mod namesakes;
 mod newer_wins;
 mod operator;
 mod people;
@@ -15,6 +16,7 @@ mod public_channels;
 mod request_ids;
 mod retention;
 mod separate_ways;
+mod supplements;
 mod vanished;
 
 use std::io::Write;
@@ -186,6 +188,8 @@ fn the_property_covers_every_operation() {
             "make_public",
             "setup",
             "import_mark",
+            "past_act",
+            "past_calls",
             "attach",
             "audit_note",
             "invitation_note",

@@ -28,6 +28,20 @@ fn assert_adds_nothing(chat: &mut MemoryChat, backup: &Source) {
     assert_eq!(chat.state.last_applied(), before, "imported twice: {:?}", chat.tables.log.last());
 }
 
+/// The backup of a restored chat has that restore in its audit trail.
+#[track_caller]
+fn assert_adds_only_imports(chat: &mut MemoryChat, backup: &Source) {
+    let before = chat.state.last_applied();
+    import(chat, backup).expect("it is imported");
+    for record in chat.records().filter(|record| record.index > before) {
+        assert!(
+            matches!(&record.operation, Operation::PastAct(act) if act.0.action == "import"),
+            "{record:?}"
+        );
+    }
+    assert_adds_nothing(chat, backup);
+}
+
 /// A team in which Bia has used ids with one beginning, and a backup from before she removed Ana.
 fn team_with_ids(prefix: &str) -> (MemoryChat, Source) {
     let mut chat = team();
@@ -55,7 +69,7 @@ fn a_backup_restores_whole_whatever_ids_clients_chose() {
         assert_same(&restored, &original);
         assert_adds_nothing(&mut restored, &backup);
         assert_adds_nothing(&mut original, &backup);
-        assert_adds_nothing(&mut original, &stream(exported(&mut restored)));
+        assert_adds_only_imports(&mut original, &stream(exported(&mut restored)));
     }
 }
 
@@ -159,9 +173,10 @@ fn a_restore_that_release_0_4_0_left_half_done_is_completed() {
         let mut chat = half_restored(&backup, count, waits);
         import(&mut chat, &backup).expect("it is completed");
         assert_is_whole(&mut chat);
-        assert_adds_nothing(&mut chat, &stream(exported(&mut whole)));
-
         let second = stream(exported(&mut chat));
+        chat.append(None, false, None, Payload::RaiseClusterVersion(CLUSTER_VERSION)).expect("it is raised");
+        assert_adds_only_imports(&mut chat, &stream(exported(&mut whole)));
+
         assert_adds_nothing(&mut whole, &second);
         let mut again = MemoryChat::new();
         import(&mut again, &second).expect("it is restored");

@@ -182,7 +182,8 @@ fn names(chat: &MemoryChat) -> BTreeSet<(&'static str, bool)> {
     let is_channel = |name: &&str| chat.state.id_of(NameKind::Channel, &samples::name(name)).is_some();
     let is_account = |name: &&str| {
         let Some(id) = chat.state.id_of(NameKind::User, &samples::name(name)) else { return false };
-        chat.user(name).is_some() || chat.state.is_bot(id) || chat.has_private_data(name)
+        let has_written = || chat.records().any(|it| it.from == *name && it.operation.text().is_some());
+        chat.user(name).is_some() || chat.state.is_bot(id) || chat.has_private_data(name) || has_written()
     };
     let accounts = USERS.into_iter().chain(["robo", "alertas"]).filter(is_account);
     accounts
@@ -370,6 +371,8 @@ fn the_newer_decision_wins_nothing_erased_returns_and_a_second_import_changes_no
     }
     // These decide nothing, and only the export of another chat or a servidor's own notes bring them.
     let mut covered = BTreeSet::from(["attach", "import_mark", "audit_note", "invitation_note"]);
+    // These decide nothing either, and `supplements` has them.
+    covered.extend(["past_act", "past_calls"]);
     // No backup has these.
     covered.extend([
         "record_archive",

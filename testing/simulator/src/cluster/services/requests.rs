@@ -6,7 +6,7 @@ use std::sync::mpsc;
 use std::time::Duration;
 
 use papo_core::chat::views::{self, List, Order, Row, Rows, Tables};
-use papo_core::chat::{MarkerCopies, RegistrationRule, ViewUpdate};
+use papo_core::chat::{MarkerCopies, RegistrationRule, Supplements, ViewUpdate};
 use papo_core::clock::Now;
 use papo_core::log::{Entry, Index};
 use papo_core::replica::{Answer, Replica, RequestToken};
@@ -304,7 +304,8 @@ impl Views for Node {
 
     fn records(&self, query: RecordsQuery, reply: impl FnOnce(Result<Records, ReadError>) + Send + 'static) {
         let (entries, more, up_to) = self.limited(|update| update.index > query.after, query.limit);
-        reply(Ok(Records { entries, up_to, more, applied: self.shown }));
+        let supplements = Supplements::read(self, &entries);
+        reply(Ok(Records { entries, supplements, up_to, more, applied: self.shown }));
     }
 
     fn tables<T>(

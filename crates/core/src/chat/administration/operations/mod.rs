@@ -12,6 +12,7 @@ pub(in crate::chat) mod guest;
 pub(in crate::chat) mod guest_ended;
 pub(in crate::chat) mod import_mark;
 pub(in crate::chat) mod keep_account;
+pub(in crate::chat) mod past_act;
 pub(in crate::chat) mod provision;
 pub(in crate::chat) mod reactivate;
 pub(in crate::chat) mod record_archive;

@@ -6,12 +6,13 @@ use serde::{Deserialize, Serialize};
 
 use super::audit_trail::{AuditTrail, TrailEvent, TrailPage};
 use crate::chat::accounts::roles::OPERATOR;
-use crate::chat::consequences::{Act, Action, AuditAction, AuditDetails, AuditSource};
+use crate::chat::administration::audit::{actor_of, details_of, is_import};
+use crate::chat::consequences::{Act, Action, AuditAction, AuditSource, LaterAction};
 use crate::chat::query::{Asker, Audience, BadKey, Limit, Plan, QueryHandler, QueryReply};
 use crate::chat::views::{ALL, List, Order, Tables};
 use crate::chat::{ChatState, Operation, Refusal};
 use crate::clock::{WallTime, timestamp};
-use crate::log::{Entry, Index, NameKind, NameRef, Payload};
+use crate::log::{Entry, Index, NameKind, NameRef};
 
 /// How many acts one read looks at. Other reads wait meanwhile.
 const LOOKS: usize = 2048;
@@ -199,8 +200,7 @@ impl Filter {
             }
             _ if act.channel == 0 => Vec::new(),
             _ if self.is_readable.get(&act.channel).copied().unwrap_or(knew) => vec![act.channel],
-            // A handle or an export concerns the whole chat, so only its channel is hidden.
-            Some(Operation::SetHandle(_) | Operation::FreeHandle(_) | Operation::NoteExport(_)) => Vec::new(),
+            _ if concerns_everybody(act) => Vec::new(),
             _ => return None,
         };
         let fits = self.actor.is_none_or(|it| Some(it) == actor)
@@ -210,21 +210,17 @@ impl Filter {
     }
 }
 
+/// A handle or an export concerns the whole chat, so only its channel is hidden.
+const fn concerns_everybody(act: Act) -> bool {
+    matches!(
+        act.action,
+        Action::Later(LaterAction::SetHandle | LaterAction::RemoveHandle)
+            | Action::Released(AuditAction::Export)
+    )
+}
+
 fn time_of(act: Act, entry: &Entry) -> WallTime {
-    if act.action == AuditAction::Import.into() { entry.time } else { entry.first_written().0 }
-}
-
-fn actor_of(act: Act, entry: &Entry) -> (AuditSource, Option<Index>) {
-    match (details_of(entry).source, entry.author.id(entry.index)) {
-        _ if act.action == AuditAction::Import.into() => (AuditSource::Operator, None),
-        (Some(source), _) => (source, None),
-        (None, OPERATOR) => (AuditSource::Operator, None),
-        (None, author) => (AuditSource::Person, Some(author)),
-    }
-}
-
-fn details_of(entry: &Entry) -> AuditDetails {
-    entry.payload.operation().map(|operation| operation.consequences().audit_details()).unwrap_or_default()
+    if is_import(act, entry) { entry.time } else { entry.first_written().0 }
 }
 
 fn describe(chat: &ChatState, &Found { act, ref entry, ref channels }: &Found) -> TrailEvent {
@@ -232,10 +228,9 @@ fn describe(chat: &ChatState, &Found { act, ref entry, ref channels }: &Found) -
     let channel =
         |id: &Index| if chat.is_deleted_channel(*id) { String::new() } else { chat.present_name(*id) };
     let (source, actor) = actor_of(act, entry);
-    let details = details_of(entry);
-    // The erased name of a handle must not look like a deleted account.
-    let user = Some(act.user).filter(|user| *user != 0 && chat.channel_of_former_handle(*user).is_none());
-    let mut event = AuditEvent {
+    let details = details_of(act, entry);
+    let user = chat.user_of_act(act);
+    let event = AuditEvent {
         index: entry.index,
         timestamp: timestamp::format(time_of(act, entry)),
         action: act.action.as_str().to_owned(),
@@ -246,14 +241,9 @@ fn describe(chat: &ChatState, &Found { act, ref entry, ref channels }: &Found) -
         id: details.created.or(details.revoked),
         days: details.days,
         until: details.until.filter(|_| details.remove != Some(true)),
-        ..AuditEvent::default()
+        server: details.server,
+        version: details.version,
     };
-    if let Payload::RaiseClusterVersion(version) = entry.payload {
-        event.version = Some(version);
-    }
-    if let Payload::AddDesiredMember { name } | Payload::RemoveDesiredMember { name } = &entry.payload {
-        event.server = Some(name.clone());
-    }
     let is_deleted = |user: &Index| *user != 0 && chat.user_names().is_deleted(*user);
     TrailEvent {
         event,

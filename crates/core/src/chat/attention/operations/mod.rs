@@ -10,6 +10,7 @@ pub(in crate::chat) mod mark_unread;
 pub(in crate::chat) mod markers;
 pub(in crate::chat) mod notify;
 pub(in crate::chat) mod notify_default;
+pub(in crate::chat) mod past_calls;
 pub(in crate::chat) mod pause;
 pub(in crate::chat) mod remind;
 pub(in crate::chat) mod save;

@@ -194,10 +194,13 @@ impl Consequences for Login {
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
         let user = scene.context.author;
+        // A restore locks each name before its first login.
+        let is_only_reserved = scene.context.is_restored && !scene.chat.user_names().is_listed(user);
         let action = match self.grant? {
             grant if grant.is_admin => AuditAction::Appoint,
             grant if !grant.is_named => return None,
             _ if scene.chat.is_removed(user) => AuditAction::Reactivate,
+            _ if is_only_reserved => AuditAction::Claim,
             _ if scene.chat.accounts.has(user) && !scene.chat.is_unused(user) => AuditAction::ResetPassword,
             _ => AuditAction::Claim,
         };

@@ -1,0 +1,102 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
+use crate::chat::messages::operations::target;
+use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::views::Change;
+use crate::chat::{ChatState, Refusal, Timeline};
+use crate::log::{Index, NameKind, NameRef};
+
+/// Lets a restored message call the people whom it called without naming them: by a keyword, or by the handle of a channel that is
+/// deleted by now. Keywords are private, so no conversation shows this.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[serde(default)]
+pub struct PastCalls {
+    /// The index of the message.
+    pub target: Index,
+    /// The index of the edit that called them, or of the message again.
+    pub called_at: Index,
+    /// The root of the thread, if the message is a reply.
+    pub thread: Option<Index>,
+    /// The channel of the message, if it is in one.
+    pub channel: Option<NameRef>,
+    /// The recipient of a private message.
+    pub dst: Option<NameRef>,
+    /// The people.
+    pub users: Vec<NameRef>,
+    /// Counts the records for one entry, if its people need several.
+    pub number: u64,
+}
+
+impl PastCalls {
+    /// So many of the longest names fit into a request.
+    pub(in crate::chat) const MAX_USERS: usize = 100;
+}
+
+impl OperationHandler for PastCalls {
+    fn since_version(&self) -> u32 {
+        6
+    }
+
+    fn requester(&self) -> Requester {
+        Requester::Servidor
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        let mut fields = target::fields(&mut self.channel, &mut self.dst);
+        fields.extend(self.users.iter_mut().map(|user| Field::ExistingName(NameKind::User, "users", user)));
+        fields
+    }
+
+    fn target_entry(&self) -> Option<Index> {
+        Some(self.target)
+    }
+
+    fn references_mut(&mut self) -> Vec<&mut Index> {
+        [&mut self.target, &mut self.called_at].into_iter().chain(&mut self.thread).collect()
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        context.require(false)?;
+        let conversation = target::conversation(self.channel.as_ref(), self.dst.as_ref());
+        let conversation = conversation.ok_or(Refusal::NoSuchMessage)?.id(context.index);
+        let users = self.users.iter().map(|user| user.id(context.index));
+        let users = users.filter(|user| chat.user_names().is_listed(*user)).collect();
+        chat.note(Change::Recalled {
+            timeline: Timeline::between(context.author, conversation),
+            message: self.target,
+            thread: self.thread,
+            called_at: self.called_at,
+            users,
+        });
+        Ok(())
+    }
+}
+
+impl Consequences for PastCalls {
+    fn policy() -> Policy {
+        // Each backup takes the calls from the views, because a later edit may have ended some.
+        Policy { senders: Senders::Servidores, in_backups: false, for_tokens: true, fast_path: true }
+    }
+
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().yields_to(Matter::Text.of_entry(self.target))
+    }
+
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::unlogged()
+    }
+
+    fn is_for_guests(&self) -> bool {
+        false
+    }
+}

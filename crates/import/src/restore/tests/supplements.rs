@@ -1,0 +1,162 @@
+//! What a backup keeps beside the records of the log: the audit trail, and whom a message has called without naming them.
+
+use papo_core::log::MessageExtras;
+
+use super::operator::operate;
+use super::*;
+
+/// The trail without indices and imports. Deleted channels are numbered in the order in which they appear.
+fn trail(chat: &mut MemoryChat, reader: &str) -> Vec<Value> {
+    let mut page = chat.ask(reader, "audit_trail", json!({"limit": 200})).expect("it is readable");
+    let mut events = std::mem::take(page["events"].as_array_mut().expect("a list"));
+    events.retain(|event| event["action"] != "import");
+    let numbers: Vec<_> = events.iter().map(|event| event["channel_number"].clone()).collect();
+    for event in &mut events {
+        event["index"].take();
+        if !event["channel_number"].is_null() {
+            event["channel_number"] = json!(numbers.iter().position(|it| *it == event["channel_number"]));
+        }
+    }
+    events
+}
+
+/// Restores a chat, and then the restored one. Importing either backup again must write nothing.
+fn restored_twice(original: &mut MemoryChat) -> [MemoryChat; 2] {
+    let [mut first, mut second] = [MemoryChat::new(), MemoryChat::new()];
+    let backup = stream(exported(original));
+    import(&mut first, &backup).expect("it is restored");
+    let dir = tempfile::tempdir().expect("a directory");
+    backup::directory(&mut first, dir.path(), true).expect("it is exported");
+    import(&mut second, &Source::Directory(dir.path().to_owned())).expect("it is restored again");
+    for chat in [original, &mut first, &mut second] {
+        let last = chat.state.last_applied();
+        import(chat, &backup).expect("it can be repeated");
+        assert_eq!(chat.state.last_applied(), last, "nothing is imported twice");
+    }
+    [first, second]
+}
+
+/// Writes as a servidor does, which looks for keywords.
+fn write(chat: &mut MemoryChat, author: &str, service: &str, keys: Value, replaced: Option<&str>) -> u64 {
+    let operation = Operation::read(service, keys).expect("its keys").expect("an operation");
+    let Ok(Payload::Chat(operation)) = chat.authorize(author, operation) else { panic!("it is refused") };
+    let mut extras = MessageExtras::default();
+    extras.keywords = chat.state.match_keywords(&operation, replaced);
+    let payload = Payload::message(operation, extras, CLUSTER_VERSION);
+    chat.append(Some(&samples::name(author)), true, None, payload).expect("it is accepted")
+}
+
+fn marked(chat: &mut MemoryChat, user: &str) -> Vec<Value> {
+    let page = chat.ask(user, "activity", json!({"unread": true})).expect("everybody has some");
+    page["messages"].as_array().expect("a list").iter().map(|it| it["message"].clone()).collect()
+}
+
+#[test]
+fn the_audit_trail_outlasts_restores_and_hides_what_it_hid() {
+    let mut chat = team();
+    chat.must("bia", "hook", json!({"channel": "cofre", "name": "alertas"}));
+    chat.must("bia", "delete_channel", json!({"channel": "cofre"}));
+    chat.must("caio", "remove", json!({"channel": "geral", "user": "dora"}));
+    chat.must("ana", "delete_channel", json!({"channel": "geral"}));
+    for hash in ["$argon2id$1", "$argon2id$2"] {
+        chat.must("caio", "password", json!({"hash": hash}));
+    }
+    chat.must("ana", "token", json!({"name": "velho"}));
+    let token = chat.ask("ana", "tokens", json!({})).expect("she has one")["tokens"][0]["id"].take();
+    chat.must("ana", "revoke_token", json!({"id": token}));
+    let file = chat.upload("caio", "festa.gif", b"GIF", true).expect("it is stored");
+    chat.must("caio", "add_emoji", json!({"name": "festinha", "file": file}));
+    chat.must("ana", "remove_emoji", json!({"file": file}));
+    operate(&mut chat, "export_note", json!({"format": "html", "person": "bia", "private": true}));
+    chat.append(None, false, None, Payload::SessionKey(vec![7; 32])).expect("it is never refused");
+    chat.invite("eva", false);
+    let before = ["", "ana"].map(|reader| trail(&mut chat, reader));
+    assert!(before[0].len() >= 12 && before[1].len() < before[0].len(), "{before:?}");
+    for mut restored in restored_twice(&mut chat) {
+        assert_eq!(["", "ana"].map(|reader| trail(&mut restored, reader)), before);
+    }
+}
+
+#[test]
+fn a_later_backup_repeats_no_act_of_a_channel_that_it_has_deleted() {
+    let (mut chat, mut restored) = (team(), MemoryChat::new());
+    import(&mut restored, &stream(exported(&mut chat))).expect("it is restored");
+    chat.must("bia", "delete_channel", json!({"channel": "cofre"}));
+    import(&mut restored, &stream(exported(&mut chat))).expect("it is restored");
+    assert_eq!(trail(&mut restored, "").len(), trail(&mut chat, "").len());
+}
+
+#[test]
+fn an_import_names_the_invitations_that_were_open_and_stores_no_such_name() {
+    let (mut chat, mut restored) = (team(), MemoryChat::new());
+    for name in ["zeca", "eva"] {
+        operate(&mut chat, "invitation_note", json!({"name": name, "key": name, "admin": false}));
+    }
+    chat.invite("eva", false);
+    let notes = import(&mut restored, &stream(exported(&mut chat))).expect("it is restored");
+    assert!(notes.contains("Invite them again (`papo invite`): [\"zeca\"]"), "{notes}");
+    assert!(!String::from_utf8(exported(&mut restored)).expect("text").contains("zeca"));
+}
+
+#[test]
+fn the_marks_of_keywords_outlast_restores_also_those_of_earlier_keywords() {
+    let mut chat = team();
+    chat.must("bia", "join", json!({"channel": "geral"}));
+    chat.must("bia", "keywords", json!({"keywords": ["pane"]}));
+    let say = |chat: &mut MemoryChat, text: &str, root: Option<u64>| {
+        write(chat, "caio", "publish", json!({"channel": "geral", "message": text, "reply_to": root}), None)
+    };
+    let read = say(&mut chat, "pane lida", None);
+    chat.ask("bia", "read", json!({"channel": "geral", "upto": read})).expect("she is a member");
+    let root = say(&mut chat, "pane geral", None);
+    say(&mut chat, "outra pane", Some(root));
+    for (before, after) in [("tudo bem", "agora pane"), ("pane falsa", "engano")] {
+        let target = say(&mut chat, before, None);
+        write(&mut chat, "caio", "edit", json!({"target": target, "message": after}), Some(before));
+    }
+    write(&mut chat, "caio", "message", json!({"dst": "bia", "message": "pane privada"}), None);
+    chat.must("bia", "keywords", json!({"keywords": ["engano"]}));
+    assert_eq!(marked(&mut chat, "bia"), ["pane privada", "agora pane", "outra pane", "pane geral"]);
+    for restored in restored_twice(&mut chat) {
+        assert_same(&restored, &chat);
+    }
+}
+
+#[test]
+fn a_keyword_can_call_more_people_than_one_request_names() {
+    let mut chat = team();
+    let people: Vec<_> = (0..130).map(|number| format!("p{number}")).collect();
+    for user in &people {
+        chat.must(user, "login", json!({}));
+        chat.must(user, "join", json!({"channel": "geral"}));
+        chat.must(user, "keywords", json!({"keywords": ["pane"]}));
+    }
+    write(&mut chat, "caio", "publish", json!({"channel": "geral", "message": "pane"}), None);
+    for mut restored in restored_twice(&mut chat) {
+        assert!(people.iter().all(|user| marked(&mut restored, user) == ["pane"]));
+    }
+}
+
+#[test]
+fn the_handle_of_a_deleted_channel_still_marks_its_messages() {
+    let mut chat = team();
+    chat.must("bia", "join", json!({"channel": "geral"}));
+    chat.must("bia", "handle", json!({"channel": "cofre", "handle": "equipe"}));
+    chat.must("ana", "publish", json!({"channel": "geral", "message": "@equipe", "mentions": ["equipe"]}));
+    chat.must("bia", "delete_channel", json!({"channel": "cofre"}));
+    assert_eq!(marked(&mut chat, "bia"), ["@equipe"]);
+    for mut restored in restored_twice(&mut chat) {
+        assert_eq!(marked(&mut restored, "bia"), ["@equipe"]);
+    }
+}
+
+#[test]
+fn a_backup_has_no_supplement_before_the_upgrade_is_finished() {
+    let mut chat = team_in(MemoryChat::of_version(5));
+    chat.must("bia", "delete_channel", json!({"channel": "cofre"}));
+    let has_one =
+        |chat: &mut MemoryChat| String::from_utf8(exported(chat)).expect("text").contains("past_act");
+    assert!(!has_one(&mut chat));
+    chat.append(None, false, None, Payload::RaiseClusterVersion(6)).expect("it is never refused");
+    assert!(has_one(&mut chat));
+}
