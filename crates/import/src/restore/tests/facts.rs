@@ -168,6 +168,7 @@ impl Facts {
             chat.ask(&record.from, "message_controls", json!({"targets": [index]})).unwrap_or_default();
         self.set(subject, "controls", controls["messages"][0]["message"].clone());
         let found = chat.ask(&record.from, "full_lookup", json!({"targets": [index]})).unwrap_or_default();
+        self.set(subject, "readable", json!(!found["messages"][0].is_null()));
         self.set(subject, "thread_title", found["messages"][0]["thread_title"].clone());
         let previews = chat.ask(&record.from, "previews", json!({"targets": [index]})).unwrap_or_default();
         self.set(subject, "preview", previews["previews"][0]["title"].clone());

@@ -236,8 +236,11 @@ fn follows_another_thing(subject: &str, property: &str, before: &Facts, after: &
         "status" | "time_zone" => has_changed(subject, "removed"),
         // Deleted channels come back, and nobody can describe an empty private one.
         _ if subject.starts_with('#') && appears_or_goes(subject) => true,
-        "pinned" | "reaction" | "file" | "controls" | "preview" | "command" | "description" | "addresses"
-        | "thread_title" => appears_or_goes(subject),
+        "pinned" | "reaction" | "file" | "command" | "description" | "addresses" => appears_or_goes(subject),
+        // These are read as the author of the message, who may have lost or regained access.
+        "controls" | "preview" | "thread_title" => {
+            appears_or_goes(subject) || has_changed(subject, "readable")
+        }
         // These are shown only while their conversation is.
         "level" | "favourite" | "sorted" => {
             appears_or_goes(rest)
@@ -271,7 +274,7 @@ fn decided_by(record: &Record, before: &Facts, after: &Facts) -> BTreeSet<(Strin
         "preview" => service.ends_with("_preview") || service == "edit",
         // A link admits nobody who is banned, so its use overrules no older removal.
         "member" => service != "accept_invitation",
-        "orphaned" => false,
+        "orphaned" | "readable" => false,
         _ => before.get(subject, "channel") == after.get(subject, "channel"),
     });
     changed
