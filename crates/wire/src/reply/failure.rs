@@ -109,13 +109,12 @@ impl Failure {
     /// Creates a failure with the description of its reason.
     pub fn new(service: impl Into<Option<Service>>, reason: Reason) -> Self {
         let service = service.into();
-        if reason == Reason::PasswordRequired
-            && service.is_some_and(|it| it.may_hash() && it.as_str() != "login")
-        {
-            let english = Cow::Borrowed("This needs your present password.");
-            return Self { english, ..Self::explained(service, reason, "Isso pede a sua senha atual.") };
-        }
-        Self::explained(service, reason, reason.description())
+        let description = if asks_present_password(service, reason) {
+            "Isso pede a sua senha atual."
+        } else {
+            reason.description()
+        };
+        Self::explained(service, reason, description)
     }
 
     /// Creates a failure with its own description, and the reason's in English.
@@ -124,11 +123,17 @@ impl Failure {
         reason: Reason,
         description: impl Into<Cow<'static, str>>,
     ) -> Self {
+        let service = service.into();
+        let english = if asks_present_password(service, reason) {
+            "This needs your present password."
+        } else {
+            reason.english()
+        };
         Self {
-            service: service.into(),
+            service,
             reason,
             description: description.into(),
-            english: Cow::Borrowed(reason.english()),
+            english: Cow::Borrowed(english),
             retry_after: None,
         }
     }
@@ -145,6 +150,11 @@ impl Failure {
     pub fn in_english(self, english: impl Into<Cow<'static, str>>) -> Self {
         Self { english: english.into(), ..self }
     }
+}
+
+/// Outside a login, the password that is required is the present one.
+fn asks_present_password(service: Option<Service>, reason: Reason) -> bool {
+    reason == Reason::PasswordRequired && service.is_some_and(|it| it.may_hash() && it.as_str() != "login")
 }
 
 impl From<&BadRequest> for Failure {

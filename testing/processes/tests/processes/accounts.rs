@@ -101,8 +101,8 @@ fn no_login_gives_a_session_before_its_password_was_checked() {
     let cluster = Cluster::start();
     let mut ana = Person::new(&cluster);
     let login = |password: &str| json!({ "user": "ana", "password": password, "request_id": "primeiro" });
-    assert!(ana.ask("login", &login("segredo"))["session"].is_string());
-    assert!(ana.ask("login", &login("segredo"))["session"].is_string(), "a retry is the same request");
+    assert!(ana.ask("login", &login("um bom segredo"))["session"].is_string());
+    assert!(ana.ask("login", &login("um bom segredo"))["session"].is_string(), "a retry is the same request");
     assert_eq!(ana.refusal("login", &login("errada")), WRONG);
     let without = json!({ "user": "ana", "request_id": "primeiro" });
     assert!(ana.ask("login", &without)["session"].is_null(), "an id is no password");

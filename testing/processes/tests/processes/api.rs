@@ -95,7 +95,10 @@ fn a_program_does_what_a_person_can_and_speaks_only_for_itself() {
     assert_explains(&gateway.call(hook.as_str().expect("a token"), "publish", &publish), 401, "/hooks/");
     assert_eq!(texts(&gateway, &bot), ["olá"]);
 
-    let renewed = gateway.call(&bia, "password", &json!({ "new": "outro segredo" })).ok()["session"].clone();
+    let renewed = gateway
+        .call(&bia, "password", &json!({ "new": "outro segredo", "password": PASSWORD }))
+        .ok()["session"]
+        .clone();
     let renewed = renewed.as_str().expect("a session");
     assert_eq!(gateway.call(&bia, "users", &json!({})).status, 401);
     gateway.call(renewed, "logout", &json!({})).ok();
@@ -112,7 +115,12 @@ fn every_session_is_listed_as_a_device_until_it_is_ended() {
         let reply = gateway.call_with(bearer, service, &[agent], &keys).ok();
         reply["session"].as_str().expect("a session").to_owned()
     };
-    let lost = session(&gateway.session("ana"), "password", "user-agent: curl/8", json!({ "new": PASSWORD }));
+    let lost = session(
+        &gateway.session("ana"),
+        "password",
+        "user-agent: curl/8",
+        json!({ "new": PASSWORD, "password": PASSWORD }),
+    );
     let own = session("none", "login", "user-agent: other", json!({ "user": "ana", "password": PASSWORD }));
     let renewed = session(&lost, "login", "user-agent: Wget/1", json!({}));
     let list = gateway.call(&own, "devices", &json!({})).ok();

@@ -98,14 +98,15 @@ fn every_operation_of_the_openapi_document_succeeds() {
     let push_address = push_service.local_addr().expect("it is bound");
     let mail = MailServer::start("plain", &[]);
     let livekit = StandIn::start();
-    let flags = [format!("--push-allow={push_address}"), "--mail-after=1s".to_owned()];
-    let cluster = start_with_mail(&mail, &[flags, livekit.flags()].concat());
+    let flags = [&format!("--push-allow={push_address}"), "--mail-after=1s", "--registration=auto"];
+    let cluster = start_with_mail(&mail, &[&flags.map(str::to_owned)[..], &livekit.flags()].concat());
     let gateway = Gateway::start(&cluster, "gateway", &["--call-url=https://meet.example"]);
     let mut api = Coverage { gateway: &gateway, succeeded: BTreeSet::new() };
     let [ana, bia, caio] = ["ana", "bia", "caio"].map(|user| gateway.session(user));
     let link = operate(&cluster, &["setup"]).expect("an operator may");
     let (_, code) = link.trim().split_once("#convite=").expect("a link");
     api.call(&ana, "setup", &json!({ "invitation": code }));
+    api.call(&ana, "admission", &json!({ "registration": "open" }));
     api.call(&ana, "team_name", &json!({ "name": "Obras Lima" }));
     let logo = gateway.upload(&ana, "logo.gif", PICTURE).ok()["file"].take();
     api.call(&ana, "team_picture", &json!({ "file": logo }));
@@ -308,7 +309,7 @@ fn every_operation_of_the_openapi_document_succeeds() {
         api.call(&ana, service, &json!({ "email": "nova@example.org" }));
     }
     api.call(&bia, "delete_channel", &json!({ "channel": "sala" }));
-    api.call(&bia, "password", &json!({ "new": "outro segredo" }));
+    api.call(&bia, "password", &json!({ "new": "outro segredo", "password": PASSWORD }));
     api.call(&caio, "forget", &json!({}));
     api.call(&ana, "end_device", &json!({ "id": "older" }));
     api.call(&ana, "logout", &json!({}));

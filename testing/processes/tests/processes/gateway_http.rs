@@ -263,7 +263,13 @@ fn a_gateway_listens_on_a_kernel_without_ipv6() {
     let cc = Command::new("cc").args(["-shared", "-fPIC", "-o"]).args([&library, &source]).status();
     assert!(cc.expect("building needs a C compiler").success());
     let mut gateway = mortal(&beside("gateway"))
-        .args(["--listen=[::]:0", "--broker=127.0.0.1:1", "--proxy=127.0.0.1:1", "--log-format=json"])
+        .args([
+            "--listen=[::]:0",
+            "--trust-everybody",
+            "--broker=127.0.0.1:1",
+            "--proxy=127.0.0.1:1",
+            "--log-format=json",
+        ])
         .env("LD_PRELOAD", library)
         .stdout(Stdio::null())
         .stderr(std::fs::File::create(&log).expect("the folder is ours"))

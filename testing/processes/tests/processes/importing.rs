@@ -7,7 +7,7 @@ use papo_core::chat::Operation;
 use papo_core::chat::operation::{CreateChannel, Login, SendToChannel};
 use papo_core::clock::{Lamport, WallTime};
 use papo_kit::cluster::{Cluster, PATIENCE, Shape, beside, local, mortal};
-use papo_kit::{Asker, PlainClient, until};
+use papo_kit::{Asker, until};
 use papo_processes::ask;
 use papo_transport::ZmqContext;
 use papo_wire::request::{Body, Request};
@@ -68,10 +68,11 @@ fn a_series_passes_refusals_and_ends_before_what_is_not_a_permitted_import() {
     let shape = Shape { servidores: 1, newcomers: 0, brokers: 1, proxies: 1 };
     let cluster = Cluster::start_as(shape, &std::env::temp_dir());
     let broker = cluster.port("broker-1");
-    let mut stranger = Asker::new(&ZmqContext::new(), local(broker).into()).expect("there are sockets left");
-    let mut send = |requests: &[Request]| {
-        series::decode_reply(&stranger.put_frames(vec![series::encode(requests)], PATIENCE).expect("a reply"))
+    let send_with = |context: &ZmqContext, requests: &[Request]| {
+        let mut asker = Asker::new(context, local(broker).into()).expect("there are sockets left");
+        series::decode_reply(&asker.put_frames(vec![series::encode(requests)], PATIENCE).expect("a reply"))
     };
+    let send = |requests: &[Request]| send_with(&cluster.reach().context, requests);
     let import = |id: &str, operation: Operation| Request {
         author: names::refer("ana").ok(),
         request_id: Some(id.to_owned()),
@@ -87,12 +88,11 @@ fn a_series_passes_refusals_and_ends_before_what_is_not_a_permitted_import() {
     assert_eq!(send(&requests), indices);
 
     let login = Request { body: Body::Write(Login::default().into()), ..say("geral", "login") };
-    for barred in [create("cofre", true), login] {
-        assert_eq!(send(&[say("geral", "a"), barred, say("geral", "d")]), [indices[1]]);
-    }
+    assert_eq!(send(&[say("geral", "a"), login, say("geral", "d")]), [indices[1]]);
+    assert_eq!(
+        send_with(&ZmqContext::new(), &[say("geral", "e"), say("geral", "f")]),
+        [0; 0],
+        "it needs a key"
+    );
     assert_eq!(texts(&cluster), ["a", "c"]);
-
-    let mut client = PlainClient::new(broker);
-    assert!(ask(&mut client, "login", &json!({"user": "bia", "password": "uma senha comprida"})).is_ok());
-    assert_eq!(send(&[say("geral", "e"), say("geral", "f")]), [0; 0], "a key is needed now");
 }

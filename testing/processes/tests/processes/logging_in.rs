@@ -4,6 +4,7 @@ use papo_kit::cluster::Gateway;
 use serde_json::json;
 
 use crate::api::small_cluster;
+use crate::operators::operate;
 
 #[test]
 fn a_new_password_ends_the_pause_after_wrong_ones() {
@@ -14,6 +15,8 @@ fn a_new_password_ends_the_pause_after_wrong_ones() {
         |password| gateway.call("none", "login", &json!({ "user": "ana", "password": password })).status;
     assert_eq!(["um palpite"; 10].map(log_in), [401; 10]);
     assert_eq!(log_in("um bom segredo"), 429);
+    // Otherwise the change would need the present password, which is paused too.
+    operate(&cluster, &["passwords", "relax"]).expect("an operator may");
     gateway.call(&ana, "password", &json!({ "new": "outro bom segredo" })).ok();
     assert_eq!(["um bom segredo", "outro bom segredo"].map(log_in), [401, 200]);
 }

@@ -69,8 +69,10 @@ fn the_session_of_a_page_is_always_guarded() {
 }
 
 #[test]
-fn programs_are_guarded_only_by_the_setting_but_a_wrong_password_never_passes() {
+fn programs_are_guarded_unless_that_is_relaxed_but_a_wrong_password_never_passes() {
     let chat = Chat::start();
+    chat.assert_prints("passwords", "Every program needs");
+    chat.assert_prints("passwords relax", "Only the web app needs");
     let mut device = Device::new(&chat.cluster, "ana");
     let ana = chat.gateway.session("ana");
     let change = |session: &str, keys| chat.gateway.call(session, "password", &keys);
@@ -90,12 +92,12 @@ fn programs_are_guarded_only_by_the_setting_but_a_wrong_password_never_passes() 
     let invited = json!({"user": "ana", "password": "2", "invitation": chat.operate("invite ana").trim()});
     assert_eq!(chat.gateway.call("none", "login", &invited).refusal(), WEAK);
     change(&ana, json!({"new": NEW, "password": "1"})).ok();
-    chat.restored().assert_prints("passwords", "Every program needs");
 
     chat.assert_prints("passwords relax", "Only the web app needs");
     log_in("bia").ok();
-    for action in ["guard_passwords", "relax_passwords"] {
-        assert_eq!(chat.audit(&format!("--action {action}")).len(), 1, "{action}");
+    chat.restored().assert_prints("passwords", "Only the web app needs");
+    for (action, count) in [("guard_passwords", 1), ("relax_passwords", 2)] {
+        assert_eq!(chat.audit(&format!("--action {action}")).len(), count, "{action}");
     }
 }
 

@@ -200,7 +200,7 @@ fn a_subscription_ends_with_a_410_a_logout_or_a_new_password_and_is_erased() {
     tell(&mut ana, "bia", "dois");
     service.wait_for("/tablete", "dois", 1);
 
-    let changed = bia.must("password", json!({"new": "um outro segredo"}));
+    let changed = bia.must("password", json!({"password": "um bom segredo", "new": "um outro segredo"}));
     bia.login["session"] = changed["session"].clone();
     wait_until_erased(&cluster, &["/tablete"]);
     bia.must("subscribe", service.subscription("/nova"));

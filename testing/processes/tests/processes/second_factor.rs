@@ -122,10 +122,10 @@ fn no_session_password_invitation_or_token_gets_round_the_code() {
     assert_ne!(gateway.call(&ana, "enable_second_factor", &setup(PASSWORD, 1)).status, 200);
 
     let invitation = operate(&cluster, &["invite", "ana"]).expect("an operator may");
-    let mut invited = json!({ "user": "ana", "password": "nova", "invitation": invitation.trim() });
+    let mut invited = json!({ "user": "ana", "password": "uma senha nova", "invitation": invitation.trim() });
     assert_eq!(gateway.call("none", "login", &invited).refusal(), NEEDS_CODE);
     for (service, mut keys) in [
-        ("password", json!({ "new": "tomada" })),
+        ("password", json!({ "new": "conta tomada", "password": PASSWORD })),
         ("token", json!({ "name": "t" })),
         ("disable_second_factor", json!({})),
     ] {
@@ -136,7 +136,7 @@ fn no_session_password_invitation_or_token_gets_round_the_code() {
     assert_ne!(gateway.call(&ana, "disable_second_factor", &json!({ "user": "ana" })).status, 200);
     // Over ZeroMQ, `password` needs no session, and takes the present password in `new` for a retry.
     for keys in [
-        json!({ "user": "ana", "password": PASSWORD, "new": "tomada" }),
+        json!({ "user": "ana", "password": PASSWORD, "new": "conta tomada" }),
         json!({ "user": "ana", "new": PASSWORD }),
     ] {
         let reply = papo_processes::ask(&mut cluster.plain_client("broker-1"), "password", &keys);

@@ -48,42 +48,6 @@ fn each_port_answers_only_authorized_peers() {
     assert_answers(&credentials, cluster.port(REFERENCIA), &["services"]);
 }
 
-/// An export contains everything that was said, even in private. An import can make users appear to have said anything.
-#[test]
-fn in_strict_mode_only_operators_and_services_export_and_import() {
-    let mut cluster = Cluster::start();
-    let credentials = credentials(&cluster);
-    let broker = cluster.port("broker-1");
-    let record = json!({ "service": "publish", "user": "ana", "channel": "geral", "message": "nunca disse" });
-    let denied = || -> Vec<String> {
-        let asked = credentials.iter().flat_map(|(name, context)| {
-            let import = json!({ "record": record, "request_id": format!("{name}'s") });
-            [("export", json!({})), ("import", import)].map(|(service, data)| (*name, context, service, data))
-        });
-        let asked = asked.filter_map(|(name, context, service, data)| {
-            let limit = if name == "nobody" { SILENCE } else { PATIENCE };
-            let told = PlainClient::with(context, broker).ask(service, &data, limit)?;
-            (told.data["denied"] == true).then(|| format!("{service} by {name}"))
-        });
-        asked.collect()
-    };
-    assert_eq!(denied(), Vec::<String>::new(), "its mode is open");
-
-    let arguments = cluster.arguments("broker-1").into_iter();
-    let strict = arguments.map(|argument| argument.replace("--mode=open", "--mode=strict")).collect();
-    let log = cluster.folder().join("strict.log");
-    cluster.process("broker-1").terminate();
-    let mut strict = Process::new("strict", "broker", strict, log);
-    strict.start();
-    let (_, services) = &credentials[3];
-    until("servidores have found it", PATIENCE, || {
-        let told = PlainClient::with(services, broker).ask("users", &json!({}), SILENCE)?;
-        told.data["users"].is_array().then_some(())
-    });
-    // A client without a key gets no answer at all.
-    assert_eq!(denied(), ["export by clients", "import by clients"]);
-}
-
 #[test]
 fn a_strict_broker_refuses_clients_without_a_key() {
     let cluster = Cluster::start();
@@ -106,10 +70,11 @@ fn a_strict_broker_refuses_clients_without_a_key() {
     assert_answers(&credentials, port, &["clients", "operators", "services"]);
 }
 
-/// Checks that only operators and services can export and import.
-#[track_caller]
-fn assert_key_is_needed(cluster: &Cluster) {
-    for (name, context) in credentials(cluster) {
+/// An export contains everything that was said, even in private. An import can make users appear to have said anything.
+#[test]
+fn even_in_a_new_and_open_chat_only_operators_and_services_export_and_import() {
+    let cluster = Cluster::start();
+    for (name, context) in credentials(&cluster) {
         let mut client = PlainClient::with(&context, cluster.port("broker-1"));
         let import = json!({ "record": { "service": "channel", "channel": name }, "request_id": name });
         for (service, data) in [("export", json!({})), ("import", import)] {
@@ -121,30 +86,7 @@ fn assert_key_is_needed(cluster: &Cluster) {
 }
 
 #[test]
-fn a_password_closes_export_and_import_for_good() {
-    let cluster = Cluster::start();
-    let mut ana = PlainClient::new(cluster.port("broker-1"));
-    assert!(ana.settle("export", &json!({})).is_ok());
-    let login = ana.settle("login", &json!({ "user": "ana", "password": "um bom segredo" }));
-    assert_key_is_needed(&cluster);
-    assert!(ana.settle("forget", &json!({ "by": "ana", "session": login.data["session"] })).is_ok());
-    assert_key_is_needed(&cluster);
-}
-
-#[test]
-fn a_private_channel_closes_export_and_import() {
-    let cluster = Cluster::start();
-    let mut ana = PlainClient::new(cluster.port("broker-1"));
-    let login = ana.settle("login", &json!({ "user": "ana" }));
-    assert!(ana.settle("export", &json!({})).is_ok());
-    let channel =
-        json!({ "user": "ana", "session": login.data["session"], "channel": "sala", "private": true });
-    assert!(ana.settle("channel", &channel).is_ok());
-    assert_key_is_needed(&cluster);
-}
-
-#[test]
-fn a_backup_with_passwords_is_not_imported_without_a_key() {
+fn a_backup_is_not_imported_without_a_key() {
     let cluster = Cluster::start();
     let broker = cluster.port("broker-1");
     let backup = File::open(concat!(env!("CARGO_MANIFEST_DIR"), "/../releases/2ec15c8/backup.jsonl"));
@@ -153,14 +95,9 @@ fn a_backup_with_passwords_is_not_imported_without_a_key() {
     let output = import.stdin(backup.expect("it is kept")).output().expect("it runs");
     let told = String::from_utf8_lossy(&output.stderr);
     assert_eq!(output.status.code(), Some(1), "{told}");
-    assert!(told.contains("passwords") && told.matches("--keys").count() == 1, "{told}");
+    assert!(told.matches("--keys").count() == 1, "{told}");
 
     let mut stranger = PlainClient::new(broker);
-    let record = json!({ "service": "channel", "user": "eva", "channel": "sala", "private": true });
-    assert_eq!(
-        stranger.settle("import", &json!({ "record": record, "request_id": "1" })).data["denied"],
-        true
-    );
-    assert!(stranger.settle("export", &json!({})).is_ok(), "nothing private was imported");
+    assert_eq!(stranger.settle("users", &json!({})).data["users"], json!([]));
     assert!(!stranger.settle("invitation", &json!({ "admin": true })).is_ok());
 }
