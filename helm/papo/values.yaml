@@ -773,13 +773,13 @@ s3:
     # -- Ports of the server. Empty means the endpoint's port. Inside the cluster, give the pod's port, not the Service's
     ports: []
 
-# Upgrades (docs/operating/upgrading.md). Helm remembers `force`, so set it back to false afterwards.
+# Upgrades (docs/operating/upgrading.md).
 upgrade:
   # -- Run `papo upgrade finish` in a Job, with the pod values of `members`. New features start to work, and rolling back to the old release is no longer possible. While it is true, a new image is refused
   finish: false
   # -- Seconds that this Job waits until every servidor runs the new release
   timeoutSeconds: 240
-  # -- Upgrade although a servidor is down and the chat will pause for lack of a majority, or although the installed chart is too old to roll from
+  # -- Upgrade although a servidor is down and the chat will pause for lack of a majority, or although the installed chart is too old to roll from. It counts only for the upgrade that turns it on
   force: false
 
 # The continuous, encrypted copy of the chat and its files (docs/operating/archive.md).

@@ -55,7 +55,8 @@ impl Route {
         self.trust == Some(Trust::NoKey) && !chat.admits_keyless(self.flag)
     }
 
-    const fn keyless_flag(self) -> Option<bool> {
+    /// What the broker's `--mode` says about clients without a key, if it says anything and that is known.
+    pub const fn keyless_flag(self) -> Option<bool> {
         match self.trust {
             Some(Trust::OpenMode) => Some(true),
             Some(Trust::None) => Some(false),
@@ -132,7 +133,7 @@ impl Received {
         if needs_account && self.authenticated_user.is_none() && !chat.is_taken(&self.author()) {
             return Err(Reason::InvitationRequired);
         }
-        if let (Operation::SetAdmission(SetAdmission { registration, keyless }), Some(route)) =
+        if let (Operation::SetAdmission(SetAdmission { registration, keyless, .. }), Some(route)) =
             (operation, self.route)
             && (registration.is_some() && route.flag != RegistrationRule::Auto
                 || keyless.is_some() && route.keyless_flag().is_some())

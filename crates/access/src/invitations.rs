@@ -1,6 +1,8 @@
 //! Who may invite whom, and how an invitation is made.
 
-use papo_core::chat::{ChatState, INVITATION_LIFETIME, Invitation, InvitationGrant, Operation, Refusal};
+use papo_core::chat::{
+    ChatState, INVITATION_LIFETIME, Invitation, InvitationGrant, Operation, Refusal, RegistrationRule,
+};
 use papo_core::log::{Index, Name, NameKind};
 use papo_wire::reply::{Answer, Reason};
 use papo_wire::request::{Body, Registration};
@@ -26,7 +28,10 @@ impl Received {
     /// Whether an invitation counts under the present registration. One that is closed accepts only an operator's.
     pub(crate) fn admits_issuer_of(&self, chat: &ChatState, grant: InvitationGrant) -> bool {
         // A request without `register` counts as closed in every chat, and can still replace a password.
-        let only_resets = !self.register && grant.is_named() && chat.password(&self.author()).is_some();
+        let is_closed =
+            self.route.is_some_and(|route| chat.registration_rule(route.flag) == RegistrationRule::Closed);
+        let only_resets =
+            !is_closed && !self.register && grant.is_named() && chat.password(&self.author()).is_some();
         self.access.registration != Registration::Closed || chat.issuer_of(grant).is_none() || only_resets
     }
 

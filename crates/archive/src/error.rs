@@ -67,6 +67,12 @@ pub enum Error {
         timestamp::format(*.0)
     )]
     Erased(WallTime),
+    #[error(
+        "this chat was restored to that time before, so --until, PAPO_UNTIL or restore.until may be left over, and would drop all that \
+         was written since: remove it, or give {} to go back there again",
+        timestamp::format(*.0)
+    )]
+    RestoredBefore(WallTime),
 }
 
 impl Error {

@@ -9,9 +9,9 @@ mod uploads;
 use std::collections::{BTreeMap, BTreeSet};
 
 use papo_core::chat::consequences::Ruling;
-use papo_core::chat::{ApplyResult, ChatState, FileId, HistoryDigest, Operation, Outcome};
+use papo_core::chat::{ApplyResult, ChatState, FileId, ForkStep, HistoryDigest, Operation, Outcome};
 use papo_core::clock::WallTime;
-use papo_core::log::{Blob, ClusterId, Entry, ErasableData, Index};
+use papo_core::log::{Blob, ClusterId, Entry, ErasableData, Index, Payload};
 
 use self::disk::{Disk, failed};
 pub use self::downloads::Downloads;
@@ -257,6 +257,9 @@ impl<'a> Replay<'a> {
         }
         // Times are shown in microseconds, and the time that a message shows must include it.
         if self.plan.until.is_some_and(|until| entry.time.as_micros() > until.as_micros()) {
+            if let Payload::Fork(ForkStep::Begin { .. }) = entry.payload {
+                return Err(Error::RestoredBefore(entry.time));
+            }
             self.later = Some(entry);
             return Ok(None);
         }

@@ -88,6 +88,7 @@ pub(crate) fn run(boot: Boot<ClienteSettings>) -> Result<(), Failure> {
             state: state.clone(),
             brokers: settings.broker.iter().map(ToString::to_string).collect::<Vec<_>>().join(", "),
             channel: settings.channel.clone(),
+            is_script: password.is_some() && !at_terminal,
             password,
             login_patience: (at_terminal || settings.stay).then_some(FOR_EVER),
             unlogged_client: unlogged_client.filter(|_| !settings.unlogged),

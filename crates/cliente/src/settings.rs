@@ -58,7 +58,7 @@ pub(crate) struct ClienteSettings {
     /// there is a --password-file]
     #[arg(long, value_name = "FILE")]
     pub(crate) token_file: Option<PathBuf>,
-    /// Channel to enter after the login. A missing one is created, except with --post or a token
+    /// Channel to enter after the login. A missing one is created, except with --post, with a token, or for a script that has a password
     #[arg(long, value_name = "NAME")]
     pub(crate) channel: Option<String>,
     /// Send all of standard input as one message, to --channel or --to, and exit

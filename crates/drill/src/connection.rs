@@ -106,6 +106,15 @@ impl Connection {
     /// # Errors
     /// Fails if the script cannot run, or with its standard error if it fails.
     pub async fn shell(&self, pod: &str, script: &str) -> Result<String, Stop> {
+        self.shell_within(pod, script, COMMAND).await
+    }
+
+    pub(crate) async fn shell_within(
+        &self,
+        pod: &str,
+        script: &str,
+        limit: Duration,
+    ) -> Result<String, Stop> {
         let params = AttachParams::default().stdin(false).stderr(true);
         let mut process = self.api::<ApiPod>().exec(pod, ["sh", "-c", script], &params).await?;
         let (mut out, mut err) = (String::new(), String::new());
@@ -116,7 +125,7 @@ impl Connection {
             tokio::try_join!(stdout.read_to_string(&mut out), stderr.read_to_string(&mut err)).ok()?;
             status?.await
         };
-        let ended = tokio::time::timeout(COMMAND, run).await.ok().flatten();
+        let ended = tokio::time::timeout(limit, run).await.ok().flatten();
         match ended {
             Some(status) if status.status.as_deref() == Some("Success") => Ok(out),
             Some(_) => Err(Stop::Unknown(format!("a command in {pod} failed: {}", err.trim()))),

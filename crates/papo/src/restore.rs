@@ -132,6 +132,11 @@ impl Restore {
     /// Runs only before the archive is read, so that a setting which has stayed beside --if-empty keeps no chat down.
     fn check_until(&self) -> Result<(), Failure> {
         let Some(until) = self.until else { return Ok(()) };
+        if let TypedTime::Day(_) = until {
+            return Err(Failure::usage(
+                "--until has only a day, which could mean its start or its end: add the time, as in 2026-03-01T13:00-03:00",
+            ));
+        }
         let until = until.resolve(None).ok_or_else(|| {
             Failure::usage(
                 "--until has no zone, and could mean your own time or UTC: add your offset, as in 2026-03-01T13:00-03:00, or Z for UTC",

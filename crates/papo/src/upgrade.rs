@@ -47,7 +47,7 @@ pub(crate) struct Upgrade {
 enum Action {
     /// Turn on the new features. After this there is no rollback
     ///
-    /// It waits until every servidor runs the new release. If the upgrade is finished already, it changes nothing.
+    /// Replace all brokers, proxies and gateways first. It waits until every servidor runs the new release. If the upgrade is finished already, it changes nothing.
     Finish,
 }
 

@@ -178,7 +178,7 @@ fn garbage_from_publishers_is_dropped_and_counted() {
         &[b"geral", b"payload", b"no stamp"],
         &[b"geral", b"payload", &absurd],
         &[b"replication", b"log", &secret],
-        &[b"geral", b"payload", &secret, b"more"],
+        &[b"geral", b"payload", &secret, b"pass", b"more"],
     ];
     for frames in garbage {
         publisher.send(frames);

@@ -176,6 +176,8 @@ pub struct ClientRequests<B> {
     clock: Lamport,
     about: About,
     registration: RegistrationRule,
+    /// Whether a request has come through a broker in mode `strict`.
+    has_strict_broker: bool,
     salts: Salts,
     /// Reads that wait for the disk.
     reads: queue::Queue<Lookup>,
@@ -223,6 +225,7 @@ impl<B> ClientRequests<B> {
             clock: Lamport::default(),
             about,
             registration,
+            has_strict_broker: false,
             salts,
             reads,
             searches: queue::Queue::new(reads::SEARCHES_AT_A_TIME, reads::SEARCHES_WAITING),
@@ -270,7 +273,9 @@ impl<B> ClientRequests<B> {
                 };
             }
         };
-        request.arrive(replica.chat(), Route { trust: Some(dispatch.trust), flag: self.registration });
+        let route = Route { trust: Some(dispatch.trust), flag: self.registration };
+        self.has_strict_broker |= route.keyless_flag() == Some(false);
+        request.arrive(replica.chat(), route);
         let service = request.service();
         self.about.gateways.hear_request(now.instant, dispatch.trust, service, payload);
         let seen = request.seen.max(dispatch.seen);

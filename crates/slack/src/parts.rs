@@ -81,7 +81,8 @@ impl LongMessage {
         }
         let is_cut = length > LONG_BYTES || parts.len() > MAX_PARTS || body::is_cut(arguments);
         parts.truncate(MAX_PARTS);
-        if !parts.last()?.text.ends_with(OMISSION) && is_cut {
+        // The file with the whole text goes with a later part, which an update can delete.
+        if (!parts.last()?.text.ends_with(OMISSION) || parts.len() == 1) && is_cut {
             parts.push(Part { text: OMISSION.to_owned(), ..Part::default() });
         }
         Some(Self { parts, color: whole.color, source, is_cut })

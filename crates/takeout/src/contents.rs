@@ -173,9 +173,9 @@ impl Census {
     }
 }
 
-/// Nothing says any more whether a deleted account was a bot's.
+/// Nothing else says whether a deleted account was a bot's.
 fn is_person(account: &TakeoutPerson) -> bool {
-    !account.person.bot && account.person.user != Name::DELETED_USER
+    account.was_hook || !account.person.bot && account.person.user != Name::DELETED_USER
 }
 
 fn former_hook(namesake: &TakeoutPerson) -> TakeoutPerson {

@@ -9,7 +9,9 @@ and a rollback, which renders nothing, never meets it. Takes a dict of root, and
 {{- if and $live $root.Values.upgrade.finish (ne .image (first $live.spec.template.spec.containers).image) -}}
 {{- fail "upgrade.finish is true, so the new image could not be rolled back. Add --set upgrade.finish=false, and finish once the chat works." -}}
 {{- end -}}
-{{- if and (dig "spec" "replicas" 0 $live) (include "papo.hasKeys" $live) (not $root.Values.upgrade.force) -}}
+{{- /* Helm remembers `force` too, so it counts only for the upgrade that sets it. */ -}}
+{{- $isForced := and $root.Values.upgrade.force (not (dig "metadata" "annotations" "papo/forced" "" $live)) -}}
+{{- if and (dig "spec" "replicas" 0 $live) (include "papo.hasKeys" $live) (not $isForced) -}}
 {{- include "papo.checkRelease" $live -}}
 {{- $sameValues := eq .checksum (dig "metadata" "annotations" "papo/pod-checksum" "" $live) -}}
 {{- $sameImage := eq .image (first $live.spec.template.spec.containers).image -}}
@@ -64,7 +66,7 @@ StatefulSet. Returns nothing, or JSON: `risk`, a sentence, and `stuck`, whether 
 {{- with include "papo.majorityRisk" . -}}
 {{- $found := fromJson . -}}
 {{- if not $found.stuck -}}
-{{- fail (printf "%s: the chat would lose its majority. Repair that first (docs/runbooks/PapoNoServidorToSpare.md), or accept a pause with --set upgrade.force=true." $found.risk) -}}
+{{- fail (printf "%s: the chat would lose its majority. Repair that first (docs/runbooks/PapoNoServidorToSpare.md), or accept a pause with --set upgrade.force=true. If the last upgrade had that value too, first set it to false and change nothing else." $found.risk) -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}

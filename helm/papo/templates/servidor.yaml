@@ -147,10 +147,14 @@ spread:
 {{- $pod := include "papo.pod" (set $servidor "own" (include "papo.servidor.own" . | fromYaml)) -}}
 {{- $checksum := fromYaml $pod | toJson | sha256sum -}}
 {{- include "papo.checkUpgrade" (dict "root" . "checksum" $checksum "image" (include "papo.image" $servidor)) -}}
+{{- $annotations := dict "papo/data" (include "papo.data" .) "papo/pod-checksum" $checksum -}}
+{{- if .Values.upgrade.force -}}
+{{- $_ := set $annotations "papo/forced" "true" -}}
+{{- end -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  {{- include "papo.metadata" (dict "root" . "component" "servidor" "annotations" (dict "papo/data" (include "papo.data" .) "papo/pod-checksum" $checksum)) | nindent 2 }}
+  {{- include "papo.metadata" (dict "root" . "component" "servidor" "annotations" $annotations) | nindent 2 }}
 spec:
   replicas: {{ .Values.servidor.replicas }}
   serviceName: {{ include "papo.name" $servidor }}

@@ -54,9 +54,9 @@ class ClusterVersion(unittest.TestCase):
 
 
 class OldReleases(unittest.TestCase):
-    def refusal(self, chart_label, replicas=3, setting="image.tag=new"):
+    def refusal(self, chart_label, replicas=3, setting="image.tag=new", before=()):
         """What the chart says to an upgrade. A file stands in for the cluster's StatefulSet."""
-        live = copy.deepcopy(rendered().one("StatefulSet", "papo-servidor"))
+        live = copy.deepcopy(render(*before).one("StatefulSet", "papo-servidor"))
         live["metadata"]["labels"]["helm.sh/chart"] = chart_label
         live["spec"]["replicas"] = replicas
         with tempfile.TemporaryDirectory() as directory:
@@ -82,6 +82,9 @@ class OldReleases(unittest.TestCase):
     def test_a_stopped_chat_and_a_forced_upgrade_pass(self):
         self.assertEqual(self.refusal("papo-0.4.0", replicas=0), "")
         self.assertEqual(self.refusal("papo-0.4.0", setting="upgrade.force=true"), "")
+
+    def test_a_remembered_force_lifts_no_check(self):
+        self.assertIn("runs release 0.4.0", self.refusal("papo-0.4.0", setting="upgrade.force=true", before=["upgrade.force=true"]))
 
 
 @unittest.skipUnless(cluster_answers(), "no cluster answers")

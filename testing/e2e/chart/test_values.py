@@ -128,7 +128,7 @@ class Values(unittest.TestCase):
 
     def test_each_changes_what_is_rendered(self):
         dead = [path for path, schema, default in self.leaves(self.schema, self.values) if not self.matters(path, schema, default)]
-        self.assertEqual(dead, ["upgrade.force"], "it only lifts a refusal: see test_upgrade")
+        self.assertEqual(dead, [])
 
     def matters(self, path, schema, default):
         given = {path: self.other(path, schema, default)}

@@ -914,6 +914,20 @@ pub fn write_requests(version: u32) -> Vec<WriteRequest> {
             all.push((Some(name(author)), RequestId::Client(format!("{service}-5")), operation.into()));
         }
     }
+    if version >= 6 {
+        // Only a backup has the last two. Ana's token is refused, because it follows her new password without a login.
+        for service in ["token", "past_act", "past_calls"] {
+            let (operation, clock) = (operation(service, "Geral", "dora", "segredo"), Lamport::new(5));
+            let step = RestoreStep::Record {
+                operation,
+                time: TIME,
+                clock,
+                is_authenticated: true,
+                is_tracked: false,
+            };
+            all.push((Some(name("dora")), RequestId::Client(format!("{service}-6")), Payload::Restore(step)));
+        }
+    }
     last.reverse();
     let write_request = |((author, request_id, payload), number): ((Option<Name>, _, _), u8)| WriteRequest {
         authenticated_user: author.is_some().then_some(7),

@@ -20,6 +20,21 @@ fn promote(world: &mut World) {
 }
 
 #[test]
+fn a_time_that_is_left_from_the_last_restore_drops_nothing() {
+    let mut original = World::new();
+    original.say("antes");
+    let until = original.chat.state.time();
+    original.pass(DAY);
+    let mut copy = World::with(copy_of(&original).chat, Objects::new());
+    promote(&mut copy);
+    copy.pass(DAY);
+    copy.say("depois");
+    copy.settle();
+    let Err(Error::RestoredBefore(time)) = copy.check(Some(until)) else { panic!("it is refused") };
+    assert!(copy.check(Some(time)).is_ok());
+}
+
+#[test]
 fn another_chat_writes_nothing_whether_it_is_shorter_or_longer() {
     let mut first = World::new();
     first.say("oi");

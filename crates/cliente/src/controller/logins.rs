@@ -325,7 +325,8 @@ impl<C: Chat> Controller<C> {
         let Some(me) = &self.me else { return };
         let user = me.name.clone();
         // Nobody would notice that a mistyped or deleted channel was made anew, where everybody can read what is posted.
-        let is_program = self.post.is_some() || me.token == Some(TokenSource::Settings);
+        let is_program =
+            self.post.is_some() || self.options.is_script || me.token == Some(TokenSource::Settings);
         if let Some(dir) = self.resumed_from()
             && me.file.as_ref().is_some_and(|file| !file.is_shared())
             && me.token != Some(TokenSource::Settings)

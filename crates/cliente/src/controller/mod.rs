@@ -114,6 +114,8 @@ pub(crate) struct Options {
     pub(crate) brokers: String,
     /// The channel to enter after the first login.
     pub(crate) channel: Option<String>,
+    /// Whether a script gives the password and the input.
+    pub(crate) is_script: bool,
     /// The password to use if there is no valid session.
     pub(crate) password: Option<Secret>,
     /// Timeout for logins. `None` for the same as for other requests.

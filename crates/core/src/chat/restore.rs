@@ -156,6 +156,9 @@ impl ChatState {
             let channel = logged.channel.as_ref().map(|channel| channel.id(index));
             exported.replaced = !self.retention.is_in_force(channel, index);
         }
+        if let Operation::SetAdmission(choice) = &mut record.operation {
+            choice.replaced = !choice.is_in_force(self);
+        }
         if let Operation::SetDirectoryEntry(SetDirectoryEntry { user, user_name: Some(user_name), .. })
         | Operation::Provision(Provision { name: user, user_name: Some(user_name), .. }) =
             &mut record.operation

@@ -197,6 +197,8 @@ impl ChatState {
             self.describe_files(entry.index, &mut extensions.files);
         } else if let Operation::SetRetention(setting) = &mut operation {
             setting.replaced = false;
+        } else if let Operation::SetAdmission(choice) = &mut operation {
+            choice.replaced = false;
         }
         Record { index: entry.index, time, clock, from, operation, request_id }
     }

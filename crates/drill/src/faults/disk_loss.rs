@@ -3,6 +3,8 @@
 //! The status poller asks every servidor 20 times a second for the voters, and fails the drill if the new disk is among
 //! them too early.
 
+use std::time::Duration;
+
 use k8s_openapi::api::core::v1::{PersistentVolumeClaim, Pod};
 use kube::api::DeleteParams;
 
@@ -10,6 +12,9 @@ use super::{Fault, Promise};
 use crate::drill::Drill;
 use crate::journal::Undo;
 use crate::stop::Stop;
+
+/// How long the servidores may take to read all their files.
+const FILES_CHECK: Duration = Duration::from_hours(1);
 
 pub(super) const FAULT: Fault = Fault {
     name: "disk-loss",
@@ -22,6 +27,14 @@ pub(super) const FAULT: Fault = Fault {
 async fn cause(drill: &mut Drill<'_>) -> Result<(), Stop> {
     let victim = drill.follower()?;
     let claim = victim.data_claim.clone().ok_or_else(|| Stop::Needs("volume claims".to_owned()))?;
+    // The victim could hold the last good copy of a file.
+    if let Err(why) =
+        drill.cluster.connection.shell_within(&victim.name, "papo files check", FILES_CHECK).await
+    {
+        return Err(Stop::NotHealthy(format!(
+            "`papo files check` must pass before a disk is destroyed: {why}"
+        )));
+    }
     let before = drill.status(&victim).map(|status| status.disk);
     drill.begin(format!("delete the volume {claim} and the pod of {victim}, which follows"), &victim).await?;
     // The volume is deleted first. Kubernetes removes it as soon as its pod is gone, so that the next pod gets a new one.

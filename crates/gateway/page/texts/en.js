@@ -111,7 +111,6 @@ const errors = {
   too_many_pages: 'Too many pages of this chat are open in your network. Closing one helps.',
   intercepted: 'Something other than the chat has answered, such as a proxy or the login page of a network. Reload the page.',
   bug: 'This request has met a bug in Papo. Tell the chat’s operator.',
-  bug: 'This has met a bug in Papo. Tell the operator of the chat.',
   other: 'That did not work. Try again.',
 };
 

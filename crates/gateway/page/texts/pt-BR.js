@@ -110,7 +110,6 @@ const errors = {
   too_many_pages: 'Há páginas demais deste chat abertas na sua rede. Fechar uma ajuda.',
   intercepted: 'Quem respondeu não foi o chat, e sim um proxy ou a página de entrada de uma rede. Recarregue a página.',
   bug: 'Este pedido esbarrou em um defeito do Papo. Avise quem opera o chat.',
-  bug: 'Isto esbarrou em um defeito do Papo. Avise quem opera o chat.',
   other: 'Não deu certo. Tente de novo.',
 };
 

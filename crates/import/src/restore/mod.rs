@@ -588,7 +588,8 @@ impl<'a> Restore<'a> {
         }
         if self.has_retention {
             notes.push(
-                "This backup erases old messages (retention). `papo retention` shows what is in force."
+                "This backup erases old messages (retention). Its age for the whole chat is left out if this chat has messages of its own. \
+                 `papo retention` shows what is in force."
                     .to_owned(),
             );
         }

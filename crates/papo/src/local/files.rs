@@ -33,7 +33,9 @@ impl FileSettings {
     /// Fails if mails would go to other machines with links that only this one can open.
     pub(super) fn check_for_mail(&self, web: IpAddr, smtp_url: &str) -> Result<(), Failure> {
         let is_default_local = self.page_url.is_none() && (web.is_loopback() || web.is_unspecified());
-        if is_default_local && papo_mail::is_remote_server(smtp_url) {
+        let has_remote_readers =
+            papo_mail::is_remote_server(smtp_url) || web.is_unspecified() && !smtp_url.is_empty();
+        if is_default_local && has_remote_readers {
             return Err(Failure::config(
                 "mails link to the web app, so set PAPO_PAGE_URL or --page-url, such as https://chat.example.org",
             ));
@@ -79,7 +81,8 @@ mod tests {
             (None, [192, 0, 2, 3], remote, true),
             (Some("--page-url=http://127.0.0.1:8080"), [127, 0, 0, 1], remote, true),
             (None, [127, 0, 0, 1], "smtp://localhost:1025", true),
-            (None, [127, 0, 0, 1], "", true),
+            (None, [0, 0, 0, 0], "smtp://localhost:25", false),
+            (None, [0, 0, 0, 0], "", true),
         ] {
             let settings = Flags::parse_from(["papo"].into_iter().chain(flags)).files;
             let checked = settings.check_for_mail(web.into(), smtp_url);

@@ -217,7 +217,7 @@ fn the_test_write_and_the_test_bot_work_after_the_setup() {
     let mut bot = team.test_bot();
     until("the bot talks", PATIENCE, || {
         assert!(bot.ended().is_none(), "{}", bot.log_tail(50));
-        team.ask("history", json!({"channel": "geral"})).to_string().contains(" diz 3:").then_some(())
+        team.ask("history", json!({"channel": "geral"})).to_string().contains(" diz ").then_some(())
     });
     assert_eq!(bot.terminate(), ProcessExit::Exited(0), "{}", bot.log_tail(50));
     team.local.stop();

@@ -92,7 +92,8 @@ fn papo_local_converts_by_itself_and_old_tokens_and_keys_work() {
         }
     }
     let record = json!({"kind": "user", "user": "eva"});
-    assert!(local.settle("import", &json!({"request_id": "eva", "record": record})).is_ok());
+    let mut operator = PlainClient::with(&local.context(), local.lowest + 2);
+    assert!(operator.settle("import", &json!({"request_id": "eva", "record": record})).is_ok());
     let set = local.settle("password", &json!({"user": "bruno", "session": token, "new": "uma senha longa"}));
     assert!(set.is_ok(), "{set:?}");
     let late = json!({"user": "bruno", "session": token, "since": 0, "seen": set.data["index"]});

@@ -110,8 +110,9 @@ fn has(files: &Files, words: &str) -> bool {
 #[test]
 fn an_export_imports_into_an_empty_chat_with_the_same_counts_and_texts() {
     let [home, other] = [(); 2].map(|()| tempfile::tempdir().expect("a directory"));
-    let [mut chat, mut copy] =
-        [&home, &other].map(|home| Local::new(home, lowest_port(), &["--servidores=1"]));
+    let [mut chat, mut copy] = [&home, &other].map(|home| {
+        Local::new(home, lowest_port(), &["--servidores=1", "--mode=open", "--registration=open"])
+    });
     chat.start();
     copy.start();
     // The sample has bots, hooks, files, groups and deleted accounts.

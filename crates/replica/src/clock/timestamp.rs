@@ -28,6 +28,11 @@ pub fn parse(text: &str) -> Option<WallTime> {
     (nanos >= 0).then(|| WallTime::from_nanos(nanos - nanos % NANOS_PER_MICRO))
 }
 
+/// The same for a time that decides something, such as a limit or a deadline. Without a zone, it could be its sender's local time.
+pub fn parse_with_zone(text: &str) -> Option<WallTime> {
+    parse(text).filter(|_| has_zone(text))
+}
+
 /// Whether the time has a zone. Trying one format after the other instead would construct an error for every request of the Python client.
 fn has_zone(text: &str) -> bool {
     const DATE: usize = "2025-11-03".len();

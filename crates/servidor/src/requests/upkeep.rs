@@ -1,5 +1,5 @@
 //! The writes that a servidor makes by itself: batches of read markers, due reminders, the end of guests, statuses and unanswered commands,
-//! the erasure of deleted channels, and the flag that requires invitations.
+//! the erasure of deleted channels, and the flags that close the chat.
 //!
 //! They go through the core like any write, so they reach whoever coordinates.
 
@@ -99,7 +99,8 @@ impl<B> ClientRequests<B> {
             let overdue =
                 replica.chat().overdue_interactions(replica.agreed_time(now)).map(|it| (None, it.into()));
             let statuses = replica.chat().ended_statuses(time).map(|it| (None, it.into()));
-            let flag = SetAdmission::keeping(replica.chat(), self.registration).map(|it| (None, it.into()));
+            let flag = SetAdmission::keeping(replica.chat(), self.registration, self.has_strict_broker)
+                .map(|it| (None, it.into()));
             let due: Vec<(_, Operation)> = flag
                 .into_iter()
                 .chain(guests)

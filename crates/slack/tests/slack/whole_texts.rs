@@ -59,6 +59,17 @@ fn a_log_is_kept_wherever_it_stands() {
 }
 
 #[test]
+fn what_a_sender_keeps_for_itself_is_not_in_the_file() {
+    let action =
+        json!({ "name": "Approve", "value": "S3CRET", "integration": { "context": { "token": "S3CRET" } } });
+    let attachments = json!([{ "text": log(650), "fields": [{ "value": "shown" }], "actions": [action] }]);
+    for attachments in [attachments.to_string().into(), attachments] {
+        let whole = read(&json!({ "attachments": attachments })).whole_text.expect("it is too long");
+        assert!(whole.contains("shown") && whole.contains("Approve") && !whole.contains("S3CRET"), "{whole}");
+    }
+}
+
+#[test]
 fn no_item_of_a_long_list_is_lost() {
     for count in [600, 9000] {
         let items = |item: &dyn Fn(String) -> Value| {

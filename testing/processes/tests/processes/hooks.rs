@@ -199,6 +199,8 @@ fn without_room_for_a_file_a_long_text_arrives_in_parts_or_is_refused() {
         let parts: Vec<_> =
             chat.messages().iter().map(|it| it["message"].as_str().unwrap().to_owned()).collect();
         assert_eq!(parts.join("\n"), build_log(1000), "{limit}");
+        chat.deliver(&token, "", &format!(r#"{{"text": "one"}} {{"text": "{} two"}}"#, "x".repeat(1000)));
+        assert!(chat.messages().last().unwrap()["message"].as_str().unwrap().contains("x two"), "{limit}");
     }
 }
 

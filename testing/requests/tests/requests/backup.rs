@@ -52,7 +52,7 @@ pub(crate) fn check(original: &mut Servidor) {
         original.wait(Duration::from_secs(61));
     }
     let backup = export(original);
-    let restored = restore(&backup, original.time());
+    let restored = restore(&backup, original.registration, original.time());
     let users: Vec<String> = original.chat().users().map(str::to_owned).collect();
     // Reading takes most of a run's time, so only the first administrator, the first member and the newest account do.
     let mut readers: Vec<Name> = users.iter().map(|user| names::refer(user).expect("it is a name")).collect();
@@ -82,10 +82,10 @@ fn export(mut original: &mut Servidor) -> String {
     String::from_utf8(backup).expect("a backup is text")
 }
 
-fn restore(backup: &str, time: WallTime) -> Servidor {
+fn restore(backup: &str, registration: RegistrationRule, time: WallTime) -> Servidor {
     let mut file = tempfile::tempfile().expect("a file");
     file.write_all(backup.as_bytes()).expect("there is room");
-    let mut restored = Servidor::start(2, RegistrationRule::Open, time);
+    let mut restored = Servidor::start(2, registration, time);
     let source = Stored::file(file).into();
     let chat = &mut restored;
     if let Err(failure) =

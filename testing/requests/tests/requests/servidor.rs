@@ -56,6 +56,7 @@ pub(crate) struct Servidor {
     pub(crate) stamps: BTreeMap<Index, (u64, u64)>,
     /// The texts of the messages that were published.
     pub(crate) texts: Vec<String>,
+    pub(crate) registration: RegistrationRule,
     replica: Replica,
     now: Now,
     last_ticket: u64,
@@ -108,6 +109,7 @@ impl Servidor {
             mails: Vec::new(),
             stamps: BTreeMap::new(),
             texts: Vec::new(),
+            registration,
             replica: Recovery::new(settings, hard_state).supporting_at_most(version).finish(now),
             now,
             last_ticket: 0,

@@ -47,7 +47,7 @@ pub(in crate::chat) struct Admission {
     pub(in crate::chat) registration: RegistrationRule,
     /// Whether clients without a key are let in, once somebody has decided that.
     pub(in crate::chat) keyless: Option<bool>,
-    /// The last entry that changed one of the two.
+    /// The last entry that let such clients in, or shut them out.
     pub(in crate::chat) changed_at: Index,
     /// Whether people were imported from another product.
     has_imported_people: bool,

@@ -37,4 +37,9 @@ impl ChatState {
         self.accounts.bots.remove(&user);
         self.accounts.named_by_hooks.insert(user);
     }
+
+    /// Whether a person has taken this account's name from a hook, even if they are deleted now.
+    pub(in crate::chat) fn was_hook(&self, user: Index) -> bool {
+        self.accounts.named_by_hooks.contains(&user)
+    }
 }

@@ -169,7 +169,7 @@ impl ChatState {
 
     /// Whether the name was first that of a bot, a hook or a provisioned person.
     pub(super) fn was_named_by_another(&self, user: Index) -> bool {
-        self.is_bot(user) || self.accounts.named_by_hooks.contains(&user) || self.is_provisioned(user)
+        self.is_bot(user) || self.was_hook(user) || self.is_provisioned(user)
     }
 
     /// The last entry that deleted an account; 0 for none.
@@ -186,7 +186,6 @@ impl ChatState {
         self.accounts.twins.remove(user);
         self.accounts.notices.remove(&user);
         self.accounts.bots.remove(&user);
-        self.accounts.named_by_hooks.remove(&user);
         self.accounts.unclaimed.remove(&user);
         self.accounts.set_state(user, AccountState::Deleted, index);
         self.accounts.names.release_name(user);

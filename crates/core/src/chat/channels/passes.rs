@@ -25,6 +25,18 @@ impl ChatState {
         }
     }
 
+    /// Call it when the rule for clients without a key has changed. Those who listen with a pass are told.
+    pub(in crate::chat) fn replace_all_passes(&mut self, index: Index) {
+        if self.admits_keyless(RegistrationRule::Auto) {
+            let channels = self.channel_names().listed().map(ConversationId::Channel);
+            for of in channels.filter(|of| !self.has_private_topic(*of)).collect::<Vec<_>>() {
+                let before = self.pass_set_at(of);
+                self.channels.passes.replace(of, before, index);
+            }
+        }
+        self.admission_mut().changed_at = index;
+    }
+
     pub(super) fn remove_pass(&mut self, of: ConversationId) {
         self.channels.passes.make_public(of);
         self.channels.passes.drop_notices(of);

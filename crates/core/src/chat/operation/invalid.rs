@@ -29,7 +29,7 @@ pub(in crate::chat) fn normalize_time(
     time: &mut Option<String>,
 ) -> Result<(), InvalidKey> {
     let Some(text) = time else { return Ok(()) };
-    *time = timestamp::parse(text).map(timestamp::format);
+    *time = timestamp::parse_with_zone(text).map(timestamp::format);
     require(
         time.is_some(),
         key,

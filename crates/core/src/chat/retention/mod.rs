@@ -177,15 +177,17 @@ impl ChatState {
         self.retention.settings.get(&channel).map(|setting| setting.days).filter(|days| *days > 0)
     }
 
-    /// A backup never overrules a later decision, and never erases at once what the chat has from elsewhere.
+    /// A backup never overrules a later decision, and never erases at once what the chat has from elsewhere. Its age for the whole chat
+    /// does not erase that later either.
     pub(super) fn set_retention(&mut self, context: ApplyContext, channel: Option<Index>, days: u32) {
+        let is_for_all = channel.is_none() && days > 0 && self.cluster_version() >= 6;
         let (setting, retention) =
             (Setting { days, entry: context.index, time: context.time }, &mut self.retention);
         let is_outdated = retention.settings.get(&channel).is_some_and(|known| known.time > setting.time);
         let erases_own = retention
             .oldest_own
             .zip(setting.cutoff(self.applied.time))
-            .is_some_and(|(own, cutoff)| own < cutoff);
+            .is_some_and(|(own, cutoff)| is_for_all || own < cutoff);
         if !context.is_restored || !is_outdated && !erases_own {
             retention.settings.insert(channel, setting);
             retention.last_setting = context.index;

@@ -1,3 +1,4 @@
+use papo_core::chat::operation::SetAdmission;
 use papo_core::chat::{ConversationId, Refusal, RegistrationRule};
 use papo_core::log::{NameKind, Payload};
 use papo_fuzz::samples::name;
@@ -58,8 +59,23 @@ fn a_pass_changes_when_a_member_loses_it_and_its_listeners_are_told() {
     assert_eq!(chat.state.topic(geral).to_string(), "geral", "clients with a key notice nothing");
 
     let before = chat.state.pass(geral);
+    chat.must("chefe", "admission", json!({"registration": "invite"}));
+    assert_eq!(chat.state.pass(geral), before, "this choice does not concern it");
+    let since = chat.state.last_applied();
     chat.must("chefe", "admission", json!({"keyless": true}));
+    assert!(chat.state.recent_tips(since).any(|(topic, _)| topic == before));
     chat.must("ana", "leave", json!({"channel": "geral"}));
     chat.must("chefe", "admission", json!({"keyless": false}));
     assert_ne!(chat.state.pass(geral), before, "she left while passes were not needed");
+}
+
+#[test]
+fn a_strict_broker_is_remembered_unless_an_administrator_has_chosen() {
+    let keeping = |chat: &MemoryChat, is_strict| SetAdmission::keeping(&chat.state, AUTO, is_strict);
+    let mut chat = team();
+    assert_eq!(keeping(&chat, false), None);
+    assert_eq!(keeping(&chat, true).map(|write| write.keyless), Some(Some(false)));
+    chat.invite("chefe", true);
+    chat.must("chefe", "admission", json!({"keyless": true}));
+    assert_eq!(keeping(&chat, true), None);
 }

@@ -94,13 +94,13 @@ fn nothing_is_erased_by_default_and_the_shorter_age_applies() {
         ["no geral", "no cofre", "em particular", "recusada"].map(|text| is_stored(chat, text))
     };
     pass(&mut chat, 10);
-    assert_eq!(stored(&mut chat), [true; 4]);
+    assert_eq!(stored(&mut chat), [true, true, true, false]);
     for (channel, days) in [(None, 30), (Some("geral"), 365), (Some("cofre"), 10)] {
         set(&mut chat, channel, days);
     }
-    assert_eq!(stored(&mut chat), [true; 4], "ten days are not older than ten days");
+    assert_eq!(stored(&mut chat), [true, true, true, false], "ten days are not older than ten days");
     chat.time = chat.time.shifted(1);
-    assert_eq!(stored(&mut chat), [true, false, true, true]);
+    assert_eq!(stored(&mut chat), [true, false, true, false]);
     pass(&mut chat, 20);
     assert_eq!(stored(&mut chat), [false; 4]);
 }

@@ -20,9 +20,10 @@ use crate::routes::refused::Refused;
 /// The most keys that an answer names, and the most characters of each.
 const MOST: usize = 50;
 
-/// Without a misspelt key, these make a public channel, a token that writes, or an invitation for any number of full members.
-const GIVE_ACCESS: [&str; 6] =
-    ["channel", "token", "read_token", "invitation", "invitation_link", "mail_invitation"];
+/// Without a misspelt key, these make a public channel, a token that writes, an invitation for any number of full members, or a guest
+/// without an end, or leave the other sessions open.
+const GIVE_ACCESS: [&str; 8] =
+    ["channel", "token", "read_token", "invitation", "invitation_link", "mail_invitation", "guest", "logout"];
 
 static KEYS: LazyLock<BTreeMap<&str, Vec<String>>> = LazyLock::new(|| {
     let keys =

@@ -9,6 +9,7 @@ use papo_core::chat::FileId;
 use papo_core::chat::operation::{Color, Extensions, SendToChannel};
 use papo_slack::{IdNames, LongMessage, Message};
 use papo_wire::request::{Body, Request};
+use serde_json::json;
 
 use super::Refused;
 use crate::admission::body;
@@ -45,7 +46,7 @@ impl Delivery<'_> {
                     if refused.failure.reason != Reason::IdReused {
                         return Err(refused.into());
                     }
-                    return match self.post_in_parts().await {
+                    return match self.post_in_parts(whole_text).await {
                         Err(Refused::TooLongWithoutFile) => Err(refused.into()),
                         result => result,
                     };
@@ -54,17 +55,22 @@ impl Delivery<'_> {
                 Err(refused) => return Err(refused.into()),
             }
         }
-        self.post_in_parts().await
+        self.post_in_parts(whole_text).await
     }
 
-    async fn post_in_parts(&self) -> Result<(), Refused> {
+    async fn post_in_parts(&self, whole_text: &str) -> Result<(), Refused> {
         let (body, content_type) = (self.body.clone(), super::content_type(self.headers).to_owned());
+        let (shown, plain) = (self.message.text.clone(), json!({ "text": whole_text, "mrkdwn": false }));
         let read = move || {
+            let parts = |arguments: &_| {
+                let message =
+                    LongMessage::read(arguments, &IdNames::default()).filter(|message| !message.is_cut)?;
+                Some(Vec::from_iter(message.parts.into_iter().map(|part| part.text)))
+            };
             let mut arguments = papo_slack::arguments(&body, &content_type).ok()?;
             papo_slack::layout::identify(&mut arguments);
-            let message =
-                LongMessage::read(&arguments, &IdNames::default()).filter(|message| !message.is_cut)?;
-            Some(Vec::from_iter(message.parts.into_iter().map(|part| part.text)))
+            // Only the plain text has a form's file, or what follows the JSON.
+            parts(&arguments).or_else(|| Some([vec![shown], parts(plain.as_object()?)?].concat()))
         };
         let parts = body::parse_in_turn(&self.web.memory, read).await.map_err(Refused::Chat)?;
         for (number, text) in parts.ok_or(Refused::TooLongWithoutFile)?.iter().enumerate() {

@@ -54,8 +54,7 @@ pub(super) async fn send(call: &Call<'_>, place: &Place, files: &[String]) -> Re
         attached.extend(uploads::linked(call).await?.iter().map(ToString::to_string));
     }
     let whole_text = store_whole_text(call).await?;
-    let text_file = Vec::from_iter(whole_text.iter().map(|upload| upload.file.to_string()));
-    keys["files"] = attached.into_iter().chain(text_file.clone()).collect();
+    keys["files"] = attached.into();
     let sent = loop {
         let refused = match writer.post(keys.clone(), 0, None).await {
             Ok(sent) => break sent,
@@ -64,7 +63,7 @@ pub(super) async fn send(call: &Call<'_>, place: &Place, files: &[String]) -> Re
         let lesser = match refused.failure.reason {
             Reason::Refused(Refusal::NoSuchMessage) => Some(("reply_to", Value::Null, "thread_not_found")),
             Reason::Refused(Refusal::NoSuchFile) if files.is_empty() => {
-                Some(("files", json!(text_file), "files_not_attached"))
+                Some(("files", json!([]), "files_not_attached"))
             }
             Reason::UpgradeUnfinished => Some(("also_to_channel", Value::Null, "reply_not_broadcast")),
             _ => None,
@@ -79,6 +78,7 @@ pub(super) async fn send(call: &Call<'_>, place: &Place, files: &[String]) -> Re
     };
     keys["files"].take();
     writer.first = Some((index_of(&sent), ts_of(&sent)));
+    writer.whole_text = whole_text.map(|upload| upload.file);
     if let Err(error) = writer.post_from(&keys, 1, index_of(&sent)).await.map_err(Error::from) {
         // Other words would say that nothing was stored.
         return Err(if error.may_pass() { error.named("fatal_error") } else { error });
@@ -132,6 +132,16 @@ pub(super) async fn update_at(call: &Call<'_>, place: &Place, ts: &str, kept: Ke
     // Apps post the rest themselves when Slack refuses an update.
     if message.is_cut || message.parts.len() > 1 && !writer.has_layouts {
         return Err(too_long());
+    }
+    // An edit would leave the file with the replaced text.
+    if let [_, .., last] = &stored.parts[..]
+        && !last.message.files.is_empty()
+    {
+        stored
+            .delete_from(call, stored.parts.len() - 1)
+            .await
+            .map_err(Error::naming(Refusal::Denied, "cant_update_message"))?;
+        stored.parts.pop();
     }
     while let Err(refused) = writer.rewrite(&stored).await {
         writer.attempt += 1;

@@ -5,6 +5,7 @@ use std::collections::HashMap;
 use papo_client::operation::SetControls;
 use papo_client::query::{LookedUp, LookupReply};
 use papo_client::{Expectation, Failure, Reason, Refusal};
+use papo_core::chat::FileId;
 use papo_core::log::Index;
 use papo_markup::OMISSION;
 use papo_slack::{BadMetadata, LongMessage, Part, Source};
@@ -92,6 +93,8 @@ pub(super) struct Writer<'a> {
     pub(super) has_layouts: bool,
     /// The index and the `ts` of the first part, once it is stored.
     pub(super) first: Option<(Index, String)>,
+    /// The file that has all of a text that is too long. It goes with the last part.
+    pub(super) whole_text: Option<FileId>,
     /// Each attempt after a refusal needs request ids of its own.
     pub(super) attempt: usize,
     warnings: Vec<&'static str>,
@@ -100,7 +103,15 @@ pub(super) struct Writer<'a> {
 impl<'a> Writer<'a> {
     pub(super) async fn new(call: &'a Call<'a>, purpose: Purpose) -> Result<Self, Error> {
         let has_layouts = sources::are_stored(call).await?;
-        let mut writer = Self { call, purpose, has_layouts, first: None, attempt: 0, warnings: Vec::new() };
+        let mut writer = Self {
+            call,
+            purpose,
+            has_layouts,
+            first: None,
+            whole_text: None,
+            attempt: 0,
+            warnings: Vec::new(),
+        };
         match call.arguments.bad_metadata.filter(|_| call.has_slack_ids) {
             Some(BadMetadata::TooLarge) => writer.warn("metadata_too_large"),
             Some(BadMetadata::Format) => writer.warn("invalid_metadata_format"),
@@ -180,6 +191,9 @@ impl<'a> Writer<'a> {
         let service = if keys["channel"].is_null() { "message" } else { "publish" };
         keys["message"] = self.parts().get(number).map(|part| part.text.as_str()).into();
         keys["color"] = self.color().into();
+        if let Some(file) = self.whole_text.filter(|_| number + 1 == self.parts().len()) {
+            keys["files"] = json!([file.to_string()]);
+        }
         let mut additions = Additions {
             no_preview: number > 0 || !self.call.arguments.unfurls_links,
             ..Additions::default()

@@ -327,6 +327,33 @@ fn a_backup_brings_back_who_gets_in_but_opens_no_chat_that_is_in_use() {
 }
 
 #[test]
+fn a_chat_that_was_closed_again_is_never_open_during_its_restore() {
+    let mut original = team();
+    for keys in [
+        json!({"keyless": true}),
+        json!({"registration": "open"}),
+        json!({"keyless": false}),
+        json!({"registration": "auto"}),
+    ] {
+        original.must("ana", "admission", keys);
+    }
+    let backup = stream(exported(&mut original));
+    for answers in 1.. {
+        let mut restored = MemoryChat::new();
+        restored.answers_left = answers;
+        let is_whole = import(&mut restored, &backup).is_ok();
+        assert_eq!(
+            restored.state.registration_rule(RegistrationRule::Auto),
+            RegistrationRule::Auto,
+            "after {answers} requests"
+        );
+        if is_whole {
+            break;
+        }
+    }
+}
+
+#[test]
 fn the_newer_decision_about_copies_on_devices_wins() {
     for is_off in [false, true] {
         let (mut older, mut newer) = parted(team());

@@ -92,6 +92,7 @@ fn operated_team() -> MemoryChat {
     ] {
         operate(&mut chat, service, keys.clone());
     }
+    operate(&mut chat, "admission", json!({"registration": "invite"}));
     for (name, file) in [("gato", FileId(1)), ("rato", FileId(2))] {
         move_in(&mut chat, None, StartUpload { id: Some(file), ..StartUpload::new("a.gif", Some(3)) });
         move_in(&mut chat, None, UploadChunk::new(file, 0, *b"GIF", true));

@@ -102,7 +102,12 @@ fn a_backup_overrules_no_later_decision_and_erases_nothing_of_another_chat() {
     older.must("eva", "login", json!({}));
     older.must("eva", "message", json!({"dst": "eva", "message": "de outro chat"}));
     pass(&mut older, 100);
-    for (mut chat, days) in [(later(&original, 100), Some(30)), (decided, None), (older, None)] {
+    let mut younger = later(&original, 100);
+    younger.must("eva", "login", json!({}));
+    younger.must("eva", "message", json!({"dst": "eva", "message": "de hoje"}));
+    for (mut chat, days) in
+        [(later(&original, 100), Some(30)), (decided, None), (older, None), (younger, None)]
+    {
         import(&mut chat, &backup).expect("it is restored");
         chat.expire();
         assert_eq!((chat.state.retention_days(None), texts(&chat).is_empty()), (days, days.is_some()));

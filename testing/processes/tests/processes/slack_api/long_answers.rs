@@ -91,6 +91,10 @@ fn a_text_of_over_128_kib_is_attached_to_a_post_and_refused_everywhere_else() {
         assert_eq!(chat.slack(&chat.bot, method, &arguments)["error"], "msg_too_long", "{method}");
     }
     assert_eq!(shown(&chat), "soon");
-    assert_eq!(chat.done("chat.postMessage", &arguments)["warning"], "message_truncated");
-    assert!(chat.download(&chat.messages()[1]["files"][0]["id"]).bytes == text.as_bytes());
+    let posted = chat.done("chat.postMessage", &arguments);
+    assert_eq!(posted["warning"], "message_truncated");
+    let file = chat.messages().last().expect("there are some")["files"][0]["id"].clone();
+    assert!(chat.download(&file).bytes == text.as_bytes());
+    chat.done("chat.update", &json!({ "channel": "ops", "text": "redacted", "ts": posted["ts"] }));
+    assert!(chat.messages().iter().all(|message| message["files"].is_null()));
 }

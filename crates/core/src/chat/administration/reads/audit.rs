@@ -103,7 +103,8 @@ impl QueryHandler for Audit {
     }
 
     fn check(&self) -> Result<(), BadKey> {
-        let is_time = |time: &Option<String>| time.as_deref().is_none_or(|it| timestamp::parse(it).is_some());
+        let is_time =
+            |time: &Option<String>| time.as_deref().is_none_or(|it| timestamp::parse_with_zone(it).is_some());
         let is_action = self.action.as_deref().is_none_or(|it| Action::parse(it).is_some());
         let keys = [("action", is_action), ("since", is_time(&self.since)), ("until", is_time(&self.until))];
         keys.into_iter().find(|(_, is_valid)| !is_valid).map_or(Ok(()), |(key, _)| Err(BadKey::Range(key)))

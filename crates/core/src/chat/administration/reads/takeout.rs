@@ -128,7 +128,7 @@ impl QueryHandler for Takeout {
 
     fn check(&self) -> Result<(), BadKey> {
         for (key, time) in [("since", &self.export.since), ("until", &self.export.until)] {
-            if time.as_deref().is_some_and(|time| timestamp::parse(time).is_none()) {
+            if time.as_deref().is_some_and(|time| timestamp::parse_with_zone(time).is_none()) {
                 return Err(BadKey::Range(key));
             }
         }

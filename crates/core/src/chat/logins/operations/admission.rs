@@ -19,14 +19,32 @@ pub struct SetAdmission {
     pub registration: Option<RegistrationRule>,
     /// Whether ZeroMQ clients with neither a key nor an account, such as the course project's, may read public channels and talk.
     pub keyless: Option<bool>,
+    /// Whether another choice is in force now. Only backups say so: a restore must not open the chat on its way.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schemars(skip)]
+    pub replaced: bool,
 }
 
 impl SetAdmission {
-    /// The write that keeps a flag which requires invitations, so that a start without it does not open the chat.
-    pub fn keeping(chat: &ChatState, flag: RegistrationRule) -> Option<Self> {
-        let is_strict = matches!(flag, RegistrationRule::Invite | RegistrationRule::Closed);
-        (is_strict && chat.cluster_version() >= ADMISSION_VERSION && chat.admission().registration != flag)
-            .then_some(Self { registration: Some(flag), keyless: None })
+    /// The next write that keeps a flag which closes the chat, so that a start without it does not open the chat. `has_strict_broker`
+    /// says whether a broker is known to refuse clients without a key.
+    pub fn keeping(chat: &ChatState, flag: RegistrationRule, has_strict_broker: bool) -> Option<Self> {
+        let admission = chat.admission();
+        if chat.cluster_version() < ADMISSION_VERSION {
+            None
+        } else if matches!(flag, RegistrationRule::Invite | RegistrationRule::Closed)
+            && admission.registration != flag
+        {
+            Some(Self { registration: Some(flag), ..Self::default() })
+        } else {
+            let is_only_new = admission.keyless.is_none() && chat.admits_keyless(RegistrationRule::Auto);
+            (has_strict_broker && is_only_new).then(|| Self { keyless: Some(false), ..Self::default() })
+        }
+    }
+
+    pub(in crate::chat) fn is_in_force(&self, chat: &ChatState) -> bool {
+        let admission = chat.admission();
+        self.registration.map_or(self.keyless == admission.keyless, |rule| rule == admission.registration)
     }
 
     /// Whether it is of a backup, and would open a team's chat to which that backup is only added.
@@ -69,13 +87,16 @@ impl OperationHandler for SetAdmission {
         if concerns_closing && context.author != OPERATOR && !context.is_restored {
             return Err(Refusal::SetByOperator);
         }
-        if self.is_overruled(chat, context) {
+        if self.replaced && context.is_restored || self.is_overruled(chat, context) {
             return Ok(());
         }
+        let admitted_keyless = chat.admits_keyless(RegistrationRule::Auto);
         let admission = chat.admission_mut();
-        admission.changed_at = context.index;
         admission.registration = self.registration.unwrap_or(admission.registration);
         admission.keyless = self.keyless.or(admission.keyless);
+        if chat.admits_keyless(RegistrationRule::Auto) != admitted_keyless {
+            chat.replace_all_passes(context.index);
+        }
         chat.note(Change::Team);
         Ok(())
     }

@@ -30,6 +30,9 @@ pub struct TakeoutPerson {
     /// Whether its address is left out, because a recovery has suspended it.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub address_suspended: bool,
+    /// Whether a person has taken its name from a webhook, whose messages have the same author.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub was_hook: bool,
     /// Its profile picture.
     pub picture: Option<FileInfo>,
 }
@@ -88,6 +91,7 @@ pub(super) fn people(asker: &Asker<'_>, scope: &Scope, after: Index) -> TakeoutP
             listed: chat.user_names().is_listed(index),
             person,
             address_suspended,
+            was_hook: chat.was_hook(index),
             picture,
         });
         page.next = Some(index);
