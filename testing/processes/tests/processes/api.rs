@@ -82,9 +82,10 @@ fn a_program_does_what_a_person_can_and_speaks_only_for_itself() {
         (format!("cookie: {}", gateway.register("caio")), format!("papo_{}", "0".repeat(40)));
     for service in ["publish", "users", "history", "features", "logout"] {
         let path = format!("POST /api/v1/{service}");
+        let keys = if service == "logout" { &json!({}) } else { &publish };
         for answer in [
-            gateway.call(&wrong, service, &publish),
-            gateway.send(&path, &[&cookie], publish.to_string().as_bytes()),
+            gateway.call(&wrong, service, keys),
+            gateway.send(&path, &[&cookie], keys.to_string().as_bytes()),
         ] {
             assert_eq!(answer.refusal(), (401, "invalid_session"), "{service}");
             assert_eq!(answer.header("www-authenticate"), Some("Bearer realm=\"papo\""));

@@ -61,8 +61,17 @@ impl Coverage<'_> {
         let mut mistyped = data.clone();
         mistyped["mistyped"] = true.into();
         let answer = self.gateway.call(bearer, service, &mistyped);
-        if ["channel", "token", "read_token", "invitation", "invitation_link", "mail_invitation"]
-            .contains(&service)
+        if [
+            "channel",
+            "token",
+            "read_token",
+            "invitation",
+            "invitation_link",
+            "mail_invitation",
+            "guest",
+            "logout",
+        ]
+        .contains(&service)
         {
             assert_eq!(answer.refusal(), (400, "bad_request"), "{service}");
             let answer = self.gateway.call(bearer, service, data);

@@ -235,6 +235,16 @@ impl OldChat {
             if self.release.0 == "f5c4fc9" && service == "audit_trail" {
                 allow_corrected_handles(&mut answer, &mut today);
             }
+            // These releases left a link open to somebody who had used it, and showed bots a suspended address.
+            if service == "departure" && data["person"] == "bia" && today["invitation_links"] == 1 {
+                answer["invitation_links"] = 1.into();
+            }
+            if user == "robo" && service == "people" {
+                for person in answer["people"].as_array_mut().expect("a list") {
+                    person.as_object_mut().expect("a map").retain(|_, value| value != "suspensa@example.org");
+                }
+                assert!(!today.to_string().contains("suspensa@example.org"));
+            }
             found.extend(differences(&format!("{user} asks for {service} {data}: "), &answer, Some(&today)));
         }
         assert!(found.is_empty(), "{}", found.join("\n"));

@@ -152,7 +152,13 @@ fn no_session_password_invitation_or_token_gets_round_the_code() {
     let next = code(&factor.secret, 1);
     invited["code"] = json!(next);
     let ana = text(&gateway.call("none", "login", &invited).ok()["session"]);
-    let change = |code: &str| gateway.call(&ana, "password", &json!({ "new": PASSWORD, "code": code }));
+    let change = |code: &str| {
+        gateway.call(
+            &ana,
+            "password",
+            &json!({ "password": invited["password"], "new": PASSWORD, "code": code }),
+        )
+    };
     assert_eq!(change(&next).refusal(), (401, "code_used"));
     let ana = text(&change(&factor.recovery[1]).ok()["session"]);
     let state = gateway.call(&ana, "second_factor", &json!({})).ok();
@@ -173,8 +179,10 @@ fn where_it_is_required_a_session_without_it_can_only_set_it_up() {
     let (ana, bia, cookie) = (gateway.session("ana"), gateway.session("bia"), gateway.register("caio"));
     let token = gateway.token(&bia, None);
     operate(&cluster, &["role", "ana", "admin"]).expect("an operator may");
-    let call =
-        |bearer: &str, service| gateway.call(bearer, service, &json!({ "name": "t", "channel": "geral" }));
+    let call = |bearer: &str, service| {
+        let keys = if service == "token" { json!({ "name": "t" }) } else { json!({ "channel": "geral" }) };
+        gateway.call(bearer, service, &keys)
+    };
     assert_eq!(call(&bia, "require_second_factor").refusal(), (403, "denied"));
     assert_eq!(call(&ana, "require_second_factor").refusal(), NEEDS_SETUP);
     enable(&gateway, &ana);
@@ -196,7 +204,9 @@ fn where_it_is_required_a_session_without_it_can_only_set_it_up() {
     call(&token, "people").ok();
     call(&bia, "features").ok();
     assert_eq!(call(&bia, "login").ok()["second_factor_required"], true);
-    let bia = text(&gateway.call(&bia, "password", &json!({ "new": PASSWORD })).ok()["session"]);
+    let bia = text(
+        &gateway.call(&bia, "password", &json!({ "password": PASSWORD, "new": PASSWORD })).ok()["session"],
+    );
     enable(&gateway, &bia);
     call(&bia, "people").ok();
     operate(&cluster, &["second-factor", "waive"]).expect("an operator may");

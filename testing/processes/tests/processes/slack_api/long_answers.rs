@@ -96,5 +96,9 @@ fn a_text_of_over_128_kib_is_attached_to_a_post_and_refused_everywhere_else() {
     let file = chat.messages().last().expect("there are some")["files"][0]["id"].clone();
     assert!(chat.download(&file).bytes == text.as_bytes());
     chat.done("chat.update", &json!({ "channel": "ops", "text": "redacted", "ts": posted["ts"] }));
-    assert!(chat.messages().iter().all(|message| message["files"].is_null()));
+    assert!(
+        chat.messages().iter().all(|message| message["files"][0].is_null()),
+        "{:?}",
+        chat.messages().last()
+    );
 }
