@@ -18,9 +18,12 @@ class Page:
             self.port = free.getsockname()[1]
         self.forwarder = threading.Thread(target=self.forward, daemon=True)
 
-    def open(self, user, channel):
+    def connect(self):
         self.forwarder.start()
         until("the gateway's port is forwarded", self.is_forwarded)
+
+    def open(self, user, channel):
+        self.connect()
         command = ["testing/web/run", "talk", f"http://127.0.0.1:{self.port}", user, channel]
         self.browser = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
         threading.Thread(target=self.read, daemon=True).start()

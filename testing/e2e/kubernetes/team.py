@@ -1,11 +1,15 @@
 """Drills on an install that a team has set up: they run there, and leave nothing behind, also when one of them dies."""
 
+import contextlib
+import http.client
 import json
 import subprocess
 
+from conversation import enter
 from stack import until
 
 from kubernetes.cluster import Release, drill_program
+from kubernetes.page import Page
 
 CHART = "helm/papo"
 SECRET = "um bom segredo"
@@ -31,6 +35,30 @@ def set_up(scene, release: Release) -> None:
     ana.type("canal cozinha")
     ana.expect("cozinha foi criado")
     ana.close()
+
+
+def closed(check, scene, release: Release) -> None:
+    """The chat has closed by itself."""
+    request = json.dumps({"user": "eva", "password": SECRET, "register": True})
+    with contextlib.closing(Page(release)) as page:
+        page.connect()
+        connection = http.client.HTTPConnection("127.0.0.1", page.port, timeout=30)
+        connection.request("POST", "/api/v1/login", request, {"content-type": "application/json"})
+        refusal = json.load(connection.getresponse())
+    check.that("a browser needs an invitation", refusal.get("reason") == "invitation_required", refusal)
+
+    bia = scene.terminal("kubectl", "--namespace", release.namespace, "exec", "-it", "deploy/papo-cliente", "--", "cliente")
+    bia.expect("login> ")
+    enter(bia, "login bia", "Nova senha para bia: ")
+    enter(bia, SECRET, "A mesma, outra vez: ")
+    enter(bia, SECRET, "você entrou como bia")
+    bia.close()
+
+
+def helm_test(check, release: Release, where: str) -> None:
+    before = contents(release)
+    ended = release.helm("test", release.name, check=False)
+    check.that(f"helm test passes {where}", ended.returncode == 0 and contents(release) == before, ended)
 
 
 def contents(release: Release) -> tuple[str, list[str]]:
@@ -77,12 +105,15 @@ def story(check, scene, values: list[str], lenient: list[str]) -> None:
     release = Release()
     release.create_namespace()
     try:
-        release.helm("install", release.name, CHART, *values, "--set=servidor.settings.registration=invite", "--wait", "--timeout=5m", timeout=400)
+        release.helm("install", release.name, CHART, *values, "--wait", "--timeout=5m", timeout=400)
         until("somebody coordinates", lambda: release.status()["healthy"])
         set_up(scene, release)
-        before = contents(release)
-        ended = release.helm("test", release.name, check=False)
-        check.that("helm test passes where invitations are required", ended.returncode == 0 and contents(release) == before, ended)
+        closed(check, scene, release)
+        helm_test(check, release, "after the setup")
+        invite = "--set=servidor.settings.registration=invite"
+        release.helm("upgrade", release.name, CHART, *values, invite, "--wait", "--timeout=5m", timeout=400)
+        until("somebody coordinates", lambda: release.status()["healthy"])
+        helm_test(check, release, "where invitations are required")
         drills(check, release, lenient)
     finally:
         release.delete_namespace()

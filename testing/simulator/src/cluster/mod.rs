@@ -367,7 +367,7 @@ impl Cluster {
                 self.deliver(to, Incoming::Mending(mending::Input::Received { from, message }));
             }
             Event::Arrives { to, packet: Packet::Markers(copies) } => {
-                self.deliver(to, Incoming::Markers(copies))
+                self.deliver(to, Incoming::Markers(copies));
             }
             Event::Asked { node, token, request, patience } => {
                 self.deliver(node, Incoming::Request { token, request, patience });

@@ -55,7 +55,8 @@ impl Namesakes {
             let Some(ours) = here.channel(&channel.name).filter(|ours| ours.is_public) else { continue };
             let affects_ours = !brings_only_messages(channel) && here.first_messages.contains_key(&ours.id);
             let has_guests = channels.has_guests(channel);
-            let why = if admits_guests.contains_key(&ours.id) {
+            let is_taken = admits_guests.contains_key(&ours.id);
+            let why = if is_taken {
                 "another channel of the backup has its name"
             } else if here.has_guests(ours) || affects_ours && has_guests {
                 "it or this chat's channel of that name has guests"
