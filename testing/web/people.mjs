@@ -45,8 +45,12 @@ const DOUBLE_TAP = 450;
 
 /** Keeps a story from tapping faster than a person who means each tap. @param {object} page */
 function tapSingly(page) {
-  const tap = page.tap.bind(page);
+  const [tap, click] = [page.tap.bind(page), page.click.bind(page)];
   let tappedAt = -Infinity;
+  page.click = async (...target) => {
+    await click(...target);
+    tappedAt = performance.now();
+  };
   page.tap = async (...target) => {
     await new Promise((resolve) => setTimeout(resolve, Math.max(0, tappedAt + DOUBLE_TAP - performance.now())));
     await tap(...target);

@@ -11,7 +11,7 @@ const numbered = (count) => Array.from({ length: count }, (_, n) => String(n).pa
 
 /** Returns the page of Ana, who has made 520 people and 220 channels. Of the people, 250 are in `general`. */
 async function found(context) {
-  const ana = await visit(context, await startAtTerminal(context, ''), ENGLISH);
+  const ana = await visit(context, await startAtTerminal(context, '--registration open'), ENGLISH);
   await ana.fill('[name=user]', 'Ana');
   await ana.fill('[name=password]', 'uma senha comprida');
   await ana.keyboard.press('Enter');
@@ -36,7 +36,7 @@ test('in a large chat, a page finds everybody and every channel, but fetches onl
   const ana = await found(context);
   const bia = await arrive(context, 'Bia', ENGLISH, new URL(ana.url()).origin);
   await join(bia, 'general');
-  await bia.waitForFunction(() => JSON.parse(Object.entries(localStorage).find(([key]) => key.endsWith('state'))[1]).hasManyPeople);
+  await bia.waitForFunction(() => JSON.parse(Object.entries(localStorage).find(([key]) => key.endsWith('state'))?.[1] ?? '{}').hasManyPeople);
   const asked = [];
   bia.on('websocket', (socket) => socket.on('framesent', ({ payload }) => asked.push(JSON.parse(payload).service)));
   await bia.reload();

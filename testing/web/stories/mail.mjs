@@ -179,6 +179,7 @@ test('with a mail server', async (context) => {
     await page.fill('[name=code]', recovery);
     await inspect(page, 'mail-reset');
     await page.tap('[type=submit]');
+    await page.press('dialog:has(li:has-text("directory"))', 'Escape');
     await page.waitForSelector('papo-sidebar');
     assert.doesNotMatch(page.url(), /convite/);
     await page.goto(link);

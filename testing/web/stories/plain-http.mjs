@@ -50,8 +50,8 @@ async function setUp(context) {
   await ana.keyboard.press('Enter');
   await ana.fill('[name=team-name]', 'Obras Lima');
   await ana.keyboard.press('Enter');
-  await ana.waitForSelector('.caveat:has-text("Registration is open")');
   await ana.waitForSelector('.caveat:has-text("HTTPS"):has-text("voice messages")');
+  assert.equal(await ana.locator('.caveat:has-text("Registration is open")').count(), 0);
   await ana.click('.copy');
   await inspectInBothSizes(ana, 'plain-setup');
   await ana.click('[name=finish]');

@@ -77,7 +77,7 @@ for (const [n, options] of SCREENS.entries()) {
 
   test(`a link that ends with its user is replaced, and the tokens that a new password ends are listed: ${locale}`, async (context) => {
     const admin = await arriveAsAdmin(context, `Portaria${n}`, options);
-    const user = `Visita${n}`;
+    const user = `Passante${n}`;
     const { invitation } = await ask(admin, 'invitation_link', { uses: 3 });
     const page = await arrive(context, user, options, `${address}/#convite=${invitation}`);
     await ask(page, 'token', { name: 'notebook velho' });

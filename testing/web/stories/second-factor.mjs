@@ -94,6 +94,7 @@ test('an administrator turns on a second factor and requires it, and codes guard
   await invited.tap('[name=recover]');
   await inspect(invited, 'factor-login-phone');
   await enterCode(invited, own.recovery[0]);
+  await invited.press('dialog:has(li:has-text("terminal"))', 'Escape');
   await invited.waitForSelector('papo-chat');
 
   await openSettings(admin, 'security');

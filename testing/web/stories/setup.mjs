@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { inspect, inspectInBothSizes } from '../inspect.mjs';
 import { LOWEST, startAtTerminal, visit } from '../new-chat.mjs';
-import { go, logIn, PHONE, say } from '../people.mjs';
-import { message } from '../stage.mjs';
+import { enter, eventually, go, logIn, PHONE, say } from '../people.mjs';
+import { ask, browser, message } from '../stage.mjs';
 
 const LOGO = Buffer.from('iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNkYPhfDwAChwGA60e6kgAAAABJRU5ErkJggg==', 'base64');
 
@@ -74,3 +74,39 @@ test('the printed link leads, through interruptions, to a named team and a colle
   await first.waitForSelector('.links .usage:has-text("Used once")');
   await inspect(first, 'setup-admin-invitations');
 });
+
+for (const locale of ['en', 'pt-BR']) {
+  test(`the setup closes the chat, and its administrator lets in clients without a key and newcomers: ${locale}`, async (context) => {
+    const link = await startAtTerminal(context, '');
+    const { origin } = new URL(link);
+    const ana = await visit(context, link, { locale });
+    await ana.fill('[name=user]', 'Ana');
+    await ana.fill('[name=password]', 'uma senha comprida');
+    await ana.keyboard.press('Enter');
+    await ana.fill('[name=team-name]', 'Obras Lima');
+    await ana.check('[name=keyless]');
+    await inspectInBothSizes(ana, `setup-keyless-${locale}`);
+    await ana.press('[name=team-name]', 'Enter');
+    await ana.click('[name=finish]');
+    await ana.waitForSelector('papo-conversation');
+    const hasRules = (expected) => eventually(async () => {
+      const { open, keyless } = await ask(ana, 'admission_rules');
+      assert.deepEqual({ open, keyless }, expected);
+    });
+    await hasRules({ open: false, keyless: true });
+
+    await go(ana, '#/administracao/seguranca');
+    await ana.waitForSelector('[name=registration][value=auto]:checked');
+    await inspectInBothSizes(ana, `admission-${locale}`);
+    await ana.click('[name=keyless]');
+    await hasRules({ open: false, keyless: false });
+    await ana.click('[name=registration][value=open]');
+    await ana.press('dialog', 'Escape');
+    await ana.waitForSelector('[name=registration][value=auto]:checked');
+    await ana.click('[name=registration][value=open]');
+    await ana.click('dialog .danger');
+    await hasRules({ open: true, keyless: false });
+    const bia = await enter(browser, origin, 'Bia', { locale });
+    await bia.context().close();
+  });
+}

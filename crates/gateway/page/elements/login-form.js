@@ -244,14 +244,13 @@ export class LoginForm extends HTMLElement {
     this.#complain(null);
     try {
       const who = await logIn({ ...attempt, request_id: this.#attempt.id });
-      await showEndedTokens(who.ended_tokens);
       if (this.#invitation.isSetup) return this.done(who, false);
       // A setup link that was pasted as an invitation has yet to make the administrator.
       if (readInvitation(code).isSetup) return location.assign(addressOfInvitation(code));
       // The form for a new account also logs in to an existing one. If it has made the account, the link may be used up.
       await this.#addChannels(who, code || this.#code).catch((failure) => mode === 'login' && showFailure(failure));
       if (mode === 'invited') await confirmInvitedAddress();
-      this.#finish(who, mode === 'register' || mode === 'invited');
+      await this.#finish(who, mode === 'register' || mode === 'invited');
       if (mode === 'login' && this.#connects) beginConnecting().catch(showFailure);
     } catch (/** @type {any} */ error) {
       if (mode === 'reset' && error.reason === 'invitation_used') return this.#showMailForm(true);
@@ -279,9 +278,10 @@ export class LoginForm extends HTMLElement {
   }
 
   /** @param {Session} who @param {boolean} [isNewcomer] */
-  #finish(who, isNewcomer = false) {
+  async #finish(who, isNewcomer = false) {
     // The back key must not lead to the invitation again.
     if (invitationOfAddress()) history.replaceState(null, '', routeTo(null));
+    await showEndedTokens(who.ended_tokens);
     this.done(who, isNewcomer);
   }
 

@@ -31,7 +31,7 @@ function registrationChoice(client, rule) {
   };
   const showRule = () => radios.forEach((radio) => (radio.checked = radio.value === rule));
   const options = radios.map((radio) => checkbox(radio, texts.rules[radio.value][0], texts.rules[radio.value][1]));
-  const element = form(() => choose().finally(showRule), h('div', { role: 'radiogroup', 'aria-label': texts.registration }, options));
+  const element = form(() => choose().finally(showRule), h('div', { class: 'choices', role: 'radiogroup', 'aria-label': texts.registration }, options));
   return element;
 }
 
