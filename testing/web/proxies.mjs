@@ -133,7 +133,7 @@ test('a proxy that reports plain HTTP behind a balancer with TLS causes no loop'
 
 test('two chats under two paths of one host keep their logins apart', async (context) => {
   const ports = Number(process.env.WITH_LOCAL_PORTS) + 70;
-  const options = ['local', '--no-client', '--servidores=1', `--ports=${ports}`, `--data=${folder}/other`];
+  const options = ['local', '--no-client', '--servidores=1', '--registration=open', `--ports=${ports}`, `--data=${folder}/other`];
   const other = spawn(program('papo'), options, { stdio: 'ignore', env: { PATH: process.env.PATH, ...variables } });
   context.after(() => end(other));
   await listening(other, ports + 4);

@@ -34,6 +34,7 @@ class OnCompose:
             "PAPO_CALL_LISTEN": "127.0.0.1",
             "PAPO_CALL_PORT": media_port,
             "PAPO_LOGINS_PER_ADDRESS": "1000",
+            "PAPO_REGISTRATION": "open",
         }
 
     def install(self) -> str:
