@@ -390,6 +390,9 @@ impl MemoryChat {
         if service == "device_copies" {
             keys.insert("off".to_owned(), json!(random.bool()));
         }
+        if service == "admission" {
+            keys.insert("keyless".to_owned(), json!(random.bool()));
+        }
         if service == "team_name" {
             keys.insert("name".to_owned(), json!(text));
         }
@@ -411,6 +414,7 @@ impl MemoryChat {
             "reactivate",
             "provision",
             "email",
+            "admission",
             "team_name",
             "team_picture",
             "device_copies",

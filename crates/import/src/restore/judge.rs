@@ -135,7 +135,9 @@ impl Judge {
                     Found { has_expired: true, ..Found::default() }.pack(),
                 )?;
             }
-            return Ok(Verdict { is_left_out: true, ..Verdict::default() });
+            // A flag makes this choice anew in each install, even in one that only waits for its restore.
+            let is_replaced = matches!(thing.matter, Matter::Registration | Matter::KeylessClients);
+            return Ok(Verdict { is_left_out: !is_replaced, is_replaced, ..Verdict::default() });
         }
         if meaning.makes_a_channel() && self.first_shared.is_some() && !case.is_returning {
             self.report.add_channel(case);

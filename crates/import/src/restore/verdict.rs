@@ -8,6 +8,8 @@ use serde_json::{Value, json};
 #[derive(Default, PartialEq, Eq)]
 pub(super) struct Verdict {
     pub(super) is_left_out: bool,
+    /// Whether a choice of who gets in arrives only as an act of the audit trail.
+    pub(super) is_replaced: bool,
     /// Whether the message arrives like an expired one, without its text and its files.
     pub(super) is_erased: bool,
     /// Whether the record's message is no reply here, because the chat has deleted the start of its thread.
@@ -29,6 +31,9 @@ impl Verdict {
         }
         if self.is_erased {
             erase_message(operation, true);
+        }
+        if let Operation::SetAdmission(choice) = operation {
+            choice.replaced |= self.is_replaced;
         }
     }
 

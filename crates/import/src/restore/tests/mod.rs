@@ -187,7 +187,6 @@ fn the_property_covers_every_operation() {
             "use_code",
             "make_public",
             "setup",
-            "admission",
             "import_mark",
             "past_act",
             "past_calls",

@@ -1,5 +1,8 @@
 //! What a backup keeps beside the records of the log: the audit trail, and whom a message has called without naming them.
 
+use std::time::Duration;
+
+use papo_core::chat::RegistrationRule;
 use papo_core::log::MessageExtras;
 
 use super::operator::operate;
@@ -49,6 +52,18 @@ fn write(chat: &mut MemoryChat, author: &str, service: &str, keys: Value, replac
 fn marked(chat: &mut MemoryChat, user: &str) -> Vec<Value> {
     let page = chat.ask(user, "activity", json!({"unread": true})).expect("everybody has some");
     page["messages"].as_array().expect("a list").iter().map(|it| it["message"].clone()).collect()
+}
+
+#[test]
+fn a_choice_of_who_gets_in_stays_in_the_trail_of_an_install_that_has_chosen_otherwise() {
+    let mut original = team();
+    original.must("ana", "admission", json!({"registration": "open"}));
+    let mut restored = MemoryChat::new();
+    restored.time = original.time.plus(Duration::from_hours(1));
+    operate(&mut restored, "admission", json!({"registration": "invite"}));
+    import(&mut restored, &stream(exported(&mut original))).expect("it is restored");
+    assert_eq!(restored.state.registration_rule(RegistrationRule::Auto), RegistrationRule::Invite);
+    assert!(trail(&mut restored, "").iter().any(|event| event["action"] == "registration_open"));
 }
 
 #[test]
