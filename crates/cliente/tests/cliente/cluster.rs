@@ -37,10 +37,14 @@ pub(crate) fn command(cluster: &Cluster, user: &str, device: &str) -> Command {
     command
 }
 
+/// A script in the channel `geral`, which the first one creates.
 pub(crate) fn script(cluster: &Cluster, user: &str, device: &str) -> Client {
     let mut command = command(cluster, user, device);
     command.arg("--json");
     let mut client = Client::start(command);
+    if client.line_with(r#""service":"join""#).contains("no_such_channel") {
+        client.write("/channel geral\n");
+    }
     client.event("entered");
     client
 }
@@ -100,7 +104,7 @@ fn a_person_edits_reacts_reads_and_types_at_a_terminal() {
 fn pinned_messages_are_listed_until_they_are_unpinned() {
     let cluster = cluster();
     let mut ana = Client::start(command(&cluster, "ana", "ana"));
-    ana.write("the rules\n/pin\nsmall talk\n/pins\n");
+    ana.write("/channel geral\nthe rules\n/pin\nsmall talk\n/pins\n");
     ana.line_with("you pinned ^");
     ana.line_with("* pinned messages: #geral");
     let listed = ana.line_with("ana: ");

@@ -88,6 +88,7 @@ fn a_piped_upload_outlasts_its_input_its_broker_and_the_coordinator() {
     fs::write(cluster.folder().join("password"), "a good password").expect("it is written");
     let video = write(&cluster, "video.bin", 8 << 20);
     let coordinator = cluster.coordinator();
+    script(&cluster, "bia", "bia");
     let mut command = command(&cluster, "ana", "ana");
     command.args(["--broker", &local(cluster.port("broker-2")).to_string()]);
     let mut ana = Client::start(command);

@@ -16,9 +16,9 @@ fn administrator(cluster: &Cluster) -> Client {
     let output = papo.env("PAPO_KEYS", &cluster.reach().keys).output().expect("it runs");
     assert!(output.status.success(), "{output:?}");
     let mut command = bare_command(cluster, "ana");
-    command.args(["--password-file", "password", "--channel", "geral", "--json"]);
+    command.args(["--password-file", "password", "--json"]);
     let mut ana = Client::start(command);
-    ana.write(&format!("login {}login ana\n", String::from_utf8_lossy(&output.stdout)));
+    ana.write(&format!("login {}login ana\n/channel geral\n", String::from_utf8_lossy(&output.stdout)));
     ana.event("entered");
     ana
 }

@@ -84,7 +84,12 @@ fn a_program_makes_no_public_channel_of_a_missing_one() {
     let mut ana = script(&cluster, "ana", "ana");
     store(&mut ana, "/bot ci");
     let token = secret(&ana.event("answer"));
-    for (token, flags) in [(&*token, &["--post"][..]), (&token, &[]), ("", &["--post", "--user=bia"])] {
+    for (token, flags) in [
+        (&*token, &["--post"][..]),
+        (&token, &[]),
+        ("", &["--post", "--user=bia"]),
+        ("", &["--user=ana", "--password-file=password"]),
+    ] {
         let (printed, succeeded) =
             run(&cluster, token, &[flags, &["--channel=#sigilo"]].concat(), "segredo\n");
         assert!(!succeeded && printed.contains("/channel sigilo"), "{flags:?}: {printed}");

@@ -73,7 +73,8 @@ impl Person {
         let timing = Timing { retry: std::time::Duration::from_millis(500), ..Timing::default() };
         Self {
             name: format!("pessoa{}", number + 1),
-            password: (plan.strict || number.is_multiple_of(2)).then(|| format!("senha{number}").into()),
+            password: (plan.strict || number.is_multiple_of(2))
+                .then(|| format!("cavalo azul {number}").into()),
             session: Session::new(SessionOptions { timing, progress: false, from_now: false }),
             way: number,
             requests: plan.requests,
@@ -204,7 +205,7 @@ impl Person {
         let asked =
             author.draw(rng, log, &format!("{} diz {}{}", self.name, self.counter, "!".repeat(self.wordy)));
         match asked {
-            Operation::SetPassword(_) => Ask::SetPassword(format!("senha{}", self.counter).into()),
+            Operation::SetPassword(_) => Ask::SetPassword(format!("cavalo verde {}", self.counter).into()),
             // These end all sessions. Afterwards the person would have to log in again, which is not simulated.
             Operation::Logout(_) | Operation::DeleteAccount(_) => Ask::Users,
             // Only a gateway may request it.
