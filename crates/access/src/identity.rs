@@ -32,7 +32,7 @@ impl Received {
 
     /// The author is proven by now.
     pub(crate) fn identity_step(&self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
-        let Some(operation) = self.body.operation().filter(|_| chat.cluster_version() >= 4) else {
+        let Some(operation) = self.body.operation() else {
             return Ok(Step::Order);
         };
         // A retry gets its earlier answer, and must not deactivate a twin that was reactivated since.
@@ -87,7 +87,6 @@ impl Received {
     /// Answers `sso_claims`, which is not logged as it is.
     pub(crate) fn weigh_claims(&self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
         let Body::Write(Operation::SsoClaims(said)) = &self.body else { return Err(Reason::BadRequest) };
-        self.require_version(chat)?;
         let next =
             chat.sign_on_step(&said.0, &self.author(), self.access.registration != Registration::Closed);
         match (next.write, next.refusal) {

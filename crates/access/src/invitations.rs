@@ -72,7 +72,7 @@ impl Received {
             chat.require_invitable(name)?;
         }
         let author = self.authenticated_user;
-        let (id, until) = match user.filter(|_| chat.cluster_version() >= 4) {
+        let (id, until) = match user {
             Some(name) if self.has_had_prelude => {
                 chat.noted_invitation(author, name).ok_or(Refusal::InvitationUsed)?
             }
@@ -94,7 +94,6 @@ impl Received {
 
     /// Checks the secret of a guest's link or mail, and gives its id to the operation. The log decides whether the link is still open.
     pub(crate) fn accept_invitation(&mut self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
-        self.require_version(chat)?;
         let invitation =
             self.invitation.as_ref().filter(|_| self.access.registration != Registration::Closed);
         let code = invitation.ok_or(Refusal::InvitationUsed)?.reveal();

@@ -29,14 +29,12 @@ pub use serve::{Checked, Moment, Step};
 use std::ops::{Deref, DerefMut};
 
 use papo_core::log::Index;
-use papo_wire::request::{Request, RequestExtras};
+use papo_wire::request::Request;
 
 /// A request that a servidor has received, and has not answered yet.
 #[derive(Debug)]
 pub struct Received {
     request: Request,
-    /// What has come beside it.
-    pub extras: RequestExtras,
     /// `None` while its [access](Request::access) is as it was given.
     route: Option<Route>,
     /// The text that an edit replaces, once the edit is authorized.
@@ -49,24 +47,16 @@ pub struct Received {
     own_tokens: Vec<(u64, String)>,
 }
 
-impl Received {
-    /// A request that has just arrived.
-    pub const fn new(request: Request, extras: RequestExtras) -> Self {
+impl From<Request> for Received {
+    fn from(request: Request) -> Self {
         Self {
             request,
-            extras,
             route: None,
             replaced_text: None,
             looked_up_at: 0,
             unchanged_at: None,
             own_tokens: Vec::new(),
         }
-    }
-}
-
-impl From<Request> for Received {
-    fn from(request: Request) -> Self {
-        Self::new(request, RequestExtras::default())
     }
 }
 

@@ -23,7 +23,7 @@ impl Received {
 
     /// Returns the write that must be logged before a query is answered, if it needs one.
     pub(crate) fn mail_prelude(&self, chat: &ChatState, at: &Moment, query: &Query) -> Option<Step> {
-        if self.has_had_prelude || chat.cluster_version() < 4 {
+        if self.has_had_prelude {
             return None;
         }
         if let Query::ForgotPassword(forgot) = query {
@@ -45,7 +45,6 @@ impl Received {
 
     /// Checks the code of a `confirm_email`, and gives its address to the operation. The author is proven by now.
     pub(crate) fn confirm_email(&mut self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
-        self.require_version(chat)?;
         let (user, code) =
             self.authenticated_user.zip(self.invitation.as_ref()).ok_or(Refusal::BadMailLink)?;
         let Some(address) = chat.confirmed_address(user, code.reveal(), at.now)? else {

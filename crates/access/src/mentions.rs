@@ -93,8 +93,7 @@ impl<'a> Readers<'a> {
     /// Warns of a handle that may not reach whom its author means. The result never depends on who is in a channel that they cannot read.
     fn doubt_about_handle(&self, handle: Index, called: &Mentions) -> Option<Uncalled> {
         let (chat, name) = (self.chat, self.chat.account_name(handle));
-        // Pages of 0.4.0 would say that nobody was notified.
-        let channel = chat.channel_of_handle(handle).filter(|_| chat.cluster_version() >= 5)?;
+        let channel = chat.channel_of_handle(handle)?;
         let is_shown = chat.may_read(self.author, channel);
         let is_other = |user| Some(user) != self.author && !chat.is_removed(user);
         let is_called = |user| {
@@ -164,8 +163,7 @@ pub(crate) fn recall_former_handles(
     let ids = mentions.filter_map(|name| if let NameRef::ById(id) = name { Some(*id) } else { None });
     let (former, others): (Vec<_>, Vec<_>) =
         ids.partition(|name| chat.channel_of_former_handle(*name).is_some());
-    // Servidores of 0.4.0 would take such a mention for that of a person.
-    if former.is_empty() || chat.cluster_version() < 5 {
+    if former.is_empty() {
         return;
     }
     let Some((text, readers)) = Readers::of(chat, Some(author), operation) else { return };

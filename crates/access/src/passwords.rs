@@ -1,6 +1,6 @@
 //! Enforces the chat's rules for passwords.
 
-use papo_core::chat::{ChatState, Disguise, IdOf, Operation, Refusal, SessionKind, check_new_password};
+use papo_core::chat::{ChatState, Operation, Refusal, SessionKind, check_new_password};
 use papo_core::log::NameKind;
 use papo_wire::reply::Reason;
 use papo_wire::request::Body;
@@ -13,10 +13,7 @@ impl Received {
     }
 
     pub(crate) fn is_from_page(&self, chat: &ChatState) -> bool {
-        let disguise = self.request_id.as_deref().and_then(|id| Disguise::read(IdOf::Request(id)));
-        self.extras.from_page
-            || disguise == Some(Disguise::PageLogin)
-            || self.session_kind(chat) != SessionKind::Program
+        self.extras.from_page || self.session_kind(chat) != SessionKind::Program
     }
 
     /// Whether the request needs a reasonable new password, and the present one.
@@ -78,7 +75,6 @@ impl Received {
     }
 
     pub(crate) fn drop_password(&self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
-        self.require_version(chat)?;
         // The thief of a session could connect a login of their own, so single sign-on is no proof here.
         let check = self.check_present_password(chat, at, chat.allows_password(self.authenticated_user))?;
         check.map_or_else(|| self.after_code(chat, at, Step::Order), Ok)

@@ -60,7 +60,6 @@ impl Received {
 
     /// Returns the note that must be logged before an export in another format begins. Unlike a backup, that can wait.
     pub(crate) fn before_takeout(&self, chat: &ChatState, takeout: &Takeout) -> Result<Option<Step>, Reason> {
-        self.require_version(chat)?;
         let Some(note) = takeout.note(chat).filter(|_| !self.has_had_prelude) else { return Ok(None) };
         // A read is not refused for reusing a request id, so an export with other limits needs a note of its own.
         let subject = format!("{note:?}").into();
@@ -72,7 +71,7 @@ impl Received {
     /// but give no request id.
     pub fn audit_note(&self, chat: &ChatState, random: u64) -> Option<Prelude> {
         let (action, user, subject) = match &self.body {
-            _ if self.has_had_prelude || chat.cluster_version() < 3 => return None,
+            _ if self.has_had_prelude => return None,
             // Each attempt makes another invitation.
             Body::Invitation { user, is_admin: false } => (AuditAction::Invitation, user.clone(), random),
             Body::Invitation { user, is_admin: true } => (AuditAction::AdminInvitation, user.clone(), random),

@@ -2,11 +2,10 @@
 
 use std::time::Duration;
 
-use papo_core::chat::operation::{OperationHandler, OperationReply, Requester};
+use papo_core::chat::operation::{OperationReply, Requester, Rule};
 use papo_core::chat::query::{Audience, Query};
 use papo_core::chat::{
-    CHUNK_BYTES, ChatState, Expectation, Operation, Outcome, Password, Refusal, RequestKey, SessionClaims,
-    SessionKind,
+    CHUNK_BYTES, ChatState, Operation, Outcome, Password, Refusal, RequestKey, SessionClaims, SessionKind,
 };
 use papo_core::clock::WallTime;
 use papo_core::log::{Entry, Index, MessageExtras, Name, NameKind, Payload, RequestId, Salt};
@@ -94,8 +93,7 @@ impl Received {
         // A session may be newer than the applied state. Then the request is checked again once that state is applied.
         let is_settled = !may_have_closed && self.is_open(chat, now) && target.is_none();
         // The client may also have seen the end of an upgrade that is not applied here yet.
-        let is_supported =
-            |write: &WriteRequest| write.payload.required_version() <= chat.cluster_version().max(1);
+        let is_supported = |write: &WriteRequest| write.payload.required_version() <= chat.cluster_version();
         let write = is_settled.then(|| self.write_request(chat, fallback, salt, is_online)).flatten();
         match write.filter(is_supported) {
             Some(write) => ClientRequest::Write(Box::new(write)),
@@ -119,7 +117,7 @@ impl Received {
                 now.is_some_and(|now| self.prove(chat, now).is_ok())
                     && self.user_with_second_factor(chat).is_none()
             }
-            Body::Write(ref operation) if !operation.policy().fast_path => false,
+            Body::Write(ref operation) if !operation.facts().fast_path => false,
             Body::Import { .. } | Body::Restore(_) if self.import_step(chat) != Ok(Step::Order) => false,
             _ => match now {
                 Some(now) => self.prove(chat, now).is_ok(),
@@ -142,23 +140,19 @@ impl Received {
         if let Body::Write(operation) = &mut self.request.body {
             if let Some(extensions) = operation.extensions_mut() {
                 extensions.bot = self.request.authenticated_user.is_some_and(|user| chat.is_bot(user));
-                // Releases before version 2 ignored this key.
-                extensions.color.take_if(|_| chat.cluster_version() < 2);
             }
-            // Releases before version 2 could not read a message with mentions.
-            if chat.cluster_version() >= 2 {
-                find_mentions(chat, self.request.author.as_ref(), operation, is_online);
-            }
+            find_mentions(chat, self.request.author.as_ref(), operation, is_online);
             operation.handler_mut().use_random(salt);
-            operation.handler_mut().use_state(chat);
+            operation.rule_mut().use_state(chat);
         }
-        let mut extras = MessageExtras::default();
-        extras.no_preview = self.extras.no_preview;
-        extras.keeps_tokens =
-            self.extras.keep_tokens && chat.cluster_version() >= MessageExtras::KEEP_TOKENS_VERSION;
-        extras.writing = self.extras.writing;
-        extras.chat = self.extras.chat;
-        extras.call = self.extras.call && self.body.operation().and_then(Operation::text).is_some();
+        let mut extras = MessageExtras {
+            no_preview: self.extras.no_preview,
+            keeps_tokens: self.extras.keep_tokens && chat.rules().ends_own_tokens(),
+            writing: self.extras.writing,
+            chat: self.extras.chat,
+            call: self.extras.call && self.body.operation().and_then(Operation::text).is_some(),
+            ..MessageExtras::default()
+        };
         if let Body::Write(operation) = &self.body {
             extras.keywords = chat.match_keywords(operation, self.replaced_text.as_deref());
             let is_repeat = chat.repeats_text(operation, self.authenticated_user.unwrap_or(0));
@@ -166,7 +160,7 @@ impl Received {
         }
         let payload = match (self.body.payload()?, self.extras.expect) {
             (Payload::Chat(operation), Some(expectation)) => Payload::checked(operation, extras, expectation),
-            (Payload::Chat(operation), None) => Payload::message(operation, extras, chat.cluster_version()),
+            (Payload::Chat(operation), None) => Payload::message(operation, extras),
             (payload, _) => payload,
         };
         let (author, authenticated_user) = (self.author.clone(), self.authenticated_user);
@@ -244,9 +238,6 @@ impl Received {
             }
             _ => self.prove(chat, at.now)?,
         }
-        if self.extras.expect.is_some() && chat.cluster_version() < Expectation::SINCE_VERSION {
-            return Err(Reason::UpgradeUnfinished);
-        }
         Ok(match &self.body {
             Body::Write(Operation::EnableSecondFactor(_)) => self.enable_second_factor(chat, at)?,
             Body::Write(Operation::CreateToken(_) | Operation::CreateReadToken(_)) => {
@@ -264,15 +255,15 @@ impl Received {
             Body::Write(Operation::ConfirmEmail(_)) => self.confirm_email(chat, at)?,
             Body::Write(_) if self.concerns_identity() => self.identity_step(chat, at)?,
             Body::Write(operation) => {
-                operation.handler().entry_to_authorize(chat).map_or(Step::Order, Step::LookUp)
+                operation.rule().entry_to_authorize(chat).map_or(Step::Order, Step::LookUp)
             }
             Body::Import { .. } | Body::Restore(_) => self.import_step(chat)?,
             Body::Read(query) => {
                 let mut query = query.clone();
-                if self.service().is_live() {
-                    self.require_version(chat)?;
+                if query.facts().is_live && self.service().since_version() > chat.cluster_version() {
+                    return Err(Reason::UpgradeUnfinished);
                 }
-                if query.handler().audience() == Audience::Tools && self.access.sender == Sender::Client {
+                if query.facts().audience == Audience::Tools && self.access.sender == Sender::Client {
                     return Err(Refusal::Denied.into());
                 }
                 // A query that needs no session may still show more with one.
@@ -305,14 +296,6 @@ impl Received {
         })
     }
 
-    pub(crate) fn require_version(&self, chat: &ChatState) -> Result<(), Reason> {
-        if self.service().since_version() > chat.cluster_version() {
-            Err(Reason::UpgradeUnfinished)
-        } else {
-            Ok(())
-        }
-    }
-
     /// Whether the log has an earlier attempt of this write, by that author.
     pub(crate) fn is_retry(&self, chat: &ChatState, author: Option<Index>) -> bool {
         let id = self.request_id.clone().map(RequestId::Client);
@@ -325,11 +308,11 @@ impl Received {
     /// Returns why the write is refused.
     pub fn authorize(&mut self, chat: &ChatState, entry: Option<&Entry>) -> Result<(), Refusal> {
         let author = self.author();
-        let Self { request: Request { body: Body::Write(operation), .. }, extras, replaced_text, .. } = self
+        let Self { request: Request { body: Body::Write(operation), extras, .. }, replaced_text, .. } = self
         else {
             return Ok(());
         };
-        let target = operation.handler().entry_to_authorize(chat);
+        let target = operation.rule().entry_to_authorize(chat);
         // A bot may replace a view while that is being looked up.
         let is_in_view = matches!(operation, Operation::Interact(request) if request.view.is_some());
         let missing = if is_in_view { Refusal::ViewChanged } else { Refusal::NoSuchMessage };
@@ -338,7 +321,7 @@ impl Received {
         if let Some(expectation) = &mut extras.expect {
             expectation.settle_link(&record)?;
         }
-        operation.handler_mut().authorize(chat, &author, &record)?;
+        operation.rule_mut().authorize(chat, &author, &record)?;
         extras.no_preview |= chat.keeps_link_without_preview(operation, &record);
         if let Operation::EditMessage(edit) = operation {
             self.unchanged_at = edit.repeats(&record).then_some(self.looked_up_at);
@@ -382,8 +365,6 @@ impl Received {
             Verdict::IdReused => Reason::IdReused,
             Verdict::Overloaded => Reason::RateLimited,
             Verdict::Unknown => Reason::Unknown,
-            // The bootstrap entry is not applied yet.
-            Verdict::UnsupportedByCluster if chat.cluster_version() == 0 => Reason::NotOrdered,
             Verdict::UnsupportedByCluster => Reason::UpgradeUnfinished,
             Verdict::TimedOut if self.service().is_write() => Reason::NotOrdered,
             // The client has seen nothing that the log lacks, so only its target is beyond it.
@@ -401,8 +382,7 @@ impl Received {
 
     fn reply(&self, chat: &ChatState, at: &Moment) -> OperationReply {
         let author = self.author();
-        let mut done =
-            self.handler().map_or_else(OperationReply::default, |handler| handler.answer(chat, &author));
+        let mut done = self.rule().map_or_else(OperationReply::default, |rule| rule.answer(chat, &author));
         self.list_ended_tokens(chat, &mut done);
         for topic in done.topic.iter_mut().chain(&mut done.inbox) {
             self.give_pass(chat, topic);
@@ -421,15 +401,11 @@ impl Received {
             }
         }
         if let Body::Write(operation) = &self.body
-            && chat.cluster_version() >= 2
             && operation.may_mention()
         {
             done.uncalled = uncalled(chat, &author, operation.clone());
         }
-        // Pages of 0.4.0 would take the message for sent.
-        if let Body::Write(Operation::ScheduleMessage(scheduled)) = &self.body
-            && chat.cluster_version() >= 5
-        {
+        if let Body::Write(Operation::ScheduleMessage(scheduled)) = &self.body {
             done.uncalled = uncalled_if_sent(chat, &author, &scheduled.0);
         }
         done
@@ -443,33 +419,30 @@ impl Received {
         let id = before.filter(|session| chat.owns(&author, session)).map(|session| session.id());
         let is_limited = chat.is_without_password(chat.id_of(NameKind::User, &author)?);
         let is_kept = self.has_token() || self.session_kind(chat) == SessionKind::SignOn;
-        // All servidores must treat a session alike, and those of earlier releases know no kinds.
-        let new_id =
-            |kind: SessionKind| if chat.cluster_version() >= 4 { kind.id(at.random) } else { at.random };
         match &self.body {
             Body::Write(Operation::SingleSignOn(login)) => {
                 let until = at.now.plus(Duration::from_secs(login.session_seconds.into()));
-                chat.sign_session_until(&author, at.now, new_id(SessionKind::SignOn), until)
+                chat.sign_session_until(&author, at.now, SessionKind::SignOn.id(at.random), until)
             }
             _ if is_limited || id.is_some() && is_kept => id.and(self.session.clone()),
             _ => {
                 let kind = if self.is_from_page(chat) { SessionKind::Page } else { SessionKind::Program };
-                chat.sign_session(&author, at.now, id.unwrap_or_else(|| new_id(kind)))
+                chat.sign_session(&author, at.now, id.unwrap_or_else(|| kind.id(at.random)))
             }
         }
     }
 
     fn is_about_a_session(&self) -> bool {
-        self.handler().is_some_and(OperationHandler::gives_a_session)
+        matches!(&self.body, Body::Write(operation) if operation.facts().gives_a_session)
     }
 
     fn target_entry(&self) -> Option<Index> {
-        self.handler()?.target_entry()
+        self.rule()?.target_entry()
     }
 
-    fn handler(&self) -> Option<&dyn OperationHandler> {
+    fn rule(&self) -> Option<&dyn Rule> {
         match &self.body {
-            Body::Write(operation) => Some(operation.handler()),
+            Body::Write(operation) => Some(operation.rule()),
             _ => None,
         }
     }
@@ -501,7 +474,7 @@ impl Received {
             Body::Read(_) if self.session.as_deref().is_some_and(|session| chat.is_restricted(session)) => {
                 true
             }
-            Body::Read(query) => match query.handler().audience() {
+            Body::Read(query) => match query.facts().audience {
                 Audience::Anybody | Audience::Tools | Audience::Backups => false,
                 Audience::Authenticated => true,
                 Audience::AuthenticatedOrOperator => self.access.sender != Sender::Operator,
@@ -511,8 +484,8 @@ impl Received {
                 }
             },
             Body::Write(operation) => {
-                let is_private = match operation.handler().requester() {
-                    Requester::AuthenticatedOrOperator => self.access.sender != Sender::Operator,
+                let is_private = match operation.facts().requester {
+                    requester if requester.may_be_operator() => self.access.sender != Sender::Operator,
                     requester => requester == Requester::Authenticated,
                 };
                 is_private || self.session.is_some() || chat.is_protected(&self.author())
@@ -538,7 +511,7 @@ impl Received {
         }
         self.limit_by_admission(chat)?;
         let author = self.authenticated_user.unwrap_or(0);
-        Ok(self.handler().map_or(Ok(()), |handler| handler.check_texts(chat, author))?)
+        Ok(self.rule().map_or(Ok(()), |rule| rule.check_texts(chat, author))?)
     }
 
     /// Whether the session of the request belongs to a deleted account.

@@ -8,7 +8,6 @@ use crate::{Moment, Received, Step};
 impl Received {
     /// Returns the note for the audit trail that must be logged before a setup link is made.
     pub(crate) fn before_setup_link(&self, chat: &ChatState, at: &Moment) -> Result<Option<Step>, Reason> {
-        self.require_version(chat)?;
         // The read refuses these, and a refusal is no act.
         if self.authenticated_user.is_some() || chat.has_admin() {
             return Ok(None);
@@ -18,7 +17,6 @@ impl Received {
 
     /// Checks the link of a `setup`. The author is proven by now.
     pub(crate) fn set_up(&self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
-        self.require_version(chat)?;
         // The first attempt has ended the link, and a retry gets its answer.
         if self.is_retry(chat, self.authenticated_user) {
             return Ok(Step::Order);

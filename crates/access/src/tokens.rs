@@ -23,7 +23,7 @@ impl Received {
     /// Refuses what would let the holder of a token stay in after it is revoked.
     pub(crate) fn limit_token(&self) -> Result<(), Reason> {
         let outlasts = match &self.body {
-            Body::Write(operation) => !operation.policy().for_tokens,
+            Body::Write(operation) => !operation.facts().for_tokens,
             Body::Invitation { user: Some(user), .. } => user.key == self.author().key,
             _ => false,
         };
@@ -33,7 +33,7 @@ impl Received {
     /// Refuses all but reading to a token that only reads.
     pub(crate) fn limit_read_token(&self, chat: &ChatState) -> Result<(), Reason> {
         let only_reads = match &self.body {
-            Body::Read(query) => query.only_reads(),
+            Body::Read(query) => query.facts().only_reads,
             Body::Features | Body::Status => true,
             // Such a login writes nothing, and returns the same token.
             Body::Write(Operation::Login(_)) => self.password.is_none() && self.invitation.is_none(),

@@ -380,7 +380,7 @@ impl<'a> Replay<'a> {
 /// Whether an entry only changes a message, or replaces a text, that was written after the entry `last`. Neither comes back.
 fn concerns_only_later(entry: &Entry, result: &ApplyResult, last: Index) -> bool {
     let Some(operation) = entry.payload.operation() else { return false };
-    let effects = operation.consequences().effects(&entry.author);
+    let effects = operation.handler().effects(&entry.author);
     let only_replaces =
         matches!(&effects.decisions[..], [only] if only.ruling == Ruling::Set && !effects.is_confidential);
     let oldest_erased = result.erasures().map(|erased| erased.index()).min().filter(|_| only_replaces);

@@ -68,7 +68,7 @@ pub enum Ask {
     },
     /// Get the status of the cluster and of the servidor that answers.
     Status,
-    /// Get what the cluster supports. [`Reason::UnknownService`] means cluster version 1.
+    /// Get what the cluster supports.
     Features,
 }
 
@@ -95,7 +95,7 @@ impl Ask {
             Self::Login { .. } => Service::from(&Login::default().into()),
             Self::SetPassword(_) => Service::from(&SetPassword::default().into()),
             Self::Do(operation) => operation.into(),
-            Self::Read(query) => Service::of_query(query),
+            Self::Read(query) => Service::of_query(query).without_alias(),
             Self::Users => Service::USERS,
             Self::Channels => Service::CHANNELS,
             Self::About { .. } => Service::ABOUT,
@@ -151,7 +151,7 @@ impl Ask {
             Self::Read(query) => read(query)?,
             Self::Users => read(Users {}.into())?,
             Self::Channels => read(Channels {}.into())?,
-            Self::About { channel } => read(About { channel: channel.as_str().into() }.into())?,
+            Self::About { channel } => read(About { channel: channel.as_str().into(), limit: None }.into())?,
             Self::History { of, page, limit } => {
                 let conversation = match of {
                     ConversationName::Channel(channel) => {
@@ -181,9 +181,9 @@ impl Ask {
 
 fn needs_user(body: &Body) -> bool {
     match body {
-        Body::Write(operation) => operation.handler().requester() != Requester::Anybody,
+        Body::Write(operation) => operation.facts().requester != Requester::Anybody,
         Body::Read(query) => {
-            matches!(query.handler().audience(), Audience::Authenticated | Audience::AuthenticatedOrOperator)
+            matches!(query.facts().audience, Audience::Authenticated | Audience::AuthenticatedOrOperator)
         }
         Body::Invitation { .. } => true,
         _ => false,

@@ -164,22 +164,16 @@ impl Handle {
 
     /// Sends a request with its own credentials, outside of any session. It is retried under one id for `patience`, except if it is
     /// rate-limited. `on_reply` runs on the client's thread, and must not block.
-    pub fn call(&self, request: Request, patience: Duration, on_reply: impl FnOnce(Reply) + Send + 'static) {
-        self.call_with_extras(request, RequestExtras::default(), patience, on_reply);
-    }
-
-    /// The same with further keys.
-    pub fn call_with_extras(
+    pub fn call(
         &self,
         mut request: Request,
-        extras: RequestExtras,
         patience: Duration,
         on_reply: impl FnOnce(Reply) + Send + 'static,
     ) {
         if request.request_id.is_none() && request.service().is_write() {
             request.request_id = Some(RequestId::random().to_string());
         }
-        self.order(Command::Call { request, extras, patience, on_reply: OnReply(Box::new(on_reply)) });
+        self.order(Command::Call { request, patience, on_reply: OnReply(Box::new(on_reply)) });
     }
 
     /// For gateways: sends a report once through every broker. Each of its echoes is told to `echoed`.

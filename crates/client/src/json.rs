@@ -8,13 +8,12 @@ use papo_core::chat::query::{Audience, Query};
 use papo_core::clock::timestamp;
 use papo_wire::json::Bounds;
 use serde::Deserialize;
-use serde::de::Error as _;
 use serde_json::{Map, Value, json};
 use thiserror::Error;
 
 use crate::{
-    Answer, Answered, Ask, ConversationName, Event, Expectation, Failure, Operation, Record, RequestId,
-    RequestOutcome, Saved, Service, Shown,
+    Answer, Answered, Ask, ConversationName, Event, Expectation, Failure, Operation, Record, RequestExtras,
+    RequestId, RequestOutcome, Saved, Service, Shown,
 };
 
 /// Why an object is not a valid request.
@@ -44,19 +43,8 @@ struct Invitation {
 /// Parses a request. Logins and logouts are not accepted here.
 ///
 /// # Errors
-/// Fails if the JSON is invalid, a key is missing or wrong, or the service is not available. A write with `expect` needs [`checked_ask`].
-pub fn ask(text: &str) -> Result<(RequestId, Ask), BadAsk> {
-    match checked_ask(text)? {
-        (id, ask, None) => Ok((id, ask)),
-        (_, _, Some(_)) => Err(serde_json::Error::custom("`expect` cannot be checked here").into()),
-    }
-}
-
-/// Like [`ask`], and also returns the `expect` of a write, which belongs into its [`RequestExtras`](crate::RequestExtras).
-///
-/// # Errors
 /// Fails if the JSON is invalid, a key is missing or wrong, or the service is not available.
-pub fn checked_ask(text: &str) -> Result<(RequestId, Ask, Option<Expectation>), BadAsk> {
+pub fn ask(text: &str) -> Result<(RequestId, Ask, RequestExtras), BadAsk> {
     let object = Bounds::REQUEST.parse(text.as_bytes())?;
     let Head { service, request_id } = Head::deserialize(&object)?;
     let id = request_id.map_or_else(RequestId::random, |id| RequestId::from(id.as_str()));
@@ -68,17 +56,16 @@ pub fn checked_ask(text: &str) -> Result<(RequestId, Ask, Option<Expectation>), 
         Some(Service::SYNC) => None,
         Some(service) if !service.is_for_people() => None,
         _ => match Query::read(&service, &object)? {
-            Some(query) if matches!(query.handler().audience(), Audience::Tools | Audience::Backups) => None,
+            Some(query) if matches!(query.facts().audience, Audience::Tools | Audience::Backups) => None,
             Some(query) => Some(Ask::Read(query)),
-            None => {
-                Operation::read(&service, &object)?.filter(|it| !it.handler().gives_a_session()).map(Ask::Do)
-            }
+            None => Operation::read(&service, &object)?.filter(|it| !it.facts().gives_a_session).map(Ask::Do),
         },
     };
+    let asked_as = Service::parse(&service).filter(|_| matches!(ask, Some(Ask::Read(_))));
     let ask = ask.ok_or(BadAsk::Service(service))?;
     let has_effect = matches!(ask, Ask::Do(_) | Ask::Invitation { .. });
-    let expectation = if has_effect { Option::deserialize(&object[Expectation::KEY])? } else { None };
-    Ok((id, ask, expectation))
+    let expect = if has_effect { Option::deserialize(&object[Expectation::KEY])? } else { None };
+    Ok((id, ask, RequestExtras { expect, asked_as, ..RequestExtras::default() }))
 }
 
 /// Encodes an event.
@@ -284,7 +271,10 @@ mod tests {
                 .then_some(0);
             let with = (*service == "show_prompts").then_some("ana");
             let request = json!({ "service": service, "person": "ana", "channel": "geral", "upto": 1, "since": since, "file": file, "offset": 0, "query": "", "targets": [1], "of": "a", "interaction": 1, "socket": 1, "bot": "ana", "message": "oi", "thread": 1, "call": 1, "with": with });
-            let asked = ask(&request.to_string()).ok().map(|(_, ask)| ask.service().as_str());
+            let asked = ask(&request.to_string())
+                .ok()
+                .and_then(|(_, _, extras)| extras.asked_as)
+                .map(Service::as_str);
             let refused = [
                 "sync",
                 "save_markers",

@@ -38,11 +38,11 @@ pub type ClientRequest = generic::ClientRequest<Chat>;
 /// The answer to a client's request.
 pub type Answer = generic::Answer<Refusal>;
 /// One message from servidor to servidor. The version of this protocol is in `crates/servidor/src/codec.rs`.
-pub type Message = generic::Message<Chat>;
+pub type Message = generic::Message<Entry, WriteRequest>;
 /// New entries and the commit index.
-pub type Batch = generic::Batch<Chat>;
+pub type Batch = generic::Batch<Entry>;
 /// Clients' writes on their way to the coordinator.
-pub type Submission = generic::Submission<Chat>;
+pub type Submission = generic::Submission<WriteRequest>;
 /// An event for logs and metrics.
 pub type Notice = generic::Notice<Entry>;
 
@@ -84,6 +84,7 @@ impl Replica {
         fn drained() -> bool;
         fn has_unapplied() -> bool;
         fn would_campaign_against(rank: u64) -> bool;
+        fn awaits_finish(now: Now) -> bool;
         fn hello(now: Now) -> Hello;
         fn status(now: Now) -> Status;
         fn agreed_time(now: Now) -> WallTime;

@@ -20,7 +20,6 @@ pub type Body = (NameRef, bool, Option<RequestId>, Payload);
 
 /// Bytes that cannot be decoded.
 #[derive(Debug, thiserror::Error)]
-#[non_exhaustive]
 pub enum Error {
     /// The bytes are not a value of the expected type.
     #[error(transparent)]

@@ -15,7 +15,6 @@ use crate::{AddressGuard, Connector, Error, Roots};
 
 /// How a [`Client`] differs from hyper's defaults.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 #[must_use]
 pub struct Options(legacy::Builder);
 
@@ -49,7 +48,6 @@ impl Options {
 
 /// Sends requests whose bodies have the type `B`. Clones share their connections.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Client<B, G = ()>(legacy::Client<HttpsConnector<Connector<G>>, B>);
 
 impl<B> Client<B>

@@ -47,7 +47,6 @@ impl AddressGuard for () {
 
 /// Opens connections for hyper's client.
 #[derive(Clone)]
-#[non_exhaustive]
 pub struct Connector<G>(Arc<(Option<G>, Matcher)>);
 
 impl<G: AddressGuard> Connector<G> {

@@ -7,7 +7,6 @@ use hyper_util::client::legacy;
 /// Why a request has no answer. Its text names all causes, but not the address, which may be a secret.
 #[derive(Debug, thiserror::Error)]
 #[error("{description}")]
-#[non_exhaustive]
 pub struct Error {
     description: String,
     source: Option<legacy::Error>,

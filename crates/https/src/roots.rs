@@ -9,7 +9,6 @@ use tower::BoxError;
 
 /// Trusted certificate authorities.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Roots(pub(crate) RootCertStore);
 
 impl Roots {

@@ -39,7 +39,6 @@ pub use scratch::folders as scratch_folders;
 // How much of a backup is restored.
 #[derive(clap::Args, Clone, Default)]
 #[allow(missing_docs, reason = "clap would show a description as that of the command")]
-#[non_exhaustive]
 pub struct Scope {
     /// Restore only this channel, with its messages, files and members. Can be repeated
     // PAPO_CHANNEL is the terminal client's, and must not cut a restore short.

@@ -44,7 +44,7 @@ impl Meaning {
             named.push(Named { kind, id, name: name.display().to_owned() });
             *name = NameRef::ById(id);
         }
-        Self { named, effects: operation.consequences().effects(&NameRef::ById(author_id)) }
+        Self { named, effects: operation.handler().effects(&NameRef::ById(author_id)) }
     }
 
     pub(crate) fn author(&self) -> &Named {

@@ -24,7 +24,6 @@ const IDLE_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Why a request has failed. It never quotes the answer, in which LiveKit repeats a refused token.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[non_exhaustive]
 pub enum Error {
     /// There is no connection, or it broke.
     #[error("cannot be reached: {0}")]

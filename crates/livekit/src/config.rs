@@ -16,7 +16,6 @@ const NO_STUN_SERVER: &str = "127.0.0.1:3478";
 
 /// Where LiveKit listens.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct ServerConfig {
     /// The address to which browsers send media.
     pub address: IpAddr,

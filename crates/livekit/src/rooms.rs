@@ -24,7 +24,6 @@ const RESOLVER_THREADS: usize = 8;
 
 /// The result of one poll.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct Listing {
     /// The rooms, or `None` if LiveKit has not named them. A room that has failed has its last known participants.
     pub rooms: Option<Vec<CallRoom>>,
@@ -34,7 +33,6 @@ pub struct Listing {
 
 /// The removal of one participant from a room, or of the whole room.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Eviction {
     room: String,
     identity: Option<String>,
@@ -59,7 +57,6 @@ enum Command {
 
 /// The handle of the thread. No method waits for LiveKit, and neither does dropping it.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct Rooms(UnboundedSender<Command>);
 
 impl Rooms {

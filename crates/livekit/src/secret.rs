@@ -16,7 +16,6 @@ const MIN_LENGTH: usize = 32;
 
 /// The secret that signs tokens. `Debug` does not show it.
 #[derive(Clone)]
-#[non_exhaustive]
 pub struct Secret(String);
 
 impl Secret {

@@ -15,7 +15,6 @@ const NAME_BYTES: usize = 256;
 
 /// A LiveKit server. `Display` shows its URL.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct LiveKit {
     authority: String,
     secret: Secret,

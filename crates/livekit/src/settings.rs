@@ -8,7 +8,6 @@ use crate::{LiveKit, Secret};
 
 /// Where LiveKit runs, and its secret.
 #[derive(Clone, Debug, Default, clap::Args)]
-#[non_exhaustive]
 pub struct LiveKitSettings {
     /// The internal address of the LiveKit server that carries calls, such as `http://livekit:7880`. Give it to all servidores and
     /// gateways [default: there are no calls]

@@ -28,7 +28,6 @@ const MAX_THREADS: usize = 16;
 const MAX_FAILURE: usize = 500;
 
 /// Hands mails to the mail server. It displays as that server, without the login.
-#[non_exhaustive]
 pub struct Sender {
     /// Each thread holds one reference.
     shared: Arc<Shared>,

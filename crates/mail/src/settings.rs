@@ -19,7 +19,6 @@ use crate::smtp_url::{Encryption, SmtpUrl};
 
 /// The settings of e-mail.
 #[derive(Clone, clap::Args)]
-#[non_exhaustive]
 pub struct MailSettings {
     // The secrets have no parser and take any value, because clap prints a value that it refuses.
     /// The mail server: `smtp://USER@HOST:587` with STARTTLS, or `smtps://USER@HOST:465`. Add `?tls=off` for a relay on another

@@ -14,7 +14,6 @@ const BREAKS: [&str; 5] = ["\n\n", "\n", ". ", "。", " "];
 
 /// The share of one message in a text.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Piece {
     /// Opens again what the cut before it has closed.
     pub opening: String,

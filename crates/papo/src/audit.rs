@@ -10,7 +10,7 @@ use jiff::tz::TimeZone;
 use papo_core::chat::query::{
     self, AuditEvent, AuditSource, AuditTrail, ExportDetails, Limit, QueryReply, TrailEvent,
 };
-use papo_core::chat::{AuditAction, LaterAction, Refusal};
+use papo_core::chat::{AuditAction, Refusal};
 use papo_core::log::{Index, NameRef};
 use papo_service::{Boot, Failure, Settings, columns, print_line};
 use papo_wire::timestamp;
@@ -65,7 +65,7 @@ impl Settings for Audit {}
 
 fn actions() -> impl Iterator<Item = &'static str> {
     let released = AuditAction::ALL.iter().map(|it| it.as_str());
-    released.chain(LaterAction::ALL.iter().map(|it| it.as_str()))
+    released.chain(AuditAction::ALL.iter().map(|it| it.as_str()))
 }
 
 /// Reads a filter as a name, or as the number of something deleted.

@@ -19,7 +19,6 @@ const JOINERS: [char; 2] = ['\u{200c}', '\u{200d}'];
 
 /// The start of a page, as it has arrived.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct Document {
     pub(crate) content_type: String,
     pub(crate) is_gzip: bool,
@@ -28,7 +27,6 @@ pub struct Document {
 
 /// What a page says about itself. Each text is one plain line that fits into an [`AddPreview`].
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Summary {
     /// The title.
     pub title: String,
@@ -37,7 +35,6 @@ pub struct Summary {
 }
 
 /// A document, with what was found in it so far.
-#[non_exhaustive]
 pub struct Parsed {
     pub(crate) document: Document,
     pub(crate) tags: Tags,

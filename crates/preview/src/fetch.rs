@@ -24,7 +24,6 @@ const AGENT: &str = "Mozilla/5.0 (compatible; Papobot; link preview)";
 
 /// Why a link has no preview. The texts do not repeat the link, which may be a secret.
 #[derive(Debug, thiserror::Error)]
-#[non_exhaustive]
 pub enum NoPreview {
     /// The link or a redirect has another scheme, or credentials.
     #[error("it is not a plain http or https address")]
@@ -56,7 +55,6 @@ pub enum NoPreview {
 }
 
 /// Fetches pages. It sends no cookies, and keeps no connections.
-#[non_exhaustive]
 pub struct Fetcher<G = Guard> {
     guard: Guard,
     client: Client<Empty<Bytes>, G>,

@@ -16,7 +16,6 @@ const WEB_PORTS: [u16; 2] = [80, 443];
 
 /// A site that an operator admits or excludes.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Host {
     name: url::Host,
     /// `None` admits the two ports of the web, and excludes all ports.
@@ -49,7 +48,6 @@ impl Host {
 
 /// Admits sites on the internet and those that the operator lists, unless the operator excludes them.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Guard {
     pub(crate) listed: Arc<[Host]>,
     pub(crate) excluded: Arc<[Host]>,

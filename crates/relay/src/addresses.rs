@@ -6,7 +6,6 @@ use crate::envelope::{Envelope, Kind};
 
 /// Where the app takes each kind of request.
 #[derive(Debug, clap::Args)]
-#[non_exhaustive]
 pub struct Addresses {
     /// Where the app takes events, such as `http://localhost:3000/slack/events`
     #[arg(value_name = "ADDRESS", value_parser = whole)]

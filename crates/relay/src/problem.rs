@@ -4,7 +4,6 @@ use http::StatusCode;
 
 /// Why nothing can be relayed. Its text is in English and Portuguese, and has no secret.
 #[derive(Debug, thiserror::Error)]
-#[non_exhaustive]
 pub enum Problem {
     /// A variable is missing.
     #[error("Set the variable {0}, as for the app. / Defina a variável {0}, como para o app.")]

@@ -91,7 +91,7 @@ impl RescuedChat {
 
     fn plan(&self, query: &Query) -> Result<query::Plan, Refusal> {
         let chat = &self.state;
-        query.handler().plan(Asker {
+        query.rule().plan(Asker {
             chat,
             live: &mut Live::default(),
             now: Instant::ZERO,

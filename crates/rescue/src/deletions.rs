@@ -43,8 +43,7 @@ impl Replay {
     }
 
     fn take_later_entry(&mut self, entry: Entry, may_apply: bool) -> io::Result<()> {
-        let effects =
-            entry.payload.operation().map(|operation| operation.consequences().effects(&entry.author));
+        let effects = entry.payload.operation().map(|operation| operation.handler().effects(&entry.author));
         let decision = effects.as_ref().and_then(|effects| effects.decisions.first());
         let target = entry.payload.operation().and_then(|operation| operation.handler().target_entry());
         let mut matters =

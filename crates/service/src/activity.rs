@@ -8,7 +8,6 @@ use papo_core::log::Index;
 
 /// A piece of work. It has no place for users' texts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Activity {
     /// A parser, or another job with this name.
     Job(&'static str),

@@ -22,7 +22,6 @@ use crate::{
 
 /// What a binary's function gets from [`run`].
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct Boot<S> {
     /// The validated settings.
     pub settings: S,

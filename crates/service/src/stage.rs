@@ -16,7 +16,6 @@ const BAR_CELLS: (usize, usize) = (10, 30);
 const TEXT_COLUMNS: usize = 90;
 
 /// A step whose progress is shown until it is dropped.
-#[non_exhaustive]
 pub struct Stage {
     what: &'static str,
     unit: &'static str,

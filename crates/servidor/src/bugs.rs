@@ -29,9 +29,9 @@ pub(crate) fn decoding<T>(decode: impl FnOnce() -> T) -> Option<T> {
 /// Decodes a request, and returns `None` if that panics.
 pub(crate) fn decode_request(payload: &[u8]) -> Option<Result<Received, BadRequest>> {
     decoding(|| {
-        let (request, extras) = Request::decode_with_extras(payload)?;
+        let request = Request::decode(payload)?;
         strike("decode", request.service().as_str());
-        Ok(Received::new(request, extras))
+        Ok(request.into())
     })
 }
 

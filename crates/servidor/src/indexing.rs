@@ -7,8 +7,8 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 
+use papo_core::chat::OLDEST_SERVED_VERSION;
 use papo_core::chat::ViewUpdate;
-use papo_core::chat::query::Query;
 use papo_core::log::Index;
 use papo_store::Views;
 
@@ -73,10 +73,10 @@ impl Indexing {
         self.views()
     }
 
-    /// Starts the search index once the cluster offers search: an earlier release would not erase words from it. Returns how many
-    /// entries it covers.
+    /// Starts the search index once the chat is served: until then, the disk may return to a release that would not erase words from it.
+    /// Returns how many entries it covers.
     pub(crate) fn keep_search_index(&mut self, cluster_version: u32) -> Index {
-        if Query::introduced_in("search") <= Some(cluster_version)
+        if cluster_version >= OLDEST_SERVED_VERSION
             && let Err(error) = self.views.start_search_index(self.erase_within)
         {
             tracing::warn!(%error, "cannot start the search index");

@@ -223,8 +223,7 @@ impl Metrics {
     }
 
     pub(crate) fn answered(&self, service: Service, result: &'static str) {
-        // Gateways ask `full_search` in place of `search`, and so on. Operators' alerts know the released names.
-        let service = service.as_str().trim_start_matches("full_");
+        let service = service.without_alias().as_str();
         self.answers.get_or_create(&[("service", service), ("result", result)]).inc();
     }
 

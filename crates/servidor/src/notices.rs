@@ -131,6 +131,12 @@ impl Notices {
         }
     }
 
+    pub(crate) fn tell_unfinished(&mut self, in_force: u32) {
+        if self.is_due("unfinished") {
+            tracing::error!("{}", papo_status::unfinished(in_force));
+        }
+    }
+
     pub(crate) fn tell_too_old(&mut self, servidor: &str) {
         if self.is_due("too old") {
             tracing::error!("{}", papo_status::too_old(servidor));

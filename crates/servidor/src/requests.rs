@@ -457,14 +457,25 @@ impl<B> ClientRequests<B> {
         answer: Result<Answer, Failure>,
         index: Option<u64>,
     ) -> Outgoing<B> {
+        self.reply_as(now, replica, origin, answer.map(|answer| (answer.service(), answer)), index)
+    }
+
+    /// The same with the name under which a read was asked, which may be an alias.
+    fn reply_as(
+        &mut self,
+        now: Now,
+        replica: &Replica,
+        origin: Origin<B>,
+        answer: Result<(Service, Answer), Failure>,
+        index: Option<u64>,
+    ) -> Outgoing<B> {
         let index = index.unwrap_or_else(|| replica.chat().last_applied());
         let (time, clock) = self.stamps(now, replica);
-        let encode = |answer| Reply { time, clock, index, answer }.encode();
-        let encoded = answer.and_then(|mut answer| {
-            let service = answer.service();
+        let reply = |answer| Reply { time, clock, index, answer };
+        let encoded = answer.and_then(|(service, mut answer)| {
             let payload = contain("encode", service, || {
                 self.add_file_settings(&mut answer);
-                encode(Ok(answer))
+                reply(Ok(answer)).encode_as(service)
             });
             let payload = payload.map_err(|reason| Failure::new(service, reason))?;
             self.metrics.answered(service, "ok");
@@ -472,7 +483,7 @@ impl<B> ClientRequests<B> {
         });
         let payload = encoded.unwrap_or_else(|failure| {
             self.note_failure(&failure);
-            encode(Err(failure))
+            reply(Err(failure)).encode()
         });
         self.outgoing(origin, index, payload)
     }

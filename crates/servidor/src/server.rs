@@ -420,6 +420,9 @@ impl<N: Net> Server<N> {
             pushes.follow(self.clocks.now(), &self.replica);
         }
         self.metrics.show(&status);
+        if self.replica.awaits_finish(self.clocks.now()) {
+            self.notices.tell_unfinished(status.cluster_version);
+        }
         self.notices.tell_clock(self.replica.clock_state(self.clocks.now()));
         let places = self.requests.review_places(self.clocks.now(), &self.replica);
         self.metrics.show_places(if self.replica.coordinates() { &places } else { &[] });

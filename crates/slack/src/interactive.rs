@@ -18,7 +18,6 @@ const EXCERPT: usize = 60;
 
 /// What people can press in a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Interactive {
     /// At least one control, within the core's limits.
     pub controls: Vec<Control>,

@@ -21,7 +21,6 @@ const MAX_PARTS: usize = 40;
 
 /// What the ids in a message stand for.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct IdNames {
     /// For the [`mentioned_ids`](crate::mentioned_ids).
     pub in_texts: HashMap<String, String>,
@@ -31,7 +30,6 @@ pub struct IdNames {
 
 /// What a program posts.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct LongMessage {
     /// At least one.
     pub parts: Vec<Part>,
@@ -45,7 +43,6 @@ pub struct LongMessage {
 
 /// One message of Papo.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Part {
     /// Markdown that is valid as the text of a message.
     pub text: String,

@@ -21,13 +21,12 @@ pub use notes::{Note, notes};
 pub use places::{Flaw, Place, is_live, places, worst};
 pub use problems::{Problem, judge, lacks_key};
 pub use reach::running_gateways;
-pub use releases::{OLDEST_PEER_VERSION, too_old};
+pub use releases::{OLDEST_PEER_VERSION, too_old, unfinished};
 pub use report::report;
 pub use sentences::{place_name, sentence};
 
 /// The answer of one servidor.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Servidor<'a> {
     /// Its status.
     pub status: &'a Status,

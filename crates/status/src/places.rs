@@ -37,7 +37,6 @@ pub enum Flaw {
 
 /// A place to which the chat is archived.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Place {
     /// Its name.
     #[serde(rename = "place")]

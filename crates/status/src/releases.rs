@@ -1,5 +1,7 @@
 //! Which releases may run beside this one.
 
+use papo_core::chat::OLDEST_SERVED_VERSION;
+
 /// The oldest release from which a rolling upgrade works. `helm/papo/templates/_upgrade.tpl` names it too.
 const OLDEST_RELEASE: &str = "0.5.0";
 /// The newest cluster version that it supports. Servidores tell each other only this number.
@@ -11,5 +13,14 @@ pub fn too_old(servidor: &str) -> String {
         "{servidor} runs a release before {OLDEST_RELEASE}, and servidores of this release refuse to work with it. \
          Either upgrade the whole chat to {OLDEST_RELEASE} first, or stop all its programs, replace them and start them \
          (docs/operating/earlier-releases.md)."
+    )
+}
+
+/// Says in English why a servidor of this release does not serve beside those of the release before, and what to do.
+pub fn unfinished(in_force: u32) -> String {
+    format!(
+        "the chat has cluster version {in_force}, because the upgrade to {OLDEST_RELEASE} is not finished, and this release serves only \
+         from version {OLDEST_SERVED_VERSION} on. Run `papo upgrade finish` of {OLDEST_RELEASE}, and the upgrade goes on by itself \
+         (docs/operating/upgrading.md)."
     )
 }

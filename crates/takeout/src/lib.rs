@@ -36,7 +36,6 @@ pub use crate::target::Target;
 use crate::threads::Timelines;
 
 /// What is written.
-#[non_exhaustive]
 pub enum Format {
     /// What Slack's exports have, with the bytes of files.
     Slack,

@@ -66,7 +66,6 @@ impl Contents {
 
 /// Which part of the history is written.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Limits {
     /// Only what this account wrote, and all of its direct conversations and groups.
     pub user: Option<String>,

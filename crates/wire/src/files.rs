@@ -17,7 +17,6 @@ pub const PAGE: usize = 50;
 /// Asks for a report, after starting what its keys say.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct FilesRequest {
     /// Starts a check of the disk.
     pub check: bool,
@@ -33,7 +32,6 @@ pub struct FilesRequest {
 
 /// What a servidor knows of its files.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct FilesReport {
     /// How many files the chat has.
     pub files: u64,

@@ -13,7 +13,6 @@ use crate::limits::Limits;
 /// What a gateway says of itself, once a second.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct GatewayReport {
     /// Random for each process.
     pub id: u32,

@@ -9,7 +9,7 @@ use serde_json::{Map, Value};
 pub use self::bounded::Bounds;
 use crate::record::Flat;
 use crate::reply::{Answer, HistoryPage, Reply, SyncPage};
-use crate::request::{BadRequest, Request, RequestExtras};
+use crate::request::{BadRequest, Request};
 use crate::{Service, codec};
 
 /// Reads a request from the keys of its `data`.
@@ -17,23 +17,12 @@ use crate::{Service, codec};
 /// # Errors
 /// Returns what a servidor would find wrong with it.
 pub fn request(service: Service, data: &Map<String, Value>) -> Result<Request, BadRequest> {
-    request_with_extras(service, data).map(|(request, _)| request)
-}
-
-/// The same with the keys that [`Request`] has no field for.
-///
-/// # Errors
-/// See [`request`].
-pub fn request_with_extras(
-    service: Service,
-    data: &Map<String, Value>,
-) -> Result<(Request, RequestExtras), BadRequest> {
     #[derive(Serialize)]
     struct Message<'a> {
         service: &'a str,
         data: &'a Map<String, Value>,
     }
-    Request::decode_with_extras(&codec::to_vec(&Message { service: service.as_str(), data }))
+    Request::decode(&codec::to_vec(&Message { service: service.as_str(), data }))
 }
 
 /// Returns the `data` that a servidor gets of a request. `None` if it has bytes, which JSON lacks.

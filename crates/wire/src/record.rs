@@ -25,7 +25,7 @@ pub(crate) enum Author<'a> {
 
 impl<'a> Author<'a> {
     pub(crate) fn of(operation: &Operation, name: &'a str) -> Self {
-        match operation.handler().author_key() {
+        match operation.facts().author_key {
             "src" => Self::Src(name),
             "by" => Self::By(name),
             _ => Self::User(name),
@@ -45,7 +45,7 @@ pub(crate) struct Authors<'a> {
 impl<'a> Authors<'a> {
     /// Returns the author of `operation`, or of a request without one.
     pub(crate) fn of(self, operation: Option<&Operation>) -> Option<&'a str> {
-        match operation.map(|operation| operation.handler().author_key()) {
+        match operation.map(|operation| operation.facts().author_key) {
             // Here `user` is someone else.
             Some("by") => self.by,
             _ => self.src.or(self.user),

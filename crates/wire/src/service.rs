@@ -1,4 +1,4 @@
-use std::collections::HashMap;
+use std::collections::HashSet;
 use std::fmt;
 use std::sync::LazyLock;
 
@@ -10,9 +10,9 @@ use papo_core::chat::query::{DescribeFile, Download, Query, QueryReply, Storage}
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Service(&'static str);
 
-/// The cluster version of each service. Every request is looked up several times on its way, and `features` looks up all services.
-static VERSIONS: LazyLock<HashMap<&'static str, u32>> =
-    LazyLock::new(|| Service::all().map(|service| (service.0, service.find_version())).collect());
+/// The names of all services. Every request is looked up several times on its way.
+static NAMES: LazyLock<HashSet<&'static str>> =
+    LazyLock::new(|| Service::all().map(Service::as_str).collect());
 
 impl Service {
     /// Lists the users.
@@ -51,9 +51,9 @@ impl Service {
 
     /// Returns all services.
     pub fn all() -> impl Iterator<Item = Self> {
-        let operations = Operation::WIRE_NAMES
-            .iter()
-            .filter(|name| Operation::requester_of(name) != Some(Requester::Servidor));
+        let operations = Operation::WIRE_NAMES.iter().filter(|name| {
+            Operation::facts_of(name).is_some_and(|facts| facts.requester != Requester::Servidor)
+        });
         let listed = operations.chain(Query::WIRE_NAMES).map(|name| Self(name));
         listed.chain(Self::OTHER_READS).chain([Self::IMPORT, Self::RESTORE])
     }
@@ -65,21 +65,18 @@ impl Service {
 
     /// Returns the service with that name, if there is one.
     pub fn parse(name: &str) -> Option<Self> {
-        VERSIONS.get_key_value(name).map(|(name, _)| Self(name))
+        NAMES.get(name).map(|name| Self(name))
     }
 
     /// The cluster version from which on every servidor offers it.
     pub fn since_version(self) -> u32 {
-        // The table lacks the operations that only servidores request.
-        VERSIONS.get(self.0).copied().unwrap_or_else(|| self.find_version())
+        Query::introduced_in(self.0).or_else(|| Operation::introduced_in(self.0)).unwrap_or(1)
     }
 
-    fn find_version(self) -> u32 {
-        match self {
-            Self::STATUS | Self::EXPORT | Self::IMPORT | Self::INVITATION => 1,
-            Self::FEATURES => 2,
-            Self(name) => Query::introduced_in(name).unwrap_or_else(|| Operation::introduced_in(name)),
-        }
+    /// The service for which this one is an alias, or else this one.
+    #[must_use]
+    pub fn without_alias(self) -> Self {
+        Query::name_behind(self.0).map_or(self, Self)
     }
 
     /// Whether a servidor may have to check or hash a password, which takes long on purpose.
@@ -102,17 +99,19 @@ impl Service {
 
     /// Whether the service may change the replicated state. If such a request is not answered, it may or may not have taken effect.
     pub fn is_write(self) -> bool {
-        !Self::OTHER_READS.contains(&self) && !Query::WIRE_NAMES.contains(&self.0)
+        !Self::OTHER_READS.contains(&self) && Query::introduced_in(self.0).is_none()
     }
 
     /// Whether a person may request it through a gateway: not the services of operators, servidores and gateways themselves,
     /// and not those that carry bytes, for which it has routes of their own.
     pub fn is_for_people(self) -> bool {
-        ![Self::STATUS, Self::EXPORT, Self::IMPORT, Self::RESTORE, Self::CHUNK, Self::DOWNLOAD]
-            .contains(&self)
-            && Operation::requester_of(self.0).is_none()
-            && !Operation::is_for_operators(self.0)
-            && !Query::is_for_tools(self.0)
+        if let Some(facts) = Operation::facts_of(self.0) {
+            self != Self::CHUNK && facts.requester.may_be_person()
+        } else if let Some(facts) = Query::facts_of(self.0) {
+            self != Self::DOWNLOAD && facts.for_people
+        } else {
+            [Self::FEATURES, Self::INVITATION].contains(&self)
+        }
     }
 
     /// Whether its request may be [longer than others](crate::limits::VIEW_REQUEST_BYTES), because it carries a view or its values.
@@ -122,7 +121,7 @@ impl Service {
 
     /// Whether it needs what only the coordinator knows outside the log.
     pub fn is_live(self) -> bool {
-        Query::is_live(self.0)
+        Query::facts_of(self.0).is_some_and(|facts| facts.is_live)
     }
 
     pub(crate) const fn of_reply(reply: &QueryReply) -> Self {
@@ -130,7 +129,7 @@ impl Service {
     }
 
     /// The service that answers a query.
-    pub const fn of_query(query: &Query) -> Self {
+    pub fn of_query(query: &Query) -> Self {
         Self(query.wire_name())
     }
 }

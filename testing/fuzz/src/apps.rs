@@ -37,7 +37,7 @@ pub(crate) fn act(
     channel: &str,
     random: &mut fastrand::Rng,
 ) {
-    if chat.state.cluster_version() < Operation::introduced_in(service) {
+    if Some(chat.state.cluster_version()) < Operation::introduced_in(service) {
         return;
     }
     let admin = USERS.into_iter().find(|user| chat.state.is_admin(&name(user))).unwrap_or(person);

@@ -16,7 +16,7 @@ impl MemoryChat {
         let message = self.authorize(author, message)?.operation().expect("it is one").clone();
         let mut extras = MessageExtras::default();
         extras.call = true;
-        let payload = Payload::message(message, extras, self.state.cluster_version());
+        let payload = Payload::message(message, extras);
         let call = self.append(Some(&name(author)), self.state.has_account(&name(author)), None, payload)?;
         self.live.announce(&self.state, self.accepted.last().expect("the start is there"));
         Ok(call)

@@ -128,16 +128,16 @@ impl MemoryChat {
             *named = name(named.display()).into();
         }
         let is_view = matches!(&operation, Operation::Interact(request) if request.view.is_some());
-        let handler = operation.handler_mut();
-        if let Some(target) = handler.entry_to_authorize(&self.state) {
+        let rule = operation.rule_mut();
+        if let Some(target) = rule.entry_to_authorize(&self.state) {
             let entry =
                 self.tables.entry(target).filter(|entry| is_view || was_accepted(&self.tables, entry));
             let record = entry.and_then(|entry| self.state.target(&entry)).ok_or(Refusal::NoSuchMessage)?;
-            handler.authorize(&self.state, &name(author), &record)?;
-            handler.check_limits(&self.tables, self.user(author).unwrap_or(0))?;
+            rule.authorize(&self.state, &name(author), &record)?;
+            rule.check_limits(&self.tables, self.user(author).unwrap_or(0))?;
         }
-        handler.use_random(self.salt());
-        handler.use_state(&self.state);
+        rule.use_random(self.salt());
+        rule.use_state(&self.state);
         if let Some((prefix, digest)) = handler.token_mut() {
             *digest =
                 TokenDigest::of(&format!("{prefix}{}.{}", self.time.as_nanos(), self.state.last_applied()));
@@ -192,7 +192,7 @@ impl MemoryChat {
             *named = name(named.display()).into();
         }
         let user = self.user(user);
-        let reply: QueryReply = match query.handler().plan(Asker {
+        let reply: QueryReply = match query.rule().plan(Asker {
             chat: &self.state,
             live: &mut self.live,
             now: self.now,
@@ -549,7 +549,7 @@ impl MemoryChat {
         if service == "read" && keys.get("upto").is_some() {
             let _ = self.ask(author, service, keys);
         } else if let Ok(Some(mut operation)) = Operation::read(service, keys) {
-            if operation.handler().requester() == Requester::Servidor {
+            if operation.facts().requester == Requester::Servidor {
                 self.save_markers();
                 self.remind();
                 return self.purge();

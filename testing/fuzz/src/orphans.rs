@@ -6,8 +6,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use papo_core::chat::operation::{ConversationRef, DeleteMessage, OperationHandler};
-use papo_core::chat::query::{Asker, Directory, People, Plan, QueryHandler, QueryReply};
+use papo_core::chat::operation::{ConversationRef, DeleteMessage, Rule};
+use papo_core::chat::query::{Asker, Directory, People, Plan, QueryReply, QueryRule};
 use papo_core::chat::{ChatState, ConversationId, Live, Operation};
 use papo_core::clock::Instant;
 use papo_core::log::{Entry, Index, Name, NameKind, NameRef};
@@ -134,7 +134,7 @@ fn spelled(display: &str) -> Name {
     Name { display: display.to_owned(), key: String::new() }
 }
 
-fn ask(chat: &ChatState, user: Option<Index>, query: &dyn QueryHandler) -> QueryReply {
+fn ask(chat: &ChatState, user: Option<Index>, query: &dyn QueryRule) -> QueryReply {
     match query.plan(Asker { chat, live: &mut Live::default(), now: Instant::ZERO, time: chat.time(), user })
     {
         Ok(Plan::Reply(reply)) => reply,

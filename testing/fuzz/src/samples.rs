@@ -42,7 +42,7 @@ pub fn name(display: &str) -> Name {
 /// # Panics
 /// If there is no such operation, or one of its fields is missing in this file. Add it then.
 pub fn operation(service: &str, channel: &str, user: &str, text: &str) -> Operation {
-    operation_at(Operation::introduced_in(service), service, channel, user, text)
+    operation_at(Operation::introduced_in(service).expect("it is an operation"), service, channel, user, text)
 }
 
 /// Returns the keys that only this operation has, or that mean something else in others.
@@ -108,10 +108,19 @@ fn own_keys(service: &str, bot: &str, text: &str) -> Value {
 
 /// Returns the operations that a cluster version introduced or gave new fields.
 pub fn operations_added_in(version: u32, channel: &str, user: &str, text: &str) -> Vec<Operation> {
-    let services =
-        Operation::WIRE_NAMES.iter().filter(|service| Operation::introduced_in(service) <= version);
-    let operations = services.map(|service| operation_at(version, service, channel, user, text));
-    operations.filter(|operation| operation.handler().since_version() == version).collect()
+    let extended: &[&str] = match version {
+        2 => &["publish", "message", "delete"],
+        3 => &["publish", "message", "edit", "invitation_link"],
+        5 => &["accept_invitation", "invitation_note", "mail_invitation"],
+        _ => &[],
+    };
+    let is_added =
+        |service: &&&str| Operation::introduced_in(service) == Some(version) || extended.contains(service);
+    Operation::WIRE_NAMES
+        .iter()
+        .filter(is_added)
+        .map(|service| operation_at(version, service, channel, user, text))
+        .collect()
 }
 
 /// Returns an [`operation`] with all fields that it has in that cluster version.
@@ -701,14 +710,14 @@ fn everyday(first: Index) -> impl Iterator<Item = (Option<Name>, RequestId, Payl
 }
 
 /// Returns a message with a keyword and without a preview, and one that sends a scheduled message.
-fn with_extras(version: u32) -> [(Option<Name>, RequestId, Payload); 2] {
+fn with_extras() -> [(Option<Name>, RequestId, Payload); 2] {
     [("sem-previa", None), ("agendada", Some(2))].map(|(id, scheduled)| {
         let mut extras = MessageExtras::default();
         extras.no_preview = scheduled.is_none();
         extras.scheduled = scheduled;
         extras.keywords.now.extend(scheduled.is_none().then_some(7));
         let message = operation_at(1, "publish", "Geral", "dora", "https://example.org/");
-        (Some(name("dora")), RequestId::Client(id.to_owned()), Payload::message(message, extras, version))
+        (Some(name("dora")), RequestId::Client(id.to_owned()), Payload::message(message, extras))
     })
 }
 
@@ -722,7 +731,7 @@ fn with_call(first: Index) -> [(Option<Name>, RequestId, Payload); 2] {
         end.target = first;
     }
     [
-        (Some(name("dora")), RequestId::Client("chamada".to_owned()), Payload::message(start, extras, 5)),
+        (Some(name("dora")), RequestId::Client("chamada".to_owned()), Payload::message(start, extras)),
         (None, RequestId::Operator("chamada".to_owned()), end.into()),
     ]
 }
@@ -881,7 +890,13 @@ pub fn write_requests(version: u32) -> Vec<WriteRequest> {
         Payload::Files(FileUpkeep::Delete(FileId(404))),
         operation("accept_clock", "", "", "").into(),
     ];
-    let upkeep = upkeep.into_iter().filter(|payload| payload.required_version() <= version).map(operator);
+    let since_version = |payload: &Payload| match payload {
+        Payload::Files(FileUpkeep::Delete(_)) => 5,
+        Payload::Expire(expiry) if expiry.account.is_some() => 3,
+        Payload::Fork(_) => 3,
+        payload => payload.required_version().max(2),
+    };
+    let upkeep = upkeep.into_iter().filter(|payload| since_version(payload) <= version).map(operator);
     let all = operators.into_iter().chain(logins).chain(people).chain(imported).chain(about_others);
     // These delete the channel and then Ana's account, so they must come last.
     let is_last = |(_, _, payload): &(_, _, Payload)| {
@@ -893,7 +908,7 @@ pub fn write_requests(version: u32) -> Vec<WriteRequest> {
         all.extend(everyday((system(version).len() + all.len() + 1) as Index));
     }
     if version >= 5 {
-        all.extend(with_extras(version));
+        all.extend(with_extras());
         all.push(with_expectation());
         all.extend(with_text_file());
         all.extend(with_long_answer());
@@ -986,13 +1001,9 @@ mod tests {
 
     use super::*;
 
-    /// An operation that claimed an earlier version would be sent to builds that cannot read it.
+    /// Backups give these operations files of their own.
     #[test]
-    fn every_operation_needs_the_version_that_introduced_it() {
-        for service in Operation::WIRE_NAMES {
-            let since = operation(service, "geral", "ana", "oi").handler().since_version();
-            assert_eq!(since, Operation::introduced_in(service), "{service}");
-        }
+    fn the_operations_of_the_first_version_stay_the_same() {
         let first: Vec<_> =
             operations_added_in(1, "geral", "ana", "oi").iter().map(Operation::wire_name).collect();
         assert_eq!(

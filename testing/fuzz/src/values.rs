@@ -61,7 +61,7 @@ pub fn operation(
 ) -> BoxedStrategy<Operation> {
     (select(Operation::WIRE_NAMES), 1..=CLUSTER_VERSION, name.clone(), name, text)
         .prop_map(|(service, version, channel, user, text)| {
-            let version = version.max(Operation::introduced_in(service));
+            let version = version.max(Operation::introduced_in(service).expect("it is listed"));
             samples::operation_at(version, service, &channel, &user, &text)
         })
         .boxed()

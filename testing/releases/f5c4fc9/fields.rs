@@ -128,7 +128,7 @@ mod client_query {
         enum BotEventKind {}
         enum CallKind {}
         enum Doubt {}
-        enum LaterAction {}
+        enum AuditAction {}
         enum Likeness {}
         open AuditTrail { audit, actor_number, person_number, channel_number }
         open BotEvent {

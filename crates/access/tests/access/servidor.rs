@@ -62,7 +62,7 @@ pub(crate) fn send(
                 Step::Status | Step::Records { .. } => return Ok(json!({})),
                 Step::Query(query) => {
                     let (now, time, user) = (chat.now, chat.time, request.authenticated_user);
-                    let plan = query.handler().plan(Asker {
+                    let plan = query.rule().plan(Asker {
                         chat: &chat.state,
                         live: &mut chat.live,
                         now,

@@ -30,7 +30,7 @@ fn a_client_without_a_session_learns_which_operations_the_log_accepts() {
             .iter()
             .filter(|name| Operation::requester_of(name) != Some(Requester::Servidor))
         {
-            let needed = operation(service, "geral", "bia", "oi").handler().since_version();
+            let needed = operation(service, "geral", "bia", "oi").since_version();
             assert_eq!(features.offers(service), needed <= version, "{service} in version {version}");
         }
     }

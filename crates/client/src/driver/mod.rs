@@ -66,7 +66,6 @@ pub(crate) enum Command {
     },
     Call {
         request: Request,
-        extras: RequestExtras,
         patience: Duration,
         on_reply: OnReply,
     },
@@ -264,9 +263,9 @@ impl<N: Net> Driver<N> {
                     let now = self.now();
                     self.with(session, |session| session.change_password(now, request, present, new))?;
                 }
-                Ok(Command::Call { request, extras, patience, on_reply }) => {
+                Ok(Command::Call { request, patience, on_reply }) => {
                     let now = self.now();
-                    self.stateless.add(now, request, extras, patience, on_reply);
+                    self.stateless.add(now, request, patience, on_reply);
                 }
                 Ok(Command::Report { report, echoed }) => {
                     self.subscriptions.await_echo(&mut self.net, report.echo_topic(), echoed);

@@ -9,9 +9,9 @@ use papo_core::clock::Instant;
 use papo_core::log::{Index, Name};
 use papo_wire::Secret;
 use papo_wire::reply::{Failure, Reason};
-use papo_wire::request::{Body, Request, RequestExtras};
+use papo_wire::request::{Body, Request};
 
-use crate::{RequestId, RequestOutcome, Saved};
+use crate::{RequestId, RequestOutcome, Saved, Service};
 
 /// The least delay before a retry with a password. If many log in at once, hashing takes a while, and each copy of a request would
 /// take as long again.
@@ -74,7 +74,8 @@ pub(super) struct Call<P = Purpose> {
     pub(super) purpose: P,
     /// The encoded fields. Every attempt sends the same ones, except for `seen`.
     pub(super) request: Request,
-    pub(super) extras: RequestExtras,
+    /// The name under which it is answered. A read with two names may be sent under the other one.
+    pub(super) service: Service,
     /// The index of its record, if that has arrived before the answer.
     pub(super) stored_at: Option<Index>,
     /// The number of attempts. At most the last one was not sent.
@@ -101,16 +102,12 @@ impl Call {
 }
 
 impl<P> Call<P> {
-    pub(super) fn new(
-        purpose: P,
-        request: Request,
-        extras: RequestExtras,
-        deadline: Option<Instant>,
-    ) -> Self {
+    pub(super) fn new(purpose: P, mut request: Request, deadline: Option<Instant>) -> Self {
+        let service = request.extras.asked_as.take().unwrap_or_else(|| request.service().without_alias());
         Self {
             purpose,
             request,
-            extras,
+            service,
             stored_at: None,
             attempts: 0,
             unanswered: 0,
@@ -171,7 +168,7 @@ impl<P> Call<P> {
 
     /// The outcome if no further answer arrives.
     pub(super) fn give_up(&self) -> RequestOutcome {
-        let service = self.request.service();
+        let service = self.service;
         let explained = |reason, text: &'static str, english: &'static str| {
             Failure::explained(service, reason, text).in_english(english)
         };

@@ -204,7 +204,7 @@ impl Session {
         password: Option<Secret>,
         patience: Option<Duration>,
     ) {
-        let service = ask.service();
+        let service = extras.asked_as.unwrap_or_else(|| ask.service());
         let (body, effect) = match ask.prepare(self.account.is_some()) {
             Ok((body, Effect::SetPassword { new, .. })) => {
                 (body, Effect::SetPassword { new, present: password })
@@ -502,7 +502,7 @@ impl Session {
         now: Now,
         purpose: Purpose,
         body: Body,
-        mut extras: RequestExtras,
+        extras: RequestExtras,
         deadline: Option<Instant>,
     ) -> CallId {
         self.clock = self.clock.tick();
@@ -514,6 +514,7 @@ impl Session {
             clock: self.clock,
             timestamp: Some(now.wall),
             session: account.and_then(Account::session),
+            extras,
             ..Request::new(body)
         };
         if let Purpose::Asked(id, effect) = &purpose {
@@ -521,7 +522,7 @@ impl Session {
             if let Effect::SetPassword { new, present } = effect {
                 request.password.clone_from(present);
                 request.new = Some(new.clone());
-                extras.device = self.device;
+                request.extras.device = self.device;
             }
             if let Effect::LogIn { user, saved, password, invitation, register } = effect {
                 self.device = extras.device;
@@ -535,7 +536,7 @@ impl Session {
                 request.seen = self.seen.max(saved.as_ref().map_or(0, |saved| saved.seen));
             }
         }
-        let id = self.calls.add(Call::new(purpose, request, extras, deadline));
+        let id = self.calls.add(Call::new(purpose, request, deadline));
         self.send(now, id);
         id
     }
@@ -543,7 +544,7 @@ impl Session {
     fn send(&mut self, now: Now, id: CallId) {
         let call = self.calls.get_mut(id).expect("only calls in flight are sent");
         let attempt = call.attempt(now.instant, self.options.timing.retry);
-        let payload = call.request.encode_with(call.extras);
+        let payload = call.request.encode();
         self.pulse.asked(now.instant);
         self.out.push_back(Output::Send { call: id, attempt, payload });
     }
@@ -570,7 +571,7 @@ impl Session {
                 if let RequestOutcome::Stored(answer) = &outcome {
                     self.take_effect(now, effect, answer, index);
                 }
-                let (service, seen) = (call.request.service(), call.request.seen);
+                let (service, seen) = (call.service, call.request.seen);
                 self.tell(Event::Answered(Answered { request, service, seen, index, outcome }));
                 if self.writing == Some(id) {
                     self.writing = None;

@@ -8,7 +8,7 @@ use std::time::Duration;
 use papo_core::clock::{Instant, Lamport, Now};
 use papo_core::log::Index;
 use papo_wire::reply::{Failure, Reason, Reply};
-use papo_wire::request::{Request, RequestExtras};
+use papo_wire::request::Request;
 
 use super::call::{Call, CallId};
 use super::{PAUSE, pause};
@@ -50,23 +50,13 @@ pub(crate) struct StatelessCalls {
 }
 
 impl StatelessCalls {
-    pub(crate) fn add(
-        &mut self,
-        now: Now,
-        mut request: Request,
-        extras: RequestExtras,
-        patience: Duration,
-        on_reply: OnReply,
-    ) {
+    pub(crate) fn add(&mut self, now: Now, mut request: Request, patience: Duration, on_reply: OnReply) {
         self.last = self.last.wrapping_add(1);
         self.clock = self.clock.tick();
         let caller = Caller { on_reply, seen: request.seen, way: None };
         request.seen = request.seen.max(self.seen);
         request.clock = request.clock.max(self.clock);
-        self.put(
-            CallId(self.last),
-            Box::new(Call::new(caller, request, extras, Some(now.instant + patience))),
-        );
+        self.put(CallId(self.last), Box::new(Call::new(caller, request, Some(now.instant + patience))));
     }
 
     /// When to call [`StatelessCalls::poll`] next.
@@ -87,11 +77,7 @@ impl StatelessCalls {
                 continue;
             }
             call.attempt(now.instant, Timing::default().retry);
-            let attempt = Attempt {
-                call: id,
-                last_way: call.purpose.way,
-                payload: call.request.encode_with(call.extras),
-            };
+            let attempt = Attempt { call: id, last_way: call.purpose.way, payload: call.request.encode() };
             self.put(id, call);
             return Some(attempt);
         }
@@ -173,13 +159,7 @@ mod tests {
             seen,
             ..Request::new(Body::Write(Logout::default().into()))
         };
-        calls.add(
-            at(1),
-            request,
-            RequestExtras::default(),
-            PATIENCE,
-            OnReply(Box::new(move |reply| sender.send(reply).unwrap())),
-        );
+        calls.add(at(1), request, PATIENCE, OnReply(Box::new(move |reply| sender.send(reply).unwrap())));
         replies
     }
 
@@ -214,7 +194,7 @@ mod tests {
         let mut calls = StatelessCalls::default();
         let file = "00000000000000ab".parse().unwrap();
         let request = Request::new(Body::Write(UploadChunk::new(file, 0, [7], true).into()));
-        calls.add(at(1), request, RequestExtras::default(), Duration::from_secs(20), OnReply(Box::new(drop)));
+        calls.add(at(1), request, Duration::from_secs(20), OnReply(Box::new(drop)));
         let sent: Vec<_> = (1..20_000).filter(|millis| calls.poll(at(*millis)).is_some()).collect();
         assert_eq!(sent, [1, 2001, 6001, 14_001]);
     }

@@ -451,7 +451,7 @@ impl<C: Chat> Controller<C> {
             Answer::Read(QueryReply::Preferences(chosen)) => {
                 self.me.iter_mut().for_each(|me| me.bell.learn(chosen, self.now));
             }
-            Answer::Read(QueryReply::FullPreferences(all)) => {
+            Answer::Read(QueryReply::Preferences(all)) => {
                 self.me.iter_mut().for_each(|me| me.bell.learn_all(all, self.now));
             }
             Answer::Read(QueryReply::Invitations(open)) => {

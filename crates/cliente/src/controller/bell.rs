@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 use std::time::{Duration, Instant};
 
-use papo_client::query::{AllPreferences, CallKind, ChosenPreferences, ListPage};
+use papo_client::query::{CallKind, ChosenPreferences, ListPage};
 use papo_client::{ConversationName, NotifyLevel, Shown};
 use papo_core::chat::KeywordIndex;
 use papo_core::clock::timestamp;
@@ -44,7 +44,7 @@ impl Bell {
         self.preferences = Some(preferences.clone());
     }
 
-    pub(super) fn learn_all(&mut self, preferences: &AllPreferences, now: Instant) {
+    pub(super) fn learn_all(&mut self, preferences: &ChosenPreferences, now: Instant) {
         self.learn(&preferences.chosen, now);
         self.default_level = preferences.default_level;
         self.keywords = KeywordIndex::of(&preferences.keywords);

@@ -456,7 +456,7 @@ impl<C: Chat> Controller<C> {
             Action::Query(papo_client::query::Query::Preferences(keys))
                 if self.interactive && can("full_preferences") =>
             {
-                self.request(Pending::Query(papo_client::query::Query::FullPreferences(keys.into())));
+                self.request(Pending::Query(papo_client::query::Query::Preferences(keys.into())));
             }
             Action::Query(query) => {
                 // The unread counts must not include what was just shown.

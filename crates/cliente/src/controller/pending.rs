@@ -2,8 +2,8 @@ use std::sync::Arc;
 
 use papo_client::operation::{CancelUpload, CreateChannel, Join, MarkAsRead};
 use papo_client::query::{
-    Activity, Directory, FullPreferences, Limit, MarkRead, MessageControls, Messages, PAGE_ITEMS, People,
-    Preferences, Query, Unread,
+    Activity, Directory, Limit, MarkRead, MessageControls, Messages, PAGE_ITEMS, People, Preferences, Query,
+    Unread,
 };
 use papo_client::{self as client, Ask, ConversationName, HistoryPage, Operation, Record, Saved};
 use papo_core::chat::FileId;
@@ -153,7 +153,7 @@ impl Pending {
             }
             Self::UnreadAtLogin | Self::Marks | Self::MarkAll { .. } => Ask::Read(Unread {}.into()),
             Self::People(reading) => Ask::read(People { after: reading.after }),
-            Self::Preferences { is_full: true } => Ask::read(FullPreferences::default()),
+            Self::Preferences { is_full: true } => Ask::read(Preferences::default()),
             Self::Preferences { is_full: false } => Ask::read(Preferences {}),
             Self::Marker(place, upto) => Ask::Read(marker(place, *upto).into()),
             Self::Page(reading) => Ask::Read(reading.query.clone().into()),

@@ -26,7 +26,7 @@ impl Writer<'_> {
             }
             QueryReply::Invitations(open) => self.invitations(&open.invitations),
             QueryReply::Preferences(chosen) => self.preferences(&(**chosen).clone().into()),
-            QueryReply::FullPreferences(all) => self.preferences(all),
+            QueryReply::Preferences(all) => self.preferences(all),
             QueryReply::RetentionPolicy(ages) => self.retention(ages),
             QueryReply::Presence(presence) => {
                 let names: Vec<_> = presence.online.iter().map(|user| self.name(user)).collect();

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use papo_client::operation::{CreateInvitationLink, LevelChoice, Uncalled};
-use papo_client::query::{AllPreferences, OpenInvitation, Person};
+use papo_client::query::{ChosenPreferences, OpenInvitation, Person};
 use papo_client::{ConversationName, NotifyLevel, Operation, Record};
 use papo_core::chat::INVITATION_LIFETIME;
 use papo_core::clock::{WallTime, timestamp};
@@ -213,7 +213,7 @@ impl Writer<'_> {
         format!("{}\n{}", self.remark(&head), list(lines))
     }
 
-    pub(super) fn preferences(&self, all: &AllPreferences) -> String {
+    pub(super) fn preferences(&self, all: &ChosenPreferences) -> String {
         let preferences = &all.chosen;
         let until = preferences.paused_until.as_deref().and_then(timestamp::parse);
         let mut lines = Vec::from_iter(preferences.paused.then(|| self.remark(&self.paused(until))));

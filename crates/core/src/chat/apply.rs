@@ -85,7 +85,7 @@ impl ChatState {
         }
         let context = self.context_of(entry);
         let operation = entry.payload.operation();
-        let erases = operation.map(|operation| operation.handler().erases(self, context)).unwrap_or_default();
+        let erases = operation.map(|operation| operation.rule().erases(self, context)).unwrap_or_default();
         let (act, newcomer) = (self.act_of(entry, context), self.newcomer(entry));
         let watched = operation.and_then(|operation| self.watch_account(operation, context, act));
         let before = self.watch_in_apps(entry, context);
@@ -116,7 +116,7 @@ impl ChatState {
         };
         if let Some(key) = key {
             let recorded = RecordedOutcome { index: entry.index, outcome: result.outcome };
-            if self.cluster_version() >= 2 && entry.payload.is_imported() {
+            if self.rules().bounds_import_ids() && entry.payload.is_imported() {
                 self.dedup_table.remember_import(key, recorded);
             } else {
                 self.dedup_table.remember(key, recorded);
@@ -191,10 +191,7 @@ impl ChatState {
                 {
                     return Err(Refusal::Denied);
                 }
-                if !context.is_imported
-                    && self.is_guest(context.author)
-                    && !operation.consequences().is_for_guests()
-                {
+                if !context.is_imported && self.is_guest(context.author) && !operation.facts().for_guests {
                     return Err(Refusal::Denied);
                 }
                 if let Some(expected) = entry.payload.expectation() {
@@ -258,13 +255,14 @@ impl ChatState {
     /// Servidores check sessions where a request enters, against a state that may be slightly outdated. This
     /// check is final.
     fn needs_proof(&self, operation: &Operation, author: Index) -> bool {
-        match operation.handler().requester() {
+        match operation.facts().requester {
             _ if matches!(operation, Operation::Login(_)) => false,
             Requester::Gateway => false,
             Requester::Authenticated => true,
-            Requester::AuthenticatedOrOperator => author != OPERATOR,
-            // Up to 0.4.0, a login without a name could give that number a password.
-            Requester::Anybody | Requester::Servidor if author == OPERATOR && self.cluster_version() >= 5 => {
+            Requester::AuthenticatedOrOperator | Requester::Operator => author != OPERATOR,
+            Requester::Anybody | Requester::Servidor
+                if author == OPERATOR && self.rules().trusts_operator() =>
+            {
                 false
             }
             Requester::Anybody | Requester::Named | Requester::Servidor => self.accounts.is_protected(author),

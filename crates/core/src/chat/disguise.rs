@@ -1,19 +1,15 @@
-//! What releases up to 0.4.0 wrote into request ids. Their logs, backups and gateways still have such ids.
+//! What releases up to 0.4.0 wrote into request ids. Their logs and backups still have such ids.
 //!
 //! Nothing else may look into a request id. A new fact about a request gets a field of its own.
 
 use crate::log::Index;
 
-/// Gateways of 0.4.0 begin the request id of a login from the page with this.
-pub const PAGE_LOGIN: &str = "page:";
-
 pub(super) const IMPORT: &str = "import-";
 const IMPORT_DIGITS: usize = 32;
-pub(super) const SCHEDULED: &str = "scheduled-";
+const SCHEDULED: &str = "scheduled-";
 
 /// A request id, with what is known about its origin from elsewhere. Any client can choose any text, so the text alone proves nothing.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub enum IdOf<'a> {
     /// A record that was imported or restored, which takes the operators' key.
     ImportedRecord(&'a str),
@@ -21,20 +17,15 @@ pub enum IdOf<'a> {
     UncertainRecord(&'a str),
     /// A message that a servidor has written.
     MessageOfServidor(&'a str),
-    /// A request of any client.
-    Request(&'a str),
 }
 
 /// A fact that a release has put into a request id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Disguise {
     /// The importer's id of the record.
     Import(u128),
     /// The entry of the `schedule` that the message sends.
     Scheduled(Index),
-    /// The request comes from the page. That only makes the rules stricter, so any client may claim it.
-    PageLogin,
 }
 
 impl Disguise {
@@ -53,7 +44,6 @@ impl Disguise {
                 let number = id.strip_prefix(SCHEDULED)?.split('-').next()?;
                 number.parse().ok().map(Self::Scheduled)
             }
-            IdOf::Request(id) => id.starts_with(PAGE_LOGIN).then_some(Self::PageLogin),
         }
     }
 }

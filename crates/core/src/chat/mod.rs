@@ -89,7 +89,7 @@ pub mod views;
 #[cfg(test)]
 mod tests;
 
-pub use accounts::admission::{ADMISSION_VERSION, RegistrationRule};
+pub use accounts::admission::RegistrationRule;
 pub use accounts::credentials::{Password, PasswordHash, SESSION_LIFETIME};
 pub use accounts::device_label::{DeviceLabel, DeviceProgram, DeviceSystem};
 pub use accounts::identify::{Candidate, Claims, Doubt, Identification, identify};
@@ -117,8 +117,9 @@ pub use channels::rights::Rights;
 pub use channels::topic::{BadTopic, ConversationTopic};
 pub use cluster::desired_members::DesiredMembers;
 pub use cluster::fork::{Fork, ForkStep};
-pub use consequences::{AuditAction, LaterAction};
-pub use disguise::{Disguise, IdOf, PAGE_LOGIN};
+pub use cluster::rules::Rules;
+pub use consequences::AuditAction;
+pub use disguise::{Disguise, IdOf};
 pub use expectation::Expectation;
 pub use files::{
     AVATAR_BYTES, Attachment, BadFileId, CHUNK_BYTES, ChunkAddress, ChunkId, FileId, FileInfo, FileLimits,
@@ -157,7 +158,7 @@ pub use restore::{Provenance, Reservation, RestoreStep};
 pub use retention::{ExpiredEntry, Expiry, SweepRead, SweepReadDone, Sweeper, SweptAccount, SweptBlock};
 pub use schedule::sending::{DueMessage, DueRead};
 pub use snapshot::SnapshotSource;
-pub use state::{CLUSTER_VERSION, ChatState};
+pub use state::{CLUSTER_VERSION, ChatState, OLDEST_SERVED_VERSION};
 pub use supplements::Supplements;
 pub use timekeeping::due_time::DueTime;
 pub(crate) use timekeeping::logged_clock::LoggedClock;

@@ -126,7 +126,7 @@ impl ChatState {
 
     /// Returns a copy of the entry with the operation that a backup holds for it, if any.
     fn for_backup(&self, entry: &Entry) -> Option<Entry> {
-        let operation = entry.payload.operation().filter(|operation| operation.policy().in_backups)?;
+        let operation = entry.payload.operation().filter(|operation| operation.facts().in_backups)?;
         // Up to 0.4.0, a login could register no name at all. Nobody can enter that account, and no import takes it.
         if matches!(operation, Operation::Login(_)) && entry.author.id(entry.index) == OPERATOR {
             return None;
@@ -191,7 +191,7 @@ impl ChatState {
             _ if self.user_names().is_deleted(user) => Err(Refusal::NoSuchUser),
             _ if self.is_handle(user) => Err(Refusal::UserExists),
             RestoreStep::Record { operation, .. } => {
-                operation.handler().apply(self, context)?;
+                operation.rule().apply(self, context)?;
                 self.note_restore_step();
                 Ok(())
             }

@@ -10,12 +10,10 @@ use super::attention::Attention;
 use super::calls::Calls;
 use super::channels::Channels;
 use super::cluster::Cluster;
+use super::cluster::rules::Rules;
 use super::files::Files;
 use super::handles::Handles;
 use super::logins::Logins;
-use super::logins::devices::DEVICES_VERSION;
-use super::logins::link_holders::LINK_HOLDERS_VERSION;
-use super::logins::token_pause::TOKEN_PAUSE_VERSION;
 use super::mail::Mails;
 use super::messages::Messages;
 use super::names::Names;
@@ -35,6 +33,8 @@ use crate::log::{Bootstrap, Entry, ErasableData, Index, Name, NameKind, NameRef,
 
 /// The newest cluster version that this build supports. It cannot apply a log that needs a newer one.
 pub const CLUSTER_VERSION: u32 = 6;
+/// The oldest cluster version at which a chat is served. A coordinator raises an older log to it, and never further by itself.
+pub const OLDEST_SERVED_VERSION: u32 = 5;
 
 /// The state of the chat after some number of entries.
 ///
@@ -231,10 +231,9 @@ impl ChatState {
         self.recall_attempt(*key, false)
     }
 
-    /// The outcome of an earlier attempt of a write. From cluster version 5 on, imports have request ids of their own, so that no
-    /// client can use one up.
+    /// The outcome of an earlier attempt of a write.
     pub fn recall_attempt(&self, key: RequestKey, is_import: bool) -> Option<RecordedOutcome> {
-        if self.cluster_version() < 5 {
+        if !self.rules().separates_import_ids() {
             return self.dedup_table.recall(key);
         }
         // Cluster version 1 remembered imports among the other requests.
@@ -290,18 +289,19 @@ impl ChatState {
             version <= CLUSTER_VERSION,
             "the log needs cluster version {version}, and this build supports {CLUSTER_VERSION} at most"
         );
-        if self.cluster_version() < DEVICES_VERSION && version >= DEVICES_VERSION {
+        let before = self.rules();
+        let comes = |rule: fn(Rules) -> bool| rule(Rules::of(version)) && !rule(before);
+        if comes(Rules::lists_devices) {
             self.expect_unknown_sessions();
         }
-        if self.cluster_version() < TOKEN_PAUSE_VERSION && version >= TOKEN_PAUSE_VERSION {
+        if comes(Rules::pauses_tokens) {
             self.begin_pausing_tokens();
         }
-        if self.cluster_version() < LINK_HOLDERS_VERSION && version >= LINK_HOLDERS_VERSION {
+        if comes(Rules::ends_links_with_holders) {
             self.end_links_of_former_holders();
         }
-        let had_inheritance = self.has_inheritance();
         self.cluster.raise_version(version, self.applied.index + 1);
-        if self.has_inheritance() && !had_inheritance {
+        if comes(Rules::has_inheritance) {
             self.begin_inheritance();
         }
     }

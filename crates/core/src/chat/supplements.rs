@@ -12,9 +12,6 @@ use super::views::{Call, List, Order, Rows, UnnamedCall};
 use super::{ChatState, Provenance, Record};
 use crate::log::{Entry, Index, NameKind, NameRef, Payload, RequestId};
 
-/// Release 0.5.0 could not restore a backup that has supplements.
-const SINCE_VERSION: u32 = 6;
-
 /// What the views know about a page of entries.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Supplements {
@@ -73,7 +70,7 @@ impl ChatState {
         is_exported: bool,
         found: &Supplements,
     ) -> Vec<(Record, Provenance)> {
-        if self.cluster_version() < SINCE_VERSION {
+        if !self.rules().has_supplements() {
             return Vec::new();
         }
         let is_lost = |act: &&Act| !is_exported || is_import(**act, entry) || !self.is_repeated(entry, **act);

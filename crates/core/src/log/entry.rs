@@ -73,10 +73,6 @@ impl LogEntry for Entry {
         self.payload.approximate_size()
     }
 
-    fn version_to_receive(&self) -> u32 {
-        if self.lacks_bytes() { crate::mending::SINCE_VERSION } else { 0 }
-    }
-
     fn erase(&mut self, what: ErasableData) {
         Self::erase(self, what);
     }

@@ -9,7 +9,6 @@ use crate::chat::{ChatStart, KeywordMatches, Operation, Writing};
 /// The log stores fields by position. So a later field goes last, and is left out while it has its default.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Deserialize)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct MessageExtras {
     /// The entry of the `schedule` that the message sends.
     pub scheduled: Option<Index>,
@@ -51,11 +50,6 @@ impl Serialize for MessageExtras {
 }
 
 impl MessageExtras {
-    /// The cluster version from which the log can hold extras.
-    pub const SINCE_VERSION: u32 = 5;
-    /// The cluster version from which tokens end with sessions, and the log can hold `keeps_tokens`.
-    pub const KEEP_TOKENS_VERSION: u32 = 6;
-
     /// Leaves out what the operation cannot have.
     pub(super) fn of(self, operation: &Operation) -> Self {
         match operation.written_text() {

@@ -81,10 +81,10 @@ pub enum Payload {
 }
 
 impl Payload {
-    /// The payload of a write that may have extras. It lacks the extras while the cluster could not read them.
-    pub fn message(operation: Operation, extras: MessageExtras, cluster_version: u32) -> Self {
+    /// The payload of a write that may have extras.
+    pub fn message(operation: Operation, extras: MessageExtras) -> Self {
         let extras = extras.of(&operation);
-        if extras == MessageExtras::default() || cluster_version < MessageExtras::SINCE_VERSION {
+        if extras == MessageExtras::default() {
             Self::Chat(operation)
         } else {
             Self::Message { operation, extras }
@@ -159,7 +159,7 @@ impl Payload {
 
     /// Whether the reply to its author includes a session.
     pub(crate) fn gives_a_session(&self) -> bool {
-        matches!(self, Self::Chat(operation) if operation.handler().gives_a_session())
+        matches!(self, Self::Chat(operation) if operation.facts().gives_a_session)
     }
 
     /// Whether it can be requested. Only the coordinator itself appends the others.
@@ -181,23 +181,13 @@ impl Payload {
         )
     }
 
-    /// The cluster version that it needs. It is not appended until all voters support that version, because
-    /// an older build could not even read it.
+    /// The cluster version that it needs, if that is above the oldest one served. It is not appended until all voters support that
+    /// version, because an older build could not even read it.
     pub fn required_version(&self) -> u32 {
-        let own = match self {
-            Self::Message { extras, .. } | Self::Checked { extras, .. } if extras.keeps_tokens => {
-                MessageExtras::KEEP_TOKENS_VERSION
-            }
-            Self::Message { .. } => MessageExtras::SINCE_VERSION,
-            Self::Checked { .. } => Expectation::SINCE_VERSION,
-            Self::Files(FileUpkeep::Delete(_)) => 5,
-            Self::Clock(_) => ClockReading::SINCE_VERSION,
-            Self::Expire(expiry) if expiry.account.is_some() => 3,
-            Self::Fork(_) | Self::ReplaceVoters(_) => 3,
-            Self::Restore(_) | Self::Purge { .. } | Self::Files(_) | Self::Expire(_) => 2,
-            _ => 0,
-        };
-        self.operation().map_or(0, |operation| operation.handler().since_version()).max(own)
+        match self {
+            Self::Message { extras, .. } | Self::Checked { extras, .. } if extras.keeps_tokens => 6,
+            _ => self.operation().map_or(0, Operation::since_version),
+        }
     }
 
     /// The cluster version that it puts in force, if it sets one.

@@ -13,7 +13,6 @@ const AT_A_TIME: usize = 4;
 /// How far a check on demand has come.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct CheckProgress {
     /// How many chunks it has to go through.
     pub chunks: u64,

@@ -28,8 +28,6 @@ pub use crate::chat::ChunkId;
 use crate::chat::FileId;
 use crate::clock::Instant;
 
-/// The cluster version that a servidor must support to get a [`Message`], or an entry without its bytes.
-pub const SINCE_VERSION: u32 = 5;
 /// How many bad chunks a bookmark lists. The passes find the others again.
 const REMEMBERED: usize = 4096;
 

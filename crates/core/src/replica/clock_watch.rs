@@ -6,9 +6,9 @@ use std::time::Duration;
 use papo_replica::log::{Control, LogEntry};
 
 use super::Replica;
-use crate::chat::{ClockReading, ClockState, DueTime, LoggedClock};
+use crate::chat::{ClockReading, ClockState, DueTime, LoggedClock, Rules};
 use crate::clock::{Instant, LARGE_STEP_NANOS, Now, WallTime};
-use crate::log::{Entry, Index, Payload};
+use crate::log::{Entry, Payload};
 
 /// How far the wall time in the log may be off. Second factors allow for six times as much.
 const TOLERANCE_NANOS: i64 = 5_000_000_000;
@@ -28,13 +28,12 @@ pub(super) struct ClockWatch {
     sleep: Option<(Instant, Duration)>,
 }
 
-/// The clock and the cluster version at the end of the log, which may not be applied yet.
+/// The clock at the end of the log, which may not be applied yet.
 #[derive(Clone, Copy, Debug)]
 struct Foreseen {
-    /// What the state had when they were worked out.
+    /// What the state had when it was worked out.
     applied: (LoggedClock, u32),
     clock: LoggedClock,
-    version: u32,
     /// Whether the timestamps take a large jump that is not applied yet.
     has_jump: bool,
 }
@@ -43,10 +42,7 @@ impl Replica {
     /// The present moment, for a coordinator that looks for due messages, reminders, mails and guests.
     pub fn due_time(&self, now: Now) -> DueTime {
         let (clock, timestamp) = self.clock_at(now);
-        // A log without readings refuses what is due only by the wall clock.
-        let has_readings = self.chat().logs_clock();
-        let latest = if has_readings { WallTime::NEVER } else { timestamp };
-        clock.due_time(timestamp, self.confirmed_time(now).min(latest))
+        clock.due_time(timestamp, self.confirmed_time(now))
     }
 
     /// The time by which things are erased for their age. One wrong clock does not move it, nor does a step that has not lasted.
@@ -121,22 +117,12 @@ impl Replica {
         let is_idle_for = |span| chat.wall_time().plus(span) <= wall && !self.has_unapplied();
         let soon = wall.plus(DUE_SOON);
         let has_work_soon = || chat.due_messages(soon).is_some() || chat.due_reminders(soon).next().is_some();
-        chat.logs_clock()
-            && is_idle_for(SHORT_INTERVAL)
+        is_idle_for(SHORT_INTERVAL)
             && (is_idle_for(IDLE_INTERVAL) || chat.logged_clock().is_doubted(timestamp) || has_work_soon())
     }
 
-    /// Until an upgrade is finished, only a large jump can be logged. Other readings are kept in memory.
     fn log_reading(&mut self, now: Now, reading: ClockReading) {
-        let payload = if self.foresee().version >= ClockReading::SINCE_VERSION {
-            Payload::Clock(reading)
-        } else if reading.jump > LARGE_STEP_NANOS {
-            Payload::Noop
-        } else {
-            let last = self.chat().last_applied() + self.unapplied().count() as Index;
-            let timestamp = self.agreed_time(now);
-            return self.foresee().clock.read(last, timestamp, reading);
-        };
+        let payload = Payload::Clock(reading);
         self.inner.append_own(now, |header| Entry { payload, ..Entry::from_control(header, Control::Noop) });
         self.clock_watch.foreseen = None;
         self.foresee();
@@ -151,12 +137,12 @@ impl Replica {
             let mut previous = chat.time();
             let mut has_jump = false;
             for entry in self.unapplied() {
-                let reading = clock.follow(entry, previous, version);
+                let reading = clock.follow(entry, previous, Rules::of(version));
                 has_jump |= reading.is_some_and(|reading| reading.jump > LARGE_STEP_NANOS);
                 version = version.max(entry.payload.sets_version().unwrap_or(0));
                 previous = entry.time;
             }
-            Foreseen { applied, clock, version, has_jump }
+            Foreseen { applied, clock, has_jump }
         });
         self.clock_watch.foreseen.insert(foreseen)
     }

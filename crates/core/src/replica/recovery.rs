@@ -6,7 +6,7 @@ use papo_replica::replica::AroundApply;
 
 use super::clock_watch::ClockWatch;
 use super::{Chat, HardState, Replica, Settings};
-use crate::chat::{ApplyResult, CLUSTER_VERSION, ChatState};
+use crate::chat::{ApplyResult, CLUSTER_VERSION, ChatState, OLDEST_SERVED_VERSION};
 use crate::clock::Now;
 use crate::log::{Entry, Index};
 
@@ -22,8 +22,8 @@ impl Recovery {
     /// Starts with an empty log. [`Recovery::replay`] adds the entries.
     pub fn new(settings: Settings, hard_state: HardState) -> Self {
         let (committed, activity_window) = (hard_state.committed, settings.timing.recent_activity_window);
-        let inner =
-            papo_replica::replica::Recovery::new(settings, hard_state, Chat::default(), CLUSTER_VERSION);
+        let versions = OLDEST_SERVED_VERSION..=CLUSTER_VERSION;
+        let inner = papo_replica::replica::Recovery::new(settings, hard_state, Chat::default(), versions);
         Self { inner, committed, activity_window }
     }
 

@@ -15,7 +15,7 @@ use crate::log::{Index, Position};
 use crate::voters::VoterHistory;
 
 /// Raise it whenever the state gains, loses or reorders a field. There are no migrations: other versions are ignored.
-const VERSION: u32 = 22;
+const VERSION: u32 = 23;
 
 /// What to store. Store it only once the log's erasures up to [`Snapshot::index`] are durable, since a start from it does not
 /// repeat them.

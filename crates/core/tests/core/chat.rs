@@ -126,6 +126,6 @@ fn write_as_part(
     let operation = papo_core::chat::Operation::read(service, keys).expect("its keys").expect("an operation");
     let operation = chat.authorize(user, operation)?.operation().expect("it is one").clone();
     let extras = serde_json::from_value(json!({"writing": keys["writing"]})).expect("its keys");
-    let payload = papo_core::log::Payload::message(operation, extras, 5);
+    let payload = papo_core::log::Payload::message(operation, extras);
     chat.append(Some(&papo_fuzz::samples::name(user)), true, None, payload)
 }

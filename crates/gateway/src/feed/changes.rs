@@ -1,6 +1,6 @@
 //! What a record has done to messages, so that its receiver needs no rule of editing, reacting or pinning.
 
-use papo_client::query::{FullLookupReply, FullMessage, LookedUpOf};
+use papo_client::query::{LookedUp, LookupReply, PresentMessage};
 use papo_client::{Record, posted_message};
 use papo_core::clock::WallTime;
 use papo_core::log::{Index, Name};
@@ -10,7 +10,7 @@ use serde_json::Value;
 
 /// Messages that were looked up, with the index and the time that all of them reflect.
 pub(super) struct Read {
-    pub(super) reply: FullLookupReply,
+    pub(super) reply: LookupReply,
     pub(super) index: Index,
     pub(super) time: WallTime,
     /// Whether it may reach other people than the one whose session has read it.
@@ -20,7 +20,7 @@ pub(super) struct Read {
 impl Read {
     /// Nobody may see a revision from after they lost access. For a receiver's own read, the servidor has checked that. For a shared
     /// one, the only proof of access is the record itself. So a later revision waits for its own record, which brings it.
-    const fn may_show(&self, found: &LookedUpOf<FullMessage>, record: &Record) -> bool {
+    const fn may_show(&self, found: &LookedUp, record: &Record) -> bool {
         !self.is_shared || found.revision <= record.index
     }
 }
@@ -29,7 +29,7 @@ impl Read {
 #[derive(Debug, Default, Serialize, JsonSchema)]
 pub(crate) struct Changes {
     /// The messages that it has added or changed, as they are now.
-    changed: Vec<FullMessage>,
+    changed: Vec<PresentMessage>,
     /// The messages that are no longer shown.
     removed: Vec<Index>,
     /// Whether it has changed a message that is in neither list.
@@ -45,7 +45,7 @@ impl Changes {
     pub(super) fn of<'a>(record: &Record, read_for: impl Fn(Index) -> Option<&'a Read>) -> Self {
         // Without its text, a later record has edited or deleted it.
         let posted =
-            posted_message(record).filter(|message| message.message.is_some()).map(FullMessage::posted);
+            posted_message(record).filter(|message| message.message.is_some()).map(PresentMessage::posted);
         let mut changes = Self { changed: posted.into_iter().collect(), ..Self::default() };
         for index in record.changed_messages() {
             let Some(read) = read_for(index) else {

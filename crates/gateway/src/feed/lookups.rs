@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use futures::FutureExt;
 use futures::future::{BoxFuture, Shared};
-use papo_client::query::{FullLookup, Lookup, QueryReply};
+use papo_client::query::{Lookup, QueryReply};
 use papo_client::{Answer, Event, Record};
 use papo_core::clock::WallTime;
 use papo_core::log::Index;
@@ -134,14 +134,14 @@ impl Lookups {
         let targets = wanted.split_off(wanted.len().saturating_sub(Lookup::MAX_TARGETS));
         let lookup = Lookup::of(targets);
         let body = if self.people.version.is_at_least(FULL_MESSAGES) {
-            Body::read(FullLookup::from(lookup))
+            Body::read(Lookup::from(lookup))
         } else {
             Body::read(lookup)
         };
         let reply =
             self.people.call(Request { session: Some(session.to_owned()), seen, ..Request::new(body) }).await;
         let mut found = match reply.answer {
-            Ok(Answer::Read(QueryReply::FullLookup(found))) => *found,
+            Ok(Answer::Read(QueryReply::Lookup(found))) => *found,
             Ok(Answer::Read(QueryReply::Lookup(found))) => (*found).into(),
             _ => return None,
         };

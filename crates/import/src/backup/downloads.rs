@@ -67,7 +67,6 @@ pub(crate) fn describe(chat: &mut dyn Chat, file: FileId, seen: Index) -> Result
 
 /// How the download of a file has ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Downloaded {
     /// All its bytes have come.
     Whole,

@@ -94,7 +94,6 @@ fn from_base64<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<u8>, D:
 
 /// A number of files, and their size. Thumbnails and profile pictures count.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct FileCount {
     pub(crate) files: u64,
     pub(crate) bytes: u64,

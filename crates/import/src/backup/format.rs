@@ -24,7 +24,6 @@ const MAX_CARRIED_BYTES: usize = 256 << 10;
 
 /// The line after the last record. Without it, an incomplete one would look complete.
 #[derive(Serialize, Deserialize, Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct End {
     /// All records up to this index are in the backup.
     pub end: Index,
@@ -141,7 +140,7 @@ impl<'a, S: Sink> Writer<'a, S> {
         let author = Some(record.from.as_str()).filter(|author| !author.is_empty());
         let line = Line {
             service,
-            author: author.map(|author| BTreeMap::from([(operation.handler().author_key(), author)])),
+            author: author.map(|author| BTreeMap::from([(operation.facts().author_key, author)])),
             fields: operation.fields(),
             private: matches!(operation, Operation::CreateGroup(_)),
             timestamp: timestamp::format(record.time),
@@ -179,7 +178,7 @@ impl<'a, S: Sink> Writer<'a, S> {
             Operation::Login(_) if self.listed.insert(record.from.clone()) => Some(USERS),
             Operation::Login(Login { hash, .. }) => hash.as_ref()?.as_str().map(|_| OTHERS),
             Operation::CreateChannel(_) | Operation::CreateGroup(_) => Some(CHANNELS),
-            operation if Operation::introduced_in(operation.wire_name()) > 1 => None,
+            operation if operation.since_version() > 1 => None,
             Operation::DeleteAccount(_)
             | Operation::DeleteMessage(_)
             | Operation::SetSubject(SetSubject { subject: None, .. }) => None,

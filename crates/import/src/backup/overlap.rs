@@ -19,7 +19,6 @@ use crate::input::source::Source;
 const SAMPLE: usize = 1 << 15;
 
 /// An earlier backup, and what of it has been seen again.
-#[non_exhaustive]
 pub struct Overlap {
     earlier: Source,
     all: Sample,
@@ -29,7 +28,6 @@ pub struct Overlap {
 
 /// How many things are missing, of how many that should be there.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Loss {
     /// How many are missing.
     pub missing: u64,

@@ -67,7 +67,6 @@ impl Saved {
 
 /// The result of checking a source.
 #[derive(Debug, Default)]
-#[non_exhaustive]
 pub struct Inspection {
     /// How many records are readable.
     pub records: u64,

@@ -94,7 +94,6 @@ pub fn write_records(
 }
 
 /// Takes all lines of a backup.
-#[non_exhaustive]
 pub struct Stream<W>(pub W);
 
 impl<W> Stream<W> {

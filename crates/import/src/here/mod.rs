@@ -115,7 +115,7 @@ impl Logged {
     fn actors(&self) -> impl Iterator<Item = Index> {
         let count = match self.meaning.origin() {
             Some(Origin::Group) => usize::MAX,
-            _ => usize::from(self.record.operation.handler().requester() != Requester::Servidor),
+            _ => usize::from(self.record.operation.facts().requester != Requester::Servidor),
         };
         self.meaning.named.iter().filter(|it| it.kind == NameKind::User).map(|it| it.id).take(count)
     }

@@ -187,7 +187,7 @@ fn likeness(
     provenance: Option<&Provenance>,
     (time, clock): Moment,
 ) -> Option<Id> {
-    if clock.get() == 0 || operation.handler().requester() == Requester::Servidor {
+    if clock.get() == 0 || operation.facts().requester == Requester::Servidor {
         return None;
     }
     let at = Id::at(time, clock);

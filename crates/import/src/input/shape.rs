@@ -59,15 +59,17 @@ pub(crate) fn any_operation(service: Option<&str>, value: &Value) -> Result<Old,
     let operation = Operation::read(service, data).map_err(|error| error.to_string())?;
     let operation = operation.ok_or_else(|| format!("there is no service `{service}`"))?;
     // A backup gives an operator and the coordinator the id 0 and no name. The `user` of such a record is somebody else.
-    if matches!(operation.handler().requester(), Requester::AuthenticatedOrOperator | Requester::Servidor)
-        && value["provenance"]["ids"][0] == 0
+    if matches!(
+        operation.facts().requester,
+        Requester::AuthenticatedOrOperator | Requester::Operator | Requester::Servidor
+    ) && value["provenance"]["ids"][0] == 0
     {
         return Ok(old(Some(data), None, operation));
     }
-    let author = first_text(data, &[operation.handler().author_key(), "src", "user"]);
+    let author = first_text(data, &[operation.facts().author_key, "src", "user"]);
     if author.is_none()
         && !matches!(operation, Operation::CreateChannel(_))
-        && operation.handler().requester() != Requester::Servidor
+        && operation.facts().requester != Requester::Servidor
     {
         return Err("it has no author (`user`)".to_owned());
     }

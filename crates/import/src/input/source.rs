@@ -33,7 +33,6 @@ const PACKED: [(&str, usize, &[u8]); 8] = [
 ];
 
 /// A directory of files, or one stream.
-#[non_exhaustive]
 pub enum Source {
     /// The path of the directory.
     Directory(PathBuf),
@@ -43,7 +42,6 @@ pub enum Source {
 
 /// A stream that can be read again, also by several readers at a time.
 #[derive(Clone)]
-#[non_exhaustive]
 pub struct Stored(Rc<RefCell<Shared>>);
 
 struct Shared {

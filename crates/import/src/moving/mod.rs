@@ -44,7 +44,6 @@ const ATTEMPTS: usize = 20;
 // What only the export of another chat needs.
 #[derive(clap::Args)]
 #[allow(missing_docs, reason = "clap would show a description as that of the command")]
-#[non_exhaustive]
 pub struct MovingSettings {
     /// Table (CSV) of people who have an account here: their name, id or address in the export, then the account
     #[arg(long, value_name = "FILE")]
@@ -63,7 +62,6 @@ pub struct MovingSettings {
 }
 
 /// What the operator has asked for.
-#[non_exhaustive]
 pub struct Job {
     export: Export,
     table: Option<Table>,

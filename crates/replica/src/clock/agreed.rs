@@ -34,7 +34,6 @@ const SMALL_LEAD_NANOS: i64 = 10_000_000_000;
 
 /// What has happened to a coordinator's agreed time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ClockNews {
     /// It was taken over from the log, because neither this servidor nor its voters knew it, and it has seen no step.
     pub is_start: bool,

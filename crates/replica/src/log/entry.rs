@@ -61,11 +61,6 @@ pub trait LogEntry: Clone + Debug + Eq + Serialize + DeserializeOwned {
     /// The approximate size in memory and on the wire, in bytes.
     fn approximate_size(&self) -> usize;
 
-    /// The cluster version that a servidor must support to be sent this copy, which may lack a part that the disk has lost.
-    fn version_to_receive(&self) -> u32 {
-        0
-    }
-
     /// Erases a part. A servidor that catches up applies what is left, and must still reach the same state.
     fn erase(&mut self, what: Self::Erasure);
 }

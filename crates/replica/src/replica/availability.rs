@@ -72,7 +72,7 @@ impl<S: StateMachine> Replica<S> {
     /// Whether this servidor is the coordinator, and has applied all that its predecessors committed.
     #[must_use]
     pub fn has_taken_over(&self) -> bool {
-        self.coordinates() && self.has_applied_all_committed()
+        self.coordinates() && self.has_applied_all_committed() && self.shared.has_served_version()
     }
 
     fn serves(&self, now: Instant) -> bool {
@@ -84,7 +84,11 @@ impl<S: StateMachine> Replica<S> {
         } else {
             self.has_applied_all_committed()
         };
-        has_contact && shared.is_voter() && up_to_date && !shared.disk_is_unavailable(now)
+        has_contact
+            && shared.is_voter()
+            && up_to_date
+            && shared.has_served_version()
+            && !shared.disk_is_unavailable(now)
     }
 
     /// Whether a servidor that does not serve can still answer reads: it has served before, and has applied

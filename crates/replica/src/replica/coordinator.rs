@@ -48,6 +48,7 @@ impl<S: StateMachine> Coordinator<S> {
         let entry = |index| &**shared.log.get(index).expect("what is not applied is in memory");
         shared.state.begin_epoch(unapplied.map(entry));
         coordinator.append_internal(shared, now, Control::Noop);
+        coordinator.raise_to_served_version(shared, now);
         shared.outputs.push_back(Output::Announce { epoch });
         coordinator.send_heartbeat(shared, now);
         coordinator.publish(shared);
@@ -75,7 +76,7 @@ impl<S: StateMachine> Coordinator<S> {
         shared: &mut SharedState<S>,
         now: Now,
         from: &ServerId,
-        Submission { sequence, writes }: Submission<S>,
+        Submission { sequence, writes }: Submission<S::Write>,
     ) {
         let expected = self.expected_submissions.get(from).copied().unwrap_or(0);
         if sequence != 0 && sequence != expected {

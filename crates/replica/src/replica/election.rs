@@ -244,7 +244,11 @@ impl<S: StateMachine> SharedState<S> {
     pub(super) fn can_campaign(&self, now: Instant) -> bool {
         // Votes for a founder that then loses its bootstrap entry would forbid any later founding.
         let is_founded = self.durable_index() > 0;
-        is_founded && self.is_voter() && !self.stopping && !self.disk_is_unavailable(now)
+        is_founded
+            && self.is_voter()
+            && !self.stopping
+            && !self.disk_is_unavailable(now)
+            && !self.awaits_finish(now)
     }
 
     /// The rank used in elections. 0 if this servidor is to be removed, so that every other voter is

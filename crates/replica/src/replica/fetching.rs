@@ -71,7 +71,7 @@ impl<S: StateMachine> Follower<S> {
 
 impl<S: StateMachine> Replica<S> {
     /// Answers a fetch if this servidor is the coordinator, or voted for the candidate that asks.
-    pub(super) fn on_fetch(&mut self, now: Now, from: &ServerId, epoch: Epoch, after: Index) {
+    pub(super) fn on_fetch(&mut self, from: &ServerId, epoch: Epoch, after: Index) {
         let shared = &mut self.shared;
         let may_serve_log = match &self.role {
             RoleState::Coordinator(_) => true,
@@ -88,7 +88,7 @@ impl<S: StateMachine> Replica<S> {
         }
         let asked = LogRead { to: from.clone(), epoch, previous: shared.log.position_at(after) };
         match shared.log.slice(after + 1, FETCH_ENTRIES, FETCH_BYTES) {
-            Some(entries) => self.send_entries(now, asked, entries),
+            Some(entries) => self.send_entries(asked, entries),
             None => shared.read_log(asked),
         }
     }
@@ -103,24 +103,11 @@ impl<S: StateMachine> Replica<S> {
         // Only committed entries are sent from disk; later ones may have been replaced during the read.
         entries.retain(|entry| entry.header().index <= self.shared.commit);
         if asked.epoch == self.shared.vote.epoch && !entries.is_empty() {
-            self.send_entries(now, asked, entries);
+            self.send_entries(asked, entries);
         }
     }
 
-    /// Sends the entries up to the first that the receiver's build would refuse.
-    fn send_entries(
-        &mut self,
-        now: Now,
-        LogRead { to, epoch, previous }: LogRead,
-        mut entries: Vec<Arc<S::Entry>>,
-    ) {
-        let hello = self.shared.peers.get(&to).and_then(|peer| peer.hello.as_ref());
-        let supported = hello.map_or_else(|| self.shared.cluster_version(), |hello| hello.cluster_version);
-        match entries.iter().position(|entry| entry.version_to_receive() > supported) {
-            Some(0) => return self.let_another_send(now),
-            Some(refused) => entries.truncate(refused),
-            None => {}
-        }
+    fn send_entries(&mut self, LogRead { to, epoch, previous }: LogRead, entries: Vec<Arc<S::Entry>>) {
         self.shared.send(&to.name, Message::Fetched { epoch, previous, entries });
     }
 

@@ -59,7 +59,7 @@ pub(super) struct Follower<S: StateMachine> {
     /// (by its own clock), and when the coordinator replied (by the coordinator's clock).
     pub(super) beyond_log_check: Option<(Instant, u64)>,
     /// Batches that arrived after a gap, by the index that they follow.
-    batches_after_gap: BTreeMap<Index, Batch<S>>,
+    batches_after_gap: BTreeMap<Index, Batch<S::Entry>>,
     /// The match index of the last acknowledgement.
     acknowledged: Index,
 }
@@ -195,7 +195,7 @@ impl<S: StateMachine> Follower<S> {
         Continue(())
     }
 
-    fn take_batch(&mut self, shared: &mut SharedState<S>, now: Now, batch: Batch<S>) {
+    fn take_batch(&mut self, shared: &mut SharedState<S>, now: Now, batch: Batch<S::Entry>) {
         if !shared.log.holds(batch.previous) {
             let end = batch.previous.index + batch.entries.len() as Index;
             self.record_match(now.instant, end, 0);
@@ -224,7 +224,7 @@ impl<S: StateMachine> Follower<S> {
 
     /// Keeps a batch until the gap before it is closed. If two batches start at the same index, keeps the
     /// longer one.
-    fn keep_batch_after_gap(&mut self, batch: Batch<S>) {
+    fn keep_batch_after_gap(&mut self, batch: Batch<S::Entry>) {
         let batches = &mut self.batches_after_gap;
         let after = batch.previous.index;
         let is_longer = batches.get(&after).is_none_or(|kept| kept.entries.len() < batch.entries.len());
@@ -276,7 +276,7 @@ impl<S: StateMachine> Follower<S> {
 }
 
 impl<S: StateMachine> Replica<S> {
-    pub(super) fn on_batch(&mut self, now: Now, from: &ServerId, batch: Batch<S>) {
+    pub(super) fn on_batch(&mut self, now: Now, from: &ServerId, batch: Batch<S::Entry>) {
         if let Some((follower, shared)) = self.follow_coordinator(now, from, batch.epoch)
             && !shared.has_disk_backlog()
         {

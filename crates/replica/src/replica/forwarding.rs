@@ -48,12 +48,12 @@ impl<S: StateMachine> SharedState<S> {
     /// Returns the writes to forward to the current coordinator: normally the new ones, but all of them if
     /// the coordinator is new, or if one has had no answer for long. `next_submission` is `None` for a new
     /// coordinator.
-    fn due_requests(&mut self, now: Now, next_submission: &mut Option<u64>) -> Vec<Submission<S>> {
+    fn due_requests(&mut self, now: Now, next_submission: &mut Option<u64>) -> Vec<Submission<S::Write>> {
         let everything =
             next_submission.is_none() || self.requests.is_overdue(now.instant, self.settings.timing.retry);
         let first = next_submission.filter(|_| !everything).unwrap_or(0);
         let messages = split_by_size(self.requests.take_due(now.instant, everything), S::describe);
-        let submissions: Vec<Submission<S>> =
+        let submissions: Vec<Submission<S::Write>> =
             (first..).zip(messages).map(|(sequence, writes)| Submission { sequence, writes }).collect();
         *next_submission = Some(first + submissions.len() as u64);
         submissions

@@ -12,6 +12,7 @@
 
 use std::collections::BTreeMap;
 use std::ops::ControlFlow::{Break, Continue};
+use std::ops::RangeInclusive;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -84,6 +85,7 @@ pub struct Recovery<S: StateMachine> {
     log: LogWindow<S::Entry>,
     voter_history: VoterHistory,
     state: S,
+    oldest_served_version: u32,
     supported_version: u32,
     around_apply: AroundApply<S::Entry>,
 }
@@ -101,8 +103,9 @@ pub struct Checkpoint<E> {
 
 impl<S: StateMachine> Recovery<S> {
     /// Starts with an empty log, and the `state` before the first entry. [`Recovery::replay`] adds the entries.
-    /// `supported_version` is the newest cluster version that the state machine can apply, from 1 on.
-    pub fn new(settings: Settings, hard_state: HardState, state: S, supported_version: u32) -> Self {
+    /// `versions` are the cluster versions at which the state machine serves, from 1 on. It must be able to apply earlier ones too.
+    pub fn new(settings: Settings, hard_state: HardState, state: S, versions: RangeInclusive<u32>) -> Self {
+        let (oldest_served_version, supported_version) = versions.into_inner();
         let (log, voter_history) = Default::default();
         Self {
             settings,
@@ -110,6 +113,7 @@ impl<S: StateMachine> Recovery<S> {
             log,
             voter_history,
             state,
+            oldest_served_version,
             supported_version,
             around_apply: |_, apply| apply(),
         }
@@ -163,7 +167,16 @@ impl<S: StateMachine> Recovery<S> {
 
     /// Returns the replica as a follower, with the recovered log and state.
     pub fn finish(self, now: Now) -> Replica<S> {
-        let Self { settings, hard_state, log, voter_history, state, supported_version, around_apply } = self;
+        let Self {
+            settings,
+            hard_state,
+            log,
+            voter_history,
+            state,
+            oldest_served_version,
+            supported_version,
+            around_apply,
+        } = self;
         let mut rng = fastrand::Rng::with_seed(settings.seed);
         let me = ServerId { name: settings.name.clone(), disk: hard_state.disk };
         // If the disk lost its newest entries, `hard_state.committed` may exceed the log.
@@ -188,6 +201,7 @@ impl<S: StateMachine> Recovery<S> {
                 must_send_bootstrap: false,
             },
             settings,
+            oldest_served_version,
             supported_version,
             me,
             rng,

@@ -22,7 +22,7 @@ pub enum Input<S: StateMachine> {
         /// The sender's cluster; `None` while its log is empty.
         cluster: Option<ClusterId>,
         /// Ignored if `cluster` is not this servidor's.
-        message: Message<S>,
+        message: Message<S::Entry, S::Write>,
     },
     /// A client made a request.
     Request(ReplicaRequest<S>),

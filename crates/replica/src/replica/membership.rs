@@ -45,18 +45,8 @@ impl<S: StateMachine> Coordinator<S> {
         self.commit_at_last_membership_check = shared.commit;
     }
 
-    /// Raises the cluster version, if that is possible now.
-    pub(super) fn finish_upgrade(&self, shared: &mut SharedState<S>, now: Now) {
-        if self.may_reconfigure(shared)
-            && let Some(version) = self.version_to_raise(shared, now.instant)
-        {
-            let entry = self.append_internal(shared, now, Control::RaiseClusterVersion(version));
-            shared.notice(Notice::ConfigurationChanged(entry));
-        }
-    }
-
     /// Whether the epoch has begun, and no change of the voters or of the version is in progress.
-    fn may_reconfigure(&self, shared: &SharedState<S>) -> bool {
+    pub(super) fn may_reconfigure(&self, shared: &SharedState<S>) -> bool {
         let last_change = shared.voter_history.last_change_index();
         let is_committed = self.noop_is_committed(shared) && last_change <= shared.commit;
         self.accepts_writes() && is_committed && !shared.membership_is_pending()
@@ -175,20 +165,6 @@ impl<S: StateMachine> Coordinator<S> {
     fn is_silent(&self, shared: &SharedState<S>, now: Instant, id: &ServerId) -> bool {
         let heard = shared.peers.get(id).map_or(self.since, |peer| peer.heard.max(self.since));
         now.duration_since(heard) >= shared.settings.timing.disk_silence
-    }
-
-    /// Returns a newer cluster version, once every voter and every other live servidor can apply it.
-    fn version_to_raise(&self, shared: &SharedState<S>, now: Instant) -> Option<u32> {
-        let limit = shared.settings.timing.hello * 3;
-        let supported = |id: &ServerId| {
-            let peer = shared.peers.get(id).filter(|peer| peer.heard_within(now, limit))?;
-            peer.hello.as_ref().map(|hello| hello.cluster_version)
-        };
-        let others = shared.voters().iter().filter(|voter| voter.id != shared.me);
-        let voters: Option<Vec<u32>> = others.map(|voter| supported(&voter.id)).collect();
-        let learners = shared.peers.keys().filter_map(supported);
-        let known_to_all = voters?.into_iter().chain(learners).fold(shared.supported_version, u32::min);
-        (known_to_all > shared.cluster_version()).then_some(known_to_all)
     }
 }
 

@@ -7,19 +7,18 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
+use crate::HistoryDigest;
 use crate::clock::WallTime;
 use crate::log::{Epoch, Index, Position};
 use crate::voters::ServerId;
-use crate::{HistoryDigest, StateMachine};
 
 /// One message from servidor to servidor.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[serde(bound = "")]
-pub enum Message<S: StateMachine> {
+pub enum Message<E, W> {
     /// Introduces the sender, and says where its log ends.
     Hello(Hello),
     /// The bootstrap entry, sent to every servidor that it names.
-    BootstrapEntry(Arc<S::Entry>),
+    BootstrapEntry(Arc<E>),
     /// Pre-vote (Ongaro 2014, §9.6): asks whether the receiver hears a coordinator.
     PreVote {
         /// Identifies the round, so that replies to an earlier one are ignored.
@@ -66,7 +65,7 @@ pub enum Message<S: StateMachine> {
     },
     /// New entries and the commit index, broadcast by the coordinator. A follower that misses one uses
     /// [`Message::Fetch`].
-    Batch(Batch<S>),
+    Batch(Batch<E>),
     /// Shows that the coordinator is alive, and how far its log goes.
     Heartbeat(Heartbeat),
     /// Acknowledges the part of the coordinator's log that the sender has on disk.
@@ -85,10 +84,10 @@ pub enum Message<S: StateMachine> {
         /// The position that `entries` follow.
         previous: Position,
         /// Consecutive entries, limited in number and size.
-        entries: Vec<Arc<S::Entry>>,
+        entries: Vec<Arc<E>>,
     },
     /// Clients' writes, which the coordinator appends in this sequence.
-    Submit(Submission<S>),
+    Submit(Submission<W>),
     /// Cristian's algorithm: asks the coordinator for the time.
     TimeRequest {
         /// The sender's monotonic clock, in nanoseconds. The reply returns it.
@@ -142,46 +141,14 @@ pub enum Message<S: StateMachine> {
     },
 }
 
-impl<S: StateMachine> Message<S> {
-    /// The cluster version that introduced this kind of message. It is not sent before the cluster has that
-    /// version, because older builds could not read it.
-    pub(super) const fn since_version(&self) -> u32 {
-        match self {
-            Self::Hello(_)
-            | Self::BootstrapEntry(_)
-            | Self::PreVote { .. }
-            | Self::PreVoteReply { .. }
-            | Self::Election { .. }
-            | Self::ElectionOk { .. }
-            | Self::RequestVote { .. }
-            | Self::VoteGranted(_)
-            | Self::EpochRejected { .. }
-            | Self::Batch(_)
-            | Self::Heartbeat(_)
-            | Self::Ack(_)
-            | Self::Fetch { .. }
-            | Self::Fetched { .. }
-            | Self::Submit(_)
-            | Self::TimeRequest { .. }
-            | Self::TimeReply { .. }
-            | Self::RequestTransfer
-            | Self::TransferLeadership { .. }
-            | Self::DiskRolledBack { .. } => 1,
-            Self::ExtentRequest { .. } | Self::ExtentReply { .. } => 3,
-            Self::VoteWithTime { .. } => 5,
-        }
-    }
-}
-
 /// See [`Message::Submit`].
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[serde(bound = "")]
-pub struct Submission<S: StateMachine> {
+pub struct Submission<W> {
     /// Sequence number. After a loss, the coordinator ignores submissions until the sender restarts at 0 with
     /// all waiting writes.
     pub sequence: u64,
     /// In order of arrival.
-    pub writes: Vec<S::Write>,
+    pub writes: Vec<W>,
 }
 
 /// See [`Message::Hello`].
@@ -218,14 +185,13 @@ pub struct VoteGranted {
 
 /// See [`Message::Batch`].
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[serde(bound = "")]
-pub struct Batch<S: StateMachine> {
+pub struct Batch<E> {
     /// The coordinator's epoch.
     pub epoch: Epoch,
     /// The position before the first entry.
     pub previous: Position,
     /// The entries after `previous`. Empty if only the commit index has changed.
-    pub entries: Vec<Arc<S::Entry>>,
+    pub entries: Vec<Arc<E>>,
     /// Followers commit up to here, as far as their log matches.
     pub commit: Index,
 }

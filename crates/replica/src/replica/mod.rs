@@ -85,6 +85,7 @@ mod standstill;
 mod status;
 mod timekeeping;
 mod timing;
+mod upgrades;
 mod voting;
 
 use std::collections::{BTreeMap, VecDeque};
@@ -149,6 +150,8 @@ struct SharedState<S: StateMachine> {
     settings: Settings,
     /// The newest cluster version that this build can apply.
     supported_version: u32,
+    /// The oldest one at which it serves.
+    oldest_served_version: u32,
     me: ServerId,
     rank: u64,
     rng: fastrand::Rng,
@@ -259,11 +262,7 @@ impl<S: StateMachine> Replica<S> {
     /// Returns an action that the inputs have already caused. Unlike [`Replica::poll_output`], it ends no batch.
     #[must_use]
     pub fn take_output(&mut self) -> Option<Output<S>> {
-        let version = self.shared.cluster_version().max(1);
-        std::iter::from_fn(|| self.shared.outputs.pop_front()).find(|output| match output {
-            Output::Send { message, .. } | Output::Broadcast(message) => message.since_version() <= version,
-            _ => true,
-        })
+        self.shared.outputs.pop_front()
     }
 
     /// The latest time for the next [`Input::Tick`], if nothing else happens.
@@ -317,7 +316,13 @@ impl<S: StateMachine> Replica<S> {
         self.shared.clock.now(now)
     }
 
-    fn receive(&mut self, now: Now, from: &ServerId, cluster: Option<ClusterId>, message: Message<S>) {
+    fn receive(
+        &mut self,
+        now: Now,
+        from: &ServerId,
+        cluster: Option<ClusterId>,
+        message: Message<S::Entry, S::Write>,
+    ) {
         if self.shared.must_ignore(from, cluster) {
             return;
         }
@@ -343,7 +348,7 @@ impl<S: StateMachine> Replica<S> {
             (Message::EpochRejected { epoch }, _) => role_change = self.on_epoch_rejected(now, from, epoch),
             (Message::Batch(batch), _) => self.on_batch(now, from, batch),
             (Message::Heartbeat(heartbeat), _) => self.on_heartbeat(now, from, heartbeat),
-            (Message::Fetch { epoch, after }, _) => self.on_fetch(now, from, epoch, after),
+            (Message::Fetch { epoch, after }, _) => self.on_fetch(from, epoch, after),
             (Message::Fetched { epoch, previous, entries }, _) => {
                 role_change = self.on_fetched(now, from, epoch, previous, &entries);
             }
@@ -547,12 +552,12 @@ impl<S: StateMachine> SharedState<S> {
         self.disk.is_unavailable(now, self.settings.timing.disk_write_timeout)
     }
 
-    fn send(&mut self, to: &str, message: Message<S>) {
+    fn send(&mut self, to: &str, message: Message<S::Entry, S::Write>) {
         self.outputs.push_back(Output::Send { to: to.to_owned(), message });
     }
 
     /// Sends to every other voter, in order of their names, so that a repeated run sends in the same order.
-    fn send_to_voters(&mut self, message: &Message<S>) {
+    fn send_to_voters(&mut self, message: &Message<S::Entry, S::Write>) {
         let names = self.voters().iter().map(|voter| voter.id.name.clone());
         let others: Vec<ServerName> = names.filter(|name| *name != self.me.name).collect();
         for name in others {

@@ -13,12 +13,12 @@ pub enum Output<S: StateMachine> {
         /// The receiver.
         to: ServerName,
         /// What to send.
-        message: Message<S>,
+        message: Message<S::Entry, S::Write>,
     },
     /// Send this Hello to every known servidor, and to every configured address whose servidor is unknown.
     SendHello(Hello),
     /// Send a message to all servidores at once, over the publishing socket. It may get lost.
-    Broadcast(Message<S>),
+    Broadcast(Message<S::Entry, S::Write>),
     /// Add a write to the disk's queue. Once it is durable, report [`Input::Durable`](super::Input::Durable).
     Persist {
         /// The write's number: one more than that of the write before.

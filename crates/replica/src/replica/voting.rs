@@ -83,10 +83,11 @@ impl<S: StateMachine> SharedState<S> {
         let last = self.log.position_at(self.durable_index());
         let published = self.publishing.published();
         let vote = VoteGranted { epoch, last, wall: now.wall, published };
-        let with_time =
-            self.clock.known_time(now.instant).map(|time| Message::VoteWithTime { vote: vote.clone(), time });
-        let readable = with_time.filter(|message| message.since_version() <= self.cluster_version());
-        self.send(to, readable.unwrap_or(Message::VoteGranted(vote)));
+        let message = match self.clock.known_time(now.instant) {
+            Some(time) => Message::VoteWithTime { vote, time },
+            None => Message::VoteGranted(vote),
+        };
+        self.send(to, message);
     }
 
     /// Records that a disk has stored the committed log up to `index`.

@@ -131,7 +131,15 @@ impl Cluster {
         true
     }
 
-    fn send(&mut self, sender: usize, is_receiver: impl Fn(&str) -> bool, message: &Message<Store>) {
+    fn send(
+        &mut self,
+        sender: usize,
+        is_receiver: impl Fn(&str) -> bool,
+        message: &Message<
+            <Store as papo_replica::StateMachine>::Entry,
+            <Store as papo_replica::StateMachine>::Write,
+        >,
+    ) {
         let (from, cluster) = (self.replica(sender).me().clone(), self.replica(sender).cluster());
         for at in (0..3).filter(|at| *at != sender && is_receiver(NAMES[*at])) {
             self.handle(at, Input::Received { from: from.clone(), cluster, message: message.clone() });

@@ -55,9 +55,9 @@ impl Object {
     }
 
     fn of_operation(operation: &Operation) -> Option<Self> {
-        let AuditDetails { is_logged, revoked, message, admin, remove, days, until, place, .. } =
-            operation.consequences().audit_details();
-        is_logged.then(|| Self {
+        let AuditDetails { revoked, message, admin, remove, days, until, place, .. } =
+            operation.handler().audit_details();
+        operation.facts().is_logged.then(|| Self {
             id: revoked.or(message),
             admin,
             remove,

@@ -83,8 +83,7 @@ impl Budget {
             return false;
         }
         // The ids of imports have a bound of their own.
-        let is_import =
-            matches!(request.body, Body::Import { .. } | Body::Restore(_)) && chat.cluster_version() >= 2;
+        let is_import = matches!(request.body, Body::Import { .. } | Body::Restore(_));
         let is_retry = user.is_some_and(|user| request.earlier_verdict_of(chat, user, fallback).is_some());
         // Anybody can claim a name, and would use up the share of its owner.
         let proven = request.author.as_ref().filter(|_| request.authenticated_user.is_some());

@@ -4,7 +4,6 @@
 use std::time::Duration;
 
 use papo_access::{Received, Route};
-use papo_core::chat::operation::Requester;
 use papo_core::clock::Now;
 use papo_core::log::RequestId;
 use papo_core::replica::Replica;
@@ -78,7 +77,7 @@ impl<B> ClientRequests<B> {
         self.clock = self.clock.receive(request.clock);
         let (origin, service) = (Origin::Direct { envelope }, request.service());
         // Brokers cannot tell an operator from a service, and without an id, different requests would count as one.
-        let is_operators = matches!(&request.body, Body::Write(it) if it.handler().requester() == Requester::AuthenticatedOrOperator);
+        let is_operators = matches!(&request.body, Body::Write(it) if it.facts().requester.may_be_operator());
         if service.is_write() && !(is_operators && request.request_id.is_some()) {
             let failure = Failure::explained(service, Reason::BadRequest, "Escreva pelo broker.");
             return Some(self.reply(now, replica, origin, Err(failure), None));

@@ -12,7 +12,7 @@ mod waits;
 use std::sync::Arc;
 
 use papo_bucket::BucketError;
-use papo_core::chat::query::{FullMessage, QueryReply};
+use papo_core::chat::query::{PresentMessage, QueryReply};
 use papo_core::chat::{ChunkAddress, FileId, FileInfo, Record};
 use papo_core::clock::{Instant, Now};
 use papo_core::log::Index;
@@ -142,8 +142,8 @@ impl<B> ClientRequests<B> {
         }
     }
 
-    fn complete_files(&self, message: &mut FullMessage) {
-        message.present.files.iter_mut().for_each(|file| self.link_file(file));
+    fn complete_files(&self, message: &mut PresentMessage) {
+        message.files.iter_mut().for_each(|file| self.link_file(file));
         self.mark_lost_files(message);
     }
 
@@ -157,19 +157,9 @@ impl<B> ClientRequests<B> {
             }
             Answer::Read(QueryReply::Messages(page)) => {
                 let messages = page.messages.iter_mut().chain(&mut page.root);
-                messages.flat_map(|message| &mut message.files).for_each(|file| self.link_file(file));
-            }
-            Answer::Read(QueryReply::Search(page)) => {
-                page.messages
-                    .iter_mut()
-                    .flat_map(|hit| &mut hit.message.files)
-                    .for_each(|file| self.link_file(file));
-            }
-            Answer::Read(QueryReply::FullMessages(page)) => {
-                let messages = page.messages.iter_mut().chain(&mut page.root);
                 messages.for_each(|message| self.complete_files(message));
             }
-            Answer::Read(QueryReply::FullSearch(page)) => {
+            Answer::Read(QueryReply::Search(page)) => {
                 page.messages.iter_mut().for_each(|hit| self.complete_files(&mut hit.message));
             }
             Answer::Read(QueryReply::RankedSearch(ranked)) => {

@@ -209,7 +209,7 @@ impl Lookup {
                     {
                         present_with_mentions(tables, entry);
                     }
-                    Found::Target(entry.map(Box::new), operation.handler().check_limits(tables, author))
+                    Found::Target(entry.map(Box::new), operation.rule().check_limits(tables, author))
                 },
                 reply,
             ),

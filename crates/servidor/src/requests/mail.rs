@@ -45,8 +45,6 @@ impl<B> ClientRequests<B> {
     pub(super) fn check_mail(&self, chat: &ChatState, request: &Received) -> Result<(), Reason> {
         if !request.asks_for_mail() || self.live.sends_mail(chat) {
             Ok(())
-        } else if request.service().since_version() > chat.cluster_version() {
-            Err(Reason::UpgradeUnfinished)
         } else {
             Err(Refusal::MailOff.into())
         }

@@ -180,13 +180,10 @@ impl<B> ClientRequests<B> {
         query: &Query,
         user: Option<Index>,
     ) -> Result<Plan, Reason> {
-        let time = if query.handler().compares_timestamps() {
-            replica.agreed_time(now)
-        } else {
-            replica.wall_time(now)
-        };
+        let time =
+            if query.facts().compares_timestamps { replica.agreed_time(now) } else { replica.wall_time(now) };
         let asker = Asker { chat: replica.chat(), live: &mut self.live, now: now.instant, time, user };
-        let plan = contain("plan", Service::of_query(query), || query.handler().plan(asker));
+        let plan = contain("plan", Service::of_query(query), || query.rule().plan(asker));
         assert!(!self.live.is_poisoned(), "a query has panicked while it changed the state outside the log");
         plan?.map_err(Reason::from)
     }
@@ -442,7 +439,7 @@ impl<B> ClientRequests<B> {
         };
         let answer = answer.map_err(|reason| Failure::new(service, reason));
         audit::tell(&pending.request, &answer);
-        Some(self.reply(now, replica, pending.origin, answer, Some(index)))
+        Some(self.reply_as(now, replica, pending.origin, answer.map(|answer| (service, answer)), Some(index)))
     }
 
     /// Orders a write whose target entry was looked up, if its author may do that to it.
@@ -507,7 +504,7 @@ impl<B> ClientRequests<B> {
             }
         });
         audit::tell(&request, &answer);
-        Some(self.reply(now, replica, origin, answer, None))
+        Some(self.reply_as(now, replica, origin, answer.map(|answer| (request.service(), answer)), None))
     }
 
     /// Writes the log lines that rate limiting has held back.

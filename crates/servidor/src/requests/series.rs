@@ -81,12 +81,10 @@ impl<B> ClientRequests<B> {
         let moment = self.moment(now, replica, None);
         let is_ready = || {
             matches!(request.body, Body::Import { .. } | Body::Restore(_))
-            && !request.body.operation().is_some_and(Operation::is_upload)
-            // Coordinators of earlier releases are not relied on.
-            && chat.cluster_version() >= 2
-            && chat.last_applied() >= request.seen.max(dispatch.seen)
-            && !request.lacks_key()
-            && request.step(chat, &moment) == Ok(Step::Order)
+                && !request.body.operation().is_some_and(Operation::is_upload)
+                && chat.last_applied() >= request.seen.max(dispatch.seen)
+                && !request.lacks_key()
+                && request.step(chat, &moment) == Ok(Step::Order)
         };
         if !contain("check", service, is_ready).ok()? || !self.budget.admits(now.instant, chat, &request, &id)
         {

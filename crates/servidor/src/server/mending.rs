@@ -5,9 +5,7 @@ use std::time::{Duration, Instant};
 
 use papo_core::chat::ChunkId;
 use papo_core::log::Entry;
-use papo_core::mending::{
-    Answer, Bookmark, Condition, Finding, Input, Job, Message, Notice, Output, SINCE_VERSION, Task,
-};
+use papo_core::mending::{Answer, Bookmark, Condition, Finding, Input, Job, Message, Notice, Output, Task};
 use papo_core::replica::Status;
 use papo_core::voters::{DiskId, ServerName};
 use papo_service::{LogLimiter, LogLine};
@@ -254,7 +252,7 @@ pub(super) fn without_bytes<'a>(entries: impl Iterator<Item = &'a Entry>) -> Vec
 }
 
 fn reachable(status: &Status) -> Vec<ServerName> {
-    let peers = status.peers.iter().filter(|peer| peer.alive && peer.supported_version >= SINCE_VERSION);
+    let peers = status.peers.iter().filter(|peer| peer.alive);
     peers.map(|peer| peer.id.name.clone()).collect()
 }
 

@@ -29,7 +29,6 @@ const DECORATIONS: [&str; 7] = ["avatar", "icon", "image", "logo", "placeholder"
 
 /// Why blocks give no layout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum LayoutError {
     /// They have an input that Papo lacks. This is Slack's name for it.
     #[error("Papo does not support the element `{0}`.")]

@@ -31,7 +31,6 @@ const LISTS: [&str; 3] = ["shortcuts", "slash_commands", "suggested_prompts"];
 
 /// Something that an app asks for in vain.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-#[non_exhaustive]
 pub struct Lack {
     /// What sort of thing it is.
     pub kind: Kind,
@@ -42,7 +41,6 @@ pub struct Lack {
 /// The sorts of [`Lack`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Kind {
     /// An event that is never sent.
     Event,

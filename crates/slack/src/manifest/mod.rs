@@ -23,7 +23,6 @@ pub const MAX_BYTES: usize = 32 << 10;
 
 /// What setting up a bot needs of a manifest.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Manifest {
     /// The name of the app's bot, or else of the app.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -43,7 +42,6 @@ pub struct Manifest {
 
 /// A slash command.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Command {
     /// Its name, without the slash.
     pub name: String,
@@ -53,7 +51,6 @@ pub struct Command {
 
 /// Why a text gives no manifest. It never quotes the text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
-#[non_exhaustive]
 pub enum ManifestError {
     /// There is no text.
     #[error("The manifest is missing or empty. Give its JSON or YAML as a text.")]

@@ -40,7 +40,6 @@ pub fn is_rewrite_due(erased_bytes: u64, log_bytes: u64) -> bool {
 
 /// What rewriting has done since the store was started, and what it waits for.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct RewriteStatus {
     /// The bytes of the log that erased texts take. The first turns count them.
     pub erased_bytes: u64,

@@ -70,7 +70,7 @@ impl Act {
             extensions.files.iter_mut().for_each(|file| file.info = None);
             extensions.bot = false;
         }
-        let anonymous = operation.handler().requester() == Requester::Anybody;
+        let anonymous = operation.facts().requester == Requester::Anybody;
         Self { author: if anonymous { String::new() } else { key(&self.author) }, operation }
     }
 

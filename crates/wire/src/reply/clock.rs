@@ -8,7 +8,6 @@ use serde::{Deserialize, Serialize};
 /// The effects of a wrong clock. Only the coordinator's count, and each is zero where it does not apply.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct ClockStatus {
     /// The size of the step ahead that caused a wait.
     pub step_ms: u64,

@@ -125,6 +125,15 @@ impl Reply {
 
     /// Encodes the reply, with the details of a status if there are any.
     pub fn encode_with(&self, details: Option<&StatusDetails>) -> Vec<u8> {
+        self.write(self.service(), details)
+    }
+
+    /// Encodes the reply under the name that its request had, which may be an alias.
+    pub fn encode_as(&self, service: Service) -> Vec<u8> {
+        self.write(Some(service), None)
+    }
+
+    fn write(&self, service: Option<Service>, details: Option<&StatusDetails>) -> Vec<u8> {
         #[derive(Serialize)]
         struct Data<'a> {
             #[serde(flatten)]
@@ -137,7 +146,7 @@ impl Reply {
             Ok(answer) => Body::of(answer),
             Err(failure) => Body::Failure(Refused::of(failure)),
         };
-        let service = self.service().map_or(ERRO, Service::as_str);
+        let service = service.map_or(ERRO, Service::as_str);
         codec::write(service, &Data { body, details, index: self.index }, self.time, self.clock)
     }
 

@@ -12,7 +12,6 @@ use crate::limits::Limits;
 /// The value of the key `details` in a reply to `status`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct StatusDetails {
     /// Whether brokers are told to send clients to this servidor.
     pub serving: bool,
@@ -50,7 +49,6 @@ pub struct StatusDetails {
 /// The last report of one process of `papo archive`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct ArchiverReport {
     /// Its place.
     pub place: String,

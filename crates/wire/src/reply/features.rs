@@ -3,7 +3,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::Service;
 
-/// What a cluster supports. A servidor that refuses `features` as an unknown service is of cluster version 1.
+/// What a cluster supports.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Features {
     /// The cluster version in force.
@@ -17,8 +17,7 @@ pub struct Features {
 impl Features {
     /// What this build offers in a cluster of that version.
     pub fn at(cluster_version: u32) -> Self {
-        let usable = Service::all()
-            .filter(|service| service.since_version() <= cluster_version || *service == Service::FEATURES);
+        let usable = Service::all().filter(|service| service.since_version() <= cluster_version);
         let services = usable.map(|service| service.to_string()).collect();
         Self { cluster_version, supported_version: CLUSTER_VERSION, services }
     }
@@ -26,12 +25,5 @@ impl Features {
     /// Whether the service with that name can be used now.
     pub fn offers(&self, service: &str) -> bool {
         self.services.iter().any(|offered| offered == service)
-    }
-}
-
-/// What a client may assume before it has asked.
-impl Default for Features {
-    fn default() -> Self {
-        Self { supported_version: 1, ..Self::at(1) }
     }
 }

@@ -6,7 +6,6 @@ use serde::{Deserialize, Serialize};
 /// The files of which a servidor has no good copy. Each counts once, by its worst chunk.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct FileHealth {
     /// Those that it is repairing.
     pub mending: u64,

@@ -7,7 +7,6 @@ use crate::gateway::GatewayReport;
 /// What a servidor hears of brokers and gateways.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct Reachability {
     /// Whether a broker answers its heartbeats.
     pub has_broker: bool,
@@ -22,7 +21,6 @@ pub struct Reachability {
 /// The last report of one process of a gateway.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct HeardGateway {
     /// What it said.
     pub report: GatewayReport,

@@ -89,7 +89,7 @@ impl Body {
     /// Whether this may need an operator's key. An export contains everything, and an import speaks in the name of others.
     pub fn needs_trust(&self) -> bool {
         matches!(self, Self::Import { .. } | Self::Restore(_) | Self::Export { .. })
-            || matches!(self, Self::Read(query) if query.handler().audience() == Audience::Backups)
+            || matches!(self, Self::Read(query) if query.facts().audience == Audience::Backups)
     }
 
     /// The operation that it writes, imports or restores.

@@ -19,19 +19,8 @@ impl Request {
     /// # Errors
     /// Returns what is wrong with the payload, and the requested service if that can be read.
     pub fn decode(payload: &[u8]) -> Result<Self, BadRequest> {
-        Self::decode_with_extras(payload).map(|(request, _)| request)
-    }
-
-    /// Decodes a client's payload, with the keys that this struct has no field for.
-    ///
-    /// # Errors
-    /// See [`Request::decode`].
-    pub fn decode_with_extras(payload: &[u8]) -> Result<(Self, RequestExtras), BadRequest> {
         let (service, opened) = open(payload)?;
-        let bad = |flaw| BadRequest { service: Some(service), flaw };
-        let request = read(service, &opened).map_err(bad)?;
-        let extras = RequestExtras::read(&opened, &request.body).map_err(bad)?;
-        Ok((request, extras))
+        read(service, &opened).map_err(|flaw| BadRequest { service: Some(service), flaw })
     }
 }
 
@@ -135,6 +124,7 @@ fn read(service: Service, opened: &Opened<'_>) -> Result<Request, Flaw> {
         new: common.new,
         invitation: common.invitation,
         register: common.register.unwrap_or(true),
+        extras: RequestExtras::read(service, opened, &body)?,
         ..Request::new(body)
     })
 }
@@ -152,17 +142,15 @@ fn author(body: &Body, said: Authors<'_>, has_session: bool) -> Result<Option<Na
     let said = said.of(operation);
     let needed = match body {
         Body::Write(operation)
-            if matches!(
-                operation.handler().requester(),
-                Requester::Anybody | Requester::AuthenticatedOrOperator
-            ) =>
+            if operation.facts().requester == Requester::Anybody
+                || operation.facts().requester.may_be_operator() =>
         {
             None
         }
-        Body::Write(operation) => Some(operation.handler().author_key()),
-        // Later reads are refused for the missing session instead.
-        Body::Read(query) if body.service().since_version() == 1 => {
-            (query.handler().audience() == Audience::Authenticated).then_some("user")
+        Body::Write(operation) => Some(operation.facts().author_key),
+        // Other reads are refused for the missing session instead.
+        Body::Read(query) if matches!(query, Query::History(_) | Query::Sync(_)) => {
+            (query.facts().audience == Audience::Authenticated).then_some("user")
         }
         _ => None,
     };
@@ -277,11 +265,11 @@ fn import(opened: &Opened<'_>, origin: Origin) -> Result<(Option<Name>, Operatio
     if author.is_none()
         && !(origin == Origin::Backup && operation.is_upload())
         && matches!(
-            operation.handler().requester(),
+            operation.facts().requester,
             Requester::Named | Requester::Authenticated | Requester::Gateway
         )
     {
-        return Err(missing(operation.handler().author_key()));
+        return Err(missing(operation.facts().author_key));
     }
     Ok((author, operation, fields.read()?))
 }

@@ -78,17 +78,12 @@ struct Record<'a> {
 impl Request {
     /// Encodes the request, as our own clients send it.
     pub fn encode(&self) -> Vec<u8> {
-        self.encode_with(RequestExtras::default())
-    }
-
-    /// The same with further keys.
-    pub fn encode_with(&self, extras: RequestExtras) -> Vec<u8> {
         #[derive(Serialize)]
         struct Message<'a> {
             service: &'static str,
             data: Data<'a>,
         }
-        codec::to_vec(&Message { service: self.service().as_str(), data: Data { extras, ..self.data() } })
+        codec::to_vec(&Message { service: self.service().as_str(), data: self.data() })
     }
 
     fn data(&self) -> Data<'_> {
@@ -106,6 +101,7 @@ impl Request {
             known: self.known,
             timestamp: self.timestamp,
             clock: self.clock,
+            extras: self.extras,
             ..Data::default()
         };
         match &self.body {

@@ -1,15 +1,15 @@
 use papo_core::chat::operation::InvalidKey;
 use papo_core::chat::{ChatStart, DeviceLabel, Expectation, Writing};
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
+use serde::de::DeserializeOwned;
 
 use super::{Body, Flaw};
+use crate::Service;
 use crate::check::BadPart;
 use crate::codec::{Opened, is_default};
 
-/// The keys that the released [`Request`](super::Request) has no field for. Servidores before 0.5.0 ignore them.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(default)]
-#[non_exhaustive]
+/// Optional keys of a request that belong to no single operation.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct RequestExtras {
     /// Whether the text of this message or edit is to get no preview of a link.
     #[serde(skip_serializing_if = "is_default")]
@@ -32,16 +32,33 @@ pub struct RequestExtras {
     /// Whether the author's own tokens go on after this logout everywhere or this new password.
     #[serde(skip_serializing_if = "is_default")]
     pub keep_tokens: bool,
-    /// What the author of this write saw. Send it only once `features` reports cluster version 5, because until then an earlier
-    /// servidor may take the write.
-    #[serde(skip_deserializing, skip_serializing_if = "is_default")]
+    /// What the author of this write saw.
+    #[serde(skip_serializing_if = "is_default")]
     pub expect: Option<Expectation>,
+    /// The name of a read that has two, if that is not the one which Papo's clients send. The reply repeats it.
+    #[serde(skip)]
+    pub asked_as: Option<Service>,
 }
 
 impl RequestExtras {
-    /// Earlier releases ignored these keys, so a value of another type must not make a request fail. Only a check is never skipped.
-    pub(super) fn read(opened: &Opened<'_>, body: &Body) -> Result<Self, Flaw> {
-        Ok(Self { expect: expectation(opened, body)?, ..opened.read().unwrap_or_default() })
+    /// A client may use one of these keys for something of its own, so a value of another type counts as missing. Only a check is never
+    /// skipped.
+    pub(super) fn read(service: Service, opened: &Opened<'_>, body: &Body) -> Result<Self, Flaw> {
+        fn key<T: Default + DeserializeOwned>(opened: &Opened<'_>, key: &str) -> T {
+            let value = opened.data().ok().and_then(|data| data.get(key));
+            value.and_then(|value| T::deserialize(value).ok()).unwrap_or_default()
+        }
+        Ok(Self {
+            no_preview: key(opened, "no_preview"),
+            writing: key(opened, "writing"),
+            chat: key(opened, "chat"),
+            call: key(opened, "call"),
+            from_page: key(opened, "from_page"),
+            device: key(opened, "device"),
+            keep_tokens: key(opened, "keep_tokens"),
+            expect: expectation(opened, body)?,
+            asked_as: Some(service).filter(|service| *service != body.service()),
+        })
     }
 }
 

@@ -60,13 +60,15 @@ pub struct Request {
     pub authenticated_user: Option<Index>,
     /// The token that the request creates. Only a servidor sets it.
     pub token: Option<Secret>,
+    /// Its further keys.
+    pub extras: RequestExtras,
     /// What the request asks for.
     pub body: Body,
 }
 
 impl Request {
     /// Returns a request for `body`, without any optional fields.
-    pub const fn new(body: Body) -> Self {
+    pub fn new(body: Body) -> Self {
         Self {
             author: None,
             request_id: None,
@@ -84,12 +86,13 @@ impl Request {
             access: Access { sender: Sender::Trusted, registration: Registration::Open, is_gateway: false },
             authenticated_user: None,
             token: None,
+            extras: RequestExtras::default(),
             body,
         }
     }
 
     /// Returns the requested service.
     pub fn service(&self) -> Service {
-        self.body.service()
+        self.extras.asked_as.unwrap_or_else(|| self.body.service())
     }
 }

@@ -203,7 +203,7 @@ fn records(version: u32) -> Vec<Record> {
 fn answered() -> Vec<(String, Reply)> {
     let chat = ChatState::new();
     let done = requestable().map(|(service, operation)| {
-        let done = operation.handler().answer(&chat, &name("Ana"));
+        let done = operation.rule().answer(&chat, &name("Ana"));
         (service, Answer::Done((&operation).into(), done))
     });
     let session = OperationReply {

@@ -27,7 +27,7 @@ fn refused(name: &str, refusal: Refusal) -> Failure {
 
 /// The answer to an operation in an empty chat.
 fn done(name: &str) -> Vec<u8> {
-    let done = operation(name, "geral", "ana", "oi").handler().answer(&ChatState::new(), &Name::default());
+    let done = operation(name, "geral", "ana", "oi").rule().answer(&ChatState::new(), &Name::default());
     encode(Ok(Answer::Done(service(name), done)))
 }
 

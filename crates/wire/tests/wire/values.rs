@@ -47,7 +47,7 @@ fn asked() -> impl Strategy<Value = Operation> {
 
 /// Whether clients can request it.
 pub(crate) fn is_requestable(operation: &Operation) -> bool {
-    operation.handler().requester() != Requester::Servidor
+    operation.facts().requester != Requester::Servidor
 }
 
 /// Any query, as a servidor accepts it.

@@ -49,7 +49,7 @@ impl Chat {
         let (user, mut operation) = (name(user), operation.into());
         if let Some(target) = operation.handler().target_entry() {
             let target = self.state.target(&self.tables.entry(target)?)?;
-            operation.handler_mut().authorize(&self.state, &user, &target).ok()?;
+            operation.rule_mut().authorize(&self.state, &user, &target).ok()?;
         }
         self.append(Some(&user), operation.into())
     }

@@ -35,7 +35,7 @@ impl Harness {
     pub(super) fn learn(&mut self, directory: ChannelDirectory) {
         self.answer_all("features", &Answer::Features(Features::at(CLUSTER_VERSION)));
         self.answer_all("people", &Answer::Read(QueryReply::People(Box::default())));
-        self.answer_all("full_preferences", &Answer::Read(QueryReply::FullPreferences(Box::default())));
+        self.answer_all("full_preferences", &Answer::Read(QueryReply::Preferences(Box::default())));
         self.answer_all("directory", &Answer::Read(QueryReply::Directory(directory.into())));
     }
 

@@ -2,7 +2,7 @@
 
 use papo_client::operation::{Ban, Extensions, Mentions, MentionsAll, Uncalled};
 use papo_client::query::{
-    AllPreferences, ChannelDirectory, ChannelEntry, ChosenLevel, ChosenPreferences, PeoplePage, Person,
+    ChannelDirectory, ChannelEntry, ChosenLevel, ChosenPreferences, PeoplePage, Person,
 };
 use papo_client::{NotifyLevel, Signal};
 use papo_core::clock::timestamp;
@@ -164,10 +164,10 @@ fn the_author_learns_what_to_do_about_a_mention_that_called_nobody() {
 }
 
 /// Which of these ring: a plain message, a mention, `@all`, a reply that calls `ana`, another reply, a private message.
-fn ringing(interactive: bool, preferences: impl Into<AllPreferences>) -> String {
+fn ringing(interactive: bool, preferences: impl Into<ChosenPreferences>) -> String {
     let mut harness = Harness::in_geral(interactive);
     harness.enter("/notify");
-    harness.answer(Answer::Read(QueryReply::FullPreferences(Box::new(preferences.into()))));
+    harness.answer(Answer::Read(QueryReply::Preferences(Box::new(preferences.into()))));
     harness.say(10, "ana", "geral", "e aí?");
     assert!(!harness.lines().concat().contains('\x07'), "own messages never ring");
     let kinds = [
@@ -210,7 +210,7 @@ fn the_bell_follows_keywords_and_the_default_for_channels() {
         (NotifyLevel::All, "o", "xxxx-x"),
         (NotifyLevel::None, "oi", "-----x"),
     ] {
-        let mut preferences = AllPreferences::default();
+        let mut preferences = ChosenPreferences::default();
         preferences.default_level = Some(level);
         preferences.keywords = vec![keyword.to_owned()];
         assert_eq!(ringing(true, preferences), expected, "{level:?}, {keyword}");

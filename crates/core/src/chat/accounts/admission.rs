@@ -9,9 +9,6 @@ use strum::{EnumString, IntoStaticStr, VariantNames};
 use crate::chat::ChatState;
 use crate::log::Index;
 
-/// The cluster version from which a chat closes.
-pub const ADMISSION_VERSION: u32 = 6;
-
 /// Who may register a new name, as an administrator or an operator has chosen.
 #[derive(
     Clone,
@@ -59,7 +56,7 @@ impl ChatState {
     /// Whether the chat has ever had an administrator, or people from another product.
     fn has_team(&self) -> bool {
         let has_team = self.accounts.appointments() > 0 || self.admission().has_imported_people;
-        has_team && self.cluster_version() >= ADMISSION_VERSION
+        has_team && self.rules().closes_for_team()
     }
 
     /// The rule in force, where the servidores have that flag.
@@ -79,7 +76,7 @@ impl ChatState {
     /// Whether clients with neither a key nor an account may read and talk, where the servidores have that flag.
     pub fn admits_keyless(&self, flag: RegistrationRule) -> bool {
         let is_new = !self.has_team() && self.is_open_to_newcomers(flag);
-        self.cluster_version() < ADMISSION_VERSION || self.admission().keyless.unwrap_or(is_new)
+        !self.rules().closes_for_team() || self.admission().keyless.unwrap_or(is_new)
     }
 
     pub(in crate::chat) const fn admission(&self) -> &Admission {

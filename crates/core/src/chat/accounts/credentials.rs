@@ -385,7 +385,7 @@ impl ChatState {
 
     /// Whether the user was reactivated, and still lacks the password that they had.
     pub(in crate::chat) fn has_returned_without_password(&self, user: Index) -> bool {
-        self.cluster_version() >= 5
+        self.rules().resets_lost_passwords()
             && self.is_without_password(user)
             && self.accounts.get(user).is_some_and(|account| account.has_lost_password)
     }

@@ -8,7 +8,6 @@ use serde::{Deserialize, Serialize};
     Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, JsonSchema,
 )]
 #[serde(default)]
-#[non_exhaustive]
 pub struct DeviceLabel {
     /// The browser or the program.
     pub program: DeviceProgram,
@@ -28,7 +27,6 @@ impl DeviceLabel {
     Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, JsonSchema,
 )]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 #[allow(missing_docs, reason = "the variants are names of products")]
 pub enum DeviceProgram {
     Chrome,
@@ -55,7 +53,6 @@ pub enum DeviceProgram {
     Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, JsonSchema,
 )]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 #[allow(missing_docs, reason = "the variants are names of products")]
 pub enum DeviceSystem {
     Android,

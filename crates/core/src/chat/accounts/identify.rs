@@ -27,7 +27,6 @@ pub(in crate::chat) enum Source {
 
 /// What is said about a person.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Claims<'a> {
     pub(in crate::chat) source: Source,
     /// The account that their identity of single sign-on opens.
@@ -46,7 +45,6 @@ pub struct Claims<'a> {
 
 /// An account that may be theirs.
 #[derive(Clone, Copy, Debug, Default)]
-#[non_exhaustive]
 pub struct Candidate<'a> {
     pub(super) id: Index,
     pub(super) standing: Standing,
@@ -90,7 +88,6 @@ pub(super) enum Usage {
 
 /// Who somebody is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Identification {
     /// The source has this account already.
     Known(Index),
@@ -105,7 +102,6 @@ pub enum Identification {
 /// Why somebody does not get an account that may be theirs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Doubt {
     /// Somebody uses it in another way.
     #[default]

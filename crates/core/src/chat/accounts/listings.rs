@@ -12,7 +12,6 @@ use crate::log::Index;
 /// What a directory says about a person's access.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum DirectoryStatus {
     /// They may come in.
     Active,

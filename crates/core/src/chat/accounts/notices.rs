@@ -74,9 +74,9 @@ impl ChatState {
 
     fn tell(&mut self, context: ApplyContext, reader: Index, notice: StoredNotice) {
         // Whoever recovers their own account is logged out by that, and needs the notice to find the review.
-        let is_recovery = notice.kind == NoticeKind::SessionsEnded && self.cluster_version() >= 5;
+        let is_recovery = notice.kind == NoticeKind::SessionsEnded && self.rules().notices_own_recovery();
         // An upgrade must not bring up old acts.
-        if (reader != context.author || is_recovery) && self.cluster_version() >= 4 {
+        if (reader != context.author || is_recovery) && self.rules().gives_notices() {
             self.store_notice(reader, notice, context.time);
         }
     }

@@ -14,7 +14,6 @@ use crate::log::{ErasableData, Index, Text};
 
 /// What a trace is made of.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Trace {
     /// An e-mail address.
     Address,

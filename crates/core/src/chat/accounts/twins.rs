@@ -23,7 +23,6 @@ pub(super) struct Twins {
 /// Why two accounts may belong to one person.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Likeness {
     /// They have, had or claim the same address.
     #[default]

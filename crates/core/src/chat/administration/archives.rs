@@ -60,10 +60,7 @@ impl ChatState {
 
     /// Whether recording this place would succeed, and change something.
     pub fn may_record_place(&self, place: &str) -> bool {
-        self.cluster_version() >= 4
-            && !place.is_empty()
-            && !self.is_known_place(place)
-            && self.administration.places.has_room_for(place)
+        !place.is_empty() && !self.is_known_place(place) && self.administration.places.has_room_for(place)
     }
 
     /// Whether one of the newest retirements names this place, and follows that entry.

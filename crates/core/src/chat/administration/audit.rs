@@ -74,6 +74,6 @@ pub(in crate::chat) fn details_of(act: Act, entry: &Entry) -> AuditDetails {
         Payload::AddDesiredMember { name } | Payload::RemoveDesiredMember { name } => {
             AuditDetails { server: Some(name.clone()), ..plain }
         }
-        payload => payload.operation().map_or(plain, |operation| operation.consequences().audit_details()),
+        payload => payload.operation().map_or(plain, |operation| operation.handler().audit_details()),
     }
 }

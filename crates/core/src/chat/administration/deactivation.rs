@@ -13,7 +13,7 @@ impl ChatState {
     pub(super) fn deactivate(&mut self, context: ApplyContext, user: Index) {
         let index = context.index;
         self.expel(user, index);
-        self.administration.binding_expulsions.extend(self.has_inheritance().then_some(index));
+        self.administration.binding_expulsions.extend(self.rules().has_inheritance().then_some(index));
         self.end(Ending::AccountDeactivated(user));
         self.end_links_held_by(context, user);
         self.note(Change::Person { user });
@@ -44,9 +44,7 @@ impl ChatState {
     pub fn due_deactivations(&self, now: impl Into<DueTime>) -> impl Iterator<Item = Operation> {
         self.ended_guests(now).map(|end| {
             let guest = end.user.name().and_then(|name| self.user_names().find(name));
-            let twin = guest
-                .filter(|_| self.cluster_version() >= 4)
-                .and_then(|guest| self.twin_to_deactivate(None, guest));
+            let twin = guest.and_then(|guest| self.twin_to_deactivate(None, guest));
             twin.map_or_else(|| end.into(), Operation::from)
         })
     }

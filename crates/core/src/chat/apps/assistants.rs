@@ -13,7 +13,6 @@ pub(super) const CHAT_STARTED: &str = "assistant_thread_started";
 /// What a person says about a new chat with an assistant, beside its first message.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(default, deny_unknown_fields)]
-#[non_exhaustive]
 pub struct ChatStart {
     /// The channel that the person was looking at, by its id from `ids`. It is left out unless both may read it.
     #[schemars(with = "Option<String>")]
@@ -24,7 +23,6 @@ pub struct ChatStart {
 
 /// A question that an assistant suggests.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct Prompt {
     /// The label of its button.
     pub title: Text,

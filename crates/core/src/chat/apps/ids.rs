@@ -121,7 +121,7 @@ impl ChatState {
         if operation.text().is_some() {
             return;
         }
-        let Some((origin, named)) = operation.consequences().effects(&entry.author).introduced else {
+        let Some((origin, named)) = operation.handler().effects(&entry.author).introduced else {
             return;
         };
         let named = if named == 0 { entry.index } else { named };

@@ -30,7 +30,6 @@ const MAX_ENDED: usize = 10_000;
 /// What has become of a command or a press.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum InteractionState {
     /// The bot has not acknowledged it yet.
     Waiting,
@@ -43,7 +42,6 @@ pub enum InteractionState {
 /// What a person does with `interact`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum InteractionKind {
     /// Uses an element of a layout.
     #[default]

@@ -9,7 +9,6 @@ use crate::log::{Index, Name, NameKind};
 
 /// A person or a channel that was named to a bot.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct NamedId {
     /// The name as it was given, after `@` or `#`.
     pub name: String,

@@ -16,7 +16,6 @@ const RESTART: Duration = Duration::from_mins(1);
 
 /// An envelope that a bot has not acknowledged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct EventRetry {
     /// The index of its event.
     pub index: Index,

@@ -108,7 +108,6 @@ pub enum Signal {
     /// The team has another name, picture or rule for copies on devices, other handles, or other `apps`. Only users who have sent `presence` get it.
     TeamChanged,
     /// A bot has answered a command or a press of the receiver, or has let it expire. A bot gets this while one waits for it.
-    #[non_exhaustive]
     Interaction {
         /// The index of the command or the press.
         interaction: Index,
@@ -133,7 +132,6 @@ pub enum Signal {
         thread: Option<Index>,
     },
     /// A bot shows a message to the receiver alone. It replaces an earlier one with the same `user` and `id`.
-    #[non_exhaustive]
     Ephemeral {
         /// Tells it from the bot's other ephemeral messages.
         id: u64,
@@ -167,7 +165,6 @@ pub enum Signal {
     /// A scheduled message of the receiver was added, changed, withdrawn, sent or returned.
     ScheduledChanged,
     /// A modal or a Home tab of the receiver was shown, changed or closed. `views` has it as it is now.
-    #[non_exhaustive]
     View {
         /// The bot.
         bot: String,
@@ -182,13 +179,11 @@ pub enum Signal {
         problem: Option<String>,
     },
     /// The receiver, a bot, has an event about people, channels or emoji in `bot_events`.
-    #[non_exhaustive]
     BotEvent {
         /// The index of that event.
         at: Index,
     },
     /// A bot is at work in a thread. Clients show that for two minutes, or until it writes there.
-    #[non_exhaustive]
     AssistantStatus {
         /// The bot.
         user: String,
@@ -201,7 +196,6 @@ pub enum Signal {
         text: String,
     },
     /// A bot suggests questions in its private conversation with the receiver. They replace its earlier ones there.
-    #[non_exhaustive]
     AssistantPrompts {
         /// The bot.
         user: String,
@@ -217,7 +211,6 @@ pub enum Signal {
     /// A call has started, or has other people. It is repeated every ten seconds while the call runs.
     CallChanged(CallInfo),
     /// A call has ended.
-    #[non_exhaustive]
     CallEnded {
         /// The index of its message.
         call: Index,
@@ -415,7 +408,7 @@ impl Live {
         let names = |user, channel| {
             (chat.user_names().display(user).to_owned(), chat.channel_names().display(channel).to_owned())
         };
-        for change in update.changes.iter().filter(|_| chat.cluster_version() >= 2) {
+        for change in &update.changes {
             match *change {
                 Change::Arrived { user, channel: id } if chat.channel_names().is_listed(id) => {
                     let (user, channel) = names(user, id);

@@ -14,8 +14,6 @@ use crate::chat::ChatState;
 use crate::clock::Instant;
 use crate::log::{Epoch, Index};
 
-/// The cluster version from which on every servidor can read [`MarkerCopies`].
-const SINCE_VERSION: u32 = 6;
 /// How often the coordinator repeats all markers.
 const REPEAT: Duration = Duration::from_secs(5);
 
@@ -55,7 +53,7 @@ impl Live {
         now: Instant,
     ) -> Option<MarkerCopies> {
         let unsent = std::mem::take(&mut self.copies.unsent);
-        let epoch = epoch.filter(|_| chat.cluster_version() >= SINCE_VERSION)?;
+        let epoch = epoch.filter(|_| chat.rules().copies_markers())?;
         if self.copies.next_repeat.map_or(self.unsaved_markers() > 0, |time| time <= now) {
             let markers = self.all_unsaved_markers();
             self.copies.next_repeat = (!markers.is_empty()).then(|| now + REPEAT);

@@ -105,8 +105,7 @@ impl ChatState {
     /// The writes that erase the statuses which have ended. The coordinator submits them.
     pub fn ended_statuses(&self, now: impl Into<DueTime>) -> impl Iterator<Item = EndStatus> {
         let now = now.into();
-        let may_write =
-            self.cluster_version() >= EndStatus::SINCE_VERSION && !self.is_restoring(now.timestamp);
+        let may_write = self.rules().erases_ended_statuses() && !self.is_restoring(now.timestamp);
         let ended = now.select(&self.attention.status_ends, |(_, entry, _)| *entry);
         ended.take_while(move |_| may_write).map(|&(_, target, person)| EndStatus { person, target })
     }

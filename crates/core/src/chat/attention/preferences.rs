@@ -66,16 +66,15 @@ impl ChatState {
 
     /// Whether all replies in a conversation call the user, unless they stop following a thread.
     pub(in crate::chat) fn follows_all_threads(&self, user: Index, conversation: ConversationId) -> bool {
-        self.cluster_version() >= 3
-            && (self.is_private_conversation(conversation)
-                || self.notify_level(user, conversation) == NotifyLevel::All)
+        self.is_private_conversation(conversation)
+            || self.notify_level(user, conversation) == NotifyLevel::All
     }
 
     /// The users whom a message calls although it neither mentions them nor is in a thread in which they took part.
     pub(in crate::chat) fn audience(&self, conversation: ConversationId, is_reply: bool) -> Vec<Index> {
         match conversation {
             // An upgrade must not make old replies unread.
-            _ if is_reply && self.cluster_version() < 3 => Vec::new(),
+            _ if is_reply && !self.rules().notifies_of_all_replies() => Vec::new(),
             ConversationId::User(recipient) => vec![recipient],
             ConversationId::Channel(channel) if self.is_group(channel) => self.members(channel).collect(),
             ConversationId::Channel(channel) if is_reply => self.watchers(channel),

@@ -26,9 +26,6 @@ use super::{ChatState, ConversationId, Operation, Refusal, Timeline};
 use crate::clock::WallTime;
 use crate::log::{Entry, Index};
 
-/// The cluster version from which there are calls.
-pub(super) const SINCE_VERSION: u32 = 5;
-
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Calls {
     /// By the index of their message.
@@ -46,7 +43,6 @@ struct RunningCall {
 
 /// The call that a message has started.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct CallSummary {
     /// Whether it is going on.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
@@ -96,7 +92,7 @@ impl ChatState {
         if self.calls.running.values().any(|call| call.timeline == timeline) {
             return Err(Refusal::CallRunning);
         }
-        message.handler().apply(self, context)?;
+        message.rule().apply(self, context)?;
         let audience = self.audience(conversation, false);
         let unanswered =
             audience.into_iter().filter(|user| *user != starter && self.can_talk(*user)).collect();

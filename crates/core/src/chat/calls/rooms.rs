@@ -2,7 +2,6 @@
 
 use std::fmt;
 
-use super::SINCE_VERSION;
 use crate::chat::{ChatState, SessionClaims};
 use crate::clock::WallTime;
 use crate::log::Index;
@@ -52,8 +51,7 @@ impl ChatState {
     ///
     /// A restored chat has the prefix of its original. Once promoted, it closes the rooms that nobody supervises any more.
     pub fn call_room_prefix(&self) -> Option<String> {
-        let has_calls = self.cluster_version() >= SINCE_VERSION && !self.is_rehearsal();
-        self.history_at(0).filter(|_| has_calls).map(|cluster| format!("papo-{cluster}-"))
+        self.history_at(0).filter(|_| !self.is_rehearsal()).map(|cluster| format!("papo-{cluster}-"))
     }
 
     fn own_room_prefix(&self) -> Option<String> {

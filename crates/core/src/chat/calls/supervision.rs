@@ -23,7 +23,6 @@ const LONGEST_GAP: Duration = Duration::from_secs(20);
 
 /// A room as LiveKit lists it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct CallRoom {
     /// Its name.
     pub name: String,
@@ -40,7 +39,6 @@ impl CallRoom {
 
 /// A participant as LiveKit lists it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct CallParticipant {
     /// The identity that `join_call` has given out.
     pub identity: String,

@@ -60,7 +60,7 @@ impl ChatState {
             .get(&channel)
             .filter(|access| access.owner != 0 || access.opened_at.is_some())?;
         let stored = Some(access.owner).filter(|owner| self.user_names().has(*owner));
-        if !self.has_inheritance() {
+        if !self.rules().has_inheritance() {
             return stored;
         }
         let stored = stored.filter(|owner| {
@@ -85,7 +85,7 @@ impl ChatState {
     /// Gives a private channel to its heir, if it has no active owner.
     pub(super) fn pass_on(&mut self, channel: Index) {
         let access = self.channels.access.get(&channel).filter(|it| it.is_private && it.group.is_none());
-        if self.has_inheritance()
+        if self.rules().has_inheritance()
             && access.is_some_and(|access| !self.may_own(access.owner))
             && let Some(heir) = self.heir(channel)
         {
@@ -104,7 +104,7 @@ impl ChatState {
 
     /// Whether a private channel would be left without an heir if this member left it.
     pub(super) fn is_last_member(&self, user: Index, channel: Index) -> bool {
-        self.has_inheritance()
+        self.rules().has_inheritance()
             && !self.may_read(None, channel)
             && !self.is_group(channel)
             && !self.is_guest(user)
@@ -113,7 +113,7 @@ impl ChatState {
 
     /// Whether the user may delete a private channel or a group without being in it.
     pub(in crate::chat) fn may_delete_abandoned(&self, user: Index, channel: Index) -> bool {
-        self.has_inheritance()
+        self.rules().has_inheritance()
             && self.accounts.is_admin(user)
             && !self.may_read(None, channel)
             && !self.members(channel).any(|member| {
@@ -123,7 +123,7 @@ impl ChatState {
 
     /// Whether all who read a conversation may delete the messages of authors who are not [active](ChatState::is_active).
     pub(in crate::chat) fn inherits_messages(&self, conversation: ConversationId) -> bool {
-        self.has_inheritance()
+        self.rules().has_inheritance()
             && match conversation {
                 ConversationId::Channel(channel) => self.is_group(channel),
                 ConversationId::User(_) => true,

@@ -118,7 +118,7 @@ impl ChatState {
     pub(super) fn leave(&mut self, user: Index, channel: Index, index: Index) {
         self.channels.memberships.remove(user, channel);
         self.channels.members_changed_at.insert(channel, index);
-        let has_inheritance = self.has_inheritance();
+        let has_inheritance = self.rules().has_inheritance();
         self.channels.private_topics.notify_devices(user, index);
         self.note_loss(user, index);
         let Some(access) = self.channels.access.get_mut(&channel).filter(|access| access.is_private) else {

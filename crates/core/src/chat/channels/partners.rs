@@ -15,7 +15,7 @@ use crate::log::{Entry, Index, Name, NameRef};
 impl ChatState {
     /// Whether that account is deleted, and the conversations with it can still be read.
     pub(in crate::chat) fn is_deleted_partner(&self, user: Index) -> bool {
-        self.has_inheritance() && self.accounts.state(user) == Some(&AccountState::Deleted)
+        self.rules().has_inheritance() && self.accounts.state(user) == Some(&AccountState::Deleted)
     }
 
     /// Whether a private conversation with that user can be read and changed.

@@ -53,6 +53,9 @@ pub struct ChannelInfo {
     pub posters: Vec<String>,
     /// Its members, by id: in the order in which their names entered the log.
     pub users: Vec<String>,
+    /// The number of all its members, if the request had a `limit`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub members: Option<u64>,
 }
 
 /// The owner and the restrictions of a channel.
@@ -92,10 +95,10 @@ impl ChatState {
             && (self.accounts.is_admin(user) || self.owner_of(channel) == Some(user))
     }
 
-    /// Whether the user may make others members of that channel. Since version 2, every member of a public channel may.
+    /// Whether the user may make others members of that channel.
     pub(super) fn may_invite(&self, user: Index, channel: Index) -> bool {
         let is_open =
-            self.cluster_version() >= 2 && self.may_read(None, channel) && !self.is_archived(channel);
+            self.rules().lets_members_invite() && self.may_read(None, channel) && !self.is_archived(channel);
         self.may_moderate(user, channel) || is_open && self.is_member(user, channel) && !self.is_guest(user)
     }
 
@@ -169,8 +172,9 @@ impl ChatState {
 
     pub(in crate::chat) fn is_banned(&self, user: Index, channel: Index) -> bool {
         // Without an owner, nobody might be left to manage the channel or to end the ban.
-        let inherits =
-            || self.has_inheritance() && self.accounts.is_admin(user) && self.owner_of(channel).is_none();
+        let inherits = || {
+            self.rules().has_inheritance() && self.accounts.is_admin(user) && self.owner_of(channel).is_none()
+        };
         self.channels.access.get(&channel).is_some_and(|access| access.banned.contains(&user)) && !inherits()
     }
 
@@ -230,6 +234,7 @@ impl ChatState {
             owner: self.owner_of(channel).and_then(name),
             private: access.is_some_and(|access| access.is_private),
             users: members.map(|member| self.user_names().display(member).to_owned()).collect(),
+            members: None,
         }
     }
 

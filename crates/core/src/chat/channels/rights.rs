@@ -3,7 +3,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::{ChatState, ConversationId, Operation, calls};
+use crate::chat::{ChatState, ConversationId};
 use crate::log::Index;
 
 /// Operations by their names on the wire. `post` and `reply` stand for `publish` or `message`, and `call` for one that starts a call.
@@ -38,15 +38,7 @@ impl ChatState {
             writes && !matches!(conversation, ConversationId::User(other) if self.is_deleted_partner(other));
         let is_poster = channel.is_none_or(|channel| self.may_post(user, channel));
         let allowed = |rights: &[(&str, bool)]| {
-            let since = |name| match name {
-                "post" => 1,
-                "reply" => 2,
-                "call" | "join_call" => calls::SINCE_VERSION,
-                name => Operation::introduced_in(name),
-            };
-            let allowed = rights
-                .iter()
-                .filter(|(name, is_allowed)| *is_allowed && since(*name) <= self.cluster_version());
+            let allowed = rights.iter().filter(|(_, is_allowed)| *is_allowed);
             allowed.map(|(name, _)| (*name).to_owned()).collect()
         };
         let on_message = |may_edit, may_delete| {

@@ -6,6 +6,7 @@
 
 pub(super) mod desired_members;
 pub(super) mod fork;
+pub(super) mod rules;
 
 use std::time::Duration;
 
@@ -13,6 +14,7 @@ use serde::{Deserialize, Serialize};
 
 use self::desired_members::DesiredMembers;
 use self::fork::Fork;
+use self::rules::Rules;
 use super::{ChatState, Refusal};
 use crate::clock::WallTime;
 use crate::log::{Bootstrap, ClusterId, Index};
@@ -47,7 +49,7 @@ impl Cluster {
     /// Puts a version in force at the entry `index`, unless a later one is.
     pub(super) fn raise_version(&mut self, version: u32, index: Index) {
         self.version = self.version.max(version);
-        if version >= 2 {
+        if Rules::of(version).tracks_reading() {
             self.tracked_since.get_or_insert(index);
         }
     }
@@ -76,14 +78,14 @@ impl ChatState {
         self.cluster.version
     }
 
+    /// The rules of that version.
+    pub const fn rules(&self) -> Rules {
+        Rules::of(self.cluster.version)
+    }
+
     /// The desired members; none before the cluster is founded.
     pub fn desired_members(&self) -> &DesiredMembers {
         &self.cluster.desired_members
-    }
-
-    /// Whether the rules of [inheritance](super::channels::inheritance) are in force. Earlier entries are applied without them.
-    pub(super) const fn has_inheritance(&self) -> bool {
-        self.cluster.version >= 3
     }
 
     pub(super) fn is_restoring(&self, now: WallTime) -> bool {

@@ -4,13 +4,12 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr, VariantArray};
 
-use super::Action;
 use crate::chat::Timeline;
 use crate::chat::query::ExportDetails;
 use crate::chat::views::{List, Row, RowKind, Rows, RowsMut};
 use crate::log::Index;
 
-/// What was done. This list is released, so new words go into [`LaterAction`](super::LaterAction).
+/// What was done. The views store its position, so add new ones at the end.
 #[derive(
     Clone,
     Copy,
@@ -79,11 +78,56 @@ pub enum AuditAction {
     RemoveServer,
     RemoveEmoji,
     DeleteFile,
+    ConnectLogin,
+    AdmitLogin,
+    ConfirmTwin,
+    DenyTwin,
+    KeepAccount,
+    EndUserSessions,
+    DropPassword,
+    GuardPasswords,
+    RelaxPasswords,
+    PasswordsOff,
+    PasswordsOn,
+    RetireArchive,
+    MakePublic,
+    TeamName,
+    TeamPicture,
+    DeviceCopiesOff,
+    DeviceCopiesOn,
+    SetHandle,
+    RemoveHandle,
+    AcceptClock,
+    ChangeAddress,
+    ChangePassword,
+    ReinstateAddress,
+    ReinstateLogin,
+    ShowAddresses,
+    HideAddresses,
+    RegistrationAuto,
+    RegistrationOpen,
+    RegistrationInvite,
+    RegistrationClosed,
+    AdmitKeyless,
+    RefuseKeyless,
 }
 
 impl AuditAction {
     /// All of them.
     pub const ALL: &[Self] = Self::VARIANTS;
+
+    /// The action with that word.
+    pub fn parse(word: &str) -> Option<Self> {
+        word.parse().ok()
+    }
+
+    pub(in crate::chat) const fn code(self) -> u8 {
+        self as u8
+    }
+
+    pub(in crate::chat) fn from_code(code: u8) -> Option<Self> {
+        Self::ALL.get(usize::from(code)).copied()
+    }
 
     /// Its word on the wire.
     pub fn as_str(self) -> &'static str {
@@ -94,7 +138,7 @@ impl AuditAction {
 /// What the trail keeps of an entry, because the entry alone would not tell it later.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Act {
-    pub(in crate::chat) action: Action,
+    pub(in crate::chat) action: AuditAction,
     /// To whom it was done, and where; 0 for none.
     pub(in crate::chat) user: Index,
     pub(in crate::chat) channel: Index,
@@ -104,8 +148,8 @@ pub struct Act {
 }
 
 impl Act {
-    pub(in crate::chat) fn new(action: impl Into<Action>) -> Self {
-        Self { action: action.into(), user: 0, channel: 0, is_private: false, deleted: None }
+    pub(in crate::chat) fn new(action: AuditAction) -> Self {
+        Self { action, user: 0, channel: 0, is_private: false, deleted: None }
     }
 
     pub(in crate::chat) fn index(mut self, rows: &mut dyn RowsMut, at: Index) {
@@ -123,7 +167,7 @@ impl Act {
     }
 
     pub(in crate::chat) fn read(rows: &dyn Rows, row: &Row) -> Option<Self> {
-        let action = Action::from_code(row.value as u8)?;
+        let action = AuditAction::from_code(row.value as u8)?;
         let place = rows.get(List::ActChannels, row.index).unwrap_or(0);
         Some(Self {
             action,
@@ -152,10 +196,7 @@ pub enum AuditSource {
 
 /// What is shown of an operation besides its names. It holds no text that people wrote.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct AuditDetails {
-    /// Whether a servidor logs each request for it, also a refused one.
-    pub is_logged: bool,
     /// Who has decided it, if not its author.
     pub source: Option<AuditSource>,
     /// The id of the token, hook or invitation link that it makes. A request may not have that yet.
@@ -182,16 +223,4 @@ pub struct AuditDetails {
     pub server: Option<String>,
     /// The cluster version that it puts in force.
     pub version: Option<u32>,
-}
-
-impl AuditDetails {
-    /// Servidores log the request.
-    pub fn logged() -> Self {
-        Self { is_logged: true, ..Self::default() }
-    }
-
-    /// Servidores do not log the request.
-    pub fn unlogged() -> Self {
-        Self::default()
-    }
 }

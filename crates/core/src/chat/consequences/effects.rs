@@ -5,7 +5,6 @@ use crate::log::{Index, NameKind, NameRef};
 
 /// What is decided about a thing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Ruling {
     /// The thing begins to exist.
     Create,
@@ -21,7 +20,6 @@ pub enum Ruling {
 
 /// One decision of an operation.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Decision {
     /// What it is about.
     pub thing: Thing,
@@ -35,7 +33,6 @@ pub struct Decision {
 
 /// How an account or a channel gets a name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Origin {
     /// A person chooses a free name.
     Login,
@@ -87,7 +84,6 @@ impl Origin {
 /// An import leaves the operation out if the chat has a newer decision about the thing of its first decision, or a newer one that
 /// contradicts a further decision. It does the same if the chat has ended one of these things, or its account or its entry.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Effects {
     /// The decisions, the main one first.
     pub decisions: Vec<Decision>,

@@ -4,16 +4,11 @@
 
 mod audit;
 mod effects;
-mod later_action;
-mod policy;
 mod scene;
 mod thing;
 
 pub use audit::{Act, AuditAction, AuditDetails, AuditSource};
 pub use effects::{Decision, Effects, Origin, Ruling};
-pub(super) use later_action::Action;
-pub use later_action::LaterAction;
-pub use policy::{Policy, Senders};
 pub use scene::Scene;
 pub use thing::{Matter, Thing};
 
@@ -22,27 +17,24 @@ use crate::log::{Entry, Name, NameRef, Payload};
 
 /// The consequences of one kind of operation. No method has a default, so an operation that leaves one open does not compile.
 pub trait Consequences {
-    /// Who may send this kind of operation, and where it goes.
-    fn policy() -> Policy
-    where
-        Self: Sized;
-
-    /// What the operation decides, and what it relies on. By this an import lets the newer decision about a thing win.
-    ///
-    /// The author and the names in the operation must be [ids](NameRef::ById).
-    fn effects(&self, author: &NameRef) -> Effects;
-
     /// Says which access the operation withdraws, or what it erases. A restore to an earlier time gives that back, and tells its operator.
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String>;
 
     /// Its place in the audit trail, if it is an act of an administrator, an owner or an operator.
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act>;
+}
 
-    /// What the audit trail and the log of a servidor show of it.
-    fn audit_details(&self) -> AuditDetails;
+/// Marks an operation that withdraws nothing, and is no act of the audit trail.
+pub trait NoConsequences {}
 
-    /// Whether a guest may request it. If not, it is refused before its keys are looked at, so the refusal tells nothing.
-    fn is_for_guests(&self) -> bool;
+impl<T: NoConsequences> Consequences for T {
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
 }
 
 impl ChatState {

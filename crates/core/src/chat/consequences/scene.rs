@@ -1,13 +1,12 @@
 //! The chat just before an operation is applied, with what operations need to describe themselves.
 
-use super::{Act, Action, AuditAction, LaterAction};
+use super::{Act, AuditAction};
 use crate::chat::operation::{ApplyContext, Field};
 use crate::chat::{ChatState, Operation};
 use crate::log::{Index, Name, NameKind, NameRef};
 
 /// An operation of the log, and the chat before it is applied.
 #[derive(Clone, Copy)]
-#[non_exhaustive]
 pub struct Scene<'a> {
     pub(in crate::chat) chat: &'a ChatState,
     pub(in crate::chat) context: ApplyContext,
@@ -55,7 +54,7 @@ impl<'a> Scene<'a> {
     }
 
     /// An act on the first user and the first channel that the operation names.
-    pub(in crate::chat) fn act(self, action: impl Into<Action>) -> Act {
+    pub(in crate::chat) fn act(self, action: AuditAction) -> Act {
         let mut act = Act::new(action);
         for (kind, name) in self.operation.clone().fields_mut().into_iter().filter_map(Field::into_name).rev()
         {
@@ -69,14 +68,14 @@ impl<'a> Scene<'a> {
     }
 
     /// The same, but on the author if the operation names no user.
-    pub(in crate::chat) fn own_act(self, action: impl Into<Action>) -> Act {
+    pub(in crate::chat) fn own_act(self, action: AuditAction) -> Act {
         let act = self.act(action);
         if act.user == 0 { Act { user: self.context.author, ..act } } else { act }
     }
 
-    /// A change to a way into the author's own account. The trail has these from cluster version 5 on.
-    pub(in crate::chat) fn own_change(self, action: LaterAction) -> Option<Act> {
-        (self.chat.cluster_version() >= 5).then(|| self.own_act(action))
+    /// A change to a way into the author's own account.
+    pub(in crate::chat) fn own_change(self, action: AuditAction) -> Option<Act> {
+        self.chat.rules().audits_own_changes().then(|| self.own_act(action))
     }
 
     /// An act on a message in a channel. The trail gets it only if somebody else wrote that message.

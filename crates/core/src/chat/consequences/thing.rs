@@ -4,7 +4,6 @@ use crate::log::{Index, NameRef};
 
 /// A kind of thing. It is displayed as the report of an import names it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, strum::Display)]
-#[non_exhaustive]
 pub enum Matter {
     /// Whether an account, a channel, a message or a section of a sidebar exists. Whatever somebody does or is given counts as a
     /// decision that their account should exist.
@@ -332,7 +331,6 @@ impl Matter {
 
 /// Something of which only the last decision counts. Accounts and channels are ids.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub struct Thing {
     /// Its kind.
     pub matter: Matter,

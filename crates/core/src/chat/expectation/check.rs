@@ -2,7 +2,7 @@
 
 use super::Expectation;
 use crate::chat::accounts::roles::OPERATOR;
-use crate::chat::operation::{Field, Requester};
+use crate::chat::operation::Field;
 use crate::chat::{ChatState, ConversationId, Operation, Refusal};
 use crate::log::{Index, NameKind};
 
@@ -99,8 +99,7 @@ impl ChatState {
     }
 
     fn is_known_to(&self, author: Index, operation: &Operation, Named { kind, id, .. }: Named) -> bool {
-        let is_operator =
-            author == OPERATOR && operation.handler().requester() == Requester::AuthenticatedOrOperator;
+        let is_operator = author == OPERATOR && operation.facts().requester.may_be_operator();
         match kind {
             NameKind::Channel if is_operator => self.channel_names().is_listed(id),
             NameKind::Channel => {
@@ -129,7 +128,7 @@ impl ChatState {
         }
         let message = operation.handler().target_entry()?;
         // For a press, this entry holds the buttons.
-        let part = operation.handler().entry_to_authorize(self);
+        let part = operation.rule().entry_to_authorize(self);
         self.revision(message).max(part)
     }
 }

@@ -16,7 +16,6 @@ use crate::log::Index;
 /// What the author of a write saw. The write is refused unless all given keys still hold.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(default, deny_unknown_fields)]
-#[non_exhaustive]
 pub struct Expectation {
     /// The id, from `ids`, of the write's channel, or of its person if it has no channel.
     #[schemars(with = "Option<String>")]
@@ -36,13 +35,11 @@ pub struct Expectation {
 impl Expectation {
     /// Its key in a request.
     pub const KEY: &str = "expect";
-    /// The cluster version from which the log can hold one.
-    pub const SINCE_VERSION: u32 = 5;
 
     /// Whether an operation can have one. A login may be answered without an entry.
     pub fn is_possible_for(operation: &Operation) -> bool {
-        let handler = operation.handler();
-        !handler.gives_a_session() && handler.requester() != Requester::Gateway
+        let facts = operation.facts();
+        !facts.gives_a_session && facts.requester != Requester::Gateway
     }
 
     /// An author cannot have seen the write's own entry or a later one, except in a history that a restore has lost.

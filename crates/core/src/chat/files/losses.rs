@@ -26,7 +26,6 @@ impl ChunkId {
 /// What an operator is told of a lost file.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct LostFile {
     /// The file.
     pub id: FileId,

@@ -4,7 +4,6 @@
 //! file that a message has taken, and logs its text. That covers every way in which a file arrives, and those of earlier releases.
 
 use super::{ChunkAddress, FileId, Place};
-use crate::chat::operation::NoteFileText;
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
 use crate::log::Index;
@@ -12,9 +11,7 @@ use crate::log::Index;
 impl ChatState {
     /// The first chunks of the files that wait for a [`NoteFileText`], those of the latest message first.
     pub fn files_awaiting_text(&self) -> impl Iterator<Item = ChunkAddress> {
-        let can_be_logged = self.cluster_version() >= NoteFileText::SINCE_VERSION;
-        let waiting = self.files.awaiting_text.iter().rev().take_while(move |_| can_be_logged);
-        waiting.filter_map(|(_, file)| self.chunk_at(*file, 0))
+        self.files.awaiting_text.iter().rev().filter_map(|(_, file)| self.chunk_at(*file, 0))
     }
 
     /// Notes the entry that holds the text of a file. A file gets only one.

@@ -34,7 +34,6 @@ pub(super) struct Handles {
 
 /// Whom one handle in a message calls.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct HandleCall {
     /// The id of the handle.
     pub handle: Index,
@@ -89,8 +88,8 @@ impl ChatState {
             ConversationId::User(recipient) => *user == recipient,
         };
         let call = |handle| {
-            // An edit keeps the calls of a former handle. Servidores of 0.4.0 do not know those.
-            let former = self.channel_of_former_handle(handle).filter(|_| self.cluster_version() >= 5);
+            let former =
+                self.channel_of_former_handle(handle).filter(|_| self.rules().keeps_former_handles());
             let users = self.members(self.channel_of_handle(handle).or(former)?).filter(takes_part).collect();
             Some(HandleCall { handle, users })
         };

@@ -16,9 +16,6 @@ use crate::chat::{ChatState, DeviceLabel, SESSION_LIFETIME, SessionClaims, Sessi
 use crate::clock::WallTime;
 use crate::log::{ErasableData, Index, Text};
 
-/// The cluster version from which on these details can be erased.
-pub(in crate::chat) const DETAILS_VERSION: u32 = 6;
-
 /// The details of all devices, by user and session.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(super) struct DeviceDetails {

@@ -7,15 +7,12 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use super::device_details::DETAILS_VERSION;
 use crate::chat::accounts::devices::Device;
 use crate::chat::operation::NoteDevices;
 use crate::chat::{ChatState, DeviceLabel, Operation, SESSION_LIFETIME, SessionClaims, SessionKind};
 use crate::clock::WallTime;
 use crate::log::Index;
 
-/// The cluster version from which on devices are listed.
-pub(in crate::chat) const DEVICES_VERSION: u32 = 5;
 /// A row outlasts its session by this, so that a renewal waits for the log only after a day without use.
 const RENEWAL_MARGIN: Duration = Duration::from_hours(24);
 /// The most uses in one entry of cluster version 5.
@@ -52,7 +49,7 @@ impl ChatState {
         if device.is_some_and(|device| session.until <= device.until) {
             return None;
         }
-        if self.cluster_version() < DETAILS_VERSION {
+        if !self.rules().erases_devices() {
             return Some(NoteDevices::new(vec![session], label).into());
         }
         let renewed_at =
@@ -66,7 +63,7 @@ impl ChatState {
     /// The writes that log these uses, unless the log has recent ones.
     pub fn notes_of_uses(&self, mut sessions: Vec<SessionClaims>, now: WallTime) -> Vec<Operation> {
         sessions.retain(|session| self.lacks_use(session, now));
-        if self.cluster_version() < DETAILS_VERSION {
+        if !self.rules().erases_devices() {
             let note =
                 |batch: &[SessionClaims]| NoteDevices::new(batch.to_vec(), DeviceLabel::default()).into();
             return sessions.chunks(BATCH_SIZE).map(note).collect();
@@ -98,7 +95,7 @@ impl ChatState {
 
     /// A name without a password has only the session of its first login, which cannot end.
     fn lists_devices_of(&self, user: Index) -> bool {
-        self.cluster_version() >= DEVICES_VERSION && self.accounts.is_protected(user)
+        self.rules().lists_devices() && self.accounts.is_protected(user)
     }
 
     /// Lists a session as used now, unless it has ended.

@@ -8,7 +8,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 
 use super::invitations::InvitationGrant;
-use super::link_holders::LINK_HOLDERS_VERSION;
 use crate::chat::accounts::sessions::INVITATION_PREFIX;
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::operation::ApplyContext;
@@ -55,12 +54,6 @@ impl ChatState {
     pub fn invitation_link_at(&self, index: Index) -> Option<String> {
         let (id, link) = self.logins.invitation_links.iter().find(|(_, link)| link.secret.set == index)?;
         (!link.is_revoked).then(|| link.invitation(*id))
-    }
-
-    /// The invitation of a link and its end, while it is open.
-    pub(in crate::chat) fn open_link(&self, id: u64, now: WallTime) -> Option<(String, WallTime)> {
-        let link = self.logins.invitation_links.get(&id).filter(|link| link.is_open(now))?;
-        Some((link.invitation(id), link.until))
     }
 
     /// Whether the user may learn the secret of a link: it leads to no channel that they cannot read.
@@ -161,7 +154,7 @@ impl ChatState {
 
     /// How many open links would end with that account.
     pub(in crate::chat) fn open_links_of(&self, user: Index, now: WallTime) -> usize {
-        let ends_held = self.cluster_version() >= LINK_HOLDERS_VERSION;
+        let ends_held = self.rules().ends_links_with_holders();
         let open = self.logins.invitation_links.values().filter(|link| link.is_open(now));
         open.filter(|link| link.author == user || ends_held && link.holders.contains(&user)).count()
     }

@@ -59,7 +59,7 @@ impl ChatState {
         mail: Option<Index>,
     ) -> InvitationGrant {
         let origin = GrantOrigin { issuer, version: self.issuer_version(issuer), mail };
-        InvitationGrant { origin: self.tracks_invitations().then_some(origin), ..grant }
+        InvitationGrant { origin: Some(origin), ..grant }
     }
 
     /// Whether all invitations of the issuer have ended after that entry.
@@ -86,14 +86,14 @@ impl ChatState {
             origin.version != self.issuer_version(origin.issuer)
                 || origin.mail.is_some_and(|mail| is_taken || !self.may_accept_mail(mail, user))
         };
-        self.tracks_invitations()
+        self.rules().tracks_invitations()
             && (grant.origin.is_some_and(has_ended)
                 || grant.is_named && self.has_note_ended(grant.id, self.wall_time()))
     }
 
     /// Ends every invitation that the user has made or mailed so far.
     pub(super) fn end_invitations_by(&mut self, issuer: Index) {
-        let is_tracked = self.tracks_invitations();
+        let is_tracked = self.rules().tracks_invitations();
         let cutoff = Cutoff { entry: self.last_applied() + 1, time: self.wall_time(), is_signed: is_tracked };
         self.logins.cutoffs.insert(issuer, cutoff);
         self.revoke_invitation_links(|_, link| {

@@ -7,9 +7,6 @@ use crate::chat::operation::ApplyContext;
 use crate::clock::WallTime;
 use crate::log::Index;
 
-/// The cluster version from which links end with the access of their holders.
-pub(in crate::chat) const LINK_HOLDERS_VERSION: u32 = 6;
-
 impl ChatState {
     /// Call it when the user has shown the secret of a link.
     pub(super) fn note_link_holder(&mut self, link: u64, user: Index) {
@@ -20,7 +17,7 @@ impl ChatState {
 
     /// Call it once the user is deactivated, deleted, made a guest or removed from a channel.
     pub(in crate::chat) fn end_links_held_by(&mut self, context: ApplyContext, user: Index) {
-        if self.cluster_version() < LINK_HOLDERS_VERSION {
+        if !self.rules().ends_links_with_holders() {
             return;
         }
         let links = self.logins.invitation_links.iter();

@@ -89,11 +89,6 @@ impl ChatState {
         Some((*id, note.until))
     }
 
-    /// The last invitation for an account, if it was noted after that entry.
-    pub(in crate::chat) fn invitation_noted_after(&self, entry: Index, user: Index) -> Option<Index> {
-        self.logins.invitation_notes.of_user(user).next_back().filter(|id| *id >= entry)
-    }
-
     /// When an invitation expires, unless it was revoked.
     pub(in crate::chat) fn end_of_note(&self, id: Index) -> Option<WallTime> {
         self.logins.invitation_notes.by_id.get(&id).filter(|note| !note.has_ended).map(|note| note.until)
@@ -101,7 +96,8 @@ impl ChatState {
 
     /// The letter's entry and the account of a note whose mailed invitation decides about it.
     pub(super) fn mail_of_note(&self, id: Index) -> Option<(Index, Index)> {
-        let note = self.logins.invitation_notes.by_id.get(&id).filter(|_| self.tracks_invitations())?;
+        let note =
+            self.logins.invitation_notes.by_id.get(&id).filter(|_| self.rules().tracks_invitations())?;
         note.letter.zip(note.user)
     }
 

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::operation::ApplyContext;
-use crate::chat::{ADMISSION_VERSION, ChatState, Refusal, SessionKind};
+use crate::chat::{ChatState, Refusal, SessionKind};
 use crate::clock::WallTime;
 use crate::log::Index;
 
@@ -51,7 +51,7 @@ pub fn check_new_password(user: &str, password: &str) -> Result<(), Refusal> {
 impl ChatState {
     /// Whether programs too need a reasonable new password, and the present one.
     pub fn guards_passwords(&self) -> bool {
-        self.logins.passwords.is_guarded.unwrap_or_else(|| self.cluster_version() >= ADMISSION_VERSION)
+        self.logins.passwords.is_guarded.unwrap_or_else(|| self.rules().closes_for_team())
     }
 
     /// Whether a password may open that account, or a new one.

@@ -73,7 +73,7 @@ impl ChatState {
 
     /// Whether the grant is that of a reset which has ceased to be allowed while its login was on its way.
     pub(super) fn is_outdated_reset(&self, user: Index, grant: InvitationGrant) -> bool {
-        let is_reset = self.cluster_version() >= 4 && grant.is_reset();
+        let is_reset = self.rules().rechecks_resets() && grant.is_reset();
         is_reset && !self.may_reset(user, grant.id - (TAG << ENTRY_BITS), self.wall_time())
     }
 }

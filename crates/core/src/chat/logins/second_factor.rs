@@ -139,7 +139,7 @@ impl ChatState {
 
     pub(super) fn use_code(&mut self, context: ApplyContext, code: &UseCode) -> Result<(), Refusal> {
         let now = self.wall_time_of(context);
-        let logs_clock = self.logs_clock();
+        let logs_clock = self.rules().logs_clock();
         let factor = self.logins.second_factors.by_user.get_mut(&context.author).ok_or(Refusal::WrongCode)?;
         let is_new = |step: u64| {
             step > factor.last_step

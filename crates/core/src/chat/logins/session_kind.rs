@@ -11,7 +11,6 @@ const SIGN_ON_TAG: u64 = 0x53_534f;
 /// How a session began.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum SessionKind {
     /// With the login of a program, or under a release that did not tell. Tokens count too.
     Program,

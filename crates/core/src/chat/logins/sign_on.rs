@@ -15,7 +15,6 @@ const REPEAT: Duration = Duration::from_hours(1);
 
 /// What a servidor does next for [`SsoClaims`]. After a write without a refusal, it asks again.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct SignOnStep {
     /// The author of the write.
     pub author: Option<Index>,

@@ -11,8 +11,6 @@ use crate::chat::programs::tokens::Token;
 use crate::clock::WallTime;
 use crate::log::Index;
 
-/// The cluster version from which tokens pause.
-pub(in crate::chat) const TOKEN_PAUSE_VERSION: u32 = 6;
 /// How long a sign-on keeps tokens working.
 const PERIOD: Duration = Duration::from_hours(30 * 24);
 

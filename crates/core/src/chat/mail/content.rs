@@ -4,13 +4,12 @@ use std::fmt;
 
 use super::{AccountChange, Letter, LetterId, LetterKind, MailLanguage};
 use crate::chat::accounts::roles::OPERATOR;
-use crate::chat::{ChatState, INVITATION_LIFETIME, Invitation};
+use crate::chat::{ChatState, Invitation};
 use crate::clock::WallTime;
 use crate::log::Index;
 
 /// A mail to send. All names in it are users' text.
 #[derive(Clone, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Mail {
     /// The address.
     pub to: String,
@@ -86,7 +85,6 @@ pub enum MailContent {
 
 /// The unread mentions or private messages of one conversation.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Missed {
     /// The present name of the channel; `None` for a private conversation or a group.
     pub channel: Option<String>,
@@ -122,19 +120,11 @@ impl ChatState {
             && self.allows_password(None)
             && self.may_send_claim(id, letter)
             && self.note_of_letter(id).is_none()
-            && !self.has_lost_invitation(id, self.wall_time())
+            && self.is_open_mail(id, self.wall_time())
     }
 
     fn note_of_letter(&self, id: LetterId) -> Option<Index> {
-        if self.tracks_invitations() {
-            self.mails.invitations.get(id)?.note
-        } else {
-            self.invitation_noted_after(id.entry, id.user)
-        }
-    }
-
-    fn has_lost_invitation(&self, id: LetterId, now: WallTime) -> bool {
-        self.tracks_invitations() && !self.is_open_mail(id, now)
+        self.mails.invitations.get(id)?.note
     }
 
     /// A later address may be the choice of somebody who could not have invited this person.
@@ -149,15 +139,12 @@ impl ChatState {
         let confirmation =
             |invitation| self.sign_confirmation(id, invitation, self.address_of(id, letter)?, now);
         match letter.kind {
-            LetterKind::Invitation { .. } | LetterKind::Claim if self.has_lost_invitation(id, now) => None,
+            LetterKind::Invitation { .. } | LetterKind::Claim if !self.is_open_mail(id, now) => None,
             LetterKind::Invitation { link }
                 if self.administers(letter.author) && (link.is_none() || self.allows_password(None)) =>
             {
-                self.invitation(letter.author, confirmation(link.unwrap_or(id.entry)), || match link {
-                    _ if self.tracks_invitations() => self.sign_mail(id, now),
-                    Some(link) => self.open_link(link, now),
-                    // A repeated mail has the same invitation, which still admits only one person.
-                    None => self.sign_for(letter, id.entry, letter.time.plus(INVITATION_LIFETIME), None),
+                self.invitation(letter.author, confirmation(link.unwrap_or(id.entry)), || {
+                    self.sign_mail(id, now)
                 })
             }
             LetterKind::Claim if self.may_send_claim(id, letter) => {

@@ -23,7 +23,6 @@ pub(in crate::chat) struct MailHealth {
 
 /// One attempt to send a mail.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct MailAttempt {
     /// The `index` of the request that asked for the mail.
     pub index: Index,
@@ -62,7 +61,7 @@ impl Live {
 
     /// Whether this servidor sends mail when it coordinates.
     pub fn sends_mail(&self, chat: &ChatState) -> bool {
-        self.mail.is_on && chat.cluster_version() >= 4 && !chat.is_rehearsal()
+        self.mail.is_on && !chat.is_rehearsal()
     }
 
     /// Why the mail server takes no mails, if the last attempt has shown that.

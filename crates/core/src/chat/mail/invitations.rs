@@ -25,7 +25,6 @@ use crate::log::{ErasableData, Index};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema, strum::IntoStaticStr)]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case")]
-#[non_exhaustive]
 pub enum MailDelivery {
     /// The mail server has not taken it yet.
     Waiting,
@@ -115,11 +114,6 @@ impl MailedInvitations {
 }
 
 impl ChatState {
-    /// Whether mailed invitations belong to their addresses.
-    pub(in crate::chat) fn tracks_invitations(&self) -> bool {
-        self.cluster_version() >= 5
-    }
-
     pub(super) fn add_mailed_invitation(&mut self, id: LetterId, invitee: Index, letter: Letter) {
         let invitation = MailedInvitation {
             invitee,
@@ -140,7 +134,7 @@ impl ChatState {
             return;
         }
         let Some(invitation) = self.mails.invitations.remove(id) else { return };
-        if self.tracks_invitations() {
+        if self.rules().tracks_invitations() {
             self.mails.invitations.insert(id, MailedInvitation { delivery, ..invitation });
         } else if let Some(link) = invitation.link {
             self.note_mailed_secret(link, invitation.author);
@@ -151,8 +145,7 @@ impl ChatState {
 
     /// What to log before the invitation for an account is mailed.
     pub(super) fn note_for_letter(&self, id: LetterId) -> NoteInvitation {
-        let letter = self.tracks_invitations().then_some(id.entry);
-        NoteInvitation { letter, ..self.invitation_note(&self.account_name(id.user), false) }
+        NoteInvitation { letter: Some(id.entry), ..self.invitation_note(&self.account_name(id.user), false) }
     }
 
     /// Gives a new note for an account to the letter that has asked for it, and returns that letter's entry. Any other note ends the
@@ -167,7 +160,7 @@ impl ChatState {
         let found = self.mails.invitations.of_invitee(user).find(|(id, invitation)| match letter {
             Some(entry) => id.entry == entry && invitation.note.is_none(),
             // Before cluster version 5, a letter takes whichever note comes next.
-            None => !self.tracks_invitations() && invitation.delivery == MailDelivery::Waiting,
+            None => !self.rules().tracks_invitations() && invitation.delivery == MailDelivery::Waiting,
         });
         let found = found.map(|(id, _)| id).and_then(|id| Some((id, self.mails.invitations.remove(id)?)));
         if letter.is_none() {
@@ -273,7 +266,7 @@ impl ChatState {
     /// Ends an invitation for good, takes back its letter, and erases its address.
     pub(super) fn end_mailed_invitation(&mut self, id: LetterId) {
         let Some(invitation) = self.mails.invitations.remove(id) else { return };
-        if !self.tracks_invitations() {
+        if !self.rules().tracks_invitations() {
             return;
         }
         self.remove_letter(id);

@@ -54,7 +54,6 @@ pub enum MailStep {
 
 /// Why a mail was not taken, with the words of the server or the network.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum MailFailure {
     /// The server is away, or refuses the chat. All mails wait.
     Server(String),
@@ -141,8 +140,6 @@ pub struct Mailer {
     /// The average time between two paced letters, and when a whole burst is allowed again.
     pace: Duration,
     rested_at: Instant,
-    /// Whether the cluster version has [`MailEvent::Refused`].
-    notes_refusals: bool,
     last_success: Option<Instant>,
     server: Backoff,
     /// How many letters were put off at their first attempt since the last success.
@@ -182,7 +179,6 @@ impl Mailer {
             return Vec::new();
         }
         self.next_poll = instant + INTERVAL;
-        self.notes_refusals = chat.cluster_version() >= 5;
         self.queue.refresh(&chat.mails.letters, instant);
         self.reading.take_if(|(_, deadline)| *deadline <= instant);
         let mut steps: Vec<_> = self.search(chat, live, instant, now).into_iter().collect();
@@ -207,7 +203,7 @@ impl Mailer {
     /// Tells the log whether mail is on, which applying must know for alerts.
     fn announce(&mut self, chat: &ChatState, live: &Live, instant: Instant) -> Option<MailStep> {
         let is_on = live.sends_mail(chat);
-        if is_on == chat.mails.is_on || chat.cluster_version() < 5 || instant < self.next_announcement {
+        if is_on == chat.mails.is_on || instant < self.next_announcement {
             return None;
         }
         self.next_announcement = instant + PATIENCE;
@@ -369,8 +365,8 @@ impl Mailer {
         let (id, attempt) = self.sending.take()?;
         self.next_poll = instant;
         let outcome = match result {
-            Err(MailFailure::Rejected(_)) if self.notes_refusals => Some(MailEvent::Refused),
-            Ok(()) | Err(MailFailure::Rejected(_)) => Some(MailEvent::Sent),
+            Err(MailFailure::Rejected(_)) => Some(MailEvent::Refused),
+            Ok(()) => Some(MailEvent::Sent),
             // Whoever asks for a test wants its result now, and no mail on another day.
             Err(_) => attempt.test.then_some(MailEvent::Sent),
         };

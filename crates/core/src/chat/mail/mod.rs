@@ -42,7 +42,6 @@ const REQUESTS_AN_HOUR: usize = 5;
 
 /// The language of a mail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub enum MailLanguage {
     /// Portuguese.
     #[serde(rename = "pt")]
@@ -169,7 +168,7 @@ impl ChatState {
         let letter = self.mails.letters.remove(&id)?;
         if letter.kind == LetterKind::Alert {
             self.end_alert(id, &letter.address?);
-        } else if !self.tracks_invitations() || self.mails.invitations.get(id).is_none() {
+        } else if !self.rules().tracks_invitations() || self.mails.invitations.get(id).is_none() {
             self.erasures.extend(letter.address.map(|address| ErasableData::Text(address.set)));
         }
         Some(letter.kind)
@@ -270,7 +269,7 @@ impl ChatState {
     /// Whether the account waits for its person, or has lost every way in, as by a deactivation.
     fn needs_invitation(&self, user: Index) -> bool {
         self.is_claimable(user)
-            || self.tracks_invitations() && self.is_without_password(user) && !self.has_identity(user)
+            || self.rules().tracks_invitations() && self.is_without_password(user) && !self.has_identity(user)
     }
 
     /// Whether `author` may invite somebody to take that account.
@@ -285,7 +284,7 @@ impl ChatState {
     /// The accounts that wait for their people, who have no mailed invitation that still works.
     fn uninvited(&self, author: Index, now: WallTime) -> impl Iterator<Item = Index> {
         let is_invited = move |user: &Index| {
-            if self.tracks_invitations() {
+            if self.rules().tracks_invitations() {
                 return self.is_invited_by_mail(*user, now);
             }
             let invited_at = self.mails.people.get(user).and_then(|it| it.invited_at);

@@ -10,7 +10,6 @@ const DEFAULTS_BYTES: usize = 64;
 
 /// A button, or a menu if it has options.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct Control {
     /// What `press` names it by.
     pub action_id: String,
@@ -38,7 +37,6 @@ pub struct Control {
 
 /// One option of a menu.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct MenuOption {
     /// Its plain text.
     pub label: String,
@@ -49,7 +47,6 @@ pub struct MenuOption {
 /// A question before a press, in plain text. Clients use their own words for what is empty.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct Confirmation {
     /// The heading.
     pub title: String,

@@ -9,7 +9,6 @@ use crate::log::Index;
 /// How a message or an edit belongs to other entries.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct Writing {
     /// The message whose text this one continues. It then notifies only the people whom it mentions.
     pub after: Option<Index>,
@@ -30,7 +29,7 @@ impl ChatState {
             return edit.apply_as(self, context, writing);
         }
         let first = writing.after.map(|last| self.require_last_part(context.author, last)).transpose()?;
-        operation.handler().apply(self, context)?;
+        operation.rule().apply(self, context)?;
         if let Some(first) = first {
             self.add_part(context.author, first, context.index);
         }

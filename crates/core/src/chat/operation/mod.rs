@@ -8,6 +8,7 @@
 //! The same type is used all the way. A client fills it in with names, the coordinator replaces them by ids
 //! ([`super::NameResolver`]), and users see names again ([`super::ChatState::record`]).
 
+mod facts;
 pub(super) mod invalid;
 mod reply;
 
@@ -17,165 +18,167 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use super::ConversationId;
 use super::accounts::credentials::PasswordHash;
 use super::accounts::sessions::SessionClaims;
-use super::consequences::{Consequences, Policy, Senders};
+use super::consequences::{AuditDetails, Consequences, Effects};
 use super::logins::invitations::InvitationGrant;
 use super::outcome::Refusal;
 use super::programs::tokens::TokenDigest;
 use super::record::Record;
-use super::state::{CLUSTER_VERSION, ChatState};
+use super::state::ChatState;
 use super::views::Rows;
 use crate::clock::WallTime;
 use crate::log::{ErasableData, Index, Name, NameKind, NameRef, Salt, Text};
 
+// The name on the wire, the cluster version that introduced it, and the operation.
 operations! {
-    "login" logins::login::Login,
-    "password" logins::password::SetPassword,
-    "logout" logins::logout::Logout,
-    "channel" channels::channel::CreateChannel,
-    "publish" messages::publish::SendToChannel,
-    "message" messages::message::SendMessage,
-    "join" channels::join::Join,
-    "leave" channels::leave::Leave,
-    "delete" messages::delete::DeleteMessage,
-    "subject" channels::subject::SetSubject,
-    "invite" channels::invite::InviteToChannel,
-    "remove" administration::remove::Ban,
-    "forget" administration::forget::DeleteAccount,
-    "edit" messages::edit::EditMessage,
-    "react" messages::react::React,
-    "pin" messages::pin::Pin,
-    "rename" channels::rename::RenameChannel,
-    "archive" channels::archive::ArchiveChannel,
-    "unarchive" channels::unarchive::UnarchiveChannel,
-    "transfer" channels::transfer::TransferChannel,
-    "delete_channel" administration::delete_channel::DeleteChannel,
-    "group" channels::group::CreateGroup,
-    "markers" attention::markers::SaveMarkers,
-    "profile" accounts::profile::SetProfile,
-    "role" administration::role::SetRole,
-    "default_channel" channels::default_channel::SetDefaultChannel,
-    "invitation_link" logins::invitation_link::CreateInvitationLink,
-    "revoke_invitation" logins::revoke_invitation::RevokeInvitation,
-    "notify" attention::notify::SetNotifyLevel,
-    "pause" attention::pause::PauseNotifications,
-    "subscribe" attention::subscribe::Subscribe,
-    "unsubscribe" attention::unsubscribe::Unsubscribe,
-    "bot" programs::bot::CreateBot,
-    "token" programs::token::CreateToken,
-    "hook" programs::hook::CreateHook,
-    "revoke_token" programs::revoke_token::RevokeToken,
-    "sso_login" logins::sso_login::SingleSignOn,
-    "upload" files::upload::StartUpload,
-    "chunk" files::chunk::UploadChunk,
-    "cancel_upload" files::cancel_upload::CancelUpload,
-    "avatar" files::avatar::SetAvatar,
-    "retention" retention::retention::SetRetention,
-    "mark_unread" attention::mark_unread::MarkUnread,
-    "mark_read" attention::mark_read::MarkAsRead,
-    "mark_all_read" attention::mark_all_read::MarkAllRead,
-    "follow" attention::follow::Follow,
-    "section" attention::section::SetSection,
-    "arrange" attention::arrange::Arrange,
-    "set_status" attention::set_status::SetStatus,
-    "working_hours" attention::working_hours::SetWorkingHours,
-    "save" attention::save::SaveMessage,
-    "remind" attention::remind::Remind,
-    "guest" administration::guest::SetGuest,
-    "guest_ended" administration::guest_ended::EndGuest,
-    "deactivate" administration::deactivate::Deactivate,
-    "reactivate" administration::reactivate::Reactivate,
-    "delete_messages" messages::delete_messages::DeleteMessages,
-    "messages_deleted" messages::messages_deleted::MessagesDeleted,
-    "provision" administration::provision::Provision,
-    "directory_entry" accounts::directory_entry::SetDirectoryEntry,
-    "email" accounts::email::SetEmail,
-    "display_name" accounts::display_name::SetDisplayName,
-    "sso_email" logins::sso_email::SsoEmail,
-    "enable_second_factor" logins::enable_second_factor::EnableSecondFactor,
-    "disable_second_factor" logins::disable_second_factor::DisableSecondFactor,
-    "require_second_factor" logins::require_second_factor::RequireSecondFactor,
-    "use_code" logins::use_code::UseCode,
-    "audit_note" administration::audit_note::AuditNote,
-    "announcements" channels::announcements::SetAnnouncements,
-    "add_emoji" files::add_emoji::AddEmoji,
-    "remove_emoji" files::remove_emoji::RemoveEmoji,
-    "import_mark" administration::import_mark::ImportMark,
-    "attach" messages::attach::AttachFile,
-    "detach" messages::detach::DetachFile,
-    "sso_claims" logins::sso_claims::SsoClaims,
-    "login_refused" logins::login_refused::RefuseLogin,
-    "connect_login" logins::connect_login::ConnectLogin,
-    "dismiss_login" logins::dismiss_login::DismissLogin,
-    "keep_traces" accounts::keep_traces::KeepTraces,
-    "directory_status" administration::directory_status::SetDirectoryStatus,
-    "twin" accounts::twin::SetTwin,
-    "keep_account" administration::keep_account::KeepAccount,
-    "end_sessions" administration::end_sessions::EndSessions,
-    "password_rules" logins::password_rules::SetPasswordRules,
-    "drop_password" logins::drop_password::DropPassword,
-    "accept_invitation" logins::accept_invitation::AcceptInvitation,
-    "invitation_note" logins::invitation_note::NoteInvitation,
-    "dismiss_notices" accounts::dismiss_notices::DismissNotices,
-    "record_archive" administration::record_archive::RecordArchive,
-    "retire_archive" administration::retire_archive::RetireArchive,
-    "make_public" channels::make_public::MakePublic,
-    "setup" administration::setup::SetUp,
-    "team_name" administration::team_name::SetTeamName,
-    "team_picture" administration::team_picture::SetTeamPicture,
-    "mention" messages::mention::MentionNewcomer,
-    "time_zone" attention::time_zone::SetTimeZone,
-    "device_copies" administration::device_copies::SetDeviceCopies,
-    "withdraw" messages::withdraw::Withdraw,
-    "read_token" programs::read_token::CreateReadToken,
-    "controls" messages::controls::SetControls,
-    "command" apps::command::SetCommand,
-    "run_command" apps::run_command::RunCommand,
-    "press" apps::press::Press,
-    "acknowledge" apps::acknowledge::Acknowledge,
-    "expire_interactions" apps::expire_interactions::ExpireInteractions,
-    "listen" apps::listen::Listen,
-    "heard" apps::heard::Heard,
-    "skip_backlog" apps::skip_backlog::SkipBacklog,
-    "handle" handles::handle::SetHandle,
-    "schedule" schedule::schedule::ScheduleMessage,
-    "unschedule" schedule::unschedule::Unschedule,
-    "return_scheduled" schedule::return_scheduled::ReturnScheduled,
-    "add_preview" previews::add_preview::AddPreview,
-    "remove_preview" previews::remove_preview::RemovePreview,
-    "mail_invitation" mail::mail_invitation::MailInvitation,
-    "test_mail" mail::test_mail::TestMail,
-    "request_email" mail::request_email::RequestEmail,
-    "confirm_email" mail::confirm_email::ConfirmEmail,
-    "mail_choices" mail::mail_choices::SetMailChoices,
-    "mail_note" mail::mail_note::NoteMail,
-    "free_handle" handles::free_handle::FreeHandle,
-    "accept_clock" timekeeping::accept_clock::AcceptClock,
-    "device_note" logins::device_note::NoteDevices,
-    "end_device" logins::end_device::EndDevice,
-    "invited_email" mail::invited_email::KeepInvitedEmail,
-    "sso_dismiss" logins::sso_dismiss::SsoDismiss,
-    "reinstate" recovery::reinstate::Reinstate,
-    "keywords" attention::keywords::SetKeywords,
-    "notify_default" attention::notify_default::SetDefaultLevel,
-    "export_note" administration::export_note::NoteExport,
-    "file_text" files::file_text::NoteFileText,
-    "join_stream" apps::join_stream::JoinStream,
-    "bot_settings" apps::bot_settings::SetBotSettings,
-    "bot_addresses" apps::bot_addresses::SetBotAddresses,
-    "thread_title" apps::thread_title::SetThreadTitle,
-    "thread_context" apps::thread_context::SetThreadContext,
-    "interact" apps::interact::Interact,
-    "show_view" apps::show_view::ShowView,
-    "answer" apps::answer::AnswerInteraction,
-    "call_answer" calls::call_answer::NoteCallAnswer,
-    "end_call" calls::end_call::EndCall,
-    "admission" logins::admission::SetAdmission,
-    "status_ended" attention::status_ended::EndStatus,
-    "device_listed" logins::device_listed::ListDevice,
-    "device_used" logins::device_used::NoteDeviceUse,
-    "past_act" administration::past_act::PastAct,
-    "past_calls" attention::past_calls::PastCalls,
+    "login" 1 logins::login::Login,
+    "password" 1 logins::password::SetPassword,
+    "logout" 1 logins::logout::Logout,
+    "channel" 1 channels::channel::CreateChannel,
+    "publish" 1 messages::publish::SendToChannel,
+    "message" 1 messages::message::SendMessage,
+    "join" 1 channels::join::Join,
+    "leave" 1 channels::leave::Leave,
+    "delete" 1 messages::delete::DeleteMessage,
+    "subject" 1 channels::subject::SetSubject,
+    "invite" 1 channels::invite::InviteToChannel,
+    "remove" 1 administration::remove::Ban,
+    "forget" 1 administration::forget::DeleteAccount,
+    "edit" 2 messages::edit::EditMessage,
+    "react" 2 messages::react::React,
+    "pin" 2 messages::pin::Pin,
+    "rename" 2 channels::rename::RenameChannel,
+    "archive" 2 channels::archive::ArchiveChannel,
+    "unarchive" 2 channels::unarchive::UnarchiveChannel,
+    "transfer" 2 channels::transfer::TransferChannel,
+    "delete_channel" 2 administration::delete_channel::DeleteChannel,
+    "group" 2 channels::group::CreateGroup,
+    "markers" 2 attention::markers::SaveMarkers,
+    "profile" 2 accounts::profile::SetProfile,
+    "role" 2 administration::role::SetRole,
+    "default_channel" 2 channels::default_channel::SetDefaultChannel,
+    "invitation_link" 2 logins::invitation_link::CreateInvitationLink,
+    "revoke_invitation" 2 logins::revoke_invitation::RevokeInvitation,
+    "notify" 2 attention::notify::SetNotifyLevel,
+    "pause" 2 attention::pause::PauseNotifications,
+    "subscribe" 2 attention::subscribe::Subscribe,
+    "unsubscribe" 2 attention::unsubscribe::Unsubscribe,
+    "bot" 2 programs::bot::CreateBot,
+    "token" 2 programs::token::CreateToken,
+    "hook" 2 programs::hook::CreateHook,
+    "revoke_token" 2 programs::revoke_token::RevokeToken,
+    "sso_login" 2 logins::sso_login::SingleSignOn,
+    "upload" 2 files::upload::StartUpload,
+    "chunk" 2 files::chunk::UploadChunk,
+    "cancel_upload" 2 files::cancel_upload::CancelUpload,
+    "avatar" 2 files::avatar::SetAvatar,
+    "retention" 2 retention::retention::SetRetention,
+    "mark_unread" 3 attention::mark_unread::MarkUnread,
+    "mark_read" 3 attention::mark_read::MarkAsRead,
+    "mark_all_read" 3 attention::mark_all_read::MarkAllRead,
+    "follow" 3 attention::follow::Follow,
+    "section" 3 attention::section::SetSection,
+    "arrange" 3 attention::arrange::Arrange,
+    "set_status" 3 attention::set_status::SetStatus,
+    "working_hours" 3 attention::working_hours::SetWorkingHours,
+    "save" 3 attention::save::SaveMessage,
+    "remind" 3 attention::remind::Remind,
+    "guest" 3 administration::guest::SetGuest,
+    "guest_ended" 3 administration::guest_ended::EndGuest,
+    "deactivate" 3 administration::deactivate::Deactivate,
+    "reactivate" 3 administration::reactivate::Reactivate,
+    "delete_messages" 3 messages::delete_messages::DeleteMessages,
+    "messages_deleted" 3 messages::messages_deleted::MessagesDeleted,
+    "provision" 3 administration::provision::Provision,
+    "directory_entry" 3 accounts::directory_entry::SetDirectoryEntry,
+    "email" 3 accounts::email::SetEmail,
+    "display_name" 3 accounts::display_name::SetDisplayName,
+    "sso_email" 3 logins::sso_email::SsoEmail,
+    "enable_second_factor" 3 logins::enable_second_factor::EnableSecondFactor,
+    "disable_second_factor" 3 logins::disable_second_factor::DisableSecondFactor,
+    "require_second_factor" 3 logins::require_second_factor::RequireSecondFactor,
+    "use_code" 3 logins::use_code::UseCode,
+    "audit_note" 3 administration::audit_note::AuditNote,
+    "announcements" 3 channels::announcements::SetAnnouncements,
+    "add_emoji" 3 files::add_emoji::AddEmoji,
+    "remove_emoji" 3 files::remove_emoji::RemoveEmoji,
+    "import_mark" 3 administration::import_mark::ImportMark,
+    "attach" 3 messages::attach::AttachFile,
+    "detach" 3 messages::detach::DetachFile,
+    "sso_claims" 4 logins::sso_claims::SsoClaims,
+    "login_refused" 4 logins::login_refused::RefuseLogin,
+    "connect_login" 4 logins::connect_login::ConnectLogin,
+    "dismiss_login" 4 logins::dismiss_login::DismissLogin,
+    "keep_traces" 4 accounts::keep_traces::KeepTraces,
+    "directory_status" 4 administration::directory_status::SetDirectoryStatus,
+    "twin" 4 accounts::twin::SetTwin,
+    "keep_account" 4 administration::keep_account::KeepAccount,
+    "end_sessions" 4 administration::end_sessions::EndSessions,
+    "password_rules" 4 logins::password_rules::SetPasswordRules,
+    "drop_password" 4 logins::drop_password::DropPassword,
+    "accept_invitation" 4 logins::accept_invitation::AcceptInvitation,
+    "invitation_note" 4 logins::invitation_note::NoteInvitation,
+    "dismiss_notices" 4 accounts::dismiss_notices::DismissNotices,
+    "record_archive" 4 administration::record_archive::RecordArchive,
+    "retire_archive" 4 administration::retire_archive::RetireArchive,
+    "make_public" 4 channels::make_public::MakePublic,
+    "setup" 4 administration::setup::SetUp,
+    "team_name" 4 administration::team_name::SetTeamName,
+    "team_picture" 4 administration::team_picture::SetTeamPicture,
+    "mention" 4 messages::mention::MentionNewcomer,
+    "time_zone" 4 attention::time_zone::SetTimeZone,
+    "device_copies" 4 administration::device_copies::SetDeviceCopies,
+    "withdraw" 4 messages::withdraw::Withdraw,
+    "read_token" 4 programs::read_token::CreateReadToken,
+    "controls" 4 messages::controls::SetControls,
+    "command" 4 apps::command::SetCommand,
+    "run_command" 4 apps::run_command::RunCommand,
+    "press" 4 apps::press::Press,
+    "acknowledge" 4 apps::acknowledge::Acknowledge,
+    "expire_interactions" 4 apps::expire_interactions::ExpireInteractions,
+    "listen" 4 apps::listen::Listen,
+    "heard" 4 apps::heard::Heard,
+    "skip_backlog" 4 apps::skip_backlog::SkipBacklog,
+    "handle" 4 handles::handle::SetHandle,
+    "schedule" 4 schedule::schedule::ScheduleMessage,
+    "unschedule" 4 schedule::unschedule::Unschedule,
+    "return_scheduled" 4 schedule::return_scheduled::ReturnScheduled,
+    "add_preview" 4 previews::add_preview::AddPreview,
+    "remove_preview" 4 previews::remove_preview::RemovePreview,
+    "mail_invitation" 4 mail::mail_invitation::MailInvitation,
+    "test_mail" 4 mail::test_mail::TestMail,
+    "request_email" 4 mail::request_email::RequestEmail,
+    "confirm_email" 4 mail::confirm_email::ConfirmEmail,
+    "mail_choices" 4 mail::mail_choices::SetMailChoices,
+    "mail_note" 4 mail::mail_note::NoteMail,
+    "free_handle" 5 handles::free_handle::FreeHandle,
+    "accept_clock" 5 timekeeping::accept_clock::AcceptClock,
+    "device_note" 5 logins::device_note::NoteDevices,
+    "end_device" 5 logins::end_device::EndDevice,
+    "invited_email" 5 mail::invited_email::KeepInvitedEmail,
+    "sso_dismiss" 5 logins::sso_dismiss::SsoDismiss,
+    "reinstate" 5 recovery::reinstate::Reinstate,
+    "keywords" 5 attention::keywords::SetKeywords,
+    "notify_default" 5 attention::notify_default::SetDefaultLevel,
+    "export_note" 5 administration::export_note::NoteExport,
+    "file_text" 5 files::file_text::NoteFileText,
+    "join_stream" 5 apps::join_stream::JoinStream,
+    "bot_settings" 5 apps::bot_settings::SetBotSettings,
+    "bot_addresses" 5 apps::bot_addresses::SetBotAddresses,
+    "thread_title" 5 apps::thread_title::SetThreadTitle,
+    "thread_context" 5 apps::thread_context::SetThreadContext,
+    "interact" 5 apps::interact::Interact,
+    "show_view" 5 apps::show_view::ShowView,
+    "answer" 5 apps::answer::AnswerInteraction,
+    "call_answer" 5 calls::call_answer::NoteCallAnswer,
+    "end_call" 5 calls::end_call::EndCall,
+    "admission" 6 logins::admission::SetAdmission,
+    "status_ended" 6 attention::status_ended::EndStatus,
+    "device_listed" 6 logins::device_listed::ListDevice,
+    "device_used" 6 logins::device_used::NoteDeviceUse,
+    "past_act" 6 administration::past_act::PastAct,
+    "past_calls" 6 attention::past_calls::PastCalls,
 }
+pub use self::facts::{OperationFacts, Requester};
 pub use self::invalid::InvalidKey;
 pub use self::reply::{OperationReply, Uncalled};
 pub use super::accounts::listings::DirectoryStatus;
@@ -196,154 +199,25 @@ pub use super::messages::operations::extensions::{Extensions, Mentions, Mentions
 pub use super::previews::operations::add_preview::AddPreviewFields;
 pub use super::schedule::operations::schedule::{ScheduleFields, ScheduledAdditions};
 
-/// The operations that each earlier cluster version introduced. All others are of [`CLUSTER_VERSION`].
-const EARLIER_OPERATIONS: [&[&str]; CLUSTER_VERSION as usize - 1] = [
-    &[
-        "login", "password", "logout", "channel", "publish", "message", "join", "leave", "delete", "subject",
-        "invite", "remove", "forget",
-    ],
-    &[
-        "edit",
-        "react",
-        "pin",
-        "rename",
-        "archive",
-        "unarchive",
-        "transfer",
-        "delete_channel",
-        "group",
-        "markers",
-        "profile",
-        "role",
-        "default_channel",
-        "invitation_link",
-        "revoke_invitation",
-        "notify",
-        "pause",
-        "subscribe",
-        "unsubscribe",
-        "bot",
-        "token",
-        "hook",
-        "revoke_token",
-        "sso_login",
-        "upload",
-        "chunk",
-        "cancel_upload",
-        "avatar",
-        "retention",
-    ],
-    &[
-        "mark_unread",
-        "mark_read",
-        "mark_all_read",
-        "follow",
-        "section",
-        "arrange",
-        "set_status",
-        "working_hours",
-        "save",
-        "remind",
-        "guest",
-        "guest_ended",
-        "deactivate",
-        "reactivate",
-        "delete_messages",
-        "messages_deleted",
-        "provision",
-        "directory_entry",
-        "email",
-        "display_name",
-        "sso_email",
-        "enable_second_factor",
-        "disable_second_factor",
-        "require_second_factor",
-        "use_code",
-        "audit_note",
-        "announcements",
-        "add_emoji",
-        "remove_emoji",
-        "import_mark",
-        "attach",
-        "detach",
-    ],
-    &[
-        "sso_claims",
-        "login_refused",
-        "connect_login",
-        "dismiss_login",
-        "keep_traces",
-        "directory_status",
-        "twin",
-        "keep_account",
-        "end_sessions",
-        "password_rules",
-        "drop_password",
-        "accept_invitation",
-        "invitation_note",
-        "dismiss_notices",
-        "record_archive",
-        "retire_archive",
-        "make_public",
-        "setup",
-        "team_name",
-        "team_picture",
-        "mention",
-        "time_zone",
-        "device_copies",
-        "withdraw",
-        "read_token",
-        "controls",
-        "command",
-        "run_command",
-        "press",
-        "acknowledge",
-        "expire_interactions",
-        "listen",
-        "heard",
-        "skip_backlog",
-        "handle",
-        "schedule",
-        "unschedule",
-        "return_scheduled",
-        "add_preview",
-        "remove_preview",
-        "mail_invitation",
-        "test_mail",
-        "request_email",
-        "confirm_email",
-        "mail_choices",
-        "mail_note",
-    ],
-    &[
-        "free_handle",
-        "accept_clock",
-        "device_note",
-        "end_device",
-        "invited_email",
-        "sso_dismiss",
-        "reinstate",
-        "keywords",
-        "notify_default",
-        "export_note",
-        "file_text",
-        "join_stream",
-        "bot_settings",
-        "bot_addresses",
-        "thread_title",
-        "thread_context",
-        "interact",
-        "show_view",
-        "answer",
-        "call_answer",
-        "end_call",
-    ],
-];
-
-/// Handles one kind of operation.
+/// What is known of one kind of operation without the state of the chat.
 pub trait OperationHandler {
-    /// Who may request it.
-    fn requester(&self) -> Requester;
+    /// Its facts.
+    fn facts() -> OperationFacts
+    where
+        Self: Sized;
+
+    /// Changes the facts that depend on the values of its fields.
+    fn adjust(&self, _facts: &mut OperationFacts) {}
+
+    /// What the operation decides, and what it relies on. By this an import lets the newer decision about a thing win.
+    ///
+    /// The author and the names in the operation must be [ids](NameRef::ById).
+    fn effects(&self, author: &NameRef) -> Effects;
+
+    /// What the audit trail and the log of a servidor show of it, besides its names.
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails::default()
+    }
 
     /// Its fields that are names or texts. They are checked where a request enters, and get ids or salts on
     /// the way to the log.
@@ -357,19 +231,6 @@ pub trait OperationHandler {
     /// The key that is wrong.
     fn check(&mut self, _is_restored: bool) -> Result<(), InvalidKey> {
         Ok(())
-    }
-
-    /// Checks what depends on texts in the state, where a request enters. Applying cannot, because they may be erased by then.
-    ///
-    /// # Errors
-    /// The reason for the refusal.
-    fn check_texts(&self, _chat: &ChatState, _author: Index) -> Result<(), Refusal> {
-        Ok(())
-    }
-
-    /// The key of its author on the wire.
-    fn author_key(&self) -> &'static str {
-        "user"
     }
 
     /// The text of the message, if this is one: clients show it, and its author can delete it. It is also one
@@ -388,19 +249,11 @@ pub trait OperationHandler {
         None
     }
 
-    /// Whether the reply to its author includes a session.
-    fn gives_a_session(&self) -> bool {
-        false
-    }
-
     /// Copies fields from the session that authenticated the author.
     fn use_session(&mut self, _session: &SessionClaims) {}
 
     /// Sets fields from the random salt of its request, because applying must draw nothing.
     fn use_random(&mut self, _salt: Salt) {}
-
-    /// Copies fields from the state in which its request arrives.
-    fn use_state(&mut self, _chat: &ChatState) {}
 
     /// The prefix of the token that it creates, and the place for its hash.
     fn token_mut(&mut self) -> Option<(&'static str, &mut TokenDigest)> {
@@ -412,20 +265,34 @@ pub trait OperationHandler {
         None
     }
 
-    /// The entry that [`authorize`](OperationHandler::authorize) gets: the target, or a later one that holds a part of it.
-    fn entry_to_authorize(&self, _chat: &ChatState) -> Option<Index> {
-        self.target_entry()
-    }
-
     /// Its fields that hold indices of earlier messages. A restore replaces them by those of the new log.
     fn references_mut(&mut self) -> Vec<&mut Index> {
         Vec::new()
+    }
+}
+
+/// The rules of one kind of operation.
+pub trait Rule: OperationHandler {
+    /// Checks what depends on texts in the state, where a request enters. Applying cannot, because they may be erased by then.
+    ///
+    /// # Errors
+    /// The reason for the refusal.
+    fn check_texts(&self, _chat: &ChatState, _author: Index) -> Result<(), Refusal> {
+        Ok(())
+    }
+
+    /// Copies fields from the state in which its request arrives.
+    fn use_state(&mut self, _chat: &ChatState) {}
+
+    /// The entry that [`authorize`](Rule::authorize) gets: the target, or a later one that holds a part of it.
+    fn entry_to_authorize(&self, _chat: &ChatState) -> Option<Index> {
+        self.target_entry()
     }
 
     /// Authorizes `author` to act on the [referenced entry](OperationHandler::target_entry) and copies fields
     /// from it.
     ///
-    /// Called before the operation is appended to the log, never in [`apply`](OperationHandler::apply). The
+    /// Called before the operation is appended to the log, never in [`apply`](Rule::apply). The
     /// result must not depend on whether the entry's text was erased.
     ///
     /// # Errors
@@ -458,27 +325,6 @@ pub trait OperationHandler {
     fn answer(&self, _chat: &ChatState, _author: &Name) -> OperationReply {
         OperationReply::default()
     }
-
-    /// The cluster version that introduced it, or the newest of the fields that this value uses. It is not
-    /// appended before the cluster has that version, because older builds could not read it.
-    fn since_version(&self) -> u32;
-}
-
-/// Who may request an operation.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Requester {
-    /// Any client, even without a name.
-    Anybody,
-    /// A client that gives a name, without proof: legacy clients have none.
-    Named,
-    /// A user who is authenticated by a session.
-    Authenticated,
-    /// Such a user, or an operator, who gives no name.
-    AuthenticatedOrOperator,
-    /// A gateway, which has checked who its visitor is. A client's key is not enough.
-    Gateway,
-    /// No client: servidores write it themselves.
-    Servidor,
 }
 
 /// A field of an operation that is a name or a text.
@@ -557,26 +403,6 @@ impl ApplyContext {
 }
 
 impl Operation {
-    /// The cluster version that introduced the operation with this name.
-    pub fn introduced_in(wire_name: &str) -> u32 {
-        let earlier = (1..).zip(EARLIER_OPERATIONS).find(|(_, names)| names.contains(&wire_name));
-        earlier.map_or(CLUSTER_VERSION, |(version, _)| version)
-    }
-
-    /// Who may request the operation with this name, if that is neither a user nor any client.
-    pub fn requester_of(wire_name: &str) -> Option<Requester> {
-        match Self::policy_of(wire_name)?.senders {
-            Senders::Servidores => Some(Requester::Servidor),
-            Senders::Gateways => Some(Requester::Gateway),
-            Senders::Clients | Senders::Operators => None,
-        }
-    }
-
-    /// Whether the operation with this name is refused to every user, even an administrator.
-    pub fn is_for_operators(wire_name: &str) -> bool {
-        Self::policy_of(wire_name).is_some_and(|policy| policy.senders == Senders::Operators)
-    }
-
     /// The text of the message, if this is one.
     pub fn text(&self) -> Option<&Text> {
         self.handler().text()
@@ -651,7 +477,7 @@ pub struct Fields<'a>(&'a Operation);
 
 /// Defines the list: one enum, and what depends on an operation's name on the wire.
 macro_rules! operations {
-    ($($wire_name:literal $subject:ident::$module:ident::$Operation:ident),* $(,)?) => {
+    ($($wire_name:literal $version:literal $subject:ident::$module:ident::$Operation:ident),* $(,)?) => {
         $(pub use super::$subject::operations::$module::$Operation;)*
 
         /// An operation of the chat.
@@ -680,13 +506,36 @@ macro_rules! operations {
                 match self { $(Self::$Operation(operation) => operation,)* }
             }
 
-            /// Who may send it, and where it goes.
-            pub fn policy(&self) -> Policy {
-                match self { $(Self::$Operation(_) => $Operation::policy(),)* }
+            /// Its rules.
+            pub fn rule(&self) -> &dyn Rule {
+                match self { $(Self::$Operation(operation) => operation,)* }
             }
 
-            fn policy_of(wire_name: &str) -> Option<Policy> {
-                match wire_name { $($wire_name => Some($Operation::policy()),)* _ => None }
+            /// Its rules, to change its fields.
+            pub fn rule_mut(&mut self) -> &mut dyn Rule {
+                match self { $(Self::$Operation(operation) => operation,)* }
+            }
+
+            /// Its facts, with the values that it has.
+            pub fn facts(&self) -> OperationFacts {
+                let mut facts = match self { $(Self::$Operation(_) => $Operation::facts(),)* };
+                self.handler().adjust(&mut facts);
+                facts
+            }
+
+            /// The facts of the operation with this name.
+            pub fn facts_of(wire_name: &str) -> Option<OperationFacts> {
+                match wire_name { $($wire_name => Some($Operation::facts()),)* _ => None }
+            }
+
+            /// The cluster version that introduced the operation with this name.
+            pub fn introduced_in(wire_name: &str) -> Option<u32> {
+                match wire_name { $($wire_name => Some($version),)* _ => None }
+            }
+
+            /// The cluster version that introduced it.
+            pub const fn since_version(&self) -> u32 {
+                match self { $(Self::$Operation(_) => $version,)* }
             }
 
             /// Its handler, to change its fields.

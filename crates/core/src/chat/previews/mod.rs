@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 use self::link::first_link;
 use super::messages::revisions::Revisions;
 use super::{ChatState, Operation, Record};
-use crate::log::{ErasableData, Index, MessageExtras};
+use crate::log::{ErasableData, Index};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Previews {
@@ -56,7 +56,7 @@ impl ChatState {
 
     fn decline_preview(&mut self, message: Index) {
         self.remove_preview(message);
-        if self.cluster_version() >= MessageExtras::SINCE_VERSION {
+        if self.rules().remembers_declined_previews() {
             self.previews.entries.insert(message, None);
         }
     }

@@ -53,7 +53,7 @@ impl ChatState {
 
     /// Whether hooks had this name, and all of them have ended.
     fn is_former_hook(&self, user: Index) -> bool {
-        self.has_inheritance() && self.is_hook(user) && !self.programs.tokens.is_used_by(user)
+        self.rules().has_inheritance() && self.is_hook(user) && !self.programs.tokens.is_used_by(user)
     }
 
     /// Lets anybody register a name whose hooks have ended. Their messages keep it.

@@ -13,7 +13,7 @@ use crate::chat::operation::ApplyContext;
 use crate::chat::state::ChatState;
 use crate::chat::views::Change;
 use crate::clock::WallTime;
-use crate::log::{ErasableData, Index, MessageExtras, Name};
+use crate::log::{ErasableData, Index, Name};
 
 /// The beginning of every token of an account. Users, clients and secret scanners recognise one by it.
 pub const TOKEN_PREFIX: &str = "papo_";
@@ -204,7 +204,7 @@ impl ChatState {
 
     /// Whether this entry ends a person's own tokens with their sessions. A backup says by itself which tokens have ended.
     pub(in crate::chat) fn ends_own_tokens(&self, context: ApplyContext) -> bool {
-        self.cluster_version() >= MessageExtras::KEEP_TOKENS_VERSION && !context.is_imported
+        self.rules().ends_own_tokens() && !context.is_imported
     }
 
     /// Ends the tokens in a person's own name.

@@ -24,7 +24,6 @@ pub use super::accounts::reads::users::UserNames;
 pub use super::accounts::twins::Likeness;
 pub use super::administration::operations::export_note::ExportDetails;
 pub use super::administration::reads::audit::{AuditEvent, AuditPage};
-pub use super::administration::reads::audit_trail::{TrailEvent, TrailPage};
 pub use super::administration::reads::cluster::{
     Election, HealthProblem, HealthReport, PlaceHealth, ServidorHealth,
 };
@@ -48,13 +47,10 @@ pub use super::apps::reads::sync_stream::{StreamProgress, StreamState};
 pub use super::apps::reads::views::{ViewInfo, ViewList};
 pub use super::attention::personal::PersonStatus;
 pub use super::attention::reads::changed_lists::{ChangedList, ListChanges};
-pub use super::attention::reads::full_presence::{FullOnline, ReadMarker};
-pub use super::attention::reads::list::{
-    CallKind, FullListPage, ListPage, ListPageOf, ListedMessage, ListedMessageOf,
-};
+pub use super::attention::reads::list::{CallKind, ListPage, ListedMessage};
 pub use super::attention::reads::local_time::PersonZone;
-pub use super::attention::reads::preferences::{AllPreferences, ChosenLevel, ChosenPreferences};
-pub use super::attention::reads::presence::Online;
+pub use super::attention::reads::preferences::{ChosenLevel, ChosenPreferences};
+pub use super::attention::reads::presence::{Online, ReadMarker};
 pub use super::attention::reads::push::PushInfo;
 pub use super::attention::reads::sidebar::{ArrangedConversation, Section, SidebarLayout};
 pub use super::attention::reads::unread::{
@@ -67,8 +63,7 @@ pub use super::calls::reads::join_call::CallAdmission;
 pub use super::channels::reads::channels::ChannelNames;
 pub use super::channels::reads::directory::{ChannelDirectory, ChannelEntry};
 pub use super::channels::reads::find_channels::FoundChannels;
-pub use super::channels::reads::short_about::ShortChannelInfo;
-pub use super::consequences::{AuditAction, AuditSource, LaterAction};
+pub use super::consequences::{AuditAction, AuditSource};
 pub use super::files::reads::custom_emoji::{EmojiInfo, EmojiPage};
 pub use super::files::reads::download::FilePart;
 pub use super::files::reads::file::FileState;
@@ -87,16 +82,11 @@ pub use super::mail::invitations::MailDelivery;
 pub use super::mail::reads::mail_status::MailStatus;
 pub use super::mail::reads::own_mail::OwnMail;
 pub use super::messages::reads::by_time::PeriodPage;
-pub use super::messages::reads::full_message::{FullMessage, MessageDetails};
-pub use super::messages::reads::lookup::{
-    FullLookupReply, LookedUp, LookedUpOf, LookupReply, LookupReplyOf, RemovedMessage,
-};
+pub use super::messages::reads::lookup::{LookedUp, LookupReply, RemovedMessage};
 pub use super::messages::reads::message_at::FoundMessage;
 pub use super::messages::reads::message_controls::{ControlList, ControlledMessage};
 pub use super::messages::reads::message_sources::{MessageSource, SourceList};
-pub use super::messages::reads::messages::{
-    ChannelEvent, FullMessagePage, LastReply, MessagePage, MessagePageOf, PresentMessage,
-};
+pub use super::messages::reads::messages::{ChannelEvent, LastReply, MessagePage, PresentMessage};
 pub use super::messages::reads::own_messages::{OwnMessage, OwnMessagePage};
 pub use super::messages::reads::receipt::WriteReceipt;
 pub use super::messages::reads::repliers::{ReplierList, ThreadRepliers};
@@ -108,44 +98,44 @@ pub use super::recovery::reads::suspensions::{Suspension, SuspensionPage};
 pub use super::retention::reads::retention_policy::{ChannelAge, RetentionAges};
 pub use super::schedule::reads::scheduled::{ScheduledMessage, ScheduledPage};
 pub use super::search::reads::ranked_search::RankedPage;
-pub use super::search::reads::search::{FullSearchPage, SearchHit, SearchHitOf, SearchPage, SearchPageOf};
+pub use super::search::reads::search::{SearchHit, SearchPage};
 use super::{ChannelInfo, Refusal};
 use crate::log::{NameKind, NameRef};
 
-// The name on the wire, the cluster version from which on every servidor offers it, the query, and its reply.
+// The name on the wire and its alias, the cluster version from which on every servidor offers it, the query, and its reply.
 queries! {
     "users" 1 accounts::users::Users => UserNames,
     "channels" 1 channels::channels::Channels => ChannelNames,
-    "about" 1 channels::about::About => ChannelInfo,
+    "about" | "short_about" 1 channels::about::About => ChannelInfo,
     "history" 1 messages::history::History,
     "sync" 1 messages::sync::Sync,
-    "messages" 2 messages::messages::Messages => MessagePage,
-    "search" 2 search::search::Search => SearchPage,
+    "messages" | "full_messages" 2 messages::messages::Messages => MessagePage,
+    "search" | "full_search" 2 search::search::Search => SearchPage,
     "directory" 2 channels::directory::Directory => ChannelDirectory,
     "unread" 2 attention::unread::Unread => UnreadCounts,
     "read" 2 attention::read::MarkRead => Done,
     "typing" 2 attention::typing::Typing => Done,
-    "presence" 2 attention::presence::Presence => Online,
+    "presence" | "full_presence" 2 attention::presence::Presence => Online,
     "save_markers" 2 attention::save_markers::SaveMarkersNow => Done,
     "people" 2 accounts::people::People => PeoplePage,
     "invitations" 2 logins::invitations::Invitations => OpenInvitations,
-    "preferences" 2 attention::preferences::Preferences => ChosenPreferences,
+    "preferences" | "full_preferences" 2 attention::preferences::Preferences => ChosenPreferences,
     "push" 2 attention::push::PushStatus => PushInfo,
     "tokens" 2 programs::tokens::Tokens => TokenList,
     "file" 2 files::file::DescribeFile => FileState,
     "download" 2 files::download::Download => FilePart,
     "storage" 2 files::storage::Storage => StorageInfo,
     "retention_policy" 2 retention::retention_policy::RetentionPolicy => RetentionAges,
-    "lookup" 3 messages::lookup::Lookup => LookupReply,
-    "activity" 3 attention::activity::Activity => ListPage,
-    "threads" 3 attention::threads::Threads => ListPage,
+    "lookup" | "full_lookup" 3 messages::lookup::Lookup => LookupReply,
+    "activity" | "full_activity" 3 attention::activity::Activity => ListPage,
+    "threads" | "full_threads" 3 attention::threads::Threads => ListPage,
     "sidebar" 3 attention::sidebar::Sidebar => SidebarLayout,
-    "saved" 3 attention::saved::SavedMessages => ListPage,
+    "saved" | "full_saved" 3 attention::saved::SavedMessages => ListPage,
     "departure" 3 administration::departure::Departure => Handover,
     "own_messages" 3 messages::own_messages::OwnMessages => OwnMessagePage,
     "accounts" 3 accounts::accounts::Accounts => AccountPage,
     "second_factor" 3 logins::second_factor::SecondFactor => SecondFactorState,
-    "audit" 3 administration::audit::Audit => AuditPage,
+    "audit" | "audit_trail" 3 administration::audit::Audit => AuditPage,
     "custom_emoji" 3 files::custom_emoji::CustomEmoji => EmojiPage,
     "people_changes" 3 accounts::people_changes::PeopleChanges => ChangedPeople,
     "login_rules" 4 logins::login_rules::LoginRules => PasswordRules,
@@ -154,7 +144,6 @@ queries! {
     "notices" 4 accounts::notices::Notices => NoticeList,
     "doubles" 4 accounts::doubles::Doubles => DoubleList,
     "directory_match" 4 accounts::directory_match::MatchDirectory => DirectoryMatch,
-    "audit_trail" 4 administration::audit_trail::AuditTrail => TrailPage,
     "team" 4 administration::team::Team => TeamInfo,
     "greeting" 4 administration::greeting::Greet => Greeting,
     "setup_link" 4 logins::setup_link::MakeSetupLink => SetupLink,
@@ -180,16 +169,8 @@ queries! {
     "forgot_password" 4 mail::forgot_password::ForgotPassword => Done,
     "stop_mail" 4 mail::stop_mail::StopMail => Done,
     "people_updates" 4 accounts::people_updates::PeopleUpdates => UpdatedPeople,
-    "full_messages" 5 messages::messages::FullMessages => FullMessagePage,
-    "full_lookup" 5 messages::lookup::FullLookup => FullLookupReply,
-    "full_search" 5 search::search::FullSearch => FullSearchPage,
-    "full_activity" 5 attention::activity::FullActivity => FullListPage,
-    "full_threads" 5 attention::threads::FullThreads => FullListPage,
-    "full_saved" 5 attention::saved::FullSavedMessages => FullListPage,
     "devices" 5 logins::devices::ListDevices => DeviceList,
     "review" 5 recovery::review::ReviewAccount => ReviewPage,
-    "full_preferences" 5 attention::preferences::FullPreferences => AllPreferences,
-    "full_presence" 5 attention::full_presence::FullPresence => FullOnline,
     "ranked_search" 5 search::ranked_search::RankedSearch => RankedPage,
     "takeout" 5 administration::takeout::Takeout => TakeoutPage,
     "message_sources" 5 messages::message_sources::MessageSources => SourceList,
@@ -205,7 +186,6 @@ queries! {
     "leave_call" 5 calls::leave_call::LeaveCall => Done,
     "find_people" 5 accounts::find_people::FindPeople => FoundPeople,
     "find_channels" 5 channels::find_channels::FindChannels => FoundChannels,
-    "short_about" 5 channels::short_about::ShortAbout => ShortChannelInfo,
     "changed_lists" 5 attention::changed_lists::ChangedLists => ListChanges,
     "suspensions" 6 recovery::suspensions::ListSuspensions => SuspensionPage,
     "admission_rules" 6 logins::admission_rules::DescribeAdmission => AdmissionRules,
@@ -213,17 +193,25 @@ queries! {
 
 /// Handles one kind of query.
 pub trait QueryHandler {
-    /// Who may ask. In a closed chat, clients need a session for every query.
-    fn audience(&self) -> Audience<'_>;
+    /// Its facts.
+    fn facts() -> QueryFacts<'static>
+    where
+        Self: Sized;
+
+    /// Changes the facts that depend on the values of its keys.
+    fn adjust<'a>(&'a self, _facts: &mut QueryFacts<'a>) {}
+
+    /// Sets the defaults in which its two names differ.
+    fn use_defaults_of(&mut self, _name: Spelling) {}
+
+    /// The name to send, if it has two. Only under the alias does release 0.5.0 answer with all keys.
+    fn spelling(&self) -> Spelling {
+        Spelling::Alias
+    }
 
     /// Its fields that are names. They are checked where a request enters.
     fn names_mut(&mut self) -> Vec<(NameKind, &mut NameRef)> {
         Vec::new()
-    }
-
-    /// Whether it measures the age of entries, and so needs the time by which they are dated.
-    fn compares_timestamps(&self) -> bool {
-        false
     }
 
     /// Checks what the types of its fields do not.
@@ -233,12 +221,39 @@ pub trait QueryHandler {
     fn check(&self) -> Result<(), BadKey> {
         Ok(())
     }
+}
 
+/// Answers one kind of query from the state of the chat.
+pub trait QueryRule {
     /// Decides how it is answered.
     ///
     /// # Errors
     /// The reason for the refusal. What the asker may not see is refused as if it did not exist.
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal>;
+}
+
+/// The answers about a kind of query. It has no default, so each query answers every question.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct QueryFacts<'a> {
+    /// Who may ask. In a closed chat, clients need a session for every query.
+    pub audience: Audience<'a>,
+    /// Whether a gateway passes it on for a person. The others are for operators' tools, or for gateways themselves.
+    pub for_people: bool,
+    /// Whether a token that only reads may ask it. The others change something, or return a secret that would.
+    pub only_reads: bool,
+    /// Whether only the coordinator answers it: it uses the state outside the log, or its answer must not lag behind a write or a signal.
+    pub is_live: bool,
+    /// Whether it measures the age of entries, and so needs the time by which they are dated.
+    pub compares_timestamps: bool,
+}
+
+/// One of the two names of a query.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Spelling {
+    /// The first, such as `about`.
+    Name,
+    /// The second, such as `short_about`.
+    Alias,
 }
 
 /// Who may ask a query.
@@ -271,156 +286,6 @@ pub enum BadKey {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Done {}
 
-impl Query {
-    /// Whether the query with this name is only for operators' tools, or for gateways themselves.
-    pub fn is_for_tools(wire_name: &str) -> bool {
-        matches!(
-            wire_name,
-            "save_markers"
-                | MakeSetupLink::WIRE_NAME
-                | Greet::WIRE_NAME
-                | ForgotPassword::WIRE_NAME
-                | StopMail::WIRE_NAME
-                | Takeout::WIRE_NAME
-        )
-    }
-
-    /// Whether the query with this name uses the [state outside the log](super::Live). That is kept by the coordinator, and
-    /// only once an upgrade is finished. SCIM's reads count too: it writes what differs from them, so they must not lag.
-    /// Nor must the list of devices, which would lack a login of a moment ago, or the sources from which a message is rewritten.
-    /// Nor must views and the answers of bots, which a client reads as soon as their signal arrives.
-    pub fn is_live(wire_name: &str) -> bool {
-        matches!(
-            wire_name,
-            "unread"
-                | "activity"
-                | "full_activity"
-                | "read"
-                | "typing"
-                | "presence"
-                | "full_presence"
-                | "save_markers"
-                | "accounts"
-                | "directory_match"
-                | "show_ephemeral"
-                | "show_status"
-                | "show_prompts"
-                | "bot_socket"
-                | "message_sources"
-                | "sync_stream"
-                | "bot_status"
-                | "mail_status"
-                | "devices"
-                | "views"
-                | "interaction_state"
-                | "calls"
-                | "join_call"
-                | "leave_call"
-        )
-    }
-
-    /// Whether a token that only reads may ask it. The others change something, or return a secret that would.
-    pub const fn only_reads(&self) -> bool {
-        match self {
-            Self::MarkRead(_)
-            | Self::Typing(_)
-            | Self::Presence(_)
-            | Self::FullPresence(_)
-            | Self::SaveMarkersNow(_)
-            | Self::ShowEphemeral(_)
-            | Self::ShowStatus(_)
-            | Self::ShowPrompts(_)
-            | Self::LeaseSocket(_)
-            | Self::SyncStream(_)
-            | Self::JoinCall(_)
-            | Self::LeaveCall(_)
-            | Self::Invitations(_)
-            | Self::SecondFactor(_)
-            | Self::ForgotPassword(_)
-            | Self::StopMail(_)
-            | Self::Takeout(_)
-            | Self::MakeSetupLink(_) => false,
-            Self::Users(_)
-            | Self::Channels(_)
-            | Self::About(_)
-            | Self::History(_)
-            | Self::Sync(_)
-            | Self::Messages(_)
-            | Self::Search(_)
-            | Self::Directory(_)
-            | Self::Unread(_)
-            | Self::People(_)
-            | Self::FindPeople(_)
-            | Self::FindChannels(_)
-            | Self::ShortAbout(_)
-            | Self::ChangedLists(_)
-            | Self::Preferences(_)
-            | Self::FullPreferences(_)
-            | Self::PushStatus(_)
-            | Self::Tokens(_)
-            | Self::DescribeFile(_)
-            | Self::Download(_)
-            | Self::Storage(_)
-            | Self::RetentionPolicy(_)
-            | Self::Lookup(_)
-            | Self::Activity(_)
-            | Self::Threads(_)
-            | Self::Sidebar(_)
-            | Self::SavedMessages(_)
-            | Self::FullMessages(_)
-            | Self::FullLookup(_)
-            | Self::FullSearch(_)
-            | Self::RankedSearch(_)
-            | Self::FullActivity(_)
-            | Self::FullThreads(_)
-            | Self::FullSavedMessages(_)
-            | Self::Departure(_)
-            | Self::OwnMessages(_)
-            | Self::Accounts(_)
-            | Self::Audit(_)
-            | Self::CustomEmoji(_)
-            | Self::PeopleChanges(_)
-            | Self::PeopleUpdates(_)
-            | Self::LoginRules(_)
-            | Self::DescribeAdmission(_)
-            | Self::RefusedLogins(_)
-            | Self::NamedInvitations(_)
-            | Self::Notices(_)
-            | Self::ReviewAccount(_)
-            | Self::ListSuspensions(_)
-            | Self::Doubles(_)
-            | Self::MatchDirectory(_)
-            | Self::AuditTrail(_)
-            | Self::Team(_)
-            | Self::Greet(_)
-            | Self::ClusterHealth(_)
-            | Self::Repliers(_)
-            | Self::MessageAt(_)
-            | Self::MessagesByTime(_)
-            | Self::Describe(_)
-            | Self::LocalTime(_)
-            | Self::Receipt(_)
-            | Self::ListApps(_)
-            | Self::ReadTokens(_)
-            | Self::MessageControls(_)
-            | Self::MessageSources(_)
-            | Self::Commands(_)
-            | Self::DescribeInteraction(_)
-            | Self::ListViews(_)
-            | Self::ListCalls(_)
-            | Self::FindIds(_)
-            | Self::BotEvents(_)
-            | Self::ListDevices(_)
-            | Self::ListHandles(_)
-            | Self::ListScheduled(_)
-            | Self::ListPreviews(_)
-            | Self::DescribeOwnMail(_)
-            | Self::DescribeMail(_)
-            | Self::DescribeBot(_) => true,
-        }
-    }
-}
-
 /// The names in the keys `channel` and `with`. If both are present, only the channel counts.
 pub(super) fn conversation_names<'a>(
     channel: &'a mut Option<NameRef>,
@@ -437,7 +302,7 @@ pub(super) fn require_conversation(channel: Option<&NameRef>, with: Option<&Name
 /// Defines the list: the enums of queries and of replies, and what depends on their names on the wire. Queries without a
 /// reply of their own are answered with a page of records.
 macro_rules! queries {
-    ($($wire_name:literal $version:literal $subject:ident::$module:ident::$Query:ident $(=> $Reply:ident)?),* $(,)?) => {
+    ($($wire_name:literal $(| $alias:literal)? $version:literal $subject:ident::$module:ident::$Query:ident $(=> $Reply:ident)?),* $(,)?) => {
         $(pub use super::$subject::reads::$module::$Query;)*
 
         /// A query. It is encoded as its keys alone.
@@ -455,17 +320,42 @@ macro_rules! queries {
         }
 
         impl Query {
-            /// The names of all queries on the wire.
-            pub const WIRE_NAMES: &[&'static str] = &[$($wire_name),*];
+            /// The names of all queries on the wire, with their aliases.
+            pub const WIRE_NAMES: &[&'static str] = &[$($wire_name, $($alias,)?)*];
 
             /// The cluster version that introduced the query with this name; `None` if there is none.
             pub fn introduced_in(wire_name: &str) -> Option<u32> {
-                [$(($wire_name, $version)),*].into_iter().find(|(name, _)| *name == wire_name).map(|(_, it)| it)
+                match wire_name { $($wire_name $(| $alias)? => Some($version),)* _ => None }
             }
 
-            /// Its name on the wire.
-            pub const fn wire_name(&self) -> &'static str {
-                match self { $(Self::$Query(_) => $wire_name,)* }
+            /// The name for which this is an alias, if it is one.
+            pub fn name_behind(alias: &str) -> Option<&'static str> {
+                match alias { $($($alias => Some($wire_name),)?)* _ => None }
+            }
+
+            /// The name under which it is sent.
+            pub fn wire_name(&self) -> &'static str {
+                match self {
+                    $($(Self::$Query(query) if query.spelling() == Spelling::Alias => $alias,)?)*
+                    $(Self::$Query(_) => $wire_name,)*
+                }
+            }
+
+            /// Its facts, with the values that it has.
+            pub fn facts(&self) -> QueryFacts<'_> {
+                let mut facts = match self { $(Self::$Query(_) => $Query::facts(),)* };
+                self.handler().adjust(&mut facts);
+                facts
+            }
+
+            /// The facts of the query with this name.
+            pub fn facts_of(wire_name: &str) -> Option<QueryFacts<'static>> {
+                match wire_name { $($wire_name $(| $alias)? => Some($Query::facts()),)* _ => None }
+            }
+
+            /// Its rule.
+            pub fn rule(&self) -> &dyn QueryRule {
+                match self { $(Self::$Query(query) => query,)* }
             }
 
             /// Its handler.
@@ -480,7 +370,7 @@ macro_rules! queries {
 
             /// The JSON Schema of the keys of the query with this name.
             pub fn schema(wire_name: &str, generator: &mut SchemaGenerator) -> Option<Schema> {
-                match wire_name { $($wire_name => Some($Query::json_schema(generator)),)* _ => None }
+                match wire_name { $($wire_name $(| $alias)? => Some($Query::json_schema(generator)),)* _ => None }
             }
 
             /// Reads the keys of the query with this name, and ignores other keys. `None` if there is no such query.
@@ -488,10 +378,13 @@ macro_rules! queries {
             /// # Errors
             /// If a key is missing or has the wrong type.
             pub fn read<'de, D: Deserializer<'de>>(wire_name: &str, keys: D) -> Result<Option<Self>, D::Error> {
-                match wire_name {
-                    $($wire_name => $Query::deserialize(keys).map(|query| Some(Self::$Query(query))),)*
-                    _ => Ok(None),
-                }
+                let mut query = match wire_name {
+                    $($wire_name $(| $alias)? => Self::$Query($Query::deserialize(keys)?),)*
+                    _ => return Ok(None),
+                };
+                let spelling = Self::name_behind(wire_name).map_or(Spelling::Name, |_| Spelling::Alias);
+                query.handler_mut().use_defaults_of(spelling);
+                Ok(Some(query))
             }
         }
 
@@ -503,7 +396,7 @@ macro_rules! queries {
 
             /// The JSON Schema of the reply to the query with this name. `None` if it has no reply of its own.
             pub fn schema(wire_name: &str, generator: &mut SchemaGenerator) -> Option<Schema> {
-                match wire_name { $($($wire_name => Some($Reply::json_schema(generator)),)?)* _ => None }
+                match Query::name_behind(wire_name).unwrap_or(wire_name) { $($($wire_name => Some($Reply::json_schema(generator)),)?)* _ => None }
             }
 
             /// Reads the reply to the query with this name. `None` if it has no reply of its own.
@@ -511,7 +404,7 @@ macro_rules! queries {
             /// # Errors
             /// If a key is missing or has the wrong type.
             pub fn read<'de, D: Deserializer<'de>>(wire_name: &str, keys: D) -> Result<Option<Self>, D::Error> {
-                match wire_name {
+                match Query::name_behind(wire_name).unwrap_or(wire_name) {
                     $($($wire_name => $Reply::deserialize(keys).map(|reply| Some(Self::$Query(Box::new(reply)))),)?)*
                     _ => Ok(None),
                 }

@@ -1,21 +1,14 @@
-//! Which acts of the audit trail are openings. The lists have no `_`, so each new action needs a decision.
+//! Which acts of the audit trail are openings. The list has no `_`, so each new action needs a decision.
 
 use super::Opening;
-use crate::chat::consequences::{Act, Action};
-use crate::chat::{AuditAction, ChatState, LaterAction, Operation};
+use crate::chat::consequences::Act;
+use crate::chat::{AuditAction, ChatState, Operation};
 
 impl ChatState {
     /// Leaves out addresses, logins, passwords and second factors, which are found by [comparing](super::watch).
     pub(super) fn opening_of(&self, act: Act, operation: &Operation) -> Option<Opening> {
-        match act.action {
-            Action::Released(action) => self.opening_of_released(action, act, operation),
-            Action::Later(action) => opening_of_later(action, act),
-        }
-    }
-
-    fn opening_of_released(&self, action: AuditAction, act: Act, operation: &Operation) -> Option<Opening> {
         let member = Opening::Member { channel: act.channel };
-        match action {
+        match act.action {
             AuditAction::Appoint => Some(Opening::Role),
             AuditAction::Provision
             | AuditAction::Reactivate
@@ -30,13 +23,23 @@ impl ChatState {
                 self.is_bot(act.user).then_some(Opening::Bot)
             }
             AuditAction::CreateHook => {
-                operation.consequences().audit_details().created.map(|id| Opening::Hook { id })
+                operation.handler().audit_details().created.map(|id| Opening::Hook { id })
             }
             AuditAction::AddMember => (act.is_private || self.is_guest(act.user)).then_some(member),
             AuditAction::Transfer => Some(member),
-            AuditAction::OpenPosting | AuditAction::Retention | AuditAction::WaiveSecondFactor => {
-                Some(setting(act))
-            }
+            AuditAction::OpenPosting | AuditAction::Retention | AuditAction::WaiveSecondFactor | AuditAction::MakePublic
+            // Deactivating a thief's account would also deactivate its twin.
+            | AuditAction::ConfirmTwin
+            | AuditAction::KeepAccount
+            | AuditAction::RelaxPasswords
+            | AuditAction::PasswordsOn
+            | AuditAction::PasswordsOff
+            | AuditAction::ShowAddresses
+            | AuditAction::RegistrationAuto
+            | AuditAction::RegistrationOpen
+            | AuditAction::AdmitKeyless
+            | AuditAction::DeviceCopiesOn => Some(setting(act)),
+            AuditAction::ReinstateAddress => Some(Opening::Address),
             AuditAction::Dismiss
             | AuditAction::Deactivate
             | AuditAction::DeleteAccount
@@ -72,46 +75,27 @@ impl ChatState {
             | AuditAction::AddServer
             | AuditAction::RemoveServer
             | AuditAction::RemoveEmoji
-            | AuditAction::DeleteFile => None,
-        }
-    }
-}
-
-fn opening_of_later(action: LaterAction, act: Act) -> Option<Opening> {
-    match action {
-        LaterAction::MakePublic
-        // Deactivating a thief's account would also deactivate its twin.
-        | LaterAction::ConfirmTwin
-        | LaterAction::KeepAccount
-        | LaterAction::RelaxPasswords
-        | LaterAction::PasswordsOn
-        | LaterAction::PasswordsOff
-        | LaterAction::ShowAddresses
-        | LaterAction::RegistrationAuto
-        | LaterAction::RegistrationOpen
-        | LaterAction::AdmitKeyless
-        | LaterAction::DeviceCopiesOn => Some(setting(act)),
-        LaterAction::ReinstateAddress => Some(Opening::Address),
-        LaterAction::ConnectLogin
-        | LaterAction::AdmitLogin
-        | LaterAction::DenyTwin
-        | LaterAction::EndUserSessions
-        | LaterAction::DropPassword
-        | LaterAction::GuardPasswords
-        | LaterAction::RetireArchive
-        | LaterAction::TeamName
-        | LaterAction::TeamPicture
-        | LaterAction::DeviceCopiesOff
-        | LaterAction::SetHandle
-        | LaterAction::RemoveHandle
-        | LaterAction::AcceptClock
-        | LaterAction::ChangeAddress
-        | LaterAction::ChangePassword
-        | LaterAction::HideAddresses
-        | LaterAction::RegistrationInvite
-        | LaterAction::RegistrationClosed
-        | LaterAction::RefuseKeyless
-        | LaterAction::ReinstateLogin => None,
+            | AuditAction::DeleteFile |
+        AuditAction::ConnectLogin
+        | AuditAction::AdmitLogin
+        | AuditAction::DenyTwin
+        | AuditAction::EndUserSessions
+        | AuditAction::DropPassword
+        | AuditAction::GuardPasswords
+        | AuditAction::RetireArchive
+        | AuditAction::TeamName
+        | AuditAction::TeamPicture
+        | AuditAction::DeviceCopiesOff
+        | AuditAction::SetHandle
+        | AuditAction::RemoveHandle
+        | AuditAction::AcceptClock
+        | AuditAction::ChangeAddress
+        | AuditAction::ChangePassword
+        | AuditAction::HideAddresses
+        | AuditAction::RegistrationInvite
+        | AuditAction::RegistrationClosed
+        | AuditAction::RefuseKeyless
+        | AuditAction::ReinstateLogin => None, }
     }
 }
 

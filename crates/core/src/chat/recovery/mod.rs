@@ -149,7 +149,7 @@ impl ChatState {
         // The present password proves a new one without a session.
         let may_be_proven = matches!(operation, Operation::SetPassword(_))
             || self.has_devices(user)
-            || operation.policy().for_tokens && self.tokens().any(|token| token.user() == user);
+            || operation.facts().for_tokens && self.tokens().any(|token| token.user() == user);
         !may_be_proven
     }
 

@@ -117,7 +117,7 @@ impl ChatState {
         user: Index,
         identity: &str,
     ) -> Result<(), Refusal> {
-        let is_checked = self.cluster_version() >= 6 && !context.is_restored;
+        let is_checked = self.rules().guards_suspended_logins() && !context.is_restored;
         if is_checked && self.is_suspended_login(user, identity) {
             Err(Refusal::LoginSuspended)
         } else {

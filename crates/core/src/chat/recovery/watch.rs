@@ -61,7 +61,7 @@ impl ChatState {
             // A thief's new account is deactivated, but one that has waited returns to its person, and must lose the address.
             self.is_provisioned(context.author)
         } else {
-            act.is_some() || !operation.policy().fast_path
+            act.is_some() || operation.facts().may_give_access
         };
         (may_open && !is_foreign).then(|| self.ways_in(act.map_or(context.author, |act| act.user)))
     }
@@ -116,7 +116,7 @@ impl ChatState {
         }
         if self.accounts.is_admin(user) {
             self.recovery.appointed.entry(user).or_insert(context.index);
-        } else if self.cluster_version() >= 5 {
+        } else if self.rules().withdraws_admissions() {
             self.withdraw_admissions(user);
         }
         self.note_entrance(operation, context, &before);
@@ -195,7 +195,7 @@ impl ChatState {
             self.recovery.admissions.insert(login.identity.clone(), context.author);
         }
         let (link, opening) = if let Operation::Login(Login { grant: Some(grant), .. }) = operation {
-            let knows_issuer = !context.is_restored && self.cluster_version() >= 5;
+            let knows_issuer = !context.is_restored && self.rules().tracks_invitations();
             let link = self.is_of_link(*grant).then_some(grant.id);
             let is_uncertain = !knows_issuer || link.is_some() && !grant.is_mailed();
             // No administrator gives these two.

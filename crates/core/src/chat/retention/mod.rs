@@ -180,7 +180,7 @@ impl ChatState {
     /// A backup never overrules a later decision, and never erases at once what the chat has from elsewhere. Its age for the whole chat
     /// does not erase that later either.
     pub(super) fn set_retention(&mut self, context: ApplyContext, channel: Option<Index>, days: u32) {
-        let is_for_all = channel.is_none() && days > 0 && self.cluster_version() >= 6;
+        let is_for_all = channel.is_none() && days > 0 && self.rules().guards_messages_from_restored_age();
         let (setting, retention) =
             (Setting { days, entry: context.index, time: context.time }, &mut self.retention);
         let is_outdated = retention.settings.get(&channel).is_some_and(|known| known.time > setting.time);
@@ -196,7 +196,7 @@ impl ChatState {
 
     /// A deleted account whose conversations with other deleted ones may not be erased yet.
     pub fn account_to_sweep(&self) -> Option<Index> {
-        self.retention.unswept_accounts.first().copied().filter(|_| self.has_inheritance())
+        self.retention.unswept_accounts.first().copied()
     }
 
     fn is_between_deleted(&self, timeline: Timeline) -> bool {

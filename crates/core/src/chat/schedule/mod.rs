@@ -135,7 +135,7 @@ impl ChatState {
             self.schedule.all.iter().filter(|(_, it)| it.conversation == ConversationId::Channel(channel));
         let keys: Vec<_> = there.map(|(key, _)| *key).collect();
         for (author, entry) in keys {
-            if self.cluster_version() >= 6 {
+            if self.rules().returns_messages_of_deleted_channels() {
                 self.address_to_author(author, entry);
             } else {
                 self.end_scheduled(author, entry, &[]);
@@ -154,7 +154,7 @@ impl ChatState {
 
     pub(super) fn end_in_schedule(&mut self, ending: Ending) {
         match ending {
-            Ending::Sessions(user, EndedSessions::All) if self.cluster_version() >= 5 => {
+            Ending::Sessions(user, EndedSessions::All) if self.rules().returns_exposed_messages() => {
                 self.return_messages_of(user, Refusal::SessionsEnded);
             }
             Ending::Credentials(user) => self.return_messages_of(user, Refusal::SessionsEnded),

@@ -2,7 +2,6 @@
 //!
 //! The extras of the message name its `schedule`, and only the first such entry finds that still waiting.
 
-use crate::chat::disguise::SCHEDULED;
 use crate::chat::operation::{
     ApplyContext, Extensions, ReturnScheduled, ScheduleMessage, SendMessage, SendToChannel,
 };
@@ -60,13 +59,7 @@ impl DueMessage {
         let random = u128::from_le_bytes(random) as u64;
         let keywords = chat.match_keywords(&message, None);
         let extras = MessageExtras { scheduled: Some(self.entry), keywords, ..MessageExtras::default() };
-        let id = if chat.cluster_version() < MessageExtras::SINCE_VERSION {
-            // Servidores of 0.4.0 look for the `schedule` in the id.
-            format!("{SCHEDULED}{}-{random:x}", self.entry)
-        } else {
-            format!("{random:x}")
-        };
-        (RequestId::Operator(id), Payload::message(message, extras, chat.cluster_version()))
+        (RequestId::Operator(format!("{random:x}")), Payload::message(message, extras))
     }
 
     /// The message as its author would request it now. Applying it checks their rights.
@@ -136,7 +129,6 @@ impl ChatState {
     fn mention_author_of_note(&self, author: Index, message: &mut Operation) {
         let name = self.account_name(author);
         if let Operation::SendMessage(SendMessage { dst, extensions, .. }) = message
-            && self.cluster_version() >= 5
             && dst.name() == Some(&name)
             && !extensions.mentions.0.contains(dst)
         {
@@ -158,7 +150,7 @@ impl ChatState {
             return Err(Refusal::NotScheduled);
         }
         if let Some(ConversationId::Channel(channel)) = waiting.map(|waiting| waiting.conversation)
-            && self.cluster_version() >= 5
+            && self.rules().returns_exposed_messages()
             && self.opened_at(channel) > Some(scheduled)
         {
             return Err(Refusal::MadePublic);
@@ -168,7 +160,7 @@ impl ChatState {
             return Err(Refusal::AccountDeactivated);
         }
         let first = waiting.and_then(|waiting| waiting.continues);
-        message.handler().apply(self, context)?;
+        message.rule().apply(self, context)?;
         if let Some(first) = first {
             self.add_part(author, first, context.index);
         }

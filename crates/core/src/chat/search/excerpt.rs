@@ -18,7 +18,6 @@ const WORTH_SCALE: usize = 1 << 24;
 
 /// The piece of a text file in which a search has found its words.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct Excerpt {
     /// One of the message's files.
     pub file: FileId,

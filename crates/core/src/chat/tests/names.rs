@@ -52,7 +52,7 @@ fn however_a_name_is_spelled_it_is_that_user_or_channel_and_shown_as_it_was_firs
 fn join_and_leave_return_the_display_name() {
     let chat = run("ana/1 channel Obras -> done");
     for operation in [join("obras"), leave("OBRAS")] {
-        let done = operation.handler().answer(&chat.state, &name("ana"));
+        let done = operation.rule().answer(&chat.state, &name("ana"));
         assert_eq!(done.channel.as_deref(), Some("Obras"));
     }
 }

@@ -167,7 +167,7 @@ fn plaintexts_of_another_entry_are_not_restored() {
 #[test]
 fn this_build_supports_the_version_of_each_of_its_operations() {
     for operation in samples() {
-        assert!((1..=CLUSTER_VERSION).contains(&operation.handler().since_version()), "{operation:?}");
+        assert!((1..=CLUSTER_VERSION).contains(&operation.since_version()), "{operation:?}");
     }
 }
 
@@ -185,7 +185,7 @@ fn long_texts_besides_those_of_messages_count_towards_the_size_of_a_batch() {
 fn each_policy_agrees_with_its_handler_about_gateways_and_servidores() {
     use crate::chat::operation::Requester::{Gateway, Servidor};
     for operation in samples() {
-        let requester = Some(operation.handler().requester()).filter(|who| matches!(who, Gateway | Servidor));
+        let requester = Some(operation.facts().requester).filter(|who| matches!(who, Gateway | Servidor));
         assert_eq!(Operation::requester_of(operation.wire_name()), requester, "{operation:?}");
     }
 }

@@ -9,7 +9,7 @@ use crate::log::ErasableData;
 fn entering(chat: &mut Chat) -> OperationReply {
     let join = join("GERAL");
     chat.apply("bob", None, join.clone());
-    join.handler().answer(&chat.state, &name("bob"))
+    join.rule().answer(&chat.state, &name("bob"))
 }
 
 #[test]

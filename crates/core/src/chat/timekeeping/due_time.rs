@@ -10,7 +10,6 @@ type Timed = (WallTime, Index, Index);
 
 /// The present moment, for work that cannot be undone. A plain [`WallTime`] converts to one that nobody doubts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct DueTime {
     pub(in crate::chat) wall: WallTime,
     /// The wall time without the doubted step.

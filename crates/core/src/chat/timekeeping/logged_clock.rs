@@ -7,12 +7,12 @@ use serde::{Deserialize, Serialize};
 use super::due_time::DueTime;
 use super::wait::{LONG_WAIT, SHORT_WAIT, Wait};
 use crate::chat::ForkStep;
+use crate::chat::Rules;
 use crate::clock::{LARGE_STEP_NANOS, SLEW_DIVISOR, WallTime};
 use crate::log::{Entry, Epoch, Index, Payload};
 
 /// How the timestamp of its entry relates to the wall clock, in nanoseconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct ClockReading {
     /// How far the wall clock is ahead of the timestamp. While it is behind, timestamps run slower.
     pub offset: i64,
@@ -21,9 +21,6 @@ pub struct ClockReading {
 }
 
 impl ClockReading {
-    /// The first cluster version whose log has readings.
-    pub const SINCE_VERSION: u32 = 5;
-
     /// A reading with these values.
     pub const fn new(offset: i64, jump: i64) -> Self {
         Self { offset, jump }
@@ -32,7 +29,6 @@ impl ClockReading {
 
 /// What an operator should know of the clock. Each span is zero where it does not apply.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ClockState {
     /// The step ahead that has caused a wait.
     pub step: Duration,
@@ -61,7 +57,7 @@ pub(crate) struct LoggedClock {
 
 impl LoggedClock {
     /// Takes the next entry, and returns the reading that it holds or implies. `previous` is the timestamp before it.
-    pub(crate) fn follow(&mut self, entry: &Entry, previous: WallTime, version: u32) -> Option<ClockReading> {
+    pub(crate) fn follow(&mut self, entry: &Entry, previous: WallTime, rules: Rules) -> Option<ClockReading> {
         let continues_epoch = std::mem::replace(&mut self.epoch, entry.epoch) == entry.epoch;
         if !continues_epoch {
             self.epoch_began = entry.index;
@@ -71,8 +67,7 @@ impl LoggedClock {
             Payload::Clock(reading) => reading,
             // A restore dates its entries by the clock of its machine.
             Payload::Fork(ForkStep::Begin { .. }) => gap,
-            // Release 0.4.0 knows no readings, so an empty entry marks a jump for as long as it may read the log.
-            Payload::Noop if continues_epoch && version < ClockReading::SINCE_VERSION => gap,
+            Payload::Noop if continues_epoch && !rules.logs_clock() => gap,
             _ => return None,
         };
         self.read(entry.index, entry.time, reading);

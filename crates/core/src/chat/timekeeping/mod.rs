@@ -46,7 +46,7 @@ impl ChatState {
     /// The wall time at which an operation first happened. A backup has only its timestamp, which may be in the future.
     pub(super) fn wall_time_of(&self, context: ApplyContext) -> WallTime {
         let is_in_future = context.time.nanos_after(self.wall_time()) > LARGE_STEP_NANOS;
-        if !context.is_imported || is_in_future && self.logs_clock() {
+        if !context.is_imported || is_in_future && self.rules().logs_clock() {
             self.wall_time()
         } else {
             context.time
@@ -55,7 +55,7 @@ impl ChatState {
 
     /// The wall time without a step that may still turn out to be brief.
     pub(super) fn certain_time(&self) -> WallTime {
-        if !self.logs_clock() {
+        if !self.rules().logs_clock() {
             return self.time();
         }
         self.timekeeping.clock.due_time(self.time(), WallTime::NEVER).certain
@@ -63,7 +63,7 @@ impl ChatState {
 
     /// The time by which applying an entry may erase or forget what is old.
     pub(super) fn erasing_time(&self) -> WallTime {
-        if self.logs_clock() { self.timekeeping.clock.erasing_time(self.time()) } else { self.time() }
+        if self.rules().logs_clock() { self.timekeeping.clock.erasing_time(self.time()) } else { self.time() }
     }
 
     /// The latest time that the clock may have shown when it dated a session.
@@ -82,10 +82,6 @@ impl ChatState {
         span.map_or(time, |(_, start)| time.min(*start))
     }
 
-    pub(crate) fn logs_clock(&self) -> bool {
-        self.cluster_version() >= ClockReading::SINCE_VERSION
-    }
-
     pub(crate) const fn logged_clock(&self) -> &LoggedClock {
         &self.timekeeping.clock
     }
@@ -93,10 +89,10 @@ impl ChatState {
     /// Advances to the time of the entry that is applied next.
     pub(super) fn advance_time(&mut self, entry: &Entry) {
         let wall_before = self.wall_time();
-        let version = self.cluster_version();
+        let rules = self.rules();
         let previous = std::mem::replace(&mut self.applied.time, entry.time);
-        let Some(reading) = self.timekeeping.clock.follow(entry, previous, version) else { return };
-        if !self.logs_clock() {
+        let Some(reading) = self.timekeeping.clock.follow(entry, previous, rules) else { return };
+        if !self.rules().logs_clock() {
             return self.timekeeping.note_jump(entry, previous);
         }
         self.timekeeping.note(entry, reading);

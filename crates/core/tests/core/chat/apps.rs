@@ -71,7 +71,7 @@ fn pick(value: &Value, keys: &str) -> Value {
 fn request(chat: &mut MemoryChat, user: &str, service: &str, keys: Value) -> Result<Index, Refusal> {
     let mut operation = Operation::read(service, keys).expect("its keys").expect("an operation");
     operation.handler_mut().check(false).expect("its keys are valid");
-    operation.handler().check_texts(&chat.state, chat.user(user).expect("a user"))?;
+    operation.rule().check_texts(&chat.state, chat.user(user).expect("a user"))?;
     chat.write(user, true, operation)
 }
 

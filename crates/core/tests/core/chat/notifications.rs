@@ -129,7 +129,7 @@ fn a_keyword_is_pushed_unless_its_channel_is_muted() {
         papo_core::chat::operation::SendToChannel::new(name("geral").into(), "Deploy!".into()).into();
     let mut extras = papo_core::log::MessageExtras::default();
     extras.keywords = scene.chat.state.match_keywords(&message, None);
-    scene.chat.append(Some(&name("ana")), true, None, Payload::message(message, extras, 5)).unwrap();
+    scene.chat.append(Some(&name("ana")), true, None, Payload::message(message, extras)).unwrap();
     assert_eq!(scene.pushes(), ["bia: Deploy!"]);
 }
 

@@ -112,7 +112,7 @@ pub(super) async fn answer(
             web.limits.admit_login(visitor.home)?;
         }
         let concerns_sessions =
-            |operation: &Operation| operation.handler().gives_a_session() || operation.ends_tokens();
+            |operation: &Operation| operation.facts().gives_a_session || operation.ends_tokens();
         let sent = if request.body.operation().is_some_and(concerns_sessions) {
             Box::pin(call(&web.people, request.clone(), extras, bearer)).await
         } else {
@@ -371,12 +371,10 @@ async fn call_proven(
         // Servidores check its session themselves, and no other proof could be had without a majority.
         Body::Read(Query::ClusterHealth(_)) => people.call(request).await,
         // Without keys, servidores cannot tell a gateway from an operator's tool.
-        Body::Read(query) if query.handler().audience() == Audience::Backups => {
+        Body::Read(query) if query.facts().audience == Audience::Backups => {
             return Err(Failure::new(request.service(), Refusal::Denied.into()).into());
         }
-        Body::Read(query) if query.handler().audience() == Audience::Authenticated => {
-            people.call(request).await
-        }
+        Body::Read(query) if query.facts().audience == Audience::Authenticated => people.call(request).await,
         _ => {
             let (proof, reply) =
                 tokio::join!(prove(people, bearer, request.author.clone()), people.call(request));

@@ -1,7 +1,7 @@
 //! The schemas of what a stream of events carries.
 
 use papo_client::Signal;
-use papo_client::query::{BotEvent, FullMessage};
+use papo_client::query::{BotEvent, PresentMessage};
 use papo_core::chat::FileInfo;
 use papo_wire::schema;
 use serde_json::{Map, Value, json};
@@ -57,7 +57,7 @@ pub(super) fn all() -> Map<String, Value> {
         ("Event", event),
         ("Record", with_changes(schema::record())),
         // Generated clients know the type under this name.
-        ("PresentMessage", schema::of::<FullMessage>()),
+        ("PresentMessage", schema::of::<PresentMessage>()),
         ("FileInfo", schema::of::<FileInfo>()),
     ];
     schemas.extend(others.map(|(name, schema)| (name.to_owned(), schema)));

@@ -124,7 +124,7 @@ fn cause(key: &str, given: &Map<String, Value>, request: &Request, sent: &Value)
     let (service, operation) = (request.service().as_str(), request.body.operation());
     let (value, kept) = (&given[key], &sent[key]);
     let is_given = |key| given.get(key).is_some_and(|value| !value.is_null());
-    let author = match operation.map(|operation| operation.handler().author_key()) {
+    let author = match operation.map(|operation| operation.facts().author_key) {
         Some("by") => "by",
         _ if is_given("src") => "src",
         _ => "user",

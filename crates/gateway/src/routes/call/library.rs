@@ -24,7 +24,6 @@ const MOST_BYTES: u64 = 4 << 20;
 
 /// The pinned release of LiveKit's library for browsers.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct CallLibrary(Vec<u8>);
 
 impl CallLibrary {

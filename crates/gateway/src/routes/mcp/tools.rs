@@ -145,7 +145,7 @@ mod tests {
     fn every_tool_is_a_read_that_changes_nothing() {
         assert_eq!(ALL.len(), READS.len());
         for (name, ..) in READS {
-            assert!(papo_fuzz::samples::query(name, Some("geral"), "ana", 1).only_reads(), "{name}");
+            assert!(papo_fuzz::samples::query(name, Some("geral"), "ana", 1).facts().only_reads, "{name}");
         }
     }
 

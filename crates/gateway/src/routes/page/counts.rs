@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use papo_client::query::{
-    Advance, FullOnline, HandleList, PackedTracker, QueryReply, UnreadConversation, UnreadTracker,
+    Advance, HandleList, Online, PackedTracker, QueryReply, UnreadConversation, UnreadTracker,
 };
 use papo_client::{
     Answer, Answered, ConversationName, Event, Operation, Record, RequestId, RequestOutcome, Signal,
@@ -166,7 +166,7 @@ impl Counts {
     }
 
     /// Applies what a heartbeat repeats. A marker whose signal has arrived changes nothing.
-    pub(super) fn make_up_for_signals(&mut self, reply: &FullOnline) {
+    pub(super) fn make_up_for_signals(&mut self, reply: &Online) {
         self.markers_since = reply.next;
         if matches!(self.state, State::Known(_)) && self.index < reply.stale_before {
             self.recheck.get_or_insert_with(|| Instant::now() + self.stagger);

@@ -2,7 +2,7 @@
 
 use std::hash::{BuildHasher, RandomState};
 
-use papo_client::query::{self, FullOnline, Online, Query, QueryReply};
+use papo_client::query::{self, Online, Query, QueryReply};
 use papo_client::{Answer, Answered, Ask, RequestId, RequestOutcome, Service};
 
 /// The presence of one page.
@@ -48,10 +48,10 @@ impl Presence {
     }
 
     /// Turns the answer to a repetition that was sent as `full_presence` into that of `presence`, and returns the rest of it.
-    pub(super) fn take_heartbeat(&self, answered: &mut Answered) -> Option<FullOnline> {
+    pub(super) fn take_heartbeat(&self, answered: &mut Answered) -> Option<Online> {
         self.repetition.as_ref().filter(|(id, _)| *id == answered.request)?;
         let RequestOutcome::Stored(Answer::Read(reply)) = &mut answered.outcome else { return None };
-        let QueryReply::FullPresence(heartbeat) = reply else { return None };
+        let QueryReply::Presence(heartbeat) = reply else { return None };
         let mut rest = std::mem::take(&mut **heartbeat);
         *reply = QueryReply::Presence(Box::new(Online { online: std::mem::take(&mut rest.online) }));
         answered.service = Service::of_query(&query::Presence::default().into());

@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use papo_client::query::{FullPresence, Query};
+use papo_client::query::{Presence, Query};
 use papo_client::{Ask, Event, Operation, RequestId};
 use tokio::time::Instant;
 use tungstenite::Utf8Bytes;
@@ -107,7 +107,7 @@ impl Relay {
         let (id, ask) = self.presence.repeat(has_room)?;
         let ask = match (ask, &self.counts) {
             (Ask::Read(Query::Presence(presence)), Some(counts)) if has_full_presence => {
-                Ask::Read(FullPresence::new(presence, counts.markers_since()).into())
+                Ask::Read(Presence::new(presence, counts.markers_since()).into())
             }
             (ask, _) => ask,
         };

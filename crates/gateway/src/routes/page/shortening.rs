@@ -5,8 +5,7 @@
 use std::collections::HashMap;
 
 use papo_client::query::{
-    FullMessage, FullMessages, ListPageOf, LookupReplyOf, MessagePageOf, PresentMessage, Query, QueryReply,
-    SearchPageOf,
+    ListPage, LookupReply, MessagePage, Messages, PresentMessage, Query, QueryReply, SearchPage,
 };
 use papo_client::{Answer, Answered, Ask, HistoryPage, Operation, Record, RequestId, RequestOutcome};
 use papo_core::chat::Layout;
@@ -31,7 +30,7 @@ impl Shortening {
     /// Notes a request of the page.
     pub(super) fn asked(&mut self, id: &RequestId, ask: &Ask) {
         let (around, after) = match ask {
-            Ask::Read(Query::Messages(query) | Query::FullMessages(FullMessages { 0: query, .. })) => {
+            Ask::Read(Query::Messages(query) | Query::Messages(Messages { 0: query, .. })) => {
                 (query.around, query.after)
             }
             Ask::Read(Query::History(query)) => (None, query.after),
@@ -59,9 +58,9 @@ impl Shortening {
 fn shorten_reply(reply: &mut QueryReply, start: Start) {
     match reply {
         QueryReply::Messages(page) => shorten_messages(page, start),
-        QueryReply::FullMessages(page) => shorten_messages(page, start),
+        QueryReply::Messages(page) => shorten_messages(page, start),
         QueryReply::Search(page) => shorten_search(page),
-        QueryReply::FullSearch(page) => shorten_search(page),
+        QueryReply::Search(page) => shorten_search(page),
         // A ranking has no next page, so it loses its worst hits.
         QueryReply::RankedSearch(ranking) => {
             let hits = &mut ranking.page.messages;
@@ -71,9 +70,7 @@ fn shorten_reply(reply: &mut QueryReply, start: Start) {
         QueryReply::Activity(page) | QueryReply::Threads(page) | QueryReply::SavedMessages(page) => {
             shorten_list(page);
         }
-        QueryReply::FullActivity(page)
-        | QueryReply::FullThreads(page)
-        | QueryReply::FullSavedMessages(page) => {
+        QueryReply::Activity(page) | QueryReply::Threads(page) | QueryReply::SavedMessages(page) => {
             shorten_list(page);
         }
         QueryReply::OwnMessages(page) => {
@@ -82,32 +79,32 @@ fn shorten_reply(reply: &mut QueryReply, start: Start) {
             }
         }
         QueryReply::Lookup(reply) => shorten_lookup(reply),
-        QueryReply::FullLookup(reply) => shorten_lookup(reply),
+        QueryReply::Lookup(reply) => shorten_lookup(reply),
         _ => {}
     }
 }
 
-fn shorten_search(page: &mut SearchPageOf<impl Message>) {
+fn shorten_search(page: &mut SearchPage<impl Message>) {
     if let Some(last) = truncate(&mut page.messages, |hit| hit.message.texts()) {
         page.next = Some(last.message.index());
         page.more = true;
     }
 }
 
-fn shorten_list(page: &mut ListPageOf<impl Message>) {
+fn shorten_list(page: &mut ListPage<impl Message>) {
     if let Some(last) = truncate(&mut page.messages, |listed| listed.message.texts()) {
         page.next = Some(last.at);
         page.more = true;
     }
 }
 
-fn shorten_lookup(reply: &mut LookupReplyOf<impl Message>) {
+fn shorten_lookup(reply: &mut LookupReply<impl Message>) {
     let kept = fitting(reply.messages.iter().map(|found| found.message.texts()));
     let rest = reply.messages.split_off(kept);
     reply.rest.splice(..0, rest.iter().map(|found| found.message.index()));
 }
 
-fn shorten_messages(page: &mut MessagePageOf<impl Message>, start: Start) {
+fn shorten_messages(page: &mut MessagePage<impl Message>, start: Start) {
     let start = page.found.map_or(start, Start::Around);
     let count = page.messages.len();
     let nearest = match start {
@@ -180,7 +177,7 @@ impl Message for PresentMessage {
     }
 }
 
-impl Message for FullMessage {
+impl Message for PresentMessage {
     fn texts(&self) -> Texts<'_> {
         let own =
             [&self.present.message, &self.details.caption].map(|text| text.as_deref().unwrap_or_default());

@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-use papo_client::query::{FoundMessage, FullMessage, FullMessagePage, PAGE_BYTES, PAGE_ITEMS, PeriodPage};
+use papo_client::query::{FoundMessage, MessagePage, PAGE_BYTES, PAGE_ITEMS, PeriodPage, PresentMessage};
 use papo_client::{Failure, Refusal};
 use papo_core::log::Index;
 use serde_json::{Value, json};
@@ -130,12 +130,12 @@ impl Walk<'_> {
         keys["limit"] = PAGE_ITEMS.into();
         let start = if after.is_some() { after } else { self.index_before_period().await? };
         keys[if self.is_forwards { "after" } else { "before" }] = start.into();
-        let mut found: FullMessagePage = self.call.ask_for("messages", keys).await?;
+        let mut found: MessagePage = self.call.ask_for("messages", keys).await?;
         if !self.is_forwards {
             found.messages.reverse();
         }
         let time_of =
-            |message: &FullMessage| Timestamp::of_link(&message.present.link).unwrap_or(Timestamp::MIN);
+            |message: &PresentMessage| Timestamp::of_link(&message.present.link).unwrap_or(Timestamp::MIN);
         let goes_on =
             |time| if self.is_forwards { time < *self.period.end() } else { time > *self.period.start() };
         let mut page = PeriodPage::default();

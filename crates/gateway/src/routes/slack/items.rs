@@ -1,6 +1,6 @@
 //! `pins.add`, `.remove` and `.list`, and `reactions.get`. Slack calls the message of such a method an item.
 
-use papo_client::query::{FullMessage, FullMessagePage, PAGE_ITEMS};
+use papo_client::query::{MessagePage, PAGE_ITEMS, PresentMessage};
 use papo_client::{Failure, Refusal};
 use serde_json::{Value, json};
 
@@ -33,12 +33,12 @@ pub(super) async fn pins(call: &Call<'_>) -> Result<Value, Error> {
     let mut keys = place.keys();
     keys["pinned"] = true.into();
     keys["limit"] = PAGE_ITEMS.into();
-    let mut pinned = call.ask_for::<FullMessagePage>("messages", keys).await?.messages;
+    let mut pinned = call.ask_for::<MessagePage>("messages", keys).await?.messages;
     pinned.sort_by(|one, other| other.present.pinned_at.cmp(&one.present.pinned_at));
     let users = pinned.iter().filter_map(|message| message.present.pinned_by.clone()).collect();
     place.names.add(call, "users", users).await?;
     let mut items = items(call, &place, &pinned).await?;
-    for (item, FullMessage { present: message, .. }) in items.iter_mut().zip(&pinned) {
+    for (item, PresentMessage { present: message, .. }) in items.iter_mut().zip(&pinned) {
         let time = message.pinned_at.as_ref().unwrap_or(&message.timestamp);
         item["created"] = Timestamp::of_time(time).seconds().into();
         item["created_by"] = place.names.user(message.pinned_by.as_ref().unwrap_or(&message.user)).into();
@@ -54,7 +54,7 @@ pub(super) async fn reactions(call: &Call<'_>) -> Result<Value, Error> {
     Ok(item.ok_or_else(|| Failure::new(None, Refusal::NoSuchMessage.into()))?)
 }
 
-async fn items(call: &Call<'_>, place: &Place, messages: &[FullMessage]) -> Result<Vec<Value>, Error> {
+async fn items(call: &Call<'_>, place: &Place, messages: &[PresentMessage]) -> Result<Vec<Value>, Error> {
     let shown = reading::show_in(call, place, messages).await?;
     let items = shown.into_iter().zip(messages).map(|(mut shown, message)| {
         shown["permalink"] = reading::permalink(call, &message.present).into();

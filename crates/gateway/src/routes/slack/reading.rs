@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use papo_client::query::{FullLookupReply, FullMessage, LookedUpOf, Lookup, PAGE_ITEMS, PresentMessage};
+use papo_client::query::{LookedUp, Lookup, LookupReply, PAGE_ITEMS, PresentMessage};
 use papo_core::log::Index;
 use serde_json::{Value, json};
 
@@ -12,7 +12,7 @@ use super::names::{Names, Place};
 use super::{shapes, sources};
 use crate::routes::refused::Refused;
 
-pub(super) type Found = LookedUpOf<FullMessage>;
+pub(super) type Found = LookedUp;
 
 /// Returns those of the messages that are still shown, in the same order.
 pub(super) async fn look_up(caller: &Caller, indices: &[Index]) -> Result<Vec<Found>, Refused> {
@@ -21,7 +21,7 @@ pub(super) async fn look_up(caller: &Caller, indices: &[Index]) -> Result<Vec<Fo
     for some in indices.chunks(Lookup::MAX_TARGETS) {
         let mut targets = some.to_vec();
         while !targets.is_empty() {
-            let found: FullLookupReply = caller.ask_for(service, json!({ "targets": targets })).await?;
+            let found: LookupReply = caller.ask_for(service, json!({ "targets": targets })).await?;
             all.extend(found.messages);
             targets = found.rest;
         }
@@ -42,7 +42,7 @@ pub(super) fn permalink(caller: &Caller, message: &PresentMessage) -> String {
 pub(super) async fn show_in(
     call: &Call<'_>,
     place: &Place,
-    messages: &[FullMessage],
+    messages: &[PresentMessage],
 ) -> Result<Vec<Value>, Refused> {
     let mut all = show(call, &mut place.names.clone(), messages).await?;
     for (shown, _) in all.iter_mut().zip(messages).filter(|(_, message)| message.present.pinned) {
@@ -54,7 +54,7 @@ pub(super) async fn show_in(
 pub(super) async fn show(
     call: &Call<'_>,
     names: &mut Names,
-    messages: &[FullMessage],
+    messages: &[PresentMessage],
 ) -> Result<Vec<Value>, Refused> {
     let present = || messages.iter().map(|message| &message.present);
     let mut roots: BTreeMap<_, _> = present().map(|message| (message.index, message)).collect();
@@ -73,7 +73,7 @@ pub(super) async fn show(
     let of_bots: Vec<_> = present().filter(|message| message.bot).map(|message| message.index).collect();
     let sent = sources::of(call, of_bots).await?;
 
-    let shown = messages.iter().map(|FullMessage { present: message, details, .. }| {
+    let shown = messages.iter().map(|PresentMessage { present: message, details, .. }| {
         let root = message.reply_to.and_then(|root| roots.get(&root));
         let mut shown = shapes::message(message, root.map(|root| root.link.as_str()), names, &call.root);
         if let Some(root) = root {

@@ -100,7 +100,7 @@ impl MemoryChat {
     fn read_file(&self, user: Option<Index>, query: &Query) -> Result<QueryReply, Refusal> {
         let asker =
             Asker { chat: &self.state, live: &mut self.live.clone(), now: self.now, time: self.time, user };
-        Ok(match query.handler().plan(asker)? {
+        Ok(match query.rule().plan(asker)? {
             Plan::Reply(reply) => reply,
             Plan::Chunk(at) => {
                 let bytes = self.tables.log[at.entry as usize - 1].bytes().ok_or(Refusal::FileLost)?;
@@ -309,7 +309,7 @@ impl MemoryChat {
             let repeats_a_right =
                 ["schedule", "add_preview", "remove_preview", "thread_title", "thread_context"]
                     .contains(service);
-            if repeats_a_right || operation.handler().requester() == Requester::Servidor {
+            if repeats_a_right || operation.facts().requester == Requester::Servidor {
                 continue;
             }
             if operation.handler().target_entry().is_some() {

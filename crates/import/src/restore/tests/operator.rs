@@ -12,7 +12,7 @@ use crate::send::{Import, Original, request};
 
 fn operations_of_operators() -> impl Iterator<Item = Operation> {
     let all = Operation::WIRE_NAMES.iter().map(|service| samples::operation(service, "geral", "bia", "oi"));
-    all.filter(|operation| operation.handler().requester() == Requester::AuthenticatedOrOperator)
+    all.filter(|operation| operation.facts().requester.may_be_operator())
 }
 
 pub(super) fn operate(chat: &mut MemoryChat, service: &str, keys: Value) {

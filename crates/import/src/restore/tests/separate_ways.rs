@@ -82,7 +82,7 @@ impl Side {
     /// Decides about a thing that the other side has decided about. Chance alone would seldom do that.
     fn contradict(&mut self, other: &Self, random: &mut fastrand::Rng) {
         let Some(mut record) = random.choice(other.own_records().collect::<Vec<_>>()) else { return };
-        if record.operation.is_upload() || record.operation.handler().requester() == Requester::Servidor {
+        if record.operation.is_upload() || record.operation.facts().requester == Requester::Servidor {
             return;
         }
         for index in record.operation.handler_mut().references_mut() {

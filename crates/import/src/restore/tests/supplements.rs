@@ -45,7 +45,7 @@ fn write(chat: &mut MemoryChat, author: &str, service: &str, keys: Value, replac
     let Ok(Payload::Chat(operation)) = chat.authorize(author, operation) else { panic!("it is refused") };
     let mut extras = MessageExtras::default();
     extras.keywords = chat.state.match_keywords(&operation, replaced);
-    let payload = Payload::message(operation, extras, CLUSTER_VERSION);
+    let payload = Payload::message(operation, extras);
     chat.append(Some(&samples::name(author)), true, None, payload).expect("it is accepted")
 }
 

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use papo_core::chat::query::FullMessage;
+use papo_core::chat::query::PresentMessage;
 use papo_core::chat::{ChatState, ChunkId, FileId, FileUpkeep, Operation, Refusal};
 use papo_core::clock::{Instant, Now};
 use papo_core::log::{Blob, NameKind, Payload};
@@ -162,9 +162,9 @@ impl<B> ClientRequests<B> {
         }
     }
 
-    pub(super) fn mark_lost_files(&self, message: &mut FullMessage) {
-        let files = message.present.files.iter().flat_map(|file| [file.id].into_iter().chain(file.thumbnail));
-        message.details.lost_files = files.filter(|file| self.mender().lost_chunk(*file).is_some()).collect();
+    pub(super) fn mark_lost_files(&self, message: &mut PresentMessage) {
+        let files = message.files.iter().flat_map(|file| [file.id].into_iter().chain(file.thumbnail));
+        message.lost_files = files.filter(|file| self.mender().lost_chunk(*file).is_some()).collect();
     }
 
     /// Counts the bad files for the status, and returns the result.

@@ -58,7 +58,7 @@ impl<B> ClientRequests<B> {
         // A retry must not be refused for what its first attempt has done.
         let is_retry = request.earlier_verdict_of(chat, user, fallback).is_some();
         match (checked, chunk_of) {
-            _ if is_retry || chat.cluster_version() < 2 => self.order(now, replica, token),
+            _ if is_retry => self.order(now, replica, token),
             (Err(refusal), _) => self.answer(now, replica, token, Err(refusal.into())),
             (Ok(()), None) => self.order(now, replica, token),
             (Ok(()), Some((file, _))) if chat.is_in_bucket(file) && self.files.puts.is_stuck(now.instant) => {

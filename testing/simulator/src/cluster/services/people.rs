@@ -242,7 +242,7 @@ impl Cluster {
         // A login with a proven name creates a session without writing to the log.
         let may_write_nothing = match &ask {
             Ask::Login { password, .. } => password.is_some(),
-            Ask::Do(operation) => operation.handler().gives_a_session(),
+            Ask::Do(operation) => operation.facts().gives_a_session,
             ask => matches!(ask, Ask::SetPassword(_)),
         };
         it.writes = ask.service().is_write() && !may_write_nothing;

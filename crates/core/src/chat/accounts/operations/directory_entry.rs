@@ -2,11 +2,10 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::directory::KEYS;
-use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::invalid::{InvalidKey, require};
 use crate::chat::operation::{ApplyContext, DirectoryStatus, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{Index, NameKind, NameRef, Text};
 
@@ -28,16 +27,18 @@ pub struct SetDirectoryEntry {
 }
 
 impl OperationHandler for SetDirectoryEntry {
-    fn since_version(&self) -> u32 {
-        3
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::AuthenticatedOrOperator
-    }
-
-    fn author_key(&self) -> &'static str {
-        "by"
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::AuthenticatedOrOperator,
+            author_key: "by",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
     fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
@@ -51,6 +52,12 @@ impl OperationHandler for SetDirectoryEntry {
             .collect()
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().sets(Matter::DirectoryEntry.of_user(&self.user))
+    }
+}
+
+impl Rule for SetDirectoryEntry {
     fn check_texts(&self, chat: &ChatState, author: Index) -> Result<(), Refusal> {
         chat.require_free_user_name(author, &self.user, self.user_name.as_ref())
     }
@@ -87,14 +94,6 @@ pub(in crate::chat) fn check_texts(
 }
 
 impl Consequences for SetDirectoryEntry {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().sets(Matter::DirectoryEntry.of_user(&self.user))
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         let had_one = scene.chat.accounts.directory.entries.contains_key(&scene.id(&self.user));
         had_one.then(|| format!("the directory entry of {} was replaced or removed", scene.user(&self.user)))
@@ -102,13 +101,5 @@ impl Consequences for SetDirectoryEntry {
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
         scene.unless_personal(scene.act(AuditAction::EditAccount))
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::logged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
     }
 }

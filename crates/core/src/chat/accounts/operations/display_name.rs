@@ -1,10 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester, SetProfile};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef, Text};
 
@@ -21,16 +20,18 @@ pub struct SetDisplayName {
 }
 
 impl OperationHandler for SetDisplayName {
-    fn since_version(&self) -> u32 {
-        3
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::AuthenticatedOrOperator
-    }
-
-    fn author_key(&self) -> &'static str {
-        "by"
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::AuthenticatedOrOperator,
+            author_key: "by",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -39,6 +40,12 @@ impl OperationHandler for SetDisplayName {
         [Field::ExistingName(NameKind::User, "user", &mut self.user)].into_iter().chain(texts).collect()
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().sets(Matter::DisplayName.of_user(&self.user)).confidential()
+    }
+}
+
+impl Rule for SetDisplayName {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let author = chat.require_managed(context, &self.user)?;
         let Self { display_name, display_key, .. } = self.clone();
@@ -47,14 +54,6 @@ impl OperationHandler for SetDisplayName {
 }
 
 impl Consequences for SetDisplayName {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().sets(Matter::DisplayName.of_user(&self.user)).confidential()
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         let had_one = scene.chat.display_name(scene.id(&self.user)).is_some();
         had_one.then(|| format!("the display name of {} was replaced or removed", scene.user(&self.user)))
@@ -62,13 +61,5 @@ impl Consequences for SetDisplayName {
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
         scene.unless_personal(scene.act(AuditAction::EditAccount))
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::logged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
     }
 }

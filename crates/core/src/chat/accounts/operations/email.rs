@@ -4,11 +4,10 @@ use serde::{Deserialize, Serialize};
 use crate::chat::accounts::directory::is_same_address;
 use crate::chat::accounts::notices::NoticeKind;
 use crate::chat::accounts::roles::OPERATOR;
-use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, LaterAction, Matter, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::invalid::{InvalidKey, normalize_line, require};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{Index, NameKind, NameRef, Text};
 
@@ -33,16 +32,18 @@ impl SetEmail {
 }
 
 impl OperationHandler for SetEmail {
-    fn since_version(&self) -> u32 {
-        3
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::AuthenticatedOrOperator
-    }
-
-    fn author_key(&self) -> &'static str {
-        "by"
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::AuthenticatedOrOperator,
+            author_key: "by",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: false,
+            may_give_access: true,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
     fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
@@ -54,6 +55,16 @@ impl OperationHandler for SetEmail {
         user.chain(self.email.iter_mut().map(|email| Field::Text("email", email))).collect()
     }
 
+    fn effects(&self, author: &NameRef) -> Effects {
+        let user = self.user.as_ref().unwrap_or(author);
+        let address = self.email.as_ref().and_then(Text::as_str).unwrap_or_default();
+        let effects = Effects::new().sets(Matter::Email.of_user(user)).to(address);
+        // An address decides who gets an account.
+        if user == author { effects } else { effects.allowed_by(Matter::Role.of_user(author)) }
+    }
+}
+
+impl Rule for SetEmail {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let user = self.user.as_ref().map_or(context.author, |user| user.id(context.index));
         if user != context.author || user == OPERATOR || self.email.is_some() {
@@ -89,18 +100,6 @@ pub(in crate::chat) fn check_address(email: &mut Option<Text>) -> Result<(), Inv
 }
 
 impl Consequences for SetEmail {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: false }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        let user = self.user.as_ref().unwrap_or(author);
-        let address = self.email.as_ref().and_then(Text::as_str).unwrap_or_default();
-        let effects = Effects::new().sets(Matter::Email.of_user(user)).to(address);
-        // An address decides who gets an account.
-        if user == author { effects } else { effects.allowed_by(Matter::Role.of_user(author)) }
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         let user = self.user.as_ref().map_or(scene.context.author, |user| scene.id(user));
         let had_one = scene.chat.has_had_email(user) || !scene.chat.erased_traces(user).is_empty();
@@ -114,14 +113,6 @@ impl Consequences for SetEmail {
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
         let edit = scene.unless_personal(scene.own_act(AuditAction::EditAccount));
-        edit.or_else(|| scene.own_change(LaterAction::ChangeAddress))
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::logged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
+        edit.or_else(|| scene.own_change(AuditAction::ChangeAddress))
     }
 }

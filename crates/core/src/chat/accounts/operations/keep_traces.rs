@@ -1,15 +1,16 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
+use crate::chat::consequences::NoConsequences;
+use crate::chat::consequences::{Effects, Matter};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{Index, NameRef, Text};
 
 /// Keeps the hashes by which the author is still recognised. A servidor writes this before they erase their address or their account.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct KeepTraces {
     /// The hashes.
     pub traces: Option<Text>,
@@ -36,29 +37,22 @@ impl KeepTraces {
 }
 
 impl OperationHandler for KeepTraces {
-    fn since_version(&self) -> u32 {
-        4
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Servidor
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Servidor,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
         self.traces.iter_mut().map(|traces| Field::Text("traces", traces)).collect()
-    }
-
-    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        context.require(true)?;
-        chat.user_names().require(&NameRef::ById(context.author), Refusal::NoSuchUser)?;
-        chat.set_erased_traces(context.author, context.index, self.traces.as_ref());
-        Ok(())
-    }
-}
-
-impl Consequences for KeepTraces {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Servidores, in_backups: true, for_tokens: true, fast_path: true }
     }
 
     fn effects(&self, author: &NameRef) -> Effects {
@@ -67,20 +61,15 @@ impl Consequences for KeepTraces {
             .to(self.traces.as_ref().and_then(Text::as_str).unwrap_or_default())
             .yields_to(Matter::Email.of_user(author))
     }
+}
 
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
-        None
-    }
-
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
-        None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
+impl Rule for KeepTraces {
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        context.require(true)?;
+        chat.user_names().require(&NameRef::ById(context.author), Refusal::NoSuchUser)?;
+        chat.set_erased_traces(context.author, context.index, self.traces.as_ref());
+        Ok(())
     }
 }
+
+impl NoConsequences for KeepTraces {}

@@ -1,8 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
+use crate::chat::consequences::{Act, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameRef, Text};
@@ -20,12 +21,18 @@ pub struct SetProfile {
 }
 
 impl OperationHandler for SetProfile {
-    fn since_version(&self) -> u32 {
-        2
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -33,6 +40,12 @@ impl OperationHandler for SetProfile {
         texts.into_iter().filter_map(|(key, text)| Some(Field::Text(key, text.as_mut()?))).collect()
     }
 
+    fn effects(&self, author: &NameRef) -> Effects {
+        Effects::new().sets(Matter::DisplayName.of_user(author))
+    }
+}
+
+impl Rule for SetProfile {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let user = context.author;
         chat.accounts.names.require(&NameRef::ById(user), Refusal::NoSuchUser)?;
@@ -48,14 +61,6 @@ impl OperationHandler for SetProfile {
 }
 
 impl Consequences for SetProfile {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        Effects::new().sets(Matter::DisplayName.of_user(author))
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         let had_one = scene.chat.display_name(scene.context.author).is_some();
         had_one.then(|| format!("the display name of {} was replaced or removed", scene.author()))
@@ -63,13 +68,5 @@ impl Consequences for SetProfile {
 
     fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
         None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
     }
 }

@@ -1,17 +1,15 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{
-    Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, Deactivate, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
 
 /// Says whether two accounts belong to one person. If so, deactivating one deactivates both. The author is an administrator or an
 /// operator.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct SetTwin {
     /// One account.
     pub user: NameRef,
@@ -41,16 +39,18 @@ impl SetTwin {
 }
 
 impl OperationHandler for SetTwin {
-    fn since_version(&self) -> u32 {
-        4
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::AuthenticatedOrOperator
-    }
-
-    fn author_key(&self) -> &'static str {
-        "by"
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::AuthenticatedOrOperator,
+            author_key: "by",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: false,
+            may_give_access: true,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -60,6 +60,19 @@ impl OperationHandler for SetTwin {
         ]
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        let pair = |one, other| Matter::Twin.of_user(one).in_conversation(None, Some(other));
+        Effects::new()
+            .switches(pair(&self.user, &self.other), self.same)
+            .switches(pair(&self.other, &self.user), self.same)
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails { other: Some(self.other.id(0)), ..AuditDetails::default() }
+    }
+}
+
+impl Rule for SetTwin {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let user = chat.require_managed_person(context, &self.user)?;
         let other = chat.require_managed_person(context, &self.other)?;
@@ -70,30 +83,11 @@ impl OperationHandler for SetTwin {
 }
 
 impl Consequences for SetTwin {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: false }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        let pair = |one, other| Matter::Twin.of_user(one).in_conversation(None, Some(other));
-        Effects::new()
-            .switches(pair(&self.user, &self.other), self.same)
-            .switches(pair(&self.other, &self.user), self.same)
-    }
-
     fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
         None
     }
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        Some(scene.act(if self.same { LaterAction::ConfirmTwin } else { LaterAction::DenyTwin }))
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails { other: Some(self.other.id(0)), ..AuditDetails::logged() }
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
+        Some(scene.act(if self.same { AuditAction::ConfirmTwin } else { AuditAction::DenyTwin }))
     }
 }

@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 use crate::chat::accounts::directory::{PersonId, fold_user_name, is_same_address, is_same_user_name};
 use crate::chat::accounts::traces::Trace;
 use crate::chat::query::{Asker, Audience, Limit, PAGE_BYTES, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::{ChatState, Refusal};
 use crate::clock::timestamp;
 use crate::log::Index;
@@ -78,10 +79,18 @@ pub struct AccountInfo {
 }
 
 impl QueryHandler for Accounts {
-    fn audience(&self) -> Audience<'_> {
-        Audience::AuthenticatedOrOperator
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::AuthenticatedOrOperator,
+            for_people: true,
+            only_reads: true,
+            is_live: true,
+            compares_timestamps: false,
+        }
     }
+}
 
+impl QueryRule for Accounts {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         asker.administrator()?;
         let chat = asker.chat;

@@ -6,11 +6,11 @@ use crate::chat::Refusal;
 use crate::chat::accounts::identify::identify;
 use crate::chat::accounts::identify::{Claims, Doubt, Identification, Source};
 use crate::chat::query::{AccountInfo, Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::log::{NameKind, NameRef};
 
 /// Tells which account is that of a person in the company's directory. For administrators and operators.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct MatchDirectory {
     /// The account that the directory is about to change, unless it creates the person.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -31,7 +31,6 @@ pub struct MatchDirectory {
 
 /// What the chat knows of that person.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct DirectoryMatch {
     /// The account that is or may be theirs.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -49,14 +48,22 @@ pub struct DirectoryMatch {
 }
 
 impl QueryHandler for MatchDirectory {
-    fn audience(&self) -> Audience<'_> {
-        Audience::AuthenticatedOrOperator
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::AuthenticatedOrOperator,
+            for_people: true,
+            only_reads: true,
+            is_live: true,
+            compares_timestamps: false,
+        }
     }
 
     fn names_mut(&mut self) -> Vec<(NameKind, &mut NameRef)> {
         self.person.iter_mut().map(|person| (NameKind::User, person)).collect()
     }
+}
 
+impl QueryRule for MatchDirectory {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         asker.administrator()?;
         let chat = asker.chat;

@@ -7,11 +7,11 @@ use crate::chat::Refusal;
 use crate::chat::accounts::twins::{Likeness, pair};
 use crate::chat::query::PAGE_ITEMS;
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::log::{NameKind, NameRef};
 
 /// Lists pairs of accounts that may belong to one person. For administrators and operators.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct Doubles {
     /// Lists only the pairs of this account, with every duplicate that its deactivation would reach.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -20,7 +20,6 @@ pub struct Doubles {
 
 /// The pairs of which at least one account is active, and none was given up.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct DoubleList {
     /// At most 200. Those that nobody has decided come first.
     pub doubles: Vec<Double>,
@@ -30,7 +29,6 @@ pub struct DoubleList {
 
 /// One pair.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct Double {
     /// The older account.
     pub user: String,
@@ -43,14 +41,22 @@ pub struct Double {
 }
 
 impl QueryHandler for Doubles {
-    fn audience(&self) -> Audience<'_> {
-        Audience::AuthenticatedOrOperator
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::AuthenticatedOrOperator,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
 
     fn names_mut(&mut self) -> Vec<(NameKind, &mut NameRef)> {
         self.person.iter_mut().map(|person| (NameKind::User, person)).collect()
     }
+}
 
+impl QueryRule for Doubles {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         asker.administrator()?;
         let chat = asker.chat;

@@ -8,12 +8,12 @@ use crate::chat::name_search::{Fit, NameQuery, page_of};
 use crate::chat::query::{
     Asker, Audience, BadKey, Limit, PAGE_ITEMS, Person, Plan, QueryHandler, QueryReply,
 };
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::{ChatState, ConversationId, Refusal};
 use crate::log::{Index, NameKind, NameRef};
 
 /// Describes some people, by their names or by a search. Unlike that of `people`, its reply does not grow with the chat.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct FindPeople {
     /// The names of at most 200 accounts. If there are any, the keys of a search are ignored.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -43,7 +43,6 @@ pub struct FindPeople {
 
 /// Some people.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct FoundPeople {
     /// The best results of a search come first, and equal ones in the order of their display names.
     pub people: Vec<Person>,
@@ -61,8 +60,14 @@ pub struct FoundPeople {
 }
 
 impl QueryHandler for FindPeople {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
 
     fn names_mut(&mut self) -> Vec<(NameKind, &mut NameRef)> {
@@ -76,7 +81,9 @@ impl QueryHandler for FindPeople {
         }
         NameQuery::check(&self.query)
     }
+}
 
+impl QueryRule for FindPeople {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, me) = (asker.chat, asker.user()?);
         let Matches { users, total, missing } = if self.users.is_empty() {

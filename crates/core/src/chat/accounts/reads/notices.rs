@@ -5,17 +5,16 @@ use crate::chat::Refusal;
 use crate::chat::accounts::roles::OPERATOR;
 use crate::chat::query::PAGE_ITEMS;
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::clock::timestamp;
 use crate::log::Index;
 
 /// Tells what others have done to the asker's account, and which fellow administrators and invitation links have gone.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct Notices {}
 
 /// The notices that the asker has not dismissed.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct NoticeList {
     /// The newest first.
     pub notices: Vec<Notice>,
@@ -23,7 +22,6 @@ pub struct NoticeList {
 
 /// One notice.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct Notice {
     /// When it last happened.
     pub timestamp: String,
@@ -46,7 +44,6 @@ pub struct Notice {
 
 /// What an invitation link had left to give.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct LinkTerms {
     /// How many more people could use it, if that was limited.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -63,10 +60,18 @@ pub struct LinkTerms {
 }
 
 impl QueryHandler for Notices {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
+}
 
+impl QueryRule for Notices {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, reader) = (asker.chat, asker.user()?);
         let name = |user| {

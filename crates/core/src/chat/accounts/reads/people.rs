@@ -3,6 +3,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::bots::Bot;
 use crate::chat::query::{Asker, Audience, PersonStatus, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::{FileId, Refusal};
 use crate::clock::timestamp;
 use crate::log::Index;
@@ -114,10 +115,18 @@ impl Person {
 }
 
 impl QueryHandler for People {
-    fn audience(&self) -> Audience<'_> {
-        Audience::AuthenticatedOrOperator
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::AuthenticatedOrOperator,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
+}
 
+impl QueryRule for People {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let ids = asker.chat.visible_users(asker.user, self.after.unwrap_or(0), PAGE + 1);
         let people = ids.iter().take(PAGE).map(|user| Person::seen_by(&asker, *user)).collect();

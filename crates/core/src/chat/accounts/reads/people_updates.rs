@@ -2,12 +2,12 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::query::{Asker, Audience, Person, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::Index;
 
 /// Brings a list of `people` up to date. Unlike `people_changes`, it serves guests, and says which accounts were deleted.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct PeopleUpdates {
     /// The `index` of the list's first page, or of the last reply to this query.
     #[serde(default)]
@@ -16,7 +16,6 @@ pub struct PeopleUpdates {
 
 /// How a list of people has changed. If it gives the asker another role, they see other things, and must ask `people` again.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct UpdatedPeople {
     /// The parts of the list to remove first. The name of a deleted account is erased, so its neighbours stand for it.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -30,7 +29,6 @@ pub struct UpdatedPeople {
 
 /// Everybody between two people in a list. If the list lacks one of the two, ask `people` again.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct PeopleGap {
     /// The account after which it begins, unless it begins with the list.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -53,10 +51,18 @@ impl PeopleUpdates {
 }
 
 impl QueryHandler for PeopleUpdates {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
+}
 
+impl QueryRule for PeopleUpdates {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let chat = asker.chat;
         let me = asker.user()?;

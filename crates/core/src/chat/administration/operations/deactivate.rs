@@ -1,10 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, Consequences, Effects, Scene};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
 
@@ -17,22 +16,30 @@ pub struct Deactivate {
 }
 
 impl OperationHandler for Deactivate {
-    fn since_version(&self) -> u32 {
-        3
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::AuthenticatedOrOperator
-    }
-
-    fn author_key(&self) -> &'static str {
-        "by"
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::AuthenticatedOrOperator,
+            author_key: "by",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: false,
+            may_give_access: true,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
         vec![Field::ExistingName(NameKind::User, "user", &mut self.user)]
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().with_deactivation(&self.user)
+    }
+}
+
+impl Rule for Deactivate {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let user = chat.require_managed(context, &self.user)?;
         chat.require_dispensable(context, user)?;
@@ -47,27 +54,11 @@ impl OperationHandler for Deactivate {
 }
 
 impl Consequences for Deactivate {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: false }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().with_deactivation(&self.user)
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         Some(format!("{} was deactivated", scene.user(&self.user)))
     }
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
         Some(scene.act(AuditAction::Deactivate))
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::logged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
     }
 }

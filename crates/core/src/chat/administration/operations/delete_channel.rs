@@ -1,11 +1,10 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, Consequences, Effects, Matter, Scene};
 use crate::chat::ending::Ending;
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{ErasableData, NameKind, NameRef};
 
@@ -18,18 +17,30 @@ pub struct DeleteChannel {
 }
 
 impl OperationHandler for DeleteChannel {
-    fn since_version(&self) -> u32 {
-        2
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
         vec![Field::ExistingName(NameKind::Channel, "channel", &mut self.channel)]
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().ends(Matter::Existence.of_channel(&self.channel))
+    }
+}
+
+impl Rule for DeleteChannel {
     fn erases(&self, chat: &ChatState, context: ApplyContext) -> Vec<ErasableData> {
         chat.names_of_channel(self.channel.id(context.index))
             .into_iter()
@@ -52,14 +63,6 @@ impl OperationHandler for DeleteChannel {
 }
 
 impl Consequences for DeleteChannel {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().ends(Matter::Existence.of_channel(&self.channel))
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         Some(format!("#{} was deleted", scene.channel(&self.channel)))
     }
@@ -69,13 +72,5 @@ impl Consequences for DeleteChannel {
         // All administrators have seen an abandoned channel listed.
         act.is_private &= !scene.chat.may_delete_abandoned(scene.context.author, act.channel);
         Some(act)
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::logged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
     }
 }

@@ -5,17 +5,15 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::listings::DirectoryStatus;
 use crate::chat::accounts::roles::OPERATOR;
-use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Ruling, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, Consequences, Effects, Matter, Ruling, Scene};
 use crate::chat::operation::{ApplyContext, Deactivate, Field, OperationHandler, Reactivate, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{Index, NameKind, NameRef, Text};
 
 /// Tells what the company's directory says about a person's access. Only a change of that value deactivates or reactivates the
 /// account. The author is an administrator or an operator.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct SetDirectoryStatus {
     /// The account.
     pub user: NameRef,
@@ -64,16 +62,18 @@ impl Hash for SetDirectoryStatus {
 }
 
 impl OperationHandler for SetDirectoryStatus {
-    fn since_version(&self) -> u32 {
-        4
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::AuthenticatedOrOperator
-    }
-
-    fn author_key(&self) -> &'static str {
-        "by"
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::AuthenticatedOrOperator,
+            author_key: "by",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: false,
+            may_give_access: true,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -88,6 +88,26 @@ impl OperationHandler for SetDirectoryStatus {
             .collect()
     }
 
+    fn effects(&self, author: &NameRef) -> Effects {
+        let status = Matter::DirectoryStatus.of_user(&self.user);
+        let deactivation = Effects::new().with_deactivation(&self.user).also(Ruling::Set, status.clone());
+        match self.state {
+            DirectoryStatus::Active => match self.reactivates.clone() {
+                Some(user) => Reactivate { user }.effects(author).also(Ruling::Set, status),
+                None => Effects::new().sets(status),
+            },
+            DirectoryStatus::Inactive => deactivation,
+            DirectoryStatus::Deleted => deactivation
+                .also(Ruling::Set, Matter::DirectoryEntry.of_user(&self.user))
+                .also(Ruling::Set, Matter::Email.of_user(&self.user))
+                .to("")
+                .also(Ruling::Set, Matter::Traces.of_user(&self.user))
+                .to(self.traces.as_ref().and_then(Text::as_str).unwrap_or_default()),
+        }
+    }
+}
+
+impl Rule for SetDirectoryStatus {
     fn use_state(&mut self, chat: &ChatState) {
         let user = chat.named_user(&self.user).ok();
         let returning = user
@@ -123,28 +143,6 @@ impl OperationHandler for SetDirectoryStatus {
 }
 
 impl Consequences for SetDirectoryStatus {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: false }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        let status = Matter::DirectoryStatus.of_user(&self.user);
-        let deactivation = Effects::new().with_deactivation(&self.user).also(Ruling::Set, status.clone());
-        match self.state {
-            DirectoryStatus::Active => match self.reactivates.clone() {
-                Some(user) => Reactivate { user }.effects(author).also(Ruling::Set, status),
-                None => Effects::new().sets(status),
-            },
-            DirectoryStatus::Inactive => deactivation,
-            DirectoryStatus::Deleted => deactivation
-                .also(Ruling::Set, Matter::DirectoryEntry.of_user(&self.user))
-                .also(Ruling::Set, Matter::Email.of_user(&self.user))
-                .to("")
-                .also(Ruling::Set, Matter::Traces.of_user(&self.user))
-                .to(self.traces.as_ref().and_then(Text::as_str).unwrap_or_default()),
-        }
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         (self.state != DirectoryStatus::Active).then(|| format!("{} was deactivated", scene.user(&self.user)))
     }
@@ -158,13 +156,5 @@ impl Consequences for SetDirectoryStatus {
         } else {
             (self.state == DirectoryStatus::Deleted).then(|| scene.act(AuditAction::EditAccount))
         }
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::logged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
     }
 }

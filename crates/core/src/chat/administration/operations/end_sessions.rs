@@ -4,11 +4,10 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::notices::NoticeKind;
-use crate::chat::consequences::{
-    Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Policy, Ruling, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, Consequences, Effects, Matter, Ruling, Scene};
 use crate::chat::ending::Ending;
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
 
@@ -16,7 +15,6 @@ use crate::log::{NameKind, NameRef};
 /// or an operator. Their invitations end too, because a thief may have made them. For the same reason, their scheduled messages are
 /// returned to them, and the addresses and logins that they have set in the last 30 days are suspended. `review` lists those.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct EndSessions {
     /// The account.
     pub user: NameRef,
@@ -41,24 +39,34 @@ impl EndSessions {
 }
 
 impl OperationHandler for EndSessions {
-    fn since_version(&self) -> u32 {
-        if self.suspends { 5 } else { 4 }
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::AuthenticatedOrOperator
-    }
-
-    fn author_key(&self) -> &'static str {
-        "by"
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::AuthenticatedOrOperator,
+            author_key: "by",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: false,
+            may_give_access: true,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
         vec![Field::ExistingName(NameKind::User, "user", &mut self.user)]
     }
 
-    fn use_state(&mut self, chat: &ChatState) {
-        self.suspends = chat.cluster_version() >= 5;
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new()
+            .revokes(Matter::Devices.of_user(&self.user))
+            .also(Ruling::Revoke, Matter::Sessions.of_user(&self.user))
+    }
+}
+
+impl Rule for EndSessions {
+    fn use_state(&mut self, _: &ChatState) {
+        self.suspends = true;
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
@@ -77,29 +85,11 @@ impl OperationHandler for EndSessions {
 }
 
 impl Consequences for EndSessions {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: false }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new()
-            .revokes(Matter::Devices.of_user(&self.user))
-            .also(Ruling::Revoke, Matter::Sessions.of_user(&self.user))
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         Some(format!("all sessions and tokens of {} were ended", scene.user(&self.user)))
     }
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        Some(scene.act(LaterAction::EndUserSessions))
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::logged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
+        Some(scene.act(AuditAction::EndUserSessions))
     }
 }

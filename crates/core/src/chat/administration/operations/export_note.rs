@@ -1,8 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Policy, Scene, Senders};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Scene};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::query::TakeoutFormat;
 use crate::chat::{AuditAction, ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
@@ -10,7 +11,6 @@ use crate::log::{NameKind, NameRef};
 /// Puts an export in another format into the audit trail, with its limits. A servidor writes this when a `takeout` begins.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct NoteExport {
     /// What is written.
     pub format: TakeoutFormat,
@@ -28,7 +28,6 @@ pub struct NoteExport {
 
 /// What the audit trail shows of an export that is no backup. Its person and its channel are those of the event.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ExportDetails {
     /// What was written.
     pub format: TakeoutFormat,
@@ -45,12 +44,18 @@ pub struct ExportDetails {
 }
 
 impl OperationHandler for NoteExport {
-    fn since_version(&self) -> u32 {
-        5
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Servidor
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Servidor,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: false,
+            is_logged: false,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -60,26 +65,8 @@ impl OperationHandler for NoteExport {
         person.into_iter().chain(channel).collect()
     }
 
-    fn apply(&self, _: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        context.require_native()
-    }
-}
-
-impl Consequences for NoteExport {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Servidores, in_backups: false, for_tokens: true, fast_path: true }
-    }
-
     fn effects(&self, _: &NameRef) -> Effects {
         Effects::new()
-    }
-
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
-        None
-    }
-
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        Some(scene.act(AuditAction::Export))
     }
 
     fn audit_details(&self) -> AuditDetails {
@@ -90,10 +77,22 @@ impl Consequences for NoteExport {
             since: self.since.clone(),
             until: self.until.clone(),
         };
-        AuditDetails { export: Some(export), ..AuditDetails::unlogged() }
+        AuditDetails { export: Some(export), ..AuditDetails::default() }
+    }
+}
+
+impl Rule for NoteExport {
+    fn apply(&self, _: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        context.require_native()
+    }
+}
+
+impl Consequences for NoteExport {
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
     }
 
-    fn is_for_guests(&self) -> bool {
-        false
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        Some(scene.act(AuditAction::Export))
     }
 }

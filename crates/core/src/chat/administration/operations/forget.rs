@@ -2,11 +2,10 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::holders::Holder;
-use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, Consequences, Effects, Matter, Scene};
 use crate::chat::ending::Ending;
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{ErasableData, Index, NameKind, NameRef};
 
@@ -29,22 +28,31 @@ impl DeleteAccount {
 }
 
 impl OperationHandler for DeleteAccount {
-    fn since_version(&self) -> u32 {
-        1
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
-    }
-
-    fn author_key(&self) -> &'static str {
-        "by"
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "by",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: false,
+            may_give_access: true,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
         self.user.as_mut().map(|user| Field::ExistingName(NameKind::User, "user", user)).into_iter().collect()
     }
 
+    fn effects(&self, author: &NameRef) -> Effects {
+        let user = self.user.as_ref().unwrap_or(author);
+        Effects::new().ends(Matter::Existence.of_user(user)).confidential()
+    }
+}
+
+impl Rule for DeleteAccount {
     fn erases(&self, chat: &ChatState, context: ApplyContext) -> Vec<ErasableData> {
         let user = self.deleted_user(context);
         // The entry that made a bot, or provisioned a person, has its name in a field. One that adopted an older name may have made a channel.
@@ -76,7 +84,7 @@ impl OperationHandler for DeleteAccount {
         if !context.is_restored && (context.is_imported || !is_allowed) {
             return Err(Refusal::Denied);
         }
-        if !context.is_restored && chat.has_inheritance() && chat.is_last_admin(user) {
+        if !context.is_restored && chat.rules().has_inheritance() && chat.is_last_admin(user) {
             return Err(Refusal::LastAdmin);
         }
         // They are deleted in their author's name.
@@ -93,28 +101,11 @@ impl OperationHandler for DeleteAccount {
 }
 
 impl Consequences for DeleteAccount {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: false }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        let user = self.user.as_ref().unwrap_or(author);
-        Effects::new().ends(Matter::Existence.of_user(user)).confidential()
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         Some(format!("the account {} was deleted", scene.user_or_author(self.user.as_ref())))
     }
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
         Some(scene.own_act(AuditAction::DeleteAccount))
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::logged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
     }
 }

@@ -2,10 +2,11 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Ruling, Scene, Senders,
+    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Ruling, Scene,
 };
 use crate::chat::operation::invalid::{InvalidKey, normalize_time};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
@@ -24,16 +25,18 @@ pub struct SetGuest {
 }
 
 impl OperationHandler for SetGuest {
-    fn since_version(&self) -> u32 {
-        3
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::AuthenticatedOrOperator
-    }
-
-    fn author_key(&self) -> &'static str {
-        "by"
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::AuthenticatedOrOperator,
+            author_key: "by",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
     fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
@@ -44,6 +47,24 @@ impl OperationHandler for SetGuest {
         vec![Field::ExistingName(NameKind::User, "user", &mut self.user)]
     }
 
+    fn effects(&self, author: &NameRef) -> Effects {
+        let membership = Matter::FullMembership.of_user(&self.user);
+        let effects = Effects::new()
+            .switches(membership.clone(), self.remove)
+            .also(Ruling::Revoke, Matter::GuestDate.of_user(&self.user));
+        if self.remove {
+            effects.requires(membership).allowed_by(Matter::Role.of_user(author))
+        } else {
+            effects.revokes(Matter::Role.of_user(&self.user))
+        }
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails { remove: Some(self.remove), until: self.until.clone(), ..AuditDetails::default() }
+    }
+}
+
+impl Rule for SetGuest {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let user = chat.require_managed_person(context, &self.user)?;
         if self.remove {
@@ -70,22 +91,6 @@ impl OperationHandler for SetGuest {
 }
 
 impl Consequences for SetGuest {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        let membership = Matter::FullMembership.of_user(&self.user);
-        let effects = Effects::new()
-            .switches(membership.clone(), self.remove)
-            .also(Ruling::Revoke, Matter::GuestDate.of_user(&self.user));
-        if self.remove {
-            effects.requires(membership).allowed_by(Matter::Role.of_user(author))
-        } else {
-            effects.revokes(Matter::Role.of_user(&self.user))
-        }
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         (!self.remove)
             .then(|| format!("{} was made a guest, or got another end date", scene.user(&self.user)))
@@ -94,13 +99,5 @@ impl Consequences for SetGuest {
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
         let action = if self.remove { AuditAction::MakeMember } else { AuditAction::MakeGuest };
         Some(scene.act(action))
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails { remove: Some(self.remove), until: self.until.clone(), ..AuditDetails::logged() }
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
     }
 }

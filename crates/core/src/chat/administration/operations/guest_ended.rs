@@ -2,9 +2,10 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, AuditSource, Consequences, Effects, Matter, Policy, Scene, Senders,
+    Act, AuditAction, AuditDetails, AuditSource, Consequences, Effects, Matter, Scene,
 };
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
 
@@ -21,22 +22,34 @@ impl EndGuest {
 }
 
 impl OperationHandler for EndGuest {
-    fn since_version(&self) -> u32 {
-        3
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Servidor
-    }
-
-    fn author_key(&self) -> &'static str {
-        "by"
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Servidor,
+            author_key: "by",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
         vec![Field::ExistingName(NameKind::User, "user", &mut self.user)]
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().with_deactivation(&self.user).requires(Matter::GuestDate.of_user(&self.user))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails { source: Some(AuditSource::Chat), ..AuditDetails::default() }
+    }
+}
+
+impl Rule for EndGuest {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         chat.user_names().require(&self.user, Refusal::NoSuchUser)?;
         let user = self.user.id(context.index);
@@ -48,27 +61,11 @@ impl OperationHandler for EndGuest {
 }
 
 impl Consequences for EndGuest {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Servidores, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().with_deactivation(&self.user).requires(Matter::GuestDate.of_user(&self.user))
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         Some(format!("the guest {} was deactivated on their end date", scene.user(&self.user)))
     }
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
         Some(scene.act(AuditAction::Deactivate))
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails { source: Some(AuditSource::Chat), ..AuditDetails::unlogged() }
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
     }
 }

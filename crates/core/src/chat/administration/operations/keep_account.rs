@@ -1,17 +1,15 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{
-    Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, Deactivate, Field, OperationHandler, Requester, SetGuest};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::clock::timestamp;
 use crate::log::{NameKind, NameRef};
 
 /// Leaves a person one of their two accounts. Messages stay where they are. The author has the right to invite both names.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct KeepAccount {
     /// The account that stays. It gets the single sign-on of the other one.
     pub user: NameRef,
@@ -38,16 +36,18 @@ impl KeepAccount {
 }
 
 impl OperationHandler for KeepAccount {
-    fn since_version(&self) -> u32 {
-        4
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::AuthenticatedOrOperator
-    }
-
-    fn author_key(&self) -> &'static str {
-        "by"
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::AuthenticatedOrOperator,
+            author_key: "by",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: false,
+            may_give_access: true,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -57,6 +57,20 @@ impl OperationHandler for KeepAccount {
         ]
     }
 
+    fn effects(&self, author: &NameRef) -> Effects {
+        Effects::new()
+            .with_deactivation(&self.other)
+            .revokes(Matter::Identity.of_user(&self.other))
+            .grants(Matter::Identity.of_user(&self.user))
+            .allowed_by(Matter::Role.of_user(author))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails { other: Some(self.other.id(0)), ..AuditDetails::default() }
+    }
+}
+
+impl Rule for KeepAccount {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let user = chat.require_connectable(context, &self.user)?;
         let other = chat.require_managed_person(context, &self.other)?;
@@ -71,31 +85,11 @@ impl OperationHandler for KeepAccount {
 }
 
 impl Consequences for KeepAccount {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: false }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        Effects::new()
-            .with_deactivation(&self.other)
-            .revokes(Matter::Identity.of_user(&self.other))
-            .grants(Matter::Identity.of_user(&self.user))
-            .allowed_by(Matter::Role.of_user(author))
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         Some(format!("{} was deactivated", scene.user(&self.other)))
     }
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        Some(scene.act(LaterAction::KeepAccount))
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails { other: Some(self.other.id(0)), ..AuditDetails::logged() }
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
+        Some(scene.act(AuditAction::KeepAccount))
     }
 }

@@ -1,11 +1,10 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{
-    Act, Action, AuditDetails, AuditSource, Consequences, Effects, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, AuditSource, Consequences, Effects, Scene};
 use crate::chat::operation::invalid::require;
 use crate::chat::operation::{ApplyContext, Field, InvalidKey, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::query::{ExportDetails, TakeoutFormat};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
@@ -77,21 +76,23 @@ impl From<PastExport> for ExportDetails {
 }
 
 impl OperationHandler for PastAct {
-    fn since_version(&self) -> u32 {
-        6
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Servidor
-    }
-
-    fn author_key(&self) -> &'static str {
-        "by"
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Servidor,
+            author_key: "by",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
+        }
     }
 
     fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
         self.0.invitee = None;
-        let is_known = Action::parse(&self.0.action).is_some();
+        let is_known = AuditAction::parse(&self.0.action).is_some();
         require(is_known, "action", "uma ação da trilha de auditoria", "an action of the audit trail")
     }
 
@@ -108,36 +109,8 @@ impl OperationHandler for PastAct {
             .collect()
     }
 
-    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        context.require(false)?;
-        if let Some(channel) = &self.0.deleted_channel {
-            chat.administration.past_channels.entry(channel.clone()).or_insert(context.index);
-        }
-        Ok(())
-    }
-}
-
-impl Consequences for PastAct {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Servidores, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
     fn effects(&self, _: &NameRef) -> Effects {
         Effects::new().with_loose_names()
-    }
-
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
-        None
-    }
-
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        let mut act = scene.act(Action::parse(&self.0.action)?);
-        act.is_private = self.0.was_private;
-        if let Some(channel) = &self.0.deleted_channel {
-            let known = scene.chat.administration.past_channels.get(channel);
-            act.channel = known.copied().unwrap_or(scene.context.index);
-        }
-        Some(act)
     }
 
     fn audit_details(&self) -> AuditDetails {
@@ -153,11 +126,33 @@ impl Consequences for PastAct {
             export: export.map(Into::into),
             server,
             version,
-            ..AuditDetails::unlogged()
+            ..AuditDetails::default()
         }
     }
+}
 
-    fn is_for_guests(&self) -> bool {
-        false
+impl Rule for PastAct {
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        context.require(false)?;
+        if let Some(channel) = &self.0.deleted_channel {
+            chat.administration.past_channels.entry(channel.clone()).or_insert(context.index);
+        }
+        Ok(())
+    }
+}
+
+impl Consequences for PastAct {
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        let mut act = scene.act(AuditAction::parse(&self.0.action)?);
+        act.is_private = self.0.was_private;
+        if let Some(channel) = &self.0.deleted_channel {
+            let known = scene.chat.administration.past_channels.get(channel);
+            act.channel = known.copied().unwrap_or(scene.context.index);
+        }
+        Some(act)
     }
 }

@@ -3,11 +3,10 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::operations::directory_entry::{check_texts, text_fields};
 use crate::chat::accounts::roles::OPERATOR;
-use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Origin, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, Consequences, Effects, Origin, Scene};
 use crate::chat::operation::invalid::InvalidKey;
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{Index, NameKind, NameRef, Text};
 
@@ -26,12 +25,18 @@ pub struct Provision {
 }
 
 impl OperationHandler for Provision {
-    fn since_version(&self) -> u32 {
-        3
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::AuthenticatedOrOperator
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::AuthenticatedOrOperator,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
     fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
@@ -45,6 +50,12 @@ impl OperationHandler for Provision {
             .collect()
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().introduces(Origin::Provision, &self.name).confidential()
+    }
+}
+
+impl Rule for Provision {
     fn check_texts(&self, chat: &ChatState, author: Index) -> Result<(), Refusal> {
         chat.require_free_user_name(author, &self.name, self.user_name.as_ref())
     }
@@ -72,27 +83,11 @@ impl OperationHandler for Provision {
 }
 
 impl Consequences for Provision {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().introduces(Origin::Provision, &self.name).confidential()
-    }
-
     fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
         None
     }
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
         Some(scene.act(AuditAction::Provision))
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::logged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
     }
 }

@@ -2,14 +2,15 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::administration::archives::check_place;
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Policy, Scene, Senders};
+use crate::chat::consequences::Effects;
+use crate::chat::consequences::NoConsequences;
 use crate::chat::operation::{ApplyContext, InvalidKey, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::NameRef;
 
 /// Remembers that the chat is archived to a place. The coordinator writes this when an archiver reports its first success.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct RecordArchive {
     /// The place, as its archiver names it.
     pub place: String,
@@ -26,18 +27,30 @@ impl RecordArchive {
 }
 
 impl OperationHandler for RecordArchive {
-    fn since_version(&self) -> u32 {
-        4
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Servidor
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Servidor,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: false,
+            is_logged: false,
+        }
     }
 
     fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
         check_place(&self.place)
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new()
+    }
+}
+
+impl Rule for RecordArchive {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         // The places of a backup hold another log.
         if context.is_imported {
@@ -47,28 +60,4 @@ impl OperationHandler for RecordArchive {
     }
 }
 
-impl Consequences for RecordArchive {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Servidores, in_backups: false, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new()
-    }
-
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
-        None
-    }
-
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
-        None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
-    }
-}
+impl NoConsequences for RecordArchive {}

@@ -1,10 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Ruling, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, Consequences, Effects, Matter, Ruling, Scene};
 use crate::chat::operation::{ApplyContext, ConversationRef, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
 
@@ -22,16 +21,18 @@ pub struct Ban {
 }
 
 impl OperationHandler for Ban {
-    fn since_version(&self) -> u32 {
-        1
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
-    }
-
-    fn author_key(&self) -> &'static str {
-        "by"
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "by",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: false,
+            may_give_access: true,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -45,6 +46,16 @@ impl OperationHandler for Ban {
         self.channel.as_ref().map(ConversationRef::Channel)
     }
 
+    fn effects(&self, author: &NameRef) -> Effects {
+        let Some(channel) = &self.channel else { return Effects::new().with_deactivation(&self.user) };
+        Effects::new()
+            .revokes(Matter::Membership.of_user(&self.user).in_channel(channel))
+            .revokes(Matter::Admission.of_user(&self.user).in_channel(channel))
+            .also(Ruling::Set, Matter::Moderation.of_user(author).in_channel(channel))
+    }
+}
+
+impl Rule for Ban {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let channel = self.channel.as_ref();
         let channel = channel.map(|channel| chat.require_moderator(context, channel)).transpose()?;
@@ -70,18 +81,6 @@ impl OperationHandler for Ban {
 }
 
 impl Consequences for Ban {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: false }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        let Some(channel) = &self.channel else { return Effects::new().with_deactivation(&self.user) };
-        Effects::new()
-            .revokes(Matter::Membership.of_user(&self.user).in_channel(channel))
-            .revokes(Matter::Admission.of_user(&self.user).in_channel(channel))
-            .also(Ruling::Set, Matter::Moderation.of_user(author).in_channel(channel))
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         Some(match &self.channel {
             Some(channel) => {
@@ -94,13 +93,5 @@ impl Consequences for Ban {
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
         let action = if self.channel.is_some() { AuditAction::RemoveMember } else { AuditAction::Deactivate };
         Some(scene.act(action))
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::logged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
     }
 }

@@ -3,16 +3,14 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::roles::OPERATOR;
 use crate::chat::administration::archives::check_place;
-use crate::chat::consequences::{
-    Act, AuditDetails, Consequences, Effects, LaterAction, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Scene};
 use crate::chat::operation::{ApplyContext, InvalidKey, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::NameRef;
 
 /// Forgets a place to which the chat was archived. Only for operators.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct RetireArchive {
     /// The place. It need not be recorded, because servidores also miss places of which they have only heard.
     pub place: String,
@@ -29,18 +27,34 @@ impl RetireArchive {
 }
 
 impl OperationHandler for RetireArchive {
-    fn since_version(&self) -> u32 {
-        4
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::AuthenticatedOrOperator
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Operator,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: false,
+            is_logged: true,
+        }
     }
 
     fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
         check_place(&self.place)
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new()
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails { place: Some(self.place.clone()), ..AuditDetails::default() }
+    }
+}
+
+impl Rule for RetireArchive {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         if context.is_imported || context.author != OPERATOR {
             return Err(Refusal::Denied);
@@ -51,27 +65,11 @@ impl OperationHandler for RetireArchive {
 }
 
 impl Consequences for RetireArchive {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Operators, in_backups: false, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new()
-    }
-
     fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
         None
     }
 
     fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
-        Some(Act::new(LaterAction::RetireArchive))
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails { place: Some(self.place.clone()), ..AuditDetails::logged() }
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
+        Some(Act::new(AuditAction::RetireArchive))
     }
 }

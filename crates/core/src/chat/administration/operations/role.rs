@@ -3,10 +3,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::credentials::Role;
 use crate::chat::accounts::roles::OPERATOR;
-use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
 
@@ -20,22 +19,38 @@ pub struct SetRole {
 }
 
 impl OperationHandler for SetRole {
-    fn since_version(&self) -> u32 {
-        2
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::AuthenticatedOrOperator
-    }
-
-    fn author_key(&self) -> &'static str {
-        "by"
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::AuthenticatedOrOperator,
+            author_key: "by",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
         vec![Field::ExistingName(NameKind::User, "user", &mut self.user)]
     }
 
+    fn effects(&self, author: &NameRef) -> Effects {
+        if self.admin {
+            Effects::new().with_appointment(&self.user).allowed_by(Matter::Role.of_user(author))
+        } else {
+            Effects::new().revokes(Matter::Role.of_user(&self.user))
+        }
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails { admin: Some(self.admin), ..AuditDetails::default() }
+    }
+}
+
+impl Rule for SetRole {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let is_operator = context.author == OPERATOR;
         context.require(is_operator || chat.accounts.is_admin(context.author))?;
@@ -69,18 +84,6 @@ impl OperationHandler for SetRole {
 }
 
 impl Consequences for SetRole {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        if self.admin {
-            Effects::new().with_appointment(&self.user).allowed_by(Matter::Role.of_user(author))
-        } else {
-            Effects::new().revokes(Matter::Role.of_user(&self.user))
-        }
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         (!self.admin).then(|| format!("{} was dismissed as an administrator", scene.user(&self.user)))
     }
@@ -88,13 +91,5 @@ impl Consequences for SetRole {
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
         let action = if self.admin { AuditAction::Appoint } else { AuditAction::Dismiss };
         Some(scene.act(action))
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails { admin: Some(self.admin), ..AuditDetails::logged() }
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
     }
 }

@@ -1,12 +1,11 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{
-    Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, Consequences, Effects, Matter, Scene};
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::operation::invalid::{normalize_line, require};
 use crate::chat::operation::{ApplyContext, Field, InvalidKey, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameRef, Text};
@@ -16,7 +15,6 @@ const MAX_CHARACTERS: usize = 64;
 /// Sets or removes the name of the team. The previous one is erased. The author is an administrator.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct SetTeamName {
     /// Up to 64 characters. Without it, or if it is empty, the name is removed.
     pub name: Option<Text>,
@@ -30,12 +28,18 @@ impl SetTeamName {
 }
 
 impl OperationHandler for SetTeamName {
-    fn since_version(&self) -> u32 {
-        4
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
     fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
@@ -56,6 +60,12 @@ impl OperationHandler for SetTeamName {
         self.name.iter_mut().map(|name| Field::Text("name", name)).collect()
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().sets(Matter::TeamName.of_chat())
+    }
+}
+
+impl Rule for SetTeamName {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         chat.require_admin(context)?;
         chat.set_team_name(self.name.as_ref().map(|name| ErasableText::new(context.index, name)));
@@ -65,27 +75,11 @@ impl OperationHandler for SetTeamName {
 }
 
 impl Consequences for SetTeamName {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().sets(Matter::TeamName.of_chat())
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         scene.chat.team_name().map(|_| "the name of the team was replaced or removed".to_owned())
     }
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        Some(scene.act(LaterAction::TeamName))
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::logged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
+        Some(scene.act(AuditAction::TeamName))
     }
 }

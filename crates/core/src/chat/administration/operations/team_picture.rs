@@ -1,10 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{
-    Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, FileId, Refusal};
 use crate::log::NameRef;
@@ -12,7 +11,6 @@ use crate::log::NameRef;
 /// Sets or removes the picture of the team. The previous one is erased. The author is an administrator.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct SetTeamPicture {
     /// An uploaded picture of at most 1 MiB. Without it, the picture is removed.
     pub file: Option<FileId>,
@@ -26,14 +24,26 @@ impl SetTeamPicture {
 }
 
 impl OperationHandler for SetTeamPicture {
-    fn since_version(&self) -> u32 {
-        4
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().sets(Matter::TeamPicture.of_chat())
     }
+}
 
+impl Rule for SetTeamPicture {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         chat.require_admin(context)?;
         match chat.set_team_picture(context.author, self.file) {
@@ -47,27 +57,11 @@ impl OperationHandler for SetTeamPicture {
 }
 
 impl Consequences for SetTeamPicture {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().sets(Matter::TeamPicture.of_chat())
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         scene.chat.team_picture().map(|_| "the picture of the team was replaced or removed".to_owned())
     }
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        Some(scene.act(LaterAction::TeamPicture))
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::logged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
+        Some(scene.act(AuditAction::TeamPicture))
     }
 }

@@ -4,11 +4,13 @@ use std::ops::RangeInclusive;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::audit_trail::{AuditTrail, TrailEvent, TrailPage};
 use crate::chat::accounts::roles::OPERATOR;
 use crate::chat::administration::audit::{actor_of, details_of, is_import};
-use crate::chat::consequences::{Act, Action, AuditAction, AuditSource, LaterAction};
-use crate::chat::query::{Asker, Audience, BadKey, Limit, Plan, QueryHandler, QueryReply};
+use crate::chat::consequences::{Act, AuditAction, AuditSource};
+use crate::chat::query::{
+    Asker, Audience, BadKey, ExportDetails, Limit, Plan, QueryHandler, QueryReply, Spelling,
+};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::views::{ALL, List, Order, Tables};
 use crate::chat::{ChatState, Operation, Refusal};
 use crate::clock::{WallTime, timestamp};
@@ -44,6 +46,18 @@ pub struct Audit {
     /// The latest time.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub until: Option<String>,
+    /// The deleted account that acted.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub actor_number: Option<Index>,
+    /// The deleted account to which it was done.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub person_number: Option<Index>,
+    /// The deleted channel in which it was done.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub channel_number: Option<Index>,
+    /// Whether the `user` of an event is the invited address where no account is concerned. That is so under the name `audit`.
+    #[serde(skip)]
+    pub address_as_user: bool,
 }
 
 /// A page of the trail, which may be short or empty although more follows.
@@ -56,7 +70,7 @@ pub struct AuditPage {
     pub next: Option<Index>,
 }
 
-/// One act.
+/// One act. A restore from a backup changes its numbers.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct AuditEvent {
     /// Its entry.
@@ -90,11 +104,46 @@ pub struct AuditEvent {
     /// The cluster version.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub version: Option<u32>,
+    /// Who did it, if that account is deleted.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub by_number: Option<Index>,
+    /// To whom, if that account is deleted.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub user_number: Option<Index>,
+    /// Its channel, if that is deleted.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub channel_number: Option<Index>,
+    /// The second account, if it concerns a pair.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub other: Option<String>,
+    /// The place of an archive.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub place: Option<String>,
+    /// The address to which an invitation was mailed, until it is erased.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub email: Option<String>,
+    /// The format and the limits of an export that is no backup.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub export: Option<ExportDetails>,
 }
 
 impl QueryHandler for Audit {
-    fn audience(&self) -> Audience<'_> {
-        Audience::AuthenticatedOrOperator
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::AuthenticatedOrOperator,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
+    }
+
+    fn use_defaults_of(&mut self, name: Spelling) {
+        self.address_as_user = name == Spelling::Name;
+    }
+
+    fn spelling(&self) -> Spelling {
+        if self.address_as_user { Spelling::Name } else { Spelling::Alias }
     }
 
     fn names_mut(&mut self) -> Vec<(NameKind, &mut NameRef)> {
@@ -105,53 +154,45 @@ impl QueryHandler for Audit {
     fn check(&self) -> Result<(), BadKey> {
         let is_time =
             |time: &Option<String>| time.as_deref().is_none_or(|it| timestamp::parse_with_zone(it).is_some());
-        let is_action = self.action.as_deref().is_none_or(|it| Action::parse(it).is_some());
+        let is_action = self.action.as_deref().is_none_or(|it| AuditAction::parse(it).is_some());
         let keys = [("action", is_action), ("since", is_time(&self.since)), ("until", is_time(&self.until))];
         keys.into_iter().find(|(_, is_valid)| !is_valid).map_or(Ok(()), |(key, _)| Err(BadKey::Range(key)))
     }
-
-    fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
-        plan(&AuditTrail::new(self.clone()), &asker, |TrailPage { events, next }| {
-            let plain = |TrailEvent { event, email, .. }| AuditEvent { user: event.user.or(email), ..event };
-            let events = events.into_iter().map(plain).collect();
-            QueryReply::Audit(Box::new(AuditPage { events, next }))
-        })
-    }
 }
 
-pub(super) fn plan(
-    trail: &AuditTrail,
-    asker: &Asker<'_>,
-    reply: fn(TrailPage) -> QueryReply,
-) -> Result<Plan, Refusal> {
-    let audit = &trail.audit;
-    let (chat, reader) = (asker.chat, asker.administrator()?);
-    let user =
-        |name: &NameRef| name.name().and_then(|name| chat.user_names().find(name)).ok_or(Refusal::NoSuchUser);
-    let channel = |name: &NameRef| {
-        let id = name.name().and_then(|name| chat.channel_names().find(name));
-        id.filter(|id| chat.may_oversee(reader, *id)).ok_or(Refusal::NoSuchChannel)
-    };
-    let time =
-        |time: &Option<String>, open| time.as_deref().and_then(timestamp::parse).unwrap_or(open).as_micros();
-    let filter = Filter {
-        reader,
-        is_readable: chat.channel_names().listed().map(|id| (id, chat.may_oversee(reader, id))).collect(),
-        actor: audit.actor.as_ref().map(user).transpose()?.or(trail.actor_number),
-        person: audit.person.as_ref().map(user).transpose()?.or(trail.person_number),
-        channel: audit.channel.as_ref().map(channel).transpose()?.or(trail.channel_number),
-        action: audit.action.as_deref().and_then(Action::parse),
-        micros: time(&audit.since, WallTime::UNIX_EPOCH)..=time(&audit.until, WallTime::NEVER),
-    };
-    let (last, limit) =
-        (audit.before.unwrap_or(Index::MAX).saturating_sub(1).min(*ALL.end()), audit.limit.get());
-    Ok(Plan::read(
-        move |tables| filter.read(tables, last, limit),
-        move |(found, next), chat, _| {
-            let events = found.iter().map(|found| describe(chat, found)).collect();
-            Ok(reply(TrailPage { events, next }))
-        },
-    ))
+impl QueryRule for Audit {
+    fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
+        let (chat, reader) = (asker.chat, asker.administrator()?);
+        let user = |name: &NameRef| {
+            name.name().and_then(|name| chat.user_names().find(name)).ok_or(Refusal::NoSuchUser)
+        };
+        let channel = |name: &NameRef| {
+            let id = name.name().and_then(|name| chat.channel_names().find(name));
+            id.filter(|id| chat.may_oversee(reader, *id)).ok_or(Refusal::NoSuchChannel)
+        };
+        let time = |time: &Option<String>, open| {
+            time.as_deref().and_then(timestamp::parse).unwrap_or(open).as_micros()
+        };
+        let filter = Filter {
+            reader,
+            is_readable: chat.channel_names().listed().map(|id| (id, chat.may_oversee(reader, id))).collect(),
+            actor: self.actor.as_ref().map(user).transpose()?.or(self.actor_number),
+            person: self.person.as_ref().map(user).transpose()?.or(self.person_number),
+            channel: self.channel.as_ref().map(channel).transpose()?.or(self.channel_number),
+            action: self.action.as_deref().and_then(AuditAction::parse),
+            micros: time(&self.since, WallTime::UNIX_EPOCH)..=time(&self.until, WallTime::NEVER),
+        };
+        let (last, limit) =
+            (self.before.unwrap_or(Index::MAX).saturating_sub(1).min(*ALL.end()), self.limit.get());
+        let address_as_user = self.address_as_user;
+        Ok(Plan::read(
+            move |tables| filter.read(tables, last, limit),
+            move |(found, next), chat, _| {
+                let events = found.iter().map(|found| describe(chat, found, address_as_user)).collect();
+                Ok(QueryReply::Audit(Box::new(AuditPage { events, next })))
+            },
+        ))
+    }
 }
 
 /// An [`Audit`] with ids.
@@ -162,7 +203,7 @@ struct Filter {
     actor: Option<Index>,
     person: Option<Index>,
     channel: Option<Index>,
-    action: Option<Action>,
+    action: Option<AuditAction>,
     micros: RangeInclusive<u64>,
 }
 
@@ -213,47 +254,45 @@ impl Filter {
 
 /// A handle or an export concerns the whole chat, so only its channel is hidden.
 const fn concerns_everybody(act: Act) -> bool {
-    matches!(
-        act.action,
-        Action::Later(LaterAction::SetHandle | LaterAction::RemoveHandle)
-            | Action::Released(AuditAction::Export)
-    )
+    matches!(act.action, AuditAction::SetHandle | AuditAction::RemoveHandle | AuditAction::Export)
 }
 
 fn time_of(act: Act, entry: &Entry) -> WallTime {
     if is_import(act, entry) { entry.time } else { entry.first_written().0 }
 }
 
-fn describe(chat: &ChatState, &Found { act, ref entry, ref channels }: &Found) -> TrailEvent {
+fn describe(
+    chat: &ChatState,
+    &Found { act, ref entry, ref channels }: &Found,
+    address_as_user: bool,
+) -> AuditEvent {
     let name = |user| chat.user_names().display(user).to_owned();
     let channel =
         |id: &Index| if chat.is_deleted_channel(*id) { String::new() } else { chat.present_name(*id) };
     let (source, actor) = actor_of(act, entry);
     let details = details_of(act, entry);
     let user = chat.user_of_act(act);
-    let event = AuditEvent {
+    let email = chat.invited_address(entry.index, act.user).map(str::to_owned);
+    let is_deleted = |user: &Index| *user != 0 && chat.user_names().is_deleted(*user);
+    AuditEvent {
         index: entry.index,
         timestamp: timestamp::format(time_of(act, entry)),
         action: act.action.as_str().to_owned(),
         by: actor.map(name),
         source,
-        user: user.map(name),
+        user: user.map(name).or_else(|| email.clone().filter(|_| address_as_user)),
         channels: channels.iter().map(channel).collect(),
         id: details.created.or(details.revoked),
         days: details.days,
         until: details.until.filter(|_| details.remove != Some(true)),
         server: details.server,
         version: details.version,
-    };
-    let is_deleted = |user: &Index| *user != 0 && chat.user_names().is_deleted(*user);
-    TrailEvent {
-        event,
         by_number: actor.filter(is_deleted),
         user_number: user.filter(is_deleted),
         channel_number: channels.iter().copied().find(|id| chat.is_deleted_channel(*id)),
         other: details.other.map(name),
         place: details.place,
         export: details.export,
-        email: chat.invited_address(entry.index, act.user).map(str::to_owned),
+        email,
     }
 }

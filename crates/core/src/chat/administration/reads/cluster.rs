@@ -3,11 +3,11 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::Refusal;
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::log::{Epoch, Index};
 
 /// Shows how the servidores and the archive are doing, and what needs an operator. For administrators and operators.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ClusterHealth {}
 
 impl ClusterHealth {
@@ -17,7 +17,6 @@ impl ClusterHealth {
 
 /// The cluster as it was within the last seconds. Keys mean what they mean in `papo status --json`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct HealthReport {
     /// All servidores, also those that do not answer.
     pub servidores: Vec<ServidorHealth>,
@@ -43,7 +42,6 @@ pub struct HealthReport {
 
 /// One servidor. If it has not answered, only its name and its rank are known.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ServidorHealth {
     /// Its name.
     pub name: String,
@@ -88,7 +86,6 @@ pub struct ServidorHealth {
 
 /// A servidor became the coordinator.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct Election {
     /// The epoch that began with it.
     pub epoch: Epoch,
@@ -102,7 +99,6 @@ pub struct Election {
 
 /// A place to which the chat is archived.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct PlaceHealth {
     /// Its name.
     pub place: String,
@@ -121,7 +117,6 @@ pub struct PlaceHealth {
 
 /// Something that needs an operator, or a note. Later releases may add kinds.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct HealthProblem {
     /// What is wrong, such as `missing`, `no_coordinator` or `archive`.
     pub kind: String,
@@ -169,10 +164,18 @@ pub struct HealthProblem {
 }
 
 impl QueryHandler for ClusterHealth {
-    fn audience(&self) -> Audience<'_> {
-        Audience::AuthenticatedOrOperator
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::AuthenticatedOrOperator,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
+}
 
+impl QueryRule for ClusterHealth {
     /// The state knows nothing of the other servidores, so the servidor fills the report.
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         asker.administrator()?;

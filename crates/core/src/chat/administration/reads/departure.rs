@@ -3,6 +3,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::Refusal;
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::log::{Index, NameKind, NameRef};
 
 /// Tells what deactivating an account would pass on or end. For administrators and operators.
@@ -56,14 +57,22 @@ pub struct PassedHook {
 }
 
 impl QueryHandler for Departure {
-    fn audience(&self) -> Audience<'_> {
-        Audience::AuthenticatedOrOperator
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::AuthenticatedOrOperator,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
 
     fn names_mut(&mut self) -> Vec<(NameKind, &mut NameRef)> {
         vec![(NameKind::User, &mut self.person)]
     }
+}
 
+impl QueryRule for Departure {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, reader) = (asker.chat, asker.administrator()?);
         let user = self

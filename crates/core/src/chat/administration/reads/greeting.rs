@@ -4,12 +4,12 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::{Refusal, is_reset_link, is_setup_link};
 
 /// Tells a gateway what its login page may show to somebody who has no session.
 #[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct Greet {
     /// The code of the invitation or the setup link that the visitor has opened.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -35,7 +35,6 @@ impl fmt::Debug for Greet {
 
 /// What a login page may show.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct Greeting {
     /// Whether no person has an account yet.
     pub empty: bool,
@@ -54,10 +53,18 @@ pub struct Greeting {
 }
 
 impl QueryHandler for Greet {
-    fn audience(&self) -> Audience<'_> {
-        Audience::AuthenticatedOrOperator
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::AuthenticatedOrOperator,
+            for_people: false,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
+}
 
+impl QueryRule for Greet {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let chat = asker.chat;
         let link = self.link.as_deref().unwrap_or_default();

@@ -1,7 +1,6 @@
 //! Each of these reads also has a line in [the list](crate::chat::query).
 
 pub(in crate::chat) mod audit;
-pub(in crate::chat) mod audit_trail;
 pub(in crate::chat) mod cluster;
 pub(in crate::chat) mod departure;
 pub(in crate::chat) mod greeting;

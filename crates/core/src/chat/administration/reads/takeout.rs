@@ -14,6 +14,7 @@ use self::messages::TakeoutMessage;
 use crate::chat::messages::authored::Author;
 use crate::chat::operation::{Field, NoteExport, OperationHandler};
 use crate::chat::query::{Asker, Audience, BadKey, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::{ChatState, FileInfo, Refusal, Timeline};
 use crate::clock::{WallTime, timestamp};
 use crate::log::{Entry, Index, NameKind, NameRef};
@@ -21,7 +22,6 @@ use crate::log::{Entry, Index, NameKind, NameRef};
 /// Reads a page of an export. Only for those who may make a backup.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct Takeout {
     /// The format and the limits, which are the same for all pages.
     #[serde(flatten)]
@@ -37,7 +37,6 @@ pub struct Takeout {
 /// The format of an export that is no backup.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum TakeoutFormat {
     /// That of Slack's exports.
     #[default]
@@ -49,7 +48,6 @@ pub enum TakeoutFormat {
 /// A part of an export.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum TakeoutPart {
     /// The team. It is answered only once the export is in the audit trail.
     #[default]
@@ -67,7 +65,6 @@ pub enum TakeoutPart {
 /// A page of one part, which may be empty although more follows.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct TakeoutPage {
     /// The lasting id of the team.
     pub team: String,
@@ -118,8 +115,14 @@ impl Takeout {
 }
 
 impl QueryHandler for Takeout {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Backups
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Backups,
+            for_people: false,
+            only_reads: false,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
 
     fn names_mut(&mut self) -> Vec<(NameKind, &mut NameRef)> {
@@ -134,7 +137,9 @@ impl QueryHandler for Takeout {
         }
         Ok(())
     }
+}
 
+impl QueryRule for Takeout {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let chat = asker.chat;
         if asker.user.is_some() {

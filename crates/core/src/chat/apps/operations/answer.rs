@@ -5,16 +5,17 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::apps::answers::KeptAnswer;
 use crate::chat::apps::interactions::{ANSWER_TIME, InteractionKind, LIFETIME};
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Policy, Scene, Senders};
+use crate::chat::consequences::Effects;
+use crate::chat::consequences::NoConsequences;
 use crate::chat::layout::Choice;
 use crate::chat::operation::invalid::require;
 use crate::chat::operation::{ApplyContext, Field, InvalidKey, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Control, InteractionState, Refusal};
 use crate::log::{ErasableData, Index, NameRef, Text};
 
 /// Like `acknowledge`, with the answer of the author, a bot, to a submission or to a request for suggestions.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct AnswerInteraction {
     /// The index of the interaction.
     pub interaction: Index,
@@ -42,12 +43,18 @@ impl AnswerInteraction {
 }
 
 impl OperationHandler for AnswerInteraction {
-    fn since_version(&self) -> u32 {
-        5
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: false,
+            is_logged: false,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -78,6 +85,12 @@ impl OperationHandler for AnswerInteraction {
         }
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new()
+    }
+}
+
+impl Rule for AnswerInteraction {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         if context.is_imported {
             return Err(Refusal::Denied);
@@ -112,28 +125,4 @@ impl OperationHandler for AnswerInteraction {
     }
 }
 
-impl Consequences for AnswerInteraction {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: false, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new()
-    }
-
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
-        None
-    }
-
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
-        None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
-    }
-}
+impl NoConsequences for AnswerInteraction {}

@@ -1,17 +1,15 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{
-    Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
 
 /// Lets a bot see everybody's e-mail address, or takes that back. The author is an administrator.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct SetBotAddresses {
     /// The bot.
     pub bot: NameRef,
@@ -28,18 +26,31 @@ impl SetBotAddresses {
 }
 
 impl OperationHandler for SetBotAddresses {
-    fn since_version(&self) -> u32 {
-        5
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::AuthenticatedOrOperator
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::AuthenticatedOrOperator,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
         vec![Field::ExistingName(NameKind::User, "bot", &mut self.bot)]
     }
 
+    fn effects(&self, author: &NameRef) -> Effects {
+        let effects = Effects::new().switches(Matter::BotAddresses.of_user(&self.bot), !self.remove);
+        if self.remove { effects } else { effects.allowed_by(Matter::Role.of_user(author)) }
+    }
+}
+
+impl Rule for SetBotAddresses {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         context.require(chat.administers(context.author))?;
         chat.user_names().require(&self.bot, Refusal::NoSuchUser)?;
@@ -57,28 +68,11 @@ impl OperationHandler for SetBotAddresses {
 }
 
 impl Consequences for SetBotAddresses {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        let effects = Effects::new().switches(Matter::BotAddresses.of_user(&self.bot), !self.remove);
-        if self.remove { effects } else { effects.allowed_by(Matter::Role.of_user(author)) }
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         self.remove.then(|| format!("e-mail addresses were hidden from the bot {}", scene.user(&self.bot)))
     }
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        Some(scene.act(if self.remove { LaterAction::HideAddresses } else { LaterAction::ShowAddresses }))
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::logged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
+        Some(scene.act(if self.remove { AuditAction::HideAddresses } else { AuditAction::ShowAddresses }))
     }
 }

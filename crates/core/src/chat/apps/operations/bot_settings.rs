@@ -6,22 +6,21 @@ use serde::{Deserialize, Serialize};
 use crate::chat::apps::assistants::{Prompt, has_length};
 use crate::chat::apps::commands::{MAX_COMMANDS, normalize_name};
 use crate::chat::apps::settings::{BotSettings, SUBSCRIPTIONS};
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
+use crate::chat::consequences::{Act, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::invalid::{normalize_line, require};
 use crate::chat::operation::{ApplyContext, Field, InvalidKey, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef, Text};
 
 /// Replaces all settings of a bot. A key that is left out goes back to its default. `apps` returns the present ones.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 #[serde(transparent)]
 pub struct SetBotSettings(pub Box<BotSettingsFields>);
 
 /// The fields of [`SetBotSettings`]. They are boxed, because every entry in memory is as large as the largest operation.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct BotSettingsFields {
     /// The bot, which the author manages.
     pub bot: NameRef,
@@ -48,7 +47,6 @@ pub struct BotSettingsFields {
 
 /// An entry of a bot in people's menus.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct Shortcut {
     /// Where it is offered.
     #[serde(rename = "type")]
@@ -64,7 +62,6 @@ pub struct Shortcut {
 /// Where a shortcut is offered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum ShortcutKind {
     /// Everywhere.
     Global,
@@ -137,12 +134,18 @@ fn check_description(description: &mut Option<Text>) -> Result<(), InvalidKey> {
 }
 
 impl OperationHandler for SetBotSettings {
-    fn since_version(&self) -> u32 {
-        5
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::AuthenticatedOrOperator
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::AuthenticatedOrOperator,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -195,6 +198,12 @@ impl OperationHandler for SetBotSettings {
         self.check_shortcuts()
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().sets(Matter::BotSettings.of_user(&self.0.bot))
+    }
+}
+
+impl Rule for SetBotSettings {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let keys = &*self.0;
         chat.user_names().require(&keys.bot, Refusal::NoSuchUser)?;
@@ -216,14 +225,6 @@ impl OperationHandler for SetBotSettings {
 }
 
 impl Consequences for SetBotSettings {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().sets(Matter::BotSettings.of_user(&self.0.bot))
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         scene.chat.bot_settings(scene.id(&self.0.bot))?;
         Some(format!("the settings of the bot {} were replaced", scene.user(&self.0.bot)))
@@ -231,13 +232,5 @@ impl Consequences for SetBotSettings {
 
     fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
         None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
     }
 }

@@ -2,16 +2,16 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::apps::commands::{Command, MAX_COMMANDS, built_in, normalize_name};
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
+use crate::chat::consequences::{Act, Consequences, Effects, Matter, Scene};
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::operation::invalid::{normalize_line, require};
 use crate::chat::operation::{ApplyContext, Field, InvalidKey, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{Index, NameKind, NameRef, Text};
 
 /// Gives a bot the command `/name`, changes its description, or takes it away.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct SetCommand {
     /// The bot, which the author manages.
     pub bot: NameRef,
@@ -35,12 +35,18 @@ impl SetCommand {
 }
 
 impl OperationHandler for SetCommand {
-    fn since_version(&self) -> u32 {
-        4
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::AuthenticatedOrOperator
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::AuthenticatedOrOperator,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -63,6 +69,13 @@ impl OperationHandler for SetCommand {
         )
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        let command = Matter::Command.of_user(&self.bot).keyed(&self.name);
+        Effects::new().switches(command, !self.remove)
+    }
+}
+
+impl Rule for SetCommand {
     /// A later release may have more built-in commands, so applying must not depend on them.
     fn check_texts(&self, _: &ChatState, _: Index) -> Result<(), Refusal> {
         if !self.remove && built_in().any(|name| name == self.name) {
@@ -96,15 +109,6 @@ impl OperationHandler for SetCommand {
 }
 
 impl Consequences for SetCommand {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        let command = Matter::Command.of_user(&self.bot).keyed(&self.name);
-        Effects::new().switches(command, !self.remove)
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         scene.chat.apps.commands.get(&self.name)?;
         Some(format!("the command /{} was {}", self.name, if self.remove { "removed" } else { "changed" }))
@@ -112,13 +116,5 @@ impl Consequences for SetCommand {
 
     fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
         None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
     }
 }

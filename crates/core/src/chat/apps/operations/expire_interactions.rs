@@ -1,14 +1,15 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Policy, Scene, Senders};
+use crate::chat::consequences::Effects;
+use crate::chat::consequences::NoConsequences;
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{Index, NameRef};
 
 /// Ends the commands and presses that their bots have not acknowledged in time. The coordinator writes this.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ExpireInteractions {
     /// The index of the last of them.
     pub upto: Index,
@@ -20,14 +21,26 @@ impl ExpireInteractions {
 }
 
 impl OperationHandler for ExpireInteractions {
-    fn since_version(&self) -> u32 {
-        4
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Servidor,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: false,
+            is_logged: false,
+        }
     }
 
-    fn requester(&self) -> Requester {
-        Requester::Servidor
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new()
     }
+}
 
+impl Rule for ExpireInteractions {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         if context.is_imported {
             return Err(Refusal::Denied);
@@ -39,28 +52,4 @@ impl OperationHandler for ExpireInteractions {
     }
 }
 
-impl Consequences for ExpireInteractions {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Servidores, in_backups: false, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new()
-    }
-
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
-        None
-    }
-
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
-        None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
-    }
-}
+impl NoConsequences for ExpireInteractions {}

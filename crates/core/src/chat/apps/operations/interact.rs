@@ -8,11 +8,13 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::apps::interactions::InteractionKind as Kind;
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Policy, Scene, Senders};
+use crate::chat::consequences::Effects;
+use crate::chat::consequences::NoConsequences;
 use crate::chat::layout::Values;
 use crate::chat::messages::operations::target;
 use crate::chat::operation::invalid::require;
 use crate::chat::operation::{ApplyContext, Field, InvalidKey, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Record, Refusal};
 use crate::log::{Index, Name, NameKind, NameRef, Text};
 
@@ -26,7 +28,6 @@ pub struct Interact(Box<InteractFields>);
 /// A tab of the conversation with a bot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum BotTab {
     /// What the bot has published for the person.
     Home,
@@ -36,7 +37,6 @@ pub enum BotTab {
 
 /// The fields of [`Interact`]. They are boxed, because every entry in memory is as large as the largest operation.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct InteractFields {
     /// What the person does.
     pub kind: Kind,
@@ -152,12 +152,19 @@ impl InteractFields {
 }
 
 impl OperationHandler for Interact {
-    fn since_version(&self) -> u32 {
-        5
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            // The fast path would skip the lookup of a view.
+            fast_path: false,
+            may_give_access: true,
+            in_backups: false,
+            is_logged: false,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -194,6 +201,21 @@ impl OperationHandler for Interact {
         Values::parse(values).map(drop)
     }
 
+    fn target_entry(&self) -> Option<Index> {
+        self.target
+    }
+
+    fn references_mut(&mut self) -> Vec<&mut Index> {
+        let keys = &mut *self.0;
+        keys.target.iter_mut().chain(&mut keys.thread).collect()
+    }
+
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new()
+    }
+}
+
+impl Rule for Interact {
     fn check_texts(&self, chat: &ChatState, author: Index) -> Result<(), Refusal> {
         let Some(proof) = &self.proof else { return Ok(()) };
         let offer = chat.verify_offer(proof).filter(|offer| offer.user == author);
@@ -209,21 +231,12 @@ impl OperationHandler for Interact {
         }
     }
 
-    fn target_entry(&self) -> Option<Index> {
-        self.target
-    }
-
     fn entry_to_authorize(&self, chat: &ChatState) -> Option<Index> {
         match self.target {
             Some(message) if self.kind == Kind::Shortcut => Some(message),
             Some(message) => Some(chat.controls_of(message).unwrap_or(message)),
             None => self.reported_view(chat).map(|view| view.content.entry),
         }
-    }
-
-    fn references_mut(&mut self) -> Vec<&mut Index> {
-        let keys = &mut *self.0;
-        keys.target.iter_mut().chain(&mut keys.thread).collect()
     }
 
     fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
@@ -254,29 +267,4 @@ impl OperationHandler for Interact {
     }
 }
 
-impl Consequences for Interact {
-    fn policy() -> Policy {
-        // The fast path would skip the lookup of a view.
-        Policy { senders: Senders::Clients, in_backups: false, for_tokens: true, fast_path: false }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new()
-    }
-
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
-        None
-    }
-
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
-        None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
-    }
-}
+impl NoConsequences for Interact {}

@@ -6,10 +6,12 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::apps::choices::MenuChoice;
 use crate::chat::apps::interactions::Interaction;
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Policy, Scene, Senders};
+use crate::chat::consequences::Effects;
+use crate::chat::consequences::NoConsequences;
 use crate::chat::messages::operations::target;
 use crate::chat::operation::invalid::require;
 use crate::chat::operation::{ApplyContext, Field, InvalidKey, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Control, ConversationId, Layout, Operation, Record, Refusal};
 use crate::log::{Index, Name, NameKind, NameRef, Text};
 
@@ -20,7 +22,6 @@ pub struct Press(Box<PressFields>);
 
 /// The fields of [`Press`]. They are boxed, because every entry in memory is as large as the largest operation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct PressFields {
     /// The index of the message, unless that is ephemeral.
     pub target: Option<Index>,
@@ -112,7 +113,7 @@ impl Press {
             |control: &&Control| !control.options.is_empty() && control.style.as_deref() != Some("overflow");
         let (pressed, others): (Vec<_>, Vec<_>) =
             controls.iter().filter(is_menu).partition(|menu| self.names(menu));
-        if chat.cluster_version() < 5 || pressed.is_empty() && others.is_empty() {
+        if pressed.is_empty() && others.is_empty() {
             return;
         }
         let value = self.option.as_ref().and_then(Text::as_str).unwrap_or_default();
@@ -153,12 +154,18 @@ fn shown_to(
 }
 
 impl OperationHandler for Press {
-    fn since_version(&self) -> u32 {
-        if self.menus.is_some() { 5 } else { 4 }
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: false,
+            is_logged: false,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -198,6 +205,21 @@ impl OperationHandler for Press {
         )
     }
 
+    fn target_entry(&self) -> Option<Index> {
+        self.target
+    }
+
+    fn references_mut(&mut self) -> Vec<&mut Index> {
+        let keys = &mut *self.0;
+        keys.target.iter_mut().chain(&mut keys.thread).collect()
+    }
+
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new()
+    }
+}
+
+impl Rule for Press {
     fn check_texts(&self, chat: &ChatState, author: Index) -> Result<(), Refusal> {
         let Some(proof) = &self.proof else { return Ok(()) };
         let offer = chat.verify_offer(proof).filter(|offer| offer.user == author);
@@ -224,17 +246,8 @@ impl OperationHandler for Press {
         self.control = self.choose(shown_to(chat, offer.user, offer.controls, offer.layout.as_ref())).ok();
     }
 
-    fn target_entry(&self) -> Option<Index> {
-        self.target
-    }
-
     fn entry_to_authorize(&self, chat: &ChatState) -> Option<Index> {
         self.target.map(|message| chat.controls_of(message).unwrap_or(message))
-    }
-
-    fn references_mut(&mut self) -> Vec<&mut Index> {
-        let keys = &mut *self.0;
-        keys.target.iter_mut().chain(&mut keys.thread).collect()
     }
 
     fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
@@ -279,28 +292,4 @@ impl OperationHandler for Press {
     }
 }
 
-impl Consequences for Press {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: false, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new()
-    }
-
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
-        None
-    }
-
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
-        None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
-    }
-}
+impl NoConsequences for Press {}

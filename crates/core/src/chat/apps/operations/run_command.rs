@@ -3,16 +3,17 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::apps::commands::normalize_name;
 use crate::chat::apps::interactions::Interaction;
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Policy, Scene, Senders};
+use crate::chat::consequences::Effects;
+use crate::chat::consequences::NoConsequences;
 use crate::chat::messages::operations::target;
 use crate::chat::operation::invalid::require;
 use crate::chat::operation::{ApplyContext, Field, InvalidKey, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{Index, NameRef, Text};
 
 /// Runs the command of a bot. Only that bot learns of it, and only within two minutes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct RunCommand {
     /// The name of the command.
     pub name: String,
@@ -34,12 +35,18 @@ impl RunCommand {
 }
 
 impl OperationHandler for RunCommand {
-    fn since_version(&self) -> u32 {
-        4
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: false,
+            is_logged: false,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -60,15 +67,15 @@ impl OperationHandler for RunCommand {
         )
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new()
+    }
+}
+
+impl Rule for RunCommand {
     /// The log cannot erase a name, and an unknown one may be anything that somebody has typed after a slash.
     fn check_texts(&self, chat: &ChatState, _: Index) -> Result<(), Refusal> {
-        // An unfinished upgrade has a refusal of its own.
-        let is_offered = chat.cluster_version() >= self.since_version();
-        if is_offered && !chat.apps.commands.contains_key(&self.name) {
-            Err(Refusal::NoSuchCommand)
-        } else {
-            Ok(())
-        }
+        if chat.apps.commands.contains_key(&self.name) { Ok(()) } else { Err(Refusal::NoSuchCommand) }
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
@@ -85,28 +92,4 @@ impl OperationHandler for RunCommand {
     }
 }
 
-impl Consequences for RunCommand {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: false, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new()
-    }
-
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
-        None
-    }
-
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
-        None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
-    }
-}
+impl NoConsequences for RunCommand {}

@@ -7,9 +7,11 @@ use serde::{Deserialize, Serialize};
 use crate::chat::apps::interactions::{Interaction, InteractionKind};
 use crate::chat::apps::open_views::{Content, Stack, View};
 use crate::chat::apps::proof::fingerprint;
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Policy, Scene, Senders};
+use crate::chat::consequences::Effects;
+use crate::chat::consequences::NoConsequences;
 use crate::chat::operation::invalid::require;
 use crate::chat::operation::{ApplyContext, Field, InvalidKey, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Layout, Refusal};
 use crate::log::{ErasableData, Index, NameKind, NameRef, Text};
@@ -22,7 +24,6 @@ pub struct ShowView(Box<ShowViewFields>);
 /// Where a view goes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum ViewAction {
     /// It is a new modal for the person of `interaction`.
     #[default]
@@ -37,7 +38,6 @@ pub enum ViewAction {
 
 /// The fields of [`ShowView`]. They are boxed, because every entry in memory is as large as the largest operation.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ShowViewFields {
     /// Where the view goes.
     pub action: ViewAction,
@@ -231,12 +231,18 @@ impl ShowView {
 }
 
 impl OperationHandler for ShowView {
-    fn since_version(&self) -> u32 {
-        5
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: false,
+            is_logged: false,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -281,6 +287,12 @@ impl OperationHandler for ShowView {
         self.check_content()
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new()
+    }
+}
+
+impl Rule for ShowView {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let bot = chat.require_bot(context.author)?;
         if context.is_imported {
@@ -301,28 +313,4 @@ impl OperationHandler for ShowView {
     }
 }
 
-impl Consequences for ShowView {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: false, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new()
-    }
-
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
-        None
-    }
-
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
-        None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
-    }
-}
+impl NoConsequences for ShowView {}

@@ -2,16 +2,17 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::apps::assistants::partner_in_chat;
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
+use crate::chat::consequences::NoConsequences;
+use crate::chat::consequences::{Effects, Matter};
 use crate::chat::messages::operations::target;
 use crate::chat::operation::{ApplyContext, ConversationRef, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, LastingId, Record, Refusal};
 use crate::log::{Index, Name, NameKind, NameRef};
 
 /// Tells an assistant which channel the author now means in a chat with it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct SetThreadContext {
     /// The index of the chat's first message.
     pub target: Index,
@@ -31,12 +32,18 @@ impl SetThreadContext {
 }
 
 impl OperationHandler for SetThreadContext {
-    fn since_version(&self) -> u32 {
-        5
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -55,6 +62,12 @@ impl OperationHandler for SetThreadContext {
         vec![&mut self.target]
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().sets(Matter::ThreadContext.of_entry(self.target))
+    }
+}
+
+impl Rule for SetThreadContext {
     fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
         let dst = partner_in_chat(chat, author, entry)?;
         let user = chat.user_names().find(author).ok_or(Refusal::NoSuchMessage)?;
@@ -74,28 +87,4 @@ impl OperationHandler for SetThreadContext {
     }
 }
 
-impl Consequences for SetThreadContext {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().sets(Matter::ThreadContext.of_entry(self.target))
-    }
-
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
-        None
-    }
-
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
-        None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
-    }
-}
+impl NoConsequences for SetThreadContext {}

@@ -2,17 +2,17 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::apps::assistants::partner_in_chat;
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
+use crate::chat::consequences::{Act, Consequences, Effects, Matter, Scene};
 use crate::chat::messages::operations::target;
 use crate::chat::operation::invalid::{normalize_line, require};
 use crate::chat::operation::{ApplyContext, ConversationRef, Field, InvalidKey, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Record, Refusal};
 use crate::log::{Index, Name, NameKind, NameRef, Text};
 
 /// Gives a title to a thread in a private conversation with a bot. Both may do so. It is erased with the text of the thread's root.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct SetThreadTitle {
     /// The index of the thread's first message.
     pub target: Index,
@@ -34,12 +34,18 @@ impl SetThreadTitle {
 }
 
 impl OperationHandler for SetThreadTitle {
-    fn since_version(&self) -> u32 {
-        5
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -65,6 +71,14 @@ impl OperationHandler for SetThreadTitle {
         vec![&mut self.target]
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new()
+            .sets(Matter::ThreadTitle.of_entry(self.target))
+            .yields_to(Matter::Text.of_entry(self.target))
+    }
+}
+
+impl Rule for SetThreadTitle {
     fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
         self.dst = Some(partner_in_chat(chat, author, entry)?);
         Ok(())
@@ -86,16 +100,6 @@ impl OperationHandler for SetThreadTitle {
 }
 
 impl Consequences for SetThreadTitle {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new()
-            .sets(Matter::ThreadTitle.of_entry(self.target))
-            .yields_to(Matter::Text.of_entry(self.target))
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         scene.chat.thread_title(self.target)?;
         Some(format!("the title of {} was replaced", scene.message(self.target, None)))
@@ -103,13 +107,5 @@ impl Consequences for SetThreadTitle {
 
     fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
         None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
     }
 }

@@ -6,12 +6,12 @@ use serde::{Deserialize, Serialize};
 use crate::chat::accounts::roles::OPERATOR;
 use crate::chat::operation::{SetBotSettings, Shortcut};
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::{ChatState, Operation, Prompt, Refusal, SUBSCRIPTIONS};
 use crate::log::{Entry, Index, NameKind, NameRef, Text};
 
 /// Lists the settings of the bots that the asker can use or manages. The signal `team_changed` tells of a change.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ListApps {
     /// Only this bot is listed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -20,7 +20,6 @@ pub struct ListApps {
 
 /// The bots that have settings.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct AppList {
     /// The oldest bot comes first.
     pub apps: Vec<AppInfo>,
@@ -30,7 +29,6 @@ pub struct AppList {
 
 /// The settings of one bot. `bot_settings` explains most keys.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 #[serde(default)]
 pub struct AppInfo {
     /// Its name.
@@ -99,14 +97,22 @@ impl AppInfo {
 }
 
 impl QueryHandler for ListApps {
-    fn audience(&self) -> Audience<'_> {
-        Audience::AuthenticatedOrOperator
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::AuthenticatedOrOperator,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
 
     fn names_mut(&mut self) -> Vec<(NameKind, &mut NameRef)> {
         self.bot.iter_mut().map(|name| (NameKind::User, name)).collect()
     }
+}
 
+impl QueryRule for ListApps {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let chat = asker.chat;
         let user = asker.user.unwrap_or(OPERATOR);

@@ -11,6 +11,7 @@ use crate::chat::query::{
     Asker, Audience, InteractionDetails, LastingIds, Limit, NamedId, Plan, PresentMessage, QueryHandler,
     QueryReply,
 };
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::{Control, FileId, Refusal};
 use crate::clock::{WallTime, timestamp};
 use crate::log::Index;
@@ -18,7 +19,6 @@ use crate::log::Index;
 /// Reads what has happened for the asker, a bot: in its conversations since it joined them, and its commands and presses. What is
 /// erased, imported, no change, outside the bot's subscriptions or before its position is left out.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct BotEvents {
     /// Only events after this index are returned.
     pub since: Index,
@@ -42,7 +42,6 @@ pub struct BotEvents {
 
 /// A page of a bot's events.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct BotEventPage {
     /// In the order of the log.
     pub events: Vec<BotEvent>,
@@ -71,7 +70,6 @@ pub struct BotEventPage {
 /// What has happened.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum BotEventKind {
     /// A message was written.
     #[default]
@@ -128,7 +126,6 @@ pub enum BotEventKind {
 
 /// One event for a bot.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct BotEvent {
     /// What has happened.
     pub service: BotEventKind,
@@ -202,7 +199,6 @@ pub struct BotEvent {
 
 /// The first message of a thread.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ThreadRoot {
     /// Its index.
     pub index: Index,
@@ -216,14 +212,18 @@ pub struct ThreadRoot {
 }
 
 impl QueryHandler for BotEvents {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: true,
+        }
     }
+}
 
-    fn compares_timestamps(&self) -> bool {
-        true
-    }
-
+impl QueryRule for BotEvents {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let chat = asker.chat;
         let bot = chat.require_bot(asker.user()?)?;

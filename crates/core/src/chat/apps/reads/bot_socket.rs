@@ -2,12 +2,12 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::{EventRetry, Refusal};
 use crate::log::Index;
 
 /// Reserves the events of the asker, a bot, for one connection and five seconds. A gateway sends this in Socket Mode.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct LeaseSocket {
     /// A random number that stands for the connection.
     pub socket: u64,
@@ -28,7 +28,6 @@ impl LeaseSocket {
 
 /// What a connection of a bot may deliver.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct SocketLease {
     /// Whether this connection gets the events.
     pub granted: bool,
@@ -41,14 +40,18 @@ pub struct SocketLease {
 }
 
 impl QueryHandler for LeaseSocket {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: false,
+            is_live: true,
+            compares_timestamps: true,
+        }
     }
+}
 
-    fn compares_timestamps(&self) -> bool {
-        true
-    }
-
+impl QueryRule for LeaseSocket {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let bot = asker.chat.require_bot(asker.user()?)?;
         if self.release {

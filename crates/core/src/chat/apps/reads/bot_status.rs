@@ -5,12 +5,12 @@ use super::bot_events::find::Search;
 use crate::chat::Refusal;
 use crate::chat::accounts::roles::OPERATOR;
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::clock::timestamp;
 use crate::log::{NameKind, NameRef};
 
 /// Tells whether a bot is connected in Socket Mode, and how far behind it is.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct DescribeBot {
     /// The bot, which the asker manages.
     pub bot: NameRef,
@@ -25,7 +25,6 @@ impl DescribeBot {
 
 /// The connection and the backlog of a bot.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct BotStatus {
     /// Whether the bot has ever used Socket Mode. Only then is a backlog kept for it.
     pub socket_mode: bool,
@@ -41,18 +40,22 @@ pub struct BotStatus {
 }
 
 impl QueryHandler for DescribeBot {
-    fn audience(&self) -> Audience<'_> {
-        Audience::AuthenticatedOrOperator
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::AuthenticatedOrOperator,
+            for_people: true,
+            only_reads: true,
+            is_live: true,
+            compares_timestamps: true,
+        }
     }
 
     fn names_mut(&mut self) -> Vec<(NameKind, &mut NameRef)> {
         vec![(NameKind::User, &mut self.bot)]
     }
+}
 
-    fn compares_timestamps(&self) -> bool {
-        true
-    }
-
+impl QueryRule for DescribeBot {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let chat = asker.chat;
         let bot = self.bot.name().and_then(|name| chat.user_names().find_listed(name));

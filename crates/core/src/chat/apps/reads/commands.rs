@@ -5,15 +5,14 @@ use crate::chat::Refusal;
 use crate::chat::accounts::roles::OPERATOR;
 use crate::chat::apps::commands::built_in;
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 
 /// Lists the commands of bots that the asker can run, and those of the bots that they manage.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct Commands {}
 
 /// The commands of bots.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct CommandList {
     /// Sorted by name.
     pub commands: Vec<CommandInfo>,
@@ -23,7 +22,6 @@ pub struct CommandList {
 
 /// One command.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct CommandInfo {
     /// Its name, without the slash.
     pub name: String,
@@ -34,10 +32,18 @@ pub struct CommandInfo {
 }
 
 impl QueryHandler for Commands {
-    fn audience(&self) -> Audience<'_> {
-        Audience::AuthenticatedOrOperator
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::AuthenticatedOrOperator,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
+}
 
+impl QueryRule for Commands {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let chat = asker.chat;
         let user = asker.user.unwrap_or(OPERATOR);

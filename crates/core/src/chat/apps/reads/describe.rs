@@ -4,6 +4,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::query::{Asker, Audience, BadKey, PAGE_ITEMS, Person, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::views::Tables;
 use crate::chat::{ChatState, FileId, Refusal};
 use crate::clock::{WallTime, timestamp};
@@ -11,7 +12,6 @@ use crate::log::{Index, NameKind, NameRef};
 
 /// Tells what `people`, `directory` and `file` do not. What the asker may not see is left out.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct Describe {
     /// Names of accounts. The two lists may have 200 items together.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -29,7 +29,6 @@ pub struct Describe {
 
 /// The reply to `describe`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct Descriptions {
     /// The accounts.
     pub people: Vec<PersonDescription>,
@@ -42,7 +41,6 @@ pub struct Descriptions {
 
 /// More about an account.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct PersonDescription {
     /// Its name.
     pub user: String,
@@ -56,7 +54,6 @@ pub struct PersonDescription {
 
 /// More about a channel.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ChannelDescription {
     /// Its first name.
     pub channel: String,
@@ -70,7 +67,6 @@ pub struct ChannelDescription {
 
 /// When something was done, and by whom.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct Authorship {
     /// The time.
     pub timestamp: String,
@@ -80,8 +76,14 @@ pub struct Authorship {
 }
 
 impl QueryHandler for Describe {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
 
     fn names_mut(&mut self) -> Vec<(NameKind, &mut NameRef)> {
@@ -96,7 +98,9 @@ impl QueryHandler for Describe {
             Err(BadKey::Range("users"))
         }
     }
+}
 
+impl QueryRule for Describe {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let chat = asker.chat;
         let me = asker.user()?;

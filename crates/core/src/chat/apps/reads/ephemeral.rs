@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 use crate::chat::apps::interactions::ANSWER_TIME;
 use crate::chat::apps::proof::Offer;
 use crate::chat::query::{Asker, Audience, BadKey, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::{ChatState, Control, ConversationId, Layout, Refusal, Signal};
 use crate::log::{Index, NameKind, NameRef};
 
@@ -14,7 +15,6 @@ const SIGNAL_BYTES: usize = 60_000;
 
 /// Shows a message of the asker, a bot, to one person on the devices that they have open. Nothing of it is stored.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ShowEphemeral {
     /// The index of the command or the press that it answers. That decides who sees it, and where.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -95,8 +95,14 @@ impl ShowEphemeral {
 }
 
 impl QueryHandler for ShowEphemeral {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: false,
+            is_live: true,
+            compares_timestamps: true,
+        }
     }
 
     fn names_mut(&mut self) -> Vec<(NameKind, &mut NameRef)> {
@@ -121,20 +127,16 @@ impl QueryHandler for ShowEphemeral {
         }
         self.controls.as_deref().map_or(Ok(()), Control::check_all).map_err(|_| BadKey::Range("controls"))
     }
+}
 
-    fn compares_timestamps(&self) -> bool {
-        true
-    }
-
+impl QueryRule for ShowEphemeral {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let chat = asker.chat;
         let bot = chat.require_bot(asker.user()?)?;
         let (user, conversation, thread) = self.place(&asker, bot)?;
         let id = self.id.unwrap_or_else(|| asker.time.as_micros());
         let controls = self.controls.as_deref().map(Control::parse_all).unwrap_or_default();
-        // Nobody could use a layout before the upgrade that brings `interact` is finished.
-        let layout = self.layout.as_deref().filter(|_| chat.cluster_version() >= 5);
-        let layout = layout.and_then(|json| Layout::parse(json).ok());
+        let layout = self.layout.as_deref().and_then(|json| Layout::parse(json).ok());
         let source = layout.as_ref().and_then(|_| self.source.clone());
         let offer = Offer { id, bot, user, conversation, thread, controls, layout, source };
         let mut signal = self.signal(chat, &offer);

@@ -4,12 +4,12 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::query::{Asker, Audience, BadKey, PAGE_ITEMS, Person, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::{ChatState, ConversationId, Refusal};
 use crate::log::{Index, NameKind, NameRef};
 
 /// Translates between names and the ids that are never used again and outlast a restore. What is not found is left out.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct FindIds {
     /// Names of accounts or handles. The three lists may have 200 items together.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -24,7 +24,6 @@ pub struct FindIds {
 
 /// Accounts and channels with their ids.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct FoundIds {
     /// The ids.
     pub ids: LastingIds,
@@ -34,7 +33,6 @@ pub struct FoundIds {
 
 /// Lasting ids. Each is a digit and ten digits or capitals. Slack's programs get it after a letter for its kind.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct LastingIds {
     /// The id of the chat.
     pub team: String,
@@ -49,7 +47,6 @@ pub struct LastingIds {
 
 /// An account and its id.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct UserId {
     /// The id.
     pub id: String,
@@ -59,7 +56,6 @@ pub struct UserId {
 
 /// A channel and its id.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ChannelId {
     /// The id.
     pub id: String,
@@ -115,8 +111,14 @@ fn is_known(chat: &ChatState, asker: Index, user: Index) -> bool {
 }
 
 impl QueryHandler for FindIds {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
 
     fn names_mut(&mut self) -> Vec<(NameKind, &mut NameRef)> {
@@ -128,7 +130,9 @@ impl QueryHandler for FindIds {
         let count = self.users.len() + self.channels.len() + self.ids.len();
         if count <= PAGE_ITEMS { Ok(()) } else { Err(BadKey::Range("ids")) }
     }
+}
 
+impl QueryRule for FindIds {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let chat = asker.chat;
         let me = asker.user()?;

@@ -11,7 +11,6 @@ use crate::log::{Entry, Index, Text};
 
 /// What a person has done with a layout, a modal, a shortcut or a tab.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct InteractionDetails {
     /// What they have done.
     pub kind: InteractionKind,

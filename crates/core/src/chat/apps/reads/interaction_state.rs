@@ -5,12 +5,12 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::layout::Choice;
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::{InteractionState, Operation, Refusal};
 use crate::log::Index;
 
 /// Tells what has become of a command or a press of the asker in the last half hour.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct DescribeInteraction {
     /// The index that `run_command`, `press` or `interact` was answered with.
     pub interaction: Index,
@@ -18,7 +18,6 @@ pub struct DescribeInteraction {
 
 /// A command or a press.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct InteractionInfo {
     /// What has become of it.
     pub state: InteractionState,
@@ -34,7 +33,6 @@ pub struct InteractionInfo {
 
 /// An option of an external menu. Its JSON text is the value that chooses it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct Suggestion {
     /// The option.
     #[serde(flatten)]
@@ -44,10 +42,18 @@ pub struct Suggestion {
 }
 
 impl QueryHandler for DescribeInteraction {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: true,
+            compares_timestamps: false,
+        }
     }
+}
 
+impl QueryRule for DescribeInteraction {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let user = asker.user()?;
         let own = asker.chat.interaction(self.interaction).filter(|interaction| interaction.user == user);

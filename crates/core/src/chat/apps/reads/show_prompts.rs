@@ -2,12 +2,12 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::query::{Asker, Audience, BadKey, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::{Prompt, Refusal, Signal};
 use crate::log::{Index, NameKind, NameRef};
 
 /// Suggests questions to a person, in their private conversation with the asker, a bot. Nothing of it is stored.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ShowPrompts {
     /// The person.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -24,8 +24,14 @@ pub struct ShowPrompts {
 }
 
 impl QueryHandler for ShowPrompts {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: false,
+            is_live: true,
+            compares_timestamps: false,
+        }
     }
 
     fn names_mut(&mut self) -> Vec<(NameKind, &mut NameRef)> {
@@ -41,7 +47,9 @@ impl QueryHandler for ShowPrompts {
         }
         if Prompt::are_valid(&self.prompts) { Ok(()) } else { Err(BadKey::Range("prompts")) }
     }
+}
 
+impl QueryRule for ShowPrompts {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let chat = asker.chat;
         let bot = chat.require_bot(asker.user()?)?;

@@ -4,12 +4,12 @@ use serde::{Deserialize, Serialize};
 use crate::chat::query::{
     Asker, Audience, BadKey, Plan, QueryHandler, QueryReply, conversation_names, require_conversation,
 };
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::{Refusal, Signal};
 use crate::log::{Index, NameKind, NameRef};
 
 /// Shows in a thread what the asker, a bot, is doing, for two minutes or until it writes there. Nothing of it is stored.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ShowStatus {
     /// The channel.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -30,8 +30,14 @@ impl ShowStatus {
 }
 
 impl QueryHandler for ShowStatus {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: false,
+            is_live: true,
+            compares_timestamps: false,
+        }
     }
 
     fn names_mut(&mut self) -> Vec<(NameKind, &mut NameRef)> {
@@ -44,7 +50,9 @@ impl QueryHandler for ShowStatus {
         }
         require_conversation(self.channel.as_ref(), self.with.as_ref())
     }
+}
 
+impl QueryRule for ShowStatus {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let chat = asker.chat;
         let bot = chat.require_bot(asker.user()?)?;

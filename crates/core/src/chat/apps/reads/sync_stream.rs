@@ -5,12 +5,12 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::Refusal;
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::log::Index;
 
 /// Adds a piece to the journal of an answer that the asker, a bot, is streaming. A gateway sends this. All lengths are bytes.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct SyncStream {
     /// The index of the message.
     pub target: Index,
@@ -44,7 +44,6 @@ impl SyncStream {
 /// Whether a stream takes pieces.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum StreamState {
     /// The coordinator lacks the copy of some writer, or there is no such stream.
     #[default]
@@ -57,7 +56,6 @@ pub enum StreamState {
 
 /// How far a stream has come.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct StreamProgress {
     /// Whether it takes pieces.
     pub state: StreamState,
@@ -70,10 +68,18 @@ pub struct StreamProgress {
 }
 
 impl QueryHandler for SyncStream {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: false,
+            is_live: true,
+            compares_timestamps: false,
+        }
     }
+}
 
+impl QueryRule for SyncStream {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let bot = asker.chat.require_bot(asker.user()?)?;
         let writers = asker.chat.apps.stream_writers.of((bot, self.target));

@@ -4,13 +4,13 @@ use serde::{Deserialize, Serialize};
 use crate::chat::apps::open_views::View;
 use crate::chat::apps::proof::fingerprint;
 use crate::chat::query::{Asker, Audience, PAGE_ITEMS, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::{ChatState, Layout, Operation, Refusal};
 use crate::clock::timestamp;
 use crate::log::{Entry, Index, NameKind, NameRef, Text};
 
 /// Lists the open modals of the asker, a person or a bot. With a key, it returns one view, and a person gets its content too.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ListViews {
     /// The view.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -25,7 +25,6 @@ pub struct ListViews {
 
 /// Modals and Home tabs.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ViewList {
     /// At most 200, the oldest first. What is closed is left out.
     pub views: Vec<ViewInfo>,
@@ -33,7 +32,6 @@ pub struct ViewList {
 
 /// A modal or a Home tab.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ViewInfo {
     /// The index of the request that first showed it.
     pub view: Index,
@@ -113,14 +111,22 @@ impl ViewInfo {
 }
 
 impl QueryHandler for ListViews {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: true,
+            compares_timestamps: false,
+        }
     }
 
     fn names_mut(&mut self) -> Vec<(NameKind, &mut NameRef)> {
         self.with.iter_mut().map(|name| (NameKind::User, name)).collect()
     }
+}
 
+impl QueryRule for ListViews {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let chat = asker.chat;
         let me = asker.user()?;

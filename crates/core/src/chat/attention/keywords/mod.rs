@@ -21,7 +21,6 @@ use crate::log::{ErasableData, Index, NameKind};
 
 /// Whose keywords a message or an edit has.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct KeywordMatches {
     /// The users with a keyword in its text.
     pub now: BTreeSet<Index>,

@@ -63,9 +63,7 @@ pub(super) fn candidates(
                         && [EVERYBODY, user].iter().any(|user| it.mentioned.contains(user));
                 }
                 let is_called = [EVERYBODY, user].iter().any(|user| it.called.binary_search(user).is_ok());
-                let is_marked = it.thread.is_none()
-                    || chat.cluster_version() < 3
-                    || it.marked.binary_search(&user).is_ok();
+                let is_marked = it.thread.is_none() || it.marked.binary_search(&user).is_ok();
                 let is_reminder = conversation == ConversationId::User(user) && it.marked.contains(&user);
                 (it.author != user || is_reminder)
                     && (is_called || level == NotifyLevel::All && it.at == it.index && is_marked)

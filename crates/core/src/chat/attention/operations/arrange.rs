@@ -1,11 +1,11 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{
-    Act, AuditDetails, Consequences, Effects, Matter, Policy, Ruling, Scene, Senders,
-};
+use crate::chat::consequences::NoConsequences;
+use crate::chat::consequences::{Effects, Matter, Ruling};
 use crate::chat::operation::invalid::{InvalidKey, require};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, ConversationId, Refusal};
 use crate::log::{Index, Name, NameKind, NameRef};
@@ -29,12 +29,18 @@ pub struct Arrange {
 }
 
 impl OperationHandler for Arrange {
-    fn since_version(&self) -> u32 {
-        3
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
+        }
     }
 
     fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
@@ -54,6 +60,26 @@ impl OperationHandler for Arrange {
         self.section.iter_mut().filter(|section| **section != 0).collect()
     }
 
+    fn effects(&self, author: &NameRef) -> Effects {
+        let placement =
+            Matter::Placement.of_user(author).in_conversation(self.channel.as_ref(), self.with.as_ref());
+        let properties = [
+            self.favourite.map(|_| "favourite"),
+            self.section.map(|_| "section"),
+            self.closed.map(|_| "closed"),
+        ];
+        let mut effects = Effects::new().confidential();
+        for property in properties.iter().flatten() {
+            effects = effects.sets(placement.clone().keyed(property));
+        }
+        match self.section.filter(|section| *section != 0) {
+            Some(section) => effects.also(Ruling::Grant, Matter::Existence.of_entry(section)),
+            None => effects,
+        }
+    }
+}
+
+impl Rule for Arrange {
     fn use_state(&mut self, chat: &ChatState) {
         // The log must not hold a name that is never checked: a restore would list it.
         self.with.take_if(|_| self.channel.is_some());
@@ -100,42 +126,4 @@ impl OperationHandler for Arrange {
     }
 }
 
-impl Consequences for Arrange {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        let placement =
-            Matter::Placement.of_user(author).in_conversation(self.channel.as_ref(), self.with.as_ref());
-        let properties = [
-            self.favourite.map(|_| "favourite"),
-            self.section.map(|_| "section"),
-            self.closed.map(|_| "closed"),
-        ];
-        let mut effects = Effects::new().confidential();
-        for property in properties.iter().flatten() {
-            effects = effects.sets(placement.clone().keyed(property));
-        }
-        match self.section.filter(|section| *section != 0) {
-            Some(section) => effects.also(Ruling::Grant, Matter::Existence.of_entry(section)),
-            None => effects,
-        }
-    }
-
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
-        None
-    }
-
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
-        None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
-    }
-}
+impl NoConsequences for Arrange {}

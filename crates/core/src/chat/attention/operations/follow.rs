@@ -1,6 +1,8 @@
-use super::mark::{mark_handler, mark_operation};
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
-use crate::chat::operation::{ApplyContext, OperationHandler};
+use super::mark::{mark_handler, mark_operation, mark_rule};
+use crate::chat::consequences::NoConsequences;
+use crate::chat::consequences::{Effects, Matter};
+use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::views::Mark;
 use crate::chat::{ChatState, Refusal};
 use crate::log::NameRef;
@@ -16,6 +18,29 @@ mark_operation! {
 impl OperationHandler for Follow {
     mark_handler!();
 
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
+        }
+    }
+
+    fn effects(&self, author: &NameRef) -> Effects {
+        Effects::new()
+            .switches(Matter::Following.of_user(author).at(self.thread.unwrap_or(self.target)), !self.remove)
+    }
+}
+
+impl Rule for Follow {
+    mark_rule!();
+
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         if !self.remove {
             crate::chat::messages::operations::target::require_present(chat, self.target)?;
@@ -24,29 +49,4 @@ impl OperationHandler for Follow {
     }
 }
 
-impl Consequences for Follow {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        Effects::new()
-            .switches(Matter::Following.of_user(author).at(self.thread.unwrap_or(self.target)), !self.remove)
-    }
-
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
-        None
-    }
-
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
-        None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
-    }
-}
+impl NoConsequences for Follow {}

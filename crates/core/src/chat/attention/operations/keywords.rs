@@ -4,10 +4,11 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::attention::keywords::Folded;
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
+use crate::chat::consequences::{Act, Consequences, Effects, Matter, Scene};
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::operation::invalid::{InvalidKey, require};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameRef, Text};
@@ -17,7 +18,6 @@ const MAX_CHARACTERS: usize = 50;
 
 /// Sets the words and phrases that notify the author like a mention. Nobody else sees them. The previous ones are erased.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct SetKeywords {
     /// Up to 50, each of up to 50 characters. An empty list removes all.
     pub keywords: Vec<Text>,
@@ -31,12 +31,18 @@ impl SetKeywords {
 }
 
 impl OperationHandler for SetKeywords {
-    fn since_version(&self) -> u32 {
-        5
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
+        }
     }
 
     fn check(&mut self, is_restored: bool) -> Result<(), InvalidKey> {
@@ -64,6 +70,12 @@ impl OperationHandler for SetKeywords {
         self.keywords.iter_mut().map(|keyword| Field::Text("keywords", keyword)).collect()
     }
 
+    fn effects(&self, author: &NameRef) -> Effects {
+        Effects::new().sets(Matter::Keywords.of_user(author))
+    }
+}
+
+impl Rule for SetKeywords {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let lines =
             (!self.keywords.is_empty()).then(|| ErasableText::of_lines(context.index, &self.keywords));
@@ -90,14 +102,6 @@ fn fold(keyword: &str) -> Result<String, InvalidKey> {
 }
 
 impl Consequences for SetKeywords {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        Effects::new().sets(Matter::Keywords.of_user(author))
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         let had_some = scene.chat.attention.keywords.has_any(scene.context.author);
         had_some.then(|| format!("the keywords of {} were replaced or removed", scene.author()))
@@ -105,13 +109,5 @@ impl Consequences for SetKeywords {
 
     fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
         None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
     }
 }

@@ -42,14 +42,6 @@ pub(super) use mark_operation;
 /// The methods that the handlers of all such operations share.
 macro_rules! mark_handler {
     () => {
-        fn since_version(&self) -> u32 {
-            3
-        }
-
-        fn requester(&self) -> crate::chat::operation::Requester {
-            crate::chat::operation::Requester::Authenticated
-        }
-
         fn fields_mut(&mut self) -> Vec<crate::chat::operation::Field<'_>> {
             crate::chat::messages::operations::target::fields(&mut self.channel, &mut self.dst)
         }
@@ -61,7 +53,13 @@ macro_rules! mark_handler {
         fn references_mut(&mut self) -> Vec<&mut crate::log::Index> {
             [&mut self.target].into_iter().chain(&mut self.thread).collect()
         }
+    };
+}
+pub(super) use mark_handler;
 
+/// The method that the rules of all such operations share.
+macro_rules! mark_rule {
+    () => {
         fn authorize(
             &mut self,
             chat: &ChatState,
@@ -75,7 +73,7 @@ macro_rules! mark_handler {
         }
     };
 }
-pub(super) use mark_handler;
+pub(super) use mark_rule;
 
 /// The message that is marked.
 pub(super) struct Marked<'a> {

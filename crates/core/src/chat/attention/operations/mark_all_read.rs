@@ -1,8 +1,10 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
+use crate::chat::consequences::NoConsequences;
+use crate::chat::consequences::{Effects, Matter};
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
 use crate::log::NameRef;
@@ -12,14 +14,27 @@ use crate::log::NameRef;
 pub struct MarkAllRead {}
 
 impl OperationHandler for MarkAllRead {
-    fn since_version(&self) -> u32 {
-        3
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
+        }
     }
 
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn effects(&self, author: &NameRef) -> Effects {
+        // Somebody who has used the chat since must not lose what is unread there.
+        Effects::new().sets(Matter::AllRead.of_user(author)).yields_to(Matter::Existence.of_user(author))
     }
+}
 
+impl Rule for MarkAllRead {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         chat.attention.reminders.mark_read(context.author, None);
         chat.note(Change::AllRead { user: context.author });
@@ -27,29 +42,4 @@ impl OperationHandler for MarkAllRead {
     }
 }
 
-impl Consequences for MarkAllRead {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        // Somebody who has used the chat since must not lose what is unread there.
-        Effects::new().sets(Matter::AllRead.of_user(author)).yields_to(Matter::Existence.of_user(author))
-    }
-
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
-        None
-    }
-
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
-        None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
-    }
-}
+impl NoConsequences for MarkAllRead {}

@@ -1,6 +1,8 @@
-use super::mark::{mark_handler, mark_operation};
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
-use crate::chat::operation::{ApplyContext, OperationHandler};
+use super::mark::{mark_handler, mark_operation, mark_rule};
+use crate::chat::consequences::NoConsequences;
+use crate::chat::consequences::{Effects, Matter};
+use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::views::Mark;
 use crate::chat::{ChatState, Refusal};
 use crate::log::NameRef;
@@ -14,15 +16,18 @@ mark_operation! {
 impl OperationHandler for MarkUnread {
     mark_handler!();
 
-    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        crate::chat::messages::operations::target::require_present(chat, self.target)?;
-        self.marked().mark(chat, context, Mark::Unread)
-    }
-}
-
-impl Consequences for MarkUnread {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
+        }
     }
 
     fn effects(&self, author: &NameRef) -> Effects {
@@ -30,20 +35,15 @@ impl Consequences for MarkUnread {
             Matter::Reading.of_user(author).in_conversation(self.channel.as_ref(), self.dst.as_ref());
         Effects::new().sets(reading).yields_to(Matter::AllRead.of_user(author))
     }
+}
 
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
-        None
-    }
+impl Rule for MarkUnread {
+    mark_rule!();
 
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
-        None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        crate::chat::messages::operations::target::require_present(chat, self.target)?;
+        self.marked().mark(chat, context, Mark::Unread)
     }
 }
+
+impl NoConsequences for MarkUnread {}

@@ -1,8 +1,10 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
+use crate::chat::consequences::NoConsequences;
+use crate::chat::consequences::{Effects, Matter};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, ConversationId, Refusal};
 use crate::log::{Index, NameKind, NameRef};
@@ -43,12 +45,18 @@ impl SaveMarkers {
 }
 
 impl OperationHandler for SaveMarkers {
-    fn since_version(&self) -> u32 {
-        2
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Servidor
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Servidor,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -67,6 +75,19 @@ impl OperationHandler for SaveMarkers {
         markers.flat_map(|marker| [&mut marker.upto].into_iter().chain(&mut marker.thread)).collect()
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        let mut effects = Effects::new().with_loose_names();
+        for Marker { channel, with, users, .. } in &self.markers {
+            for user in users {
+                effects = effects
+                    .sets(Matter::Reading.of_user(user).in_conversation(channel.as_ref(), with.as_ref()));
+            }
+        }
+        effects
+    }
+}
+
+impl Rule for SaveMarkers {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         for marker in &self.markers {
             let Some(conversation) = marker.conversation() else { continue };
@@ -80,35 +101,4 @@ impl OperationHandler for SaveMarkers {
     }
 }
 
-impl Consequences for SaveMarkers {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Servidores, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        let mut effects = Effects::new().with_loose_names();
-        for Marker { channel, with, users, .. } in &self.markers {
-            for user in users {
-                effects = effects
-                    .sets(Matter::Reading.of_user(user).in_conversation(channel.as_ref(), with.as_ref()));
-            }
-        }
-        effects
-    }
-
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
-        None
-    }
-
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
-        None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
-    }
-}
+impl NoConsequences for SaveMarkers {}

@@ -1,8 +1,10 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
+use crate::chat::consequences::NoConsequences;
+use crate::chat::consequences::{Effects, Matter};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, ConversationId, NotifyLevel, Refusal};
 use crate::log::{NameKind, NameRef};
@@ -31,12 +33,18 @@ pub enum LevelChoice {
 }
 
 impl OperationHandler for SetNotifyLevel {
-    fn since_version(&self) -> u32 {
-        2
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -46,6 +54,14 @@ impl OperationHandler for SetNotifyLevel {
         channel.into_iter().chain(with).collect()
     }
 
+    fn effects(&self, author: &NameRef) -> Effects {
+        Effects::new().sets(
+            Matter::NotifyLevel.of_user(author).in_conversation(self.channel.as_ref(), self.with.as_ref()),
+        )
+    }
+}
+
+impl Rule for SetNotifyLevel {
     fn use_state(&mut self, _: &ChatState) {
         // The log must not hold a name that is never checked: a restore would list it.
         self.with.take_if(|_| self.channel.is_some());
@@ -81,30 +97,4 @@ impl OperationHandler for SetNotifyLevel {
     }
 }
 
-impl Consequences for SetNotifyLevel {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        Effects::new().sets(
-            Matter::NotifyLevel.of_user(author).in_conversation(self.channel.as_ref(), self.with.as_ref()),
-        )
-    }
-
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
-        None
-    }
-
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
-        None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
-    }
-}
+impl NoConsequences for SetNotifyLevel {}

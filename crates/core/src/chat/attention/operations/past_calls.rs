@@ -1,9 +1,11 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
+use crate::chat::consequences::NoConsequences;
+use crate::chat::consequences::{Effects, Matter};
 use crate::chat::messages::operations::target;
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal, Timeline};
 use crate::log::{Index, NameKind, NameRef};
@@ -35,12 +37,19 @@ impl PastCalls {
 }
 
 impl OperationHandler for PastCalls {
-    fn since_version(&self) -> u32 {
-        6
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Servidor
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Servidor,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            // Each backup takes the calls from the views, because a later edit may have ended some.
+            in_backups: false,
+            is_logged: false,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -57,6 +66,12 @@ impl OperationHandler for PastCalls {
         [&mut self.target, &mut self.called_at].into_iter().chain(&mut self.thread).collect()
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().yields_to(Matter::Text.of_entry(self.target))
+    }
+}
+
+impl Rule for PastCalls {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         context.require(false)?;
         let conversation = target::conversation(self.channel.as_ref(), self.dst.as_ref());
@@ -74,29 +89,4 @@ impl OperationHandler for PastCalls {
     }
 }
 
-impl Consequences for PastCalls {
-    fn policy() -> Policy {
-        // Each backup takes the calls from the views, because a later edit may have ended some.
-        Policy { senders: Senders::Servidores, in_backups: false, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().yields_to(Matter::Text.of_entry(self.target))
-    }
-
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
-        None
-    }
-
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
-        None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
-    }
-}
+impl NoConsequences for PastCalls {}

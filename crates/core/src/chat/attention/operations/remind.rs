@@ -1,8 +1,10 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
+use crate::chat::consequences::NoConsequences;
+use crate::chat::consequences::{Effects, Matter};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{Index, NameKind, NameRef};
 
@@ -21,12 +23,18 @@ impl Remind {
 }
 
 impl OperationHandler for Remind {
-    fn since_version(&self) -> u32 {
-        3
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Servidor
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Servidor,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -37,35 +45,17 @@ impl OperationHandler for Remind {
         vec![&mut self.target]
     }
 
-    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        chat.remind(context, self.target)
-    }
-}
-
-impl Consequences for Remind {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Servidores, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
     fn effects(&self, author: &NameRef) -> Effects {
         Effects::new()
             .requires(Matter::Saved.of_user(author).at(self.target))
             .yields_to(Matter::Saved.of_user(author).at(self.target))
     }
+}
 
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
-        None
-    }
-
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
-        None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
+impl Rule for Remind {
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        chat.remind(context, self.target)
     }
 }
+
+impl NoConsequences for Remind {}

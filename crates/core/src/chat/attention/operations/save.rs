@@ -1,8 +1,10 @@
-use super::mark::{mark_handler, mark_operation};
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
+use super::mark::{mark_handler, mark_operation, mark_rule};
+use crate::chat::consequences::NoConsequences;
+use crate::chat::consequences::{Effects, Matter};
 use crate::chat::messages::operations::target;
 use crate::chat::operation::invalid::{InvalidKey, normalize_time};
-use crate::chat::operation::{ApplyContext, OperationHandler};
+use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
 use crate::clock::timestamp;
@@ -21,9 +23,31 @@ mark_operation! {
 impl OperationHandler for SaveMessage {
     mark_handler!();
 
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
+        }
+    }
+
     fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
         normalize_time("remind_at", &mut self.remind_at)
     }
+
+    fn effects(&self, author: &NameRef) -> Effects {
+        Effects::new().switches(Matter::Saved.of_user(author).at(self.target), !self.remove)
+    }
+}
+
+impl Rule for SaveMessage {
+    mark_rule!();
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let (user, conversation) = (context.author, self.marked().require_readable(chat, context)?);
@@ -39,28 +63,4 @@ impl OperationHandler for SaveMessage {
     }
 }
 
-impl Consequences for SaveMessage {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        Effects::new().switches(Matter::Saved.of_user(author).at(self.target), !self.remove)
-    }
-
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
-        None
-    }
-
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
-        None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
-    }
-}
+impl NoConsequences for SaveMessage {}

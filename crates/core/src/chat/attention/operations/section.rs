@@ -1,12 +1,11 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{
-    Act, AuditDetails, Consequences, Effects, Matter, Policy, Ruling, Scene, Senders,
-};
+use crate::chat::consequences::{Act, Consequences, Effects, Matter, Ruling, Scene};
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::operation::invalid::{InvalidKey, normalize_line, require};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
 use crate::log::{ErasableData, Index, NameRef, Text};
@@ -29,12 +28,18 @@ pub struct SetSection {
 }
 
 impl OperationHandler for SetSection {
-    fn since_version(&self) -> u32 {
-        3
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
+        }
     }
 
     fn check(&mut self, is_restored: bool) -> Result<(), InvalidKey> {
@@ -59,6 +64,24 @@ impl OperationHandler for SetSection {
         self.section.iter_mut().collect()
     }
 
+    fn effects(&self, author: &NameRef) -> Effects {
+        let order = Matter::SectionOrder.of_user(author);
+        let mut effects = Effects::new().confidential();
+        let Some(section) = self.section else { return effects.also(Ruling::Set, order) };
+        if self.remove {
+            return effects.ends(Matter::Existence.of_entry(section)).also(Ruling::Set, order);
+        }
+        if self.name.is_some() || self.position.is_none() {
+            effects = effects.sets(Matter::SectionName.of_user(author).at(section));
+        }
+        if self.position.is_some() {
+            effects = effects.sets(order);
+        }
+        effects.also(Ruling::Grant, Matter::Existence.of_entry(section))
+    }
+}
+
+impl Rule for SetSection {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let own = chat.attention.personal.entry(context.author).or_default();
         let name = ErasableText::new(context.index, self.name.as_ref().unwrap_or(&"".into()));
@@ -90,26 +113,6 @@ impl OperationHandler for SetSection {
 }
 
 impl Consequences for SetSection {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        let order = Matter::SectionOrder.of_user(author);
-        let mut effects = Effects::new().confidential();
-        let Some(section) = self.section else { return effects.also(Ruling::Set, order) };
-        if self.remove {
-            return effects.ends(Matter::Existence.of_entry(section)).also(Ruling::Set, order);
-        }
-        if self.name.is_some() || self.position.is_none() {
-            effects = effects.sets(Matter::SectionName.of_user(author).at(section));
-        }
-        if self.position.is_some() {
-            effects = effects.sets(order);
-        }
-        effects.also(Ruling::Grant, Matter::Existence.of_entry(section))
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         let erases_name = self.section.is_some() && (self.remove || self.name.is_some());
         erases_name.then(|| format!("{} renamed or removed a section of their sidebar", scene.author()))
@@ -117,13 +120,5 @@ impl Consequences for SetSection {
 
     fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
         None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
     }
 }

@@ -1,14 +1,15 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Policy, Scene, Senders};
+use crate::chat::consequences::Effects;
+use crate::chat::consequences::NoConsequences;
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{Index, NameRef};
 
 /// Erases a status whose end has come. The coordinator writes this.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct EndStatus {
     /// The id of the person who has it.
     pub person: Index,
@@ -16,19 +17,29 @@ pub struct EndStatus {
     pub target: Index,
 }
 
-impl EndStatus {
-    pub(in crate::chat) const SINCE_VERSION: u32 = 6;
-}
+impl EndStatus {}
 
 impl OperationHandler for EndStatus {
-    fn since_version(&self) -> u32 {
-        Self::SINCE_VERSION
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Servidor,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: false,
+            is_logged: false,
+        }
     }
 
-    fn requester(&self) -> Requester {
-        Requester::Servidor
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new()
     }
+}
 
+impl Rule for EndStatus {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         context.require_native()?;
         // The person may have set another one meanwhile.
@@ -39,28 +50,4 @@ impl OperationHandler for EndStatus {
     }
 }
 
-impl Consequences for EndStatus {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Servidores, in_backups: false, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new()
-    }
-
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
-        None
-    }
-
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
-        None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
-    }
-}
+impl NoConsequences for EndStatus {}

@@ -3,9 +3,10 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::sessions::hex;
 use crate::chat::attention::subscriptions::StoredSubscription;
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
+use crate::chat::consequences::{Act, Consequences, Effects, Matter, Scene};
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal, SESSION_LIFETIME, SessionClaims, SessionKind};
 use crate::clock::WallTime;
 use crate::log::{Index, NameRef, Text};
@@ -53,12 +54,18 @@ impl Subscribe {
 }
 
 impl OperationHandler for Subscribe {
-    fn since_version(&self) -> u32 {
-        2
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: false,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -77,6 +84,20 @@ impl OperationHandler for Subscribe {
         self.0.session_until = Some(session.until);
     }
 
+    fn effects(&self, author: &NameRef) -> Effects {
+        // A browser belongs to the account that has subscribed it last.
+        let browser = Matter::Subscription.of_key(&self.0.id);
+        Effects::new()
+            .grants(Matter::Subscription.of_user(author).keyed(&self.0.id))
+            .sets(browser)
+            .requires(Matter::Activation.of_user(author))
+            .requires(Matter::Sessions.of_user(author).keyed(&self.0.session_id))
+            .yields_to(Matter::Sessions.of_user(author))
+            .yields_to(Matter::Password.of_user(author))
+    }
+}
+
+impl Rule for Subscribe {
     fn use_state(&mut self, chat: &ChatState) {
         self.0.signing_key = hex(&chat.push_signing_key().unwrap_or_default()).into();
     }
@@ -126,22 +147,6 @@ impl OperationHandler for Subscribe {
 }
 
 impl Consequences for Subscribe {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: false, fast_path: true }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        // A browser belongs to the account that has subscribed it last.
-        let browser = Matter::Subscription.of_key(&self.0.id);
-        Effects::new()
-            .grants(Matter::Subscription.of_user(author).keyed(&self.0.id))
-            .sets(browser)
-            .requires(Matter::Activation.of_user(author))
-            .requires(Matter::Sessions.of_user(author).keyed(&self.0.session_id))
-            .yields_to(Matter::Sessions.of_user(author))
-            .yields_to(Matter::Password.of_user(author))
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         let owner = scene.chat.attention.subscriptions.by_id.get(&self.0.id)?.user;
         (owner != scene.context.author).then(|| {
@@ -154,13 +159,5 @@ impl Consequences for Subscribe {
 
     fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
         None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
     }
 }

@@ -2,16 +2,16 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::attention::working_hours::time_zone;
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
+use crate::chat::consequences::{Act, Consequences, Effects, Matter, Scene};
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::operation::invalid::{InvalidKey, require};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{ErasableData, NameRef, Text};
 
 /// Sets the time zone in which others see the author's local time. Working hours have a zone of their own, which stays private.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct SetTimeZone {
     /// A name of the IANA database, such as `America/Sao_Paulo`. Without this key, the zone is removed.
     #[serde(default)]
@@ -26,12 +26,18 @@ impl SetTimeZone {
 }
 
 impl OperationHandler for SetTimeZone {
-    fn since_version(&self) -> u32 {
-        4
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
+        }
     }
 
     fn check(&mut self, is_restored: bool) -> Result<(), InvalidKey> {
@@ -49,6 +55,12 @@ impl OperationHandler for SetTimeZone {
         self.time_zone.iter_mut().map(|zone| Field::Text("time_zone", zone)).collect()
     }
 
+    fn effects(&self, author: &NameRef) -> Effects {
+        Effects::new().sets(Matter::TimeZone.of_user(author))
+    }
+}
+
+impl Rule for SetTimeZone {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let zone = self.time_zone.as_ref().map(|zone| ErasableText::new(context.index, zone));
         let personal = chat.attention.personal.entry(context.author).or_default();
@@ -59,14 +71,6 @@ impl OperationHandler for SetTimeZone {
 }
 
 impl Consequences for SetTimeZone {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        Effects::new().sets(Matter::TimeZone.of_user(author))
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         let had_one = scene.chat.personal(scene.context.author).time_zone.is_some();
         had_one.then(|| format!("the time zone of {} was replaced or removed", scene.author()))
@@ -74,13 +78,5 @@ impl Consequences for SetTimeZone {
 
     fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
         None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
     }
 }

@@ -1,8 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
+use crate::chat::consequences::{Act, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameRef, Text};
 
@@ -26,18 +27,30 @@ impl Unsubscribe {
 }
 
 impl OperationHandler for Unsubscribe {
-    fn since_version(&self) -> u32 {
-        2
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
         self.endpoint.as_mut().map(|endpoint| Field::Text("endpoint", endpoint)).into_iter().collect()
     }
 
+    fn effects(&self, author: &NameRef) -> Effects {
+        Effects::new().revokes(Matter::Subscription.of_user(author).keyed(&self.id))
+    }
+}
+
+impl Rule for Unsubscribe {
     fn use_state(&mut self, _: &ChatState) {
         self.endpoint = None;
     }
@@ -57,27 +70,11 @@ impl OperationHandler for Unsubscribe {
 }
 
 impl Consequences for Unsubscribe {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        Effects::new().revokes(Matter::Subscription.of_user(author).keyed(&self.id))
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         Some(format!("{} turned off push notifications in a browser", scene.author()))
     }
 
     fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
         None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
     }
 }

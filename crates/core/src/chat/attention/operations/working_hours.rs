@@ -2,10 +2,11 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::attention::working_hours::{Schedule, time_of_day, time_zone};
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
+use crate::chat::consequences::{Act, Consequences, Effects, Matter, Scene};
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::operation::invalid::{InvalidKey, require};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
 use crate::log::{ErasableData, NameRef, Text};
@@ -25,12 +26,18 @@ pub struct SetWorkingHours {
 }
 
 impl OperationHandler for SetWorkingHours {
-    fn since_version(&self) -> u32 {
-        3
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
+        }
     }
 
     fn check(&mut self, is_restored: bool) -> Result<(), InvalidKey> {
@@ -69,6 +76,12 @@ impl OperationHandler for SetWorkingHours {
         self.time_zone.iter_mut().map(|zone| Field::Text("time_zone", zone)).collect()
     }
 
+    fn effects(&self, author: &NameRef) -> Effects {
+        Effects::new().sets(Matter::WorkingHours.of_user(author))
+    }
+}
+
+impl Rule for SetWorkingHours {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let Self { time_zone, days, start, end } = self.clone();
         let schedule = time_zone.map(|zone| Schedule {
@@ -88,14 +101,6 @@ impl OperationHandler for SetWorkingHours {
 }
 
 impl Consequences for SetWorkingHours {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        Effects::new().sets(Matter::WorkingHours.of_user(author))
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         let had_one = scene.chat.personal(scene.context.author).working_hours.is_some();
         had_one.then(|| format!("the schedule of {} was replaced or removed", scene.author()))
@@ -103,13 +108,5 @@ impl Consequences for SetWorkingHours {
 
     fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
         None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
     }
 }

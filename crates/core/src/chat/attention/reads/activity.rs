@@ -4,12 +4,12 @@ use std::collections::BTreeSet;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::list::{self, CallKind, Item, ListPageOf, has_expired, is_in};
+use super::list::{self, CallKind, Item, has_expired, is_in};
 use super::unread::Reader;
 use crate::chat::attention::reminders::AppearedReminder;
-use crate::chat::messages::reads::full_message::{MessageForm, full_read};
 use crate::chat::messages::reads::messages::find::Stored;
 use crate::chat::query::{Asker, Audience, Limit, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::views::{ALL, CallRow, EVERYBODY, List, Order, Progress, Row, Tables, is_ticked};
 use crate::chat::{ConversationId, Refusal, Timeline};
 use crate::log::Index;
@@ -32,26 +32,19 @@ pub struct Activity {
 }
 
 impl QueryHandler for Activity {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: true,
+            compares_timestamps: false,
+        }
     }
+}
 
+impl QueryRule for Activity {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
-        self.plan_as(&asker, QueryReply::Activity)
-    }
-}
-
-full_read! {
-    /// Like `activity`, but each message comes with its preview, controls and repliers.
-    FullActivity(Activity)
-}
-
-impl Activity {
-    fn plan_as<M: MessageForm>(
-        &self,
-        asker: &Asker<'_>,
-        into_reply: fn(Box<ListPageOf<M>>) -> QueryReply,
-    ) -> Result<Plan, Refusal> {
         let (chat, user, Self { before, limit, unread }) = (asker.chat, asker.user()?, self.clone());
         let channels: Vec<_> = chat.channels_of(user).collect();
         let groups: Vec<_> =
@@ -72,18 +65,18 @@ impl Activity {
             finder.load(unread)
         };
         Ok(Plan::read(read, move |items, chat, find_mentions| {
-            let mut page = list::page::<M>(chat, user, &items, limit, find_mentions);
+            let mut page = list::page(chat, user, &items, limit, find_mentions);
             // Programs page by the last message's index, as elsewhere. That skips nothing if it is also the message's place.
             if let Some(end) = page
                 .messages
                 .iter()
-                .rposition(|listed| listed.at == listed.message.as_ref().index)
+                .rposition(|listed| listed.at == listed.message.index)
                 .filter(|_| page.more)
             {
                 page.messages.truncate(end + 1);
                 page.next = Some(page.messages[end].at);
             }
-            Ok(into_reply(Box::new(page)))
+            Ok(QueryReply::Activity(Box::new(page)))
         }))
     }
 }

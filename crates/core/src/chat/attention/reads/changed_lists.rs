@@ -2,31 +2,33 @@ use std::collections::BTreeMap;
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
-use serde_json::json;
 
 use crate::chat::query::{
-    Asker, Audience, BadKey, PAGE_BYTES, PAGE_ITEMS, Plan, Query, QueryHandler, QueryReply,
+    self, Asker, Audience, BadKey, Limit, PAGE_BYTES, PAGE_ITEMS, Plan, Query, QueryHandler, QueryReply,
 };
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::views::Tables;
 use crate::chat::{CLUSTER_VERSION, ChatState, Refusal};
 
-/// The reads whose replies a client keeps, and must check whenever it may have missed a signal.
-const LISTS: [&str; 10] = [
-    "apps",
-    "custom_emoji",
-    "full_preferences",
-    "handles",
-    "notices",
-    "own_mail",
-    "retention_policy",
-    "scheduled",
-    "sidebar",
-    "team",
-];
+/// Returns the first page of a list that a client keeps, and must check whenever it may have missed a signal.
+fn list(name: &str) -> Option<Query> {
+    Some(match name {
+        "apps" => query::ListApps::default().into(),
+        "custom_emoji" => query::CustomEmoji::default().into(),
+        "full_preferences" => query::Preferences::default().into(),
+        "handles" => query::ListHandles::default().into(),
+        "notices" => query::Notices::default().into(),
+        "own_mail" => query::DescribeOwnMail::default().into(),
+        "retention_policy" => query::RetentionPolicy::default().into(),
+        "scheduled" => query::ListScheduled { limit: Limit::new(PAGE_ITEMS), ..Default::default() }.into(),
+        "sidebar" => query::Sidebar::default().into(),
+        "team" => query::Team::default().into(),
+        _ => return None,
+    })
+}
 
 /// Asks several reads at once, and returns only the replies that differ from those that the client has.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ChangedLists {
     /// The names of the reads, each with the `tag` of the reply that the client has, or an empty text. They may be `apps`,
     /// `custom_emoji`, `full_preferences`, `handles`, `notices`, `own_mail`, `retention_policy`, `scheduled`, `sidebar` and `team`.
@@ -36,7 +38,6 @@ pub struct ChangedLists {
 
 /// The replies that have changed.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ListChanges {
     /// By the names of their reads.
     pub lists: BTreeMap<String, ChangedList>,
@@ -48,7 +49,6 @@ pub struct ListChanges {
 
 /// The present reply to one read.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ChangedList {
     /// It changes with the reply.
     pub tag: String,
@@ -58,22 +58,31 @@ pub struct ChangedList {
 }
 
 impl QueryHandler for ChangedLists {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
 
     fn check(&self) -> Result<(), BadKey> {
-        let are_lists = self.known.keys().all(|name| LISTS.contains(&name.as_str()));
+        let are_lists = self.known.keys().all(|name| list(name).is_some());
         if are_lists { Ok(()) } else { Err(BadKey::Range("known")) }
     }
+}
 
+impl QueryRule for ChangedLists {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let Asker { chat, live, now, time, user } = asker;
         let (mut replies, mut reads) = (Vec::new(), Vec::new());
-        for query in LISTS.into_iter().filter(|name| self.known.contains_key(*name)).map(first_page_of) {
-            match query.handler().plan(Asker { chat, live: &mut *live, now, time, user })? {
-                Plan::Reply(reply) => replies.push(reply),
-                Plan::Read(read) => reads.push(read),
+        for query in self.known.keys().filter_map(|name| list(name)) {
+            let name = query.wire_name();
+            match query.rule().plan(Asker { chat, live: &mut *live, now, time, user })? {
+                Plan::Reply(reply) => replies.push((name, reply)),
+                Plan::Read(read) => reads.push((name, read)),
                 other => unreachable!("no list is answered by {other:?}"),
             }
         }
@@ -81,11 +90,12 @@ impl QueryHandler for ChangedLists {
             return Ok(Plan::Reply(self.compare(chat, &replies)));
         }
         let query = self.clone();
-        let read =
-            |tables: &dyn Tables| -> Vec<_> { reads.into_iter().map(|read| read.run(tables)).collect() };
+        let read = |tables: &dyn Tables| -> Vec<_> {
+            reads.into_iter().map(|(name, read)| (name, read.run(tables))).collect()
+        };
         Ok(Plan::read(read, move |finishes, chat, find_mentions| {
-            for finish in finishes {
-                replies.push(finish.run(chat, find_mentions)?);
+            for (name, finish) in finishes {
+                replies.push((name, finish.run(chat, find_mentions)?));
             }
             Ok(query.compare(chat, &replies))
         }))
@@ -93,18 +103,18 @@ impl QueryHandler for ChangedLists {
 }
 
 impl ChangedLists {
-    fn compare(&self, chat: &ChatState, replies: &[QueryReply]) -> QueryReply {
+    fn compare(&self, chat: &ChatState, replies: &[(&str, QueryReply)]) -> QueryReply {
         let mut lists = BTreeMap::new();
         let mut room = PAGE_BYTES;
-        for reply in replies {
+        for &(name, ref reply) in replies {
             let encoded = serde_json::to_string(reply).expect("the keys of replies are texts");
             let tag = blake3::hash(encoded.as_bytes()).to_hex()[..16].to_owned();
-            if self.known.get(reply.wire_name()) == Some(&tag) {
+            if self.known.get(name) == Some(&tag) {
                 continue;
             }
             let rest = room.checked_sub(encoded.len());
             room = rest.unwrap_or(room);
-            lists.insert(reply.wire_name().to_owned(), ChangedList { tag, reply: rest.map(|_| encoded) });
+            lists.insert(name.to_owned(), ChangedList { tag, reply: rest.map(|_| encoded) });
         }
         let cluster_version = chat.cluster_version();
         QueryReply::ChangedLists(Box::new(ListChanges {
@@ -113,9 +123,4 @@ impl ChangedLists {
             supported_version: CLUSTER_VERSION,
         }))
     }
-}
-
-fn first_page_of(list: &str) -> Query {
-    let query = Query::read(list, json!({ "limit": PAGE_ITEMS }));
-    query.ok().flatten().expect("a list needs no keys")
 }

@@ -3,8 +3,8 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::messages::reads::full_message::{FullMessage, MessageForm};
 use crate::chat::messages::reads::messages::find::Stored;
+use crate::chat::messages::reads::messages::show;
 use crate::chat::query::{Limit, PAGE_BYTES, PresentMessage};
 use crate::chat::views::{List, Rows};
 use crate::chat::{ChatState, ConversationId, Record, Timeline};
@@ -13,9 +13,9 @@ use crate::log::Index;
 
 /// Messages from several conversations.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-pub struct ListPageOf<M> {
+pub struct ListPage {
     /// The newest first.
-    pub messages: Vec<ListedMessageOf<M>>,
+    pub messages: Vec<ListedMessage>,
     /// Whether there are older ones.
     pub more: bool,
     /// The `before` of the next page, if there is one.
@@ -26,17 +26,12 @@ pub struct ListPageOf<M> {
     pub all: Vec<Index>,
 }
 
-/// The reply to `activity`, `threads` and `saved`.
-pub type ListPage = ListPageOf<PresentMessage>;
-/// The reply to `full_activity`, `full_threads` and `full_saved`.
-pub type FullListPage = ListPageOf<FullMessage>;
-
 /// A message with its conversation.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-pub struct ListedMessageOf<M> {
+pub struct ListedMessage {
     /// The message as it is now.
     #[serde(flatten)]
-    pub message: M,
+    pub message: PresentMessage,
     /// The first name of its channel.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub channel: Option<String>,
@@ -58,9 +53,6 @@ pub struct ListedMessageOf<M> {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub remind_at: Option<String>,
 }
-
-/// A message in the reply to `activity`, `threads` and `saved`.
-pub type ListedMessage = ListedMessageOf<PresentMessage>;
 
 /// Why a message is meant for somebody.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -86,19 +78,20 @@ pub(super) struct Item {
 }
 
 /// Shows as many items as fit. One more than `limit` tells that the list goes on.
-pub(super) fn page<M: MessageForm>(
+pub(super) fn page(
     chat: &ChatState,
     user: Index,
     items: &[Item],
     limit: Limit,
     find_mentions: &dyn Fn(&mut Record),
-) -> ListPageOf<M> {
-    let (mut page, mut bytes) = (ListPageOf::default(), 0);
+) -> ListPage {
+    let (mut page, mut bytes) = (ListPage::default(), 0);
     for (position, &Item { ref stored, conversation, at, call, unread }) in items.iter().enumerate() {
-        let message = M::show(chat, stored, find_mentions).filter(|_| chat.may_open(user, conversation));
-        bytes += message.as_ref().map_or(0, M::size);
+        let message =
+            show::detailed(chat, stored, find_mentions).filter(|_| chat.may_open(user, conversation));
+        bytes += message.as_ref().map_or(0, show::size);
         if position == limit.get() || position > 0 && bytes > PAGE_BYTES {
-            return ListPageOf { more: true, next: Some(items[position - 1].at), ..page };
+            return ListPage { more: true, next: Some(items[position - 1].at), ..page };
         }
         let ((channel, with), title) =
             (chat.conversation_keys(conversation), chat.conversation_title(conversation));
@@ -106,7 +99,7 @@ pub(super) fn page<M: MessageForm>(
         let remind_at = reminder.map(|reminder| timestamp::format(reminder.time));
         let call = reminder.and_then(|reminder| reminder.appeared).map(|_| CallKind::Reminder).or(call);
         let unread = unread || reminder.is_some_and(|reminder| reminder.is_unread);
-        page.messages.extend(message.map(|message| ListedMessageOf {
+        page.messages.extend(message.map(|message| ListedMessage {
             message,
             channel,
             title,

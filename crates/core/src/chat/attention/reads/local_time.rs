@@ -2,13 +2,13 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::{ChatState, Refusal};
 use crate::clock::timestamp;
 use crate::log::{Index, NameKind, NameRef};
 
 /// Tells in which time zone somebody is, and whether they are off work.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct LocalTime {
     /// Their name.
     pub person: NameRef,
@@ -23,7 +23,6 @@ impl LocalTime {
 
 /// The zone that a person has set with `time_zone`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct PersonZone {
     /// A name of the IANA database. It is absent if they have set none, or are deactivated.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -41,14 +40,22 @@ impl ChatState {
 }
 
 impl QueryHandler for LocalTime {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
 
     fn names_mut(&mut self) -> Vec<(NameKind, &mut NameRef)> {
         vec![(NameKind::User, &mut self.person)]
     }
+}
 
+impl QueryRule for LocalTime {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let chat = asker.chat;
         let person = self.person.name().and_then(|name| chat.user_names().find_listed(name));

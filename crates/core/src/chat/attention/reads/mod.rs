@@ -2,7 +2,6 @@
 
 pub(in crate::chat) mod activity;
 pub(in crate::chat) mod changed_lists;
-pub(in crate::chat) mod full_presence;
 pub(in crate::chat) mod list;
 pub(in crate::chat) mod local_time;
 pub(in crate::chat) mod preferences;

@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 use crate::chat::attention::working_hours::Schedule;
 use crate::chat::operation::SetWorkingHours;
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::{NotifyLevel, Refusal};
 use crate::clock::{WallTime, timestamp};
 
@@ -30,6 +31,12 @@ pub struct ChosenPreferences {
     /// When they next begin or end.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub hours_change_at: Option<String>,
+    /// The level of the channels that are not among the `conversations`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub default_level: Option<NotifyLevel>,
+    /// The words and phrases that notify them like a mention.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub keywords: Vec<String>,
 }
 
 /// The level of one conversation.
@@ -46,64 +53,19 @@ pub struct ChosenLevel {
 }
 
 impl QueryHandler for Preferences {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
+}
 
+impl QueryRule for Preferences {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
-        Ok(Plan::Reply(QueryReply::Preferences(Box::new(ChosenPreferences::of(&asker)?))))
-    }
-}
-
-/// Like `preferences`, with the asker's keywords and their default level for channels.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
-pub struct FullPreferences {}
-
-impl From<Preferences> for FullPreferences {
-    fn from(Preferences {}: Preferences) -> Self {
-        Self {}
-    }
-}
-
-/// The choices of a user, with those of cluster version 5 and later.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
-pub struct AllPreferences {
-    /// The keys that every release returns.
-    #[serde(flatten)]
-    pub chosen: ChosenPreferences,
-    /// The level of the channels that are not among the `conversations`. A gateway leaves this key out while an upgrade is unfinished.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub default_level: Option<NotifyLevel>,
-    /// The words and phrases that notify them like a mention.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub keywords: Vec<String>,
-}
-
-impl From<ChosenPreferences> for AllPreferences {
-    fn from(chosen: ChosenPreferences) -> Self {
-        Self { chosen, ..Self::default() }
-    }
-}
-
-impl QueryHandler for FullPreferences {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
-    }
-
-    fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
-        let user = asker.user()?;
-        Ok(Plan::Reply(QueryReply::FullPreferences(Box::new(AllPreferences {
-            chosen: ChosenPreferences::of(&asker)?,
-            default_level: Some(asker.chat.default_level(user)),
-            keywords: asker.chat.attention.keywords.of(user).map(str::to_owned).collect(),
-        }))))
-    }
-}
-
-impl ChosenPreferences {
-    fn of(asker: &Asker<'_>) -> Result<Self, Refusal> {
         let (chat, user) = (asker.chat, asker.user()?);
         let chosen = chat.attention.preferences.get(&user);
         let levels = chosen.into_iter().flat_map(|chosen| &chosen.levels);
@@ -121,6 +83,15 @@ impl ChosenPreferences {
             });
         let (off_hours, change) = chat.off_hours(user, asker.time);
         let hours_change_at = change.map(timestamp::format);
-        Ok(Self { conversations, paused, paused_until, working_hours, off_hours, hours_change_at })
+        Ok(Plan::Reply(QueryReply::Preferences(Box::new(ChosenPreferences {
+            conversations,
+            paused,
+            paused_until,
+            working_hours,
+            off_hours,
+            hours_change_at,
+            default_level: Some(chat.default_level(user)),
+            keywords: chat.attention.keywords.of(user).map(str::to_owned).collect(),
+        }))))
     }
 }

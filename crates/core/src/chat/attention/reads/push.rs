@@ -4,6 +4,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::{Refusal, Subscription};
 
 /// After this time a browser is asked to subscribe again. More often would fill the log, and much less often would let it expire.
@@ -28,10 +29,18 @@ pub struct PushInfo {
 }
 
 impl QueryHandler for PushStatus {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
+}
 
+impl QueryRule for PushStatus {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (user, stored) = (asker.user()?, &asker.chat.attention.subscriptions.by_id);
         let stored = self.endpoint.as_deref().and_then(|endpoint| stored.get(&Subscription::id_of(endpoint)));

@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 use crate::chat::query::{
     Asker, Audience, BadKey, Plan, QueryHandler, QueryReply, conversation_names, require_conversation,
 };
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::{ConversationId, Refusal, Signal};
 use crate::log::{Index, NameKind, NameRef};
 
@@ -24,8 +25,14 @@ pub struct MarkRead {
 }
 
 impl QueryHandler for MarkRead {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: false,
+            is_live: true,
+            compares_timestamps: false,
+        }
     }
 
     fn names_mut(&mut self) -> Vec<(NameKind, &mut NameRef)> {
@@ -35,7 +42,9 @@ impl QueryHandler for MarkRead {
     fn check(&self) -> Result<(), BadKey> {
         require_conversation(self.channel.as_ref(), self.with.as_ref())
     }
+}
 
+impl QueryRule for MarkRead {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, user) = (asker.chat, asker.user()?);
         let conversation = asker.conversation(self.channel.as_ref(), self.with.as_ref())?;

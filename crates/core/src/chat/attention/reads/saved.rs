@@ -1,10 +1,10 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::list::{self, Item, ListPageOf, has_expired};
-use crate::chat::messages::reads::full_message::{MessageForm, full_read};
+use super::list::{self, Item, ListPage, has_expired};
 use crate::chat::messages::reads::messages::find::Stored;
 use crate::chat::query::{Asker, Audience, Limit, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::views::Tables;
 use crate::chat::{Refusal, Timeline};
 use crate::log::Index;
@@ -21,26 +21,19 @@ pub struct SavedMessages {
 }
 
 impl QueryHandler for SavedMessages {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
+}
 
+impl QueryRule for SavedMessages {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
-        self.plan_as(&asker, QueryReply::SavedMessages)
-    }
-}
-
-full_read! {
-    /// Like `saved`, but each message comes with its preview, controls and repliers.
-    FullSavedMessages(SavedMessages)
-}
-
-impl SavedMessages {
-    fn plan_as<M: MessageForm>(
-        &self,
-        asker: &Asker<'_>,
-        into_reply: fn(Box<ListPageOf<M>>) -> QueryReply,
-    ) -> Result<Plan, Refusal> {
         let (chat, user, Self { before, limit }) = (asker.chat, asker.user()?, self.clone());
         let older = chat.personal(user).saved.range(..before.unwrap_or(Index::MAX)).rev();
         let mut saved: Vec<_> =
@@ -55,8 +48,8 @@ impl SavedMessages {
             (saved.iter().filter_map(item).take(limit.get() + 1).collect(), all.collect())
         };
         Ok(Plan::read(read, move |(items, all), chat, find_mentions| {
-            let page = ListPageOf { all, ..list::page::<M>(chat, user, &items, limit, find_mentions) };
-            Ok(into_reply(Box::new(page)))
+            let page = ListPage { all, ..list::page(chat, user, &items, limit, find_mentions) };
+            Ok(QueryReply::SavedMessages(Box::new(page)))
         }))
     }
 }

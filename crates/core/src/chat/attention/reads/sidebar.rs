@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 use crate::chat::Refusal;
 use crate::chat::attention::personal::Placement;
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::log::Index;
 
 /// Tells how the asker has arranged their conversations.
@@ -49,10 +50,18 @@ pub struct ArrangedConversation {
 }
 
 impl QueryHandler for Sidebar {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
+}
 
+impl QueryRule for Sidebar {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, user) = (asker.chat, asker.user()?);
         let own = chat.personal(user);

@@ -3,10 +3,10 @@ use std::cmp::Reverse;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::list::{self, Item, ListPageOf, is_in};
-use crate::chat::messages::reads::full_message::{MessageForm, full_read};
+use super::list::{self, Item, is_in};
 use crate::chat::messages::reads::messages::find::{Stored, conversation_of};
 use crate::chat::query::{Asker, Audience, Limit, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::views::{List, Row, RowKind, Tables};
 use crate::chat::{Refusal, Timeline};
 use crate::log::Index;
@@ -23,26 +23,19 @@ pub struct Threads {
 }
 
 impl QueryHandler for Threads {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
+}
 
+impl QueryRule for Threads {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
-        self.plan_as(&asker, QueryReply::Threads)
-    }
-}
-
-full_read! {
-    /// Like `threads`, but each message comes with its preview, controls and repliers.
-    FullThreads(Threads)
-}
-
-impl Threads {
-    fn plan_as<M: MessageForm>(
-        &self,
-        asker: &Asker<'_>,
-        into_reply: fn(Box<ListPageOf<M>>) -> QueryReply,
-    ) -> Result<Plan, Refusal> {
         let (user, Self { before, limit }) = (asker.user()?, self.clone());
         let channels: Vec<_> = asker.chat.channels_of(user).collect();
         let read = move |tables: &dyn Tables| -> Vec<Item> {
@@ -66,7 +59,7 @@ impl Threads {
             threads.into_iter().filter_map(item).take(limit.get() + 1).collect()
         };
         Ok(Plan::read(read, move |items, chat, find_mentions| {
-            Ok(into_reply(Box::new(list::page::<M>(chat, user, &items, limit, find_mentions))))
+            Ok(QueryReply::Threads(Box::new(list::page(chat, user, &items, limit, find_mentions))))
         }))
     }
 }

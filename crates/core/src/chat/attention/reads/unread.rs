@@ -9,6 +9,7 @@ pub use self::tracker::{Advance, PackedTracker, UnreadTracker};
 use super::list::has_expired;
 use crate::chat::Refusal;
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::views::Tables;
 use crate::log::Index;
 
@@ -120,10 +121,18 @@ pub struct UnreadThread {
 }
 
 impl QueryHandler for Unread {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: true,
+            compares_timestamps: false,
+        }
     }
+}
 
+impl QueryRule for Unread {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let user = asker.user()?;
         let channels: Vec<_> = asker.chat.channels_of(user).collect();

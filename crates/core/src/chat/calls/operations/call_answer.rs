@@ -1,15 +1,15 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::calls::SINCE_VERSION;
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Policy, Scene, Senders};
+use crate::chat::consequences::Effects;
+use crate::chat::consequences::NoConsequences;
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{Index, NameRef};
 
 /// Records that somebody has answered a call that rang, so that the next coordinator does not mark it as missed.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct NoteCallAnswer {
     /// The index of the call's message.
     pub target: Index,
@@ -24,14 +24,26 @@ impl NoteCallAnswer {
 }
 
 impl OperationHandler for NoteCallAnswer {
-    fn since_version(&self) -> u32 {
-        SINCE_VERSION
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Servidor,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: false,
+            is_logged: false,
+        }
     }
 
-    fn requester(&self) -> Requester {
-        Requester::Servidor
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new()
     }
+}
 
+impl Rule for NoteCallAnswer {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         context.require_native()?;
         if let Some(call) = chat.calls.running.get_mut(&self.target) {
@@ -41,28 +53,4 @@ impl OperationHandler for NoteCallAnswer {
     }
 }
 
-impl Consequences for NoteCallAnswer {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Servidores, in_backups: false, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new()
-    }
-
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
-        None
-    }
-
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
-        None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
-    }
-}
+impl NoConsequences for NoteCallAnswer {}

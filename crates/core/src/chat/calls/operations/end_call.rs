@@ -3,9 +3,11 @@ use std::time::Duration;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::calls::{RunningCall, SINCE_VERSION};
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Policy, Scene, Senders};
+use crate::chat::calls::RunningCall;
+use crate::chat::consequences::Effects;
+use crate::chat::consequences::NoConsequences;
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal, Timeline};
 use crate::clock::WallTime;
@@ -13,7 +15,6 @@ use crate::log::{Index, NameKind, NameRef};
 
 /// Ends a call that is empty or missed. The coordinator writes this. It is in no conversation, so released clients never meet it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct EndCall {
     /// The index of the call's message.
     pub target: Index,
@@ -46,12 +47,18 @@ impl EndCall {
 }
 
 impl OperationHandler for EndCall {
-    fn since_version(&self) -> u32 {
-        SINCE_VERSION
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Servidor
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Servidor,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -65,6 +72,12 @@ impl OperationHandler for EndCall {
         vec![&mut self.target]
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new()
+    }
+}
+
+impl Rule for EndCall {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let message = self.target;
         // A backup has the start as an ordinary message.
@@ -82,28 +95,4 @@ impl OperationHandler for EndCall {
     }
 }
 
-impl Consequences for EndCall {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Servidores, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new()
-    }
-
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
-        None
-    }
-
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
-        None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
-    }
-}
+impl NoConsequences for EndCall {}

@@ -3,16 +3,15 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::Refusal;
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::log::Index;
 
 /// Lists the running calls in the conversations that the asker may read.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ListCalls {}
 
 /// The running calls.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct CallList {
     /// Whether this chat has calls.
     pub available: bool,
@@ -24,7 +23,6 @@ pub struct CallList {
 
 /// A running call.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct CallInfo {
     /// The index of the message that has started it.
     pub call: Index,
@@ -45,10 +43,18 @@ pub struct CallInfo {
 }
 
 impl QueryHandler for ListCalls {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: true,
+            compares_timestamps: false,
+        }
     }
+}
 
+impl QueryRule for ListCalls {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let chat = asker.chat;
         let user = asker.user()?;

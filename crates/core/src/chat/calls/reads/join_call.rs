@@ -3,12 +3,12 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::calls::rooms::{Identity, Room};
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::{Refusal, SessionClaims};
 use crate::log::Index;
 
 /// Checks that the asker may be in a call, and stops its ringing for them. A gateway asks this before it connects a browser.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct JoinCall {
     /// The index of the call's message. Without it, an administrator gets a test call.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -30,7 +30,6 @@ impl JoinCall {
 
 /// Where a gateway connects a browser, and as whom. None of it is a secret.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct CallAdmission {
     /// The name of the room in LiveKit.
     pub room: String,
@@ -41,10 +40,18 @@ pub struct CallAdmission {
 }
 
 impl QueryHandler for JoinCall {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: false,
+            is_live: true,
+            compares_timestamps: false,
+        }
     }
+}
 
+impl QueryRule for JoinCall {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let chat = asker.chat;
         let user = asker.user()?;

@@ -1,11 +1,10 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::invalid::{InvalidKey, require};
 use crate::chat::operation::{ApplyContext, ConversationRef, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
 
@@ -23,12 +22,18 @@ pub struct SetAnnouncements {
 }
 
 impl OperationHandler for SetAnnouncements {
-    fn since_version(&self) -> u32 {
-        3
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
     fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
@@ -47,6 +52,16 @@ impl OperationHandler for SetAnnouncements {
         Some(ConversationRef::Channel(&self.channel))
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().sets(Matter::Posters.of_channel(&self.channel))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails { remove: Some(self.remove), ..AuditDetails::default() }
+    }
+}
+
+impl Rule for SetAnnouncements {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         context.require(true)?;
         let channel = chat.require_moderator(context, &self.channel)?;
@@ -60,14 +75,6 @@ impl OperationHandler for SetAnnouncements {
 }
 
 impl Consequences for SetAnnouncements {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().sets(Matter::Posters.of_channel(&self.channel))
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         (!self.remove).then(|| format!("posting in #{} was restricted", scene.channel(&self.channel)))
     }
@@ -75,13 +82,5 @@ impl Consequences for SetAnnouncements {
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
         let action = if self.remove { AuditAction::OpenPosting } else { AuditAction::RestrictPosting };
         Some(Act { user: 0, ..scene.act(action) })
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails { remove: Some(self.remove), ..AuditDetails::logged() }
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
     }
 }

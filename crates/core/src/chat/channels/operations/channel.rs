@@ -2,10 +2,9 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::channels::permissions::ChannelAccess;
-use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Origin, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, Consequences, Effects, Matter, Origin, Scene};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, ConversationId, Refusal};
 use crate::log::{NameKind, NameRef};
 
@@ -20,18 +19,36 @@ pub struct CreateChannel {
 }
 
 impl OperationHandler for CreateChannel {
-    fn since_version(&self) -> u32 {
-        1
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Anybody,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
+        }
     }
 
-    fn requester(&self) -> Requester {
-        if self.private { Requester::Authenticated } else { Requester::Anybody }
+    fn adjust(&self, facts: &mut OperationFacts) {
+        facts.requester = if self.private { Requester::Authenticated } else { Requester::Anybody };
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
         vec![Field::NewName(NameKind::Channel, "channel", &mut self.channel)]
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        let origin = if self.private { Origin::PrivateChannel } else { Origin::PublicChannel };
+        // Restoring a public channel gives a namesake in the chat the backup's owner.
+        Effects::new().introduces(origin, &self.channel).yields_to(Matter::Owner.of_channel(&self.channel))
+    }
+}
+
+impl Rule for CreateChannel {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         // Bots and first visitors create public channels before the restore begins. Their owner is the backup's.
         if let NameRef::ById(channel) = self.channel
@@ -62,16 +79,6 @@ impl OperationHandler for CreateChannel {
 }
 
 impl Consequences for CreateChannel {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        let origin = if self.private { Origin::PrivateChannel } else { Origin::PublicChannel };
-        // Restoring a public channel gives a namesake in the chat the backup's owner.
-        Effects::new().introduces(origin, &self.channel).yields_to(Matter::Owner.of_channel(&self.channel))
-    }
-
     fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
         None
     }
@@ -79,13 +86,5 @@ impl Consequences for CreateChannel {
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
         let has_owner = scene.context.is_authenticated && scene.context.author != 0;
         has_owner.then(|| Act { is_private: self.private, ..scene.act(AuditAction::CreateChannel) })
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
     }
 }

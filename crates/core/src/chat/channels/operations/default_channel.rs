@@ -1,10 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
 
@@ -19,18 +18,34 @@ pub struct SetDefaultChannel {
 }
 
 impl OperationHandler for SetDefaultChannel {
-    fn since_version(&self) -> u32 {
-        2
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
         vec![Field::ExistingName(NameKind::Channel, "channel", &mut self.channel)]
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().switches(Matter::DefaultChannel.of_channel(&self.channel), !self.remove)
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails { remove: Some(self.remove), ..AuditDetails::default() }
+    }
+}
+
+impl Rule for SetDefaultChannel {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let channel = chat.require_participant(context, &self.channel)?;
         let is_allowed = context.is_restored || chat.may_set_default(context.author, channel);
@@ -48,14 +63,6 @@ impl OperationHandler for SetDefaultChannel {
 }
 
 impl Consequences for SetDefaultChannel {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().switches(Matter::DefaultChannel.of_channel(&self.channel), !self.remove)
-    }
-
     fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
         None
     }
@@ -63,13 +70,5 @@ impl Consequences for SetDefaultChannel {
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
         let action = if self.remove { AuditAction::RemoveDefault } else { AuditAction::AddDefault };
         Some(scene.act(action))
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails { remove: Some(self.remove), ..AuditDetails::logged() }
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
     }
 }

@@ -6,8 +6,10 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::channels::permissions::ChannelAccess;
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Origin, Policy, Scene, Senders};
+use crate::chat::consequences::NoConsequences;
+use crate::chat::consequences::{Effects, Origin};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, OperationReply, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, ConversationId, Refusal};
 use crate::log::{Index, Name, NameKind, NameRef, Salt};
 
@@ -59,12 +61,18 @@ fn group_of(chat: &ChatState, people: &BTreeSet<Index>) -> Option<Index> {
 }
 
 impl OperationHandler for CreateGroup {
-    fn since_version(&self) -> u32 {
-        2
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -78,6 +86,14 @@ impl OperationHandler for CreateGroup {
         self.channel = Some(Name { display: name.clone(), key: name }.into());
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new()
+            .introduces(Origin::Group, self.channel.as_ref().unwrap_or(&NameRef::NONE))
+            .confidential()
+    }
+}
+
+impl Rule for CreateGroup {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         self.users.iter().try_for_each(|user| chat.user_names().require(user, Refusal::NoSuchUser))?;
         let people: BTreeSet<Index> =
@@ -116,30 +132,4 @@ impl OperationHandler for CreateGroup {
     }
 }
 
-impl Consequences for CreateGroup {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new()
-            .introduces(Origin::Group, self.channel.as_ref().unwrap_or(&NameRef::NONE))
-            .confidential()
-    }
-
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
-        None
-    }
-
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
-        None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
-    }
-}
+impl NoConsequences for CreateGroup {}

@@ -1,10 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, ConversationRef, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
 
@@ -18,16 +17,18 @@ pub struct InviteToChannel {
 }
 
 impl OperationHandler for InviteToChannel {
-    fn since_version(&self) -> u32 {
-        1
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
-    }
-
-    fn author_key(&self) -> &'static str {
-        "by"
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "by",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -41,6 +42,15 @@ impl OperationHandler for InviteToChannel {
         Some(ConversationRef::Channel(&self.channel))
     }
 
+    fn effects(&self, author: &NameRef) -> Effects {
+        Effects::new()
+            .grants(Matter::Membership.of_user(&self.user).in_channel(&self.channel))
+            .grants(Matter::Admission.of_user(&self.user).in_channel(&self.channel))
+            .allowed_in(&self.channel, author)
+    }
+}
+
+impl Rule for InviteToChannel {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let (channel, user) =
             (chat.require_participant(context, &self.channel)?, self.user.id(context.index));
@@ -54,30 +64,11 @@ impl OperationHandler for InviteToChannel {
 }
 
 impl Consequences for InviteToChannel {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        Effects::new()
-            .grants(Matter::Membership.of_user(&self.user).in_channel(&self.channel))
-            .grants(Matter::Admission.of_user(&self.user).in_channel(&self.channel))
-            .allowed_in(&self.channel, author)
-    }
-
     fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
         None
     }
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
         Some(scene.act(AuditAction::AddMember))
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::logged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
     }
 }

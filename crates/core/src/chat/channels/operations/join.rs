@@ -1,8 +1,10 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
+use crate::chat::consequences::NoConsequences;
+use crate::chat::consequences::{Effects, Matter};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, OperationReply, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::clock::WallTime;
 use crate::log::{Name, NameKind, NameRef};
@@ -16,18 +18,37 @@ pub struct Join {
 }
 
 impl OperationHandler for Join {
-    fn since_version(&self) -> u32 {
-        1
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
         vec![Field::ExistingName(NameKind::Channel, "channel", &mut self.channel)]
     }
 
+    fn effects(&self, author: &NameRef) -> Effects {
+        let membership = Matter::Membership.of_user(author).in_channel(&self.channel);
+        // Nobody enters a private channel by themselves, but the client of a member may join again.
+        let as_member = Effects::new().requires(membership.clone());
+        Effects::new()
+            .grants(membership)
+            .requires(Matter::Admission.of_user(author).in_channel(&self.channel))
+            .requires(Matter::FullMembership.of_user(author))
+            .or_if_private(as_member)
+    }
+}
+
+impl Rule for Join {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         chat.user_names().require(&NameRef::ById(context.author), Refusal::NoSuchUser)?;
         let channel = chat.require_participant(context, &self.channel)?;
@@ -47,35 +68,4 @@ impl OperationHandler for Join {
     }
 }
 
-impl Consequences for Join {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        let membership = Matter::Membership.of_user(author).in_channel(&self.channel);
-        // Nobody enters a private channel by themselves, but the client of a member may join again.
-        let as_member = Effects::new().requires(membership.clone());
-        Effects::new()
-            .grants(membership)
-            .requires(Matter::Admission.of_user(author).in_channel(&self.channel))
-            .requires(Matter::FullMembership.of_user(author))
-            .or_if_private(as_member)
-    }
-
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
-        None
-    }
-
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
-        None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
-    }
-}
+impl NoConsequences for Join {}

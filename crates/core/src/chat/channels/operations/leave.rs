@@ -1,8 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
+use crate::chat::consequences::{Act, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, OperationReply, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
 use crate::log::{Name, NameKind, NameRef};
@@ -16,18 +17,34 @@ pub struct Leave {
 }
 
 impl OperationHandler for Leave {
-    fn since_version(&self) -> u32 {
-        1
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
         vec![Field::ExistingName(NameKind::Channel, "channel", &mut self.channel)]
     }
 
+    fn effects(&self, author: &NameRef) -> Effects {
+        let membership = Matter::Membership.of_user(author).in_channel(&self.channel);
+        let effects = Effects::new().revokes(membership.clone());
+        // Somebody who has removed others since may be the last who can read the channel.
+        let moderation = Matter::Moderation.of_user(author).in_channel(&self.channel);
+        effects.clone().or_if_private(effects.requires(membership).yields_to(moderation))
+    }
+}
+
+impl Rule for Leave {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         chat.user_names().require(&NameRef::ById(context.author), Refusal::NoSuchUser)?;
         // A banned user may leave, too.
@@ -54,18 +71,6 @@ impl OperationHandler for Leave {
 }
 
 impl Consequences for Leave {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        let membership = Matter::Membership.of_user(author).in_channel(&self.channel);
-        let effects = Effects::new().revokes(membership.clone());
-        // Somebody who has removed others since may be the last who can read the channel.
-        let moderation = Matter::Moderation.of_user(author).in_channel(&self.channel);
-        effects.clone().or_if_private(effects.requires(membership).yields_to(moderation))
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         if !scene.chat.may_read(None, scene.id(&self.channel)) {
             return Some(format!(
@@ -82,13 +87,5 @@ impl Consequences for Leave {
 
     fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
         None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
     }
 }

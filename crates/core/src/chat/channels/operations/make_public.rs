@@ -3,16 +3,14 @@ use serde::{Deserialize, Serialize};
 
 use super::group::CreateGroup;
 use crate::chat::accounts::roles::OPERATOR;
-use crate::chat::consequences::{
-    Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, ConversationRef, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{Index, NameKind, NameRef};
 
 /// Makes a private channel public for good, with its whole history. Only for operators.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct MakePublic {
     /// The channel, which is neither a group nor an imported private conversation.
     pub channel: NameRef,
@@ -29,12 +27,18 @@ impl MakePublic {
 }
 
 impl OperationHandler for MakePublic {
-    fn since_version(&self) -> u32 {
-        4
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::AuthenticatedOrOperator
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Operator,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -45,6 +49,12 @@ impl OperationHandler for MakePublic {
         Some(ConversationRef::Channel(&self.channel))
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().grants(Matter::Visibility.of_channel(&self.channel))
+    }
+}
+
+impl Rule for MakePublic {
     /// An imported private conversation that does not have the size of a group is a private channel. Only its first name shows that.
     fn check_texts(&self, chat: &ChatState, author: Index) -> Result<(), Refusal> {
         if author != OPERATOR {
@@ -77,27 +87,11 @@ impl OperationHandler for MakePublic {
 }
 
 impl Consequences for MakePublic {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Operators, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().grants(Matter::Visibility.of_channel(&self.channel))
-    }
-
     fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
         None
     }
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        Some(Act { is_private: false, ..scene.act(LaterAction::MakePublic) })
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::logged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
+        Some(Act { is_private: false, ..scene.act(AuditAction::MakePublic) })
     }
 }

@@ -3,13 +3,12 @@ use std::hash::{Hash, Hasher};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Origin, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, Consequences, Effects, Matter, Origin, Scene};
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::operation::{
     ApplyContext, ConversationRef, Field, OperationHandler, OperationReply, Requester,
 };
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{Name, NameKind, NameRef, Text};
 
@@ -46,12 +45,18 @@ impl RenameChannel {
 }
 
 impl OperationHandler for RenameChannel {
-    fn since_version(&self) -> u32 {
-        2
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -64,6 +69,16 @@ impl OperationHandler for RenameChannel {
         Some(ConversationRef::Channel(&self.channel))
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        let effects = Effects::new().sets(Matter::Title.of_channel(&self.channel));
+        match self.name.as_ref().filter(|name| **name != self.channel) {
+            Some(name) => effects.introduces(Origin::Alias, name),
+            None => effects,
+        }
+    }
+}
+
+impl Rule for RenameChannel {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let channel = chat.require_moderator(context, &self.channel)?;
         match &self.name {
@@ -89,31 +104,11 @@ impl OperationHandler for RenameChannel {
 }
 
 impl Consequences for RenameChannel {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        let effects = Effects::new().sets(Matter::Title.of_channel(&self.channel));
-        match self.name.as_ref().filter(|name| **name != self.channel) {
-            Some(name) => effects.introduces(Origin::Alias, name),
-            None => effects,
-        }
-    }
-
     fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
         None
     }
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
         Some(scene.act(AuditAction::Rename))
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::logged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
     }
 }

@@ -1,11 +1,12 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
+use crate::chat::consequences::{Act, Consequences, Effects, Matter, Scene};
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::operation::{
     ApplyContext, ConversationRef, Field, OperationHandler, OperationReply, Requester,
 };
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{ErasableData, Name, NameKind, NameRef, Text};
 
@@ -21,12 +22,18 @@ pub struct SetSubject {
 }
 
 impl OperationHandler for SetSubject {
-    fn since_version(&self) -> u32 {
-        1
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -39,6 +46,12 @@ impl OperationHandler for SetSubject {
         Some(ConversationRef::Channel(&self.channel))
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().sets(Matter::Subject.of_channel(&self.channel))
+    }
+}
+
+impl Rule for SetSubject {
     fn erases(&self, chat: &ChatState, context: ApplyContext) -> Vec<ErasableData> {
         let before = chat.channels.subjects.get(&self.channel.id(context.index));
         before.map(|subject| ErasableData::Text(subject.set)).into_iter().collect()
@@ -61,14 +74,6 @@ impl OperationHandler for SetSubject {
 }
 
 impl Consequences for SetSubject {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().sets(Matter::Subject.of_channel(&self.channel))
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         let had_one = scene.chat.channels.subjects.contains_key(&scene.id(&self.channel));
         had_one.then(|| format!("the subject of #{} was replaced or removed", scene.channel(&self.channel)))
@@ -76,13 +81,5 @@ impl Consequences for SetSubject {
 
     fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
         None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
     }
 }

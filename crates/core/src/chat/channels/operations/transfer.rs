@@ -1,10 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, ConversationRef, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
 
@@ -18,16 +17,18 @@ pub struct TransferChannel {
 }
 
 impl OperationHandler for TransferChannel {
-    fn since_version(&self) -> u32 {
-        2
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
-    }
-
-    fn author_key(&self) -> &'static str {
-        "by"
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "by",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -41,24 +42,6 @@ impl OperationHandler for TransferChannel {
         Some(ConversationRef::Channel(&self.channel))
     }
 
-    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        let channel = chat.require_moderator(context, &self.channel)?;
-        chat.user_names().require(&self.user, Refusal::NoSuchUser)?;
-        let user = self.user.id(context.index);
-        if !context.is_imported && chat.has_inheritance() && !chat.may_own(user) {
-            return Err(Refusal::Denied);
-        }
-        chat.channels.access.entry(channel).or_default().owner = user;
-        chat.admit(user, channel, context.index);
-        Ok(())
-    }
-}
-
-impl Consequences for TransferChannel {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
     fn effects(&self, author: &NameRef) -> Effects {
         Effects::new()
             .sets(Matter::Owner.of_channel(&self.channel))
@@ -68,20 +51,28 @@ impl Consequences for TransferChannel {
             .requires(Matter::FullMembership.of_user(&self.user))
             .allowed_in(&self.channel, author)
     }
+}
 
+impl Rule for TransferChannel {
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let channel = chat.require_moderator(context, &self.channel)?;
+        chat.user_names().require(&self.user, Refusal::NoSuchUser)?;
+        let user = self.user.id(context.index);
+        if !context.is_imported && chat.rules().has_inheritance() && !chat.may_own(user) {
+            return Err(Refusal::Denied);
+        }
+        chat.channels.access.entry(channel).or_default().owner = user;
+        chat.admit(user, channel, context.index);
+        Ok(())
+    }
+}
+
+impl Consequences for TransferChannel {
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         Some(format!("#{} was handed over to {}", scene.channel(&self.channel), scene.user(&self.user)))
     }
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
         Some(scene.act(AuditAction::Transfer))
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::logged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
     }
 }

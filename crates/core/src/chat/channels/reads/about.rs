@@ -1,8 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::Refusal;
-use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{Asker, Audience, Limit, Plan, QueryHandler, QueryReply, Spelling};
+use crate::chat::query::{QueryFacts, QueryRule};
+use crate::chat::{ChannelInfo, ConversationId, Refusal};
 use crate::log::{NameKind, NameRef};
 
 /// Describes a channel.
@@ -10,19 +11,43 @@ use crate::log::{NameKind, NameRef};
 pub struct About {
     /// The channel.
     pub channel: NameRef,
+    /// The most members to list; `find_people` finds the others. Without it, `about` lists all, and `short_about` 50.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub limit: Option<Limit>,
 }
 
 impl QueryHandler for About {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Anybody
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Anybody,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
+    }
+
+    fn use_defaults_of(&mut self, name: Spelling) {
+        self.limit = self.limit.or((name == Spelling::Alias).then(Limit::default));
+    }
+
+    fn spelling(&self) -> Spelling {
+        if self.limit.is_some() { Spelling::Alias } else { Spelling::Name }
     }
 
     fn names_mut(&mut self) -> Vec<(NameKind, &mut NameRef)> {
         vec![(NameKind::Channel, &mut self.channel)]
     }
+}
 
+impl QueryRule for About {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
-        let about = self.channel.name().and_then(|name| asker.chat.channel_info(asker.name().as_ref(), name));
-        Ok(Plan::Reply(QueryReply::About(Box::new(about.ok_or(Refusal::NoSuchChannel)?))))
+        let chat = asker.chat;
+        let ConversationId::Channel(channel) = asker.conversation(Some(&self.channel), None)? else {
+            return Err(Refusal::NoSuchChannel);
+        };
+        let about = chat.describe_channel(asker.user, channel, self.limit.map_or(usize::MAX, Limit::get));
+        let members = self.limit.map(|_| chat.channels.memberships.count(channel) as u64);
+        Ok(Plan::Reply(QueryReply::About(Box::new(ChannelInfo { members, ..about }))))
     }
 }

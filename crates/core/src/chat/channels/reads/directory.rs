@@ -2,6 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::Index;
 
@@ -57,10 +58,18 @@ pub struct ChannelEntry {
 const SUBJECT_BYTES: usize = 200;
 
 impl QueryHandler for Directory {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
+}
 
+impl QueryRule for Directory {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, user) = (asker.chat, asker.user()?);
         let readable = chat.channels.names.listed().filter(|id| chat.may_read(Some(user), *id));

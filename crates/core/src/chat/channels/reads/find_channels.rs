@@ -6,12 +6,12 @@ use serde::{Deserialize, Serialize};
 use super::directory::{ChannelEntry, abandoned_channels};
 use crate::chat::name_search::{Fit, NameQuery, fold, page_of};
 use crate::chat::query::{Asker, Audience, BadKey, Limit, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::Index;
 
 /// Searches the channels that the asker may see, without groups. Unlike that of `directory`, its reply does not grow with the chat.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct FindChannels {
     /// A part of a name or a subject, in which case and accents do not count. An empty one finds every channel.
     #[serde(default, skip_serializing_if = "String::is_empty")]
@@ -29,7 +29,6 @@ pub struct FindChannels {
 
 /// Some channels.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct FoundChannels {
     /// The best results come first, and archived channels after equal ones.
     pub channels: Vec<ChannelEntry>,
@@ -79,14 +78,22 @@ impl FindChannels {
 }
 
 impl QueryHandler for FindChannels {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
 
     fn check(&self) -> Result<(), BadKey> {
         NameQuery::check(&self.query)
     }
+}
 
+impl QueryRule for FindChannels {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, user) = (asker.chat, asker.user()?);
         let query = NameQuery::new(&self.query);

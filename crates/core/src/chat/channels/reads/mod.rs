@@ -4,4 +4,3 @@ pub(in crate::chat) mod about;
 pub(in crate::chat) mod channels;
 pub(in crate::chat) mod directory;
 pub(in crate::chat) mod find_channels;
-pub(in crate::chat) mod short_about;

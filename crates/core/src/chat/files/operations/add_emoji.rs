@@ -1,9 +1,11 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
+use crate::chat::consequences::NoConsequences;
+use crate::chat::consequences::{Effects, Matter};
 use crate::chat::operation::invalid::{InvalidKey, require};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, FileId, Refusal};
 use crate::log::{Index, NameRef, Text};
@@ -27,12 +29,18 @@ impl AddEmoji {
 }
 
 impl OperationHandler for AddEmoji {
-    fn since_version(&self) -> u32 {
-        3
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::AuthenticatedOrOperator
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::AuthenticatedOrOperator,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
+        }
     }
 
     fn check(&mut self, is_restored: bool) -> Result<(), InvalidKey> {
@@ -47,16 +55,26 @@ impl OperationHandler for AddEmoji {
         )
     }
 
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        vec![Field::Text("name", &mut self.name)]
+    }
+
+    fn effects(&self, _: &NameRef) -> Effects {
+        // The name of a removed emoji is erased.
+        match self.name.as_str() {
+            Some(name) => Effects::new().sets(Matter::Emoji.of_key(&name)),
+            None => Effects::new(),
+        }
+    }
+}
+
+impl Rule for AddEmoji {
     fn check_texts(&self, chat: &ChatState, _: Index) -> Result<(), Refusal> {
         let name = self.name.as_str().unwrap_or_default();
         let namesakes = chat.emoji_named(name);
         // A retry finds its own emoji.
         let is_free = namesakes.is_empty() || namesakes.contains(&self.file);
         if is_free && !is_standard(name) { Ok(()) } else { Err(Refusal::EmojiExists) }
-    }
-
-    fn fields_mut(&mut self) -> Vec<Field<'_>> {
-        vec![Field::Text("name", &mut self.name)]
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
@@ -74,32 +92,4 @@ fn is_standard(name: &str) -> bool {
     papo_markup::emoji(&format!(":{name}:")).is_some()
 }
 
-impl Consequences for AddEmoji {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        // The name of a removed emoji is erased.
-        match self.name.as_str() {
-            Some(name) => Effects::new().sets(Matter::Emoji.of_key(&name)),
-            None => Effects::new(),
-        }
-    }
-
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
-        None
-    }
-
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
-        None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
-    }
-}
+impl NoConsequences for AddEmoji {}

@@ -1,8 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
+use crate::chat::consequences::{Act, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, FileId, Refusal};
 use crate::log::NameRef;
@@ -15,14 +16,26 @@ pub struct SetAvatar {
 }
 
 impl OperationHandler for SetAvatar {
-    fn since_version(&self) -> u32 {
-        2
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
+        }
     }
 
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn effects(&self, author: &NameRef) -> Effects {
+        Effects::new().sets(Matter::Picture.of_user(author))
     }
+}
 
+impl Rule for SetAvatar {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let user = context.author;
         chat.user_names().require(&NameRef::ById(user), Refusal::NoSuchUser)?;
@@ -37,14 +50,6 @@ impl OperationHandler for SetAvatar {
 }
 
 impl Consequences for SetAvatar {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        Effects::new().sets(Matter::Picture.of_user(author))
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         let had_one = scene.chat.avatar(scene.context.author).is_some();
         had_one.then(|| format!("the picture of {} was replaced or removed", scene.author()))
@@ -52,13 +57,5 @@ impl Consequences for SetAvatar {
 
     fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
         None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
     }
 }

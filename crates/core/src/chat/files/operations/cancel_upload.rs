@@ -1,8 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Policy, Scene, Senders};
+use crate::chat::consequences::{Act, Consequences, Effects, Scene};
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, FileId, Refusal};
 use crate::log::NameRef;
 
@@ -14,28 +15,32 @@ pub struct CancelUpload {
 }
 
 impl OperationHandler for CancelUpload {
-    fn since_version(&self) -> u32 {
-        2
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: false,
+            may_give_access: true,
+            in_backups: false,
+            is_logged: false,
+        }
     }
 
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new()
     }
+}
 
+impl Rule for CancelUpload {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         chat.cancel_upload(context.author, self.file)
     }
 }
 
 impl Consequences for CancelUpload {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: false, for_tokens: true, fast_path: false }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new()
-    }
-
     fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
         // Only its uploader could read the file, and it expires by itself.
         None
@@ -43,13 +48,5 @@ impl Consequences for CancelUpload {
 
     fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
         None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
     }
 }

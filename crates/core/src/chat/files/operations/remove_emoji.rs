@@ -1,10 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, FileId, Refusal};
 use crate::log::NameRef;
@@ -17,14 +16,26 @@ pub struct RemoveEmoji {
 }
 
 impl OperationHandler for RemoveEmoji {
-    fn since_version(&self) -> u32 {
-        3
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::AuthenticatedOrOperator,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
-    fn requester(&self) -> Requester {
-        Requester::AuthenticatedOrOperator
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().ends(Matter::File.of_key(&self.file))
     }
+}
 
+impl Rule for RemoveEmoji {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         if !context.is_restored {
             chat.emoji_maker(self.file).ok_or(Refusal::NoSuchEmoji)?;
@@ -37,14 +48,6 @@ impl OperationHandler for RemoveEmoji {
 }
 
 impl Consequences for RemoveEmoji {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().ends(Matter::File.of_key(&self.file))
-    }
-
     fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
         Some(format!("the custom emoji with the picture {} was removed", self.file))
     }
@@ -52,13 +55,5 @@ impl Consequences for RemoveEmoji {
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
         let user = scene.chat.emoji_maker(self.file)?;
         scene.unless_personal(Act { user, ..scene.act(AuditAction::RemoveEmoji) })
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::logged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
     }
 }

@@ -2,6 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::{FileId, Refusal};
 use crate::log::Index;
 
@@ -48,10 +49,18 @@ pub struct EmojiInfo {
 }
 
 impl QueryHandler for CustomEmoji {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
+}
 
+impl QueryRule for CustomEmoji {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, user) = (asker.chat, asker.user()?);
         let mut later = chat.emoji_after(self.after.unwrap_or(0)).map(|(index, name, file)| {
@@ -67,7 +76,7 @@ impl QueryHandler for CustomEmoji {
         });
         let emoji: Vec<_> = later.by_ref().take(PAGE).collect();
         let next = later.next().and(emoji.last()).map(|last| last.index);
-        let may_add = chat.cluster_version() >= 3 && !chat.is_guest(user);
+        let may_add = !chat.is_guest(user);
         let page = EmojiPage { emoji, next, total: chat.emoji_count(), may_add };
         Ok(Plan::Reply(QueryReply::CustomEmoji(Box::new(page))))
     }

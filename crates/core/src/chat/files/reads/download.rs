@@ -2,6 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::query::{Asker, Audience, DescribeFile, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::{FileId, Refusal};
 
 /// Reads the bytes of a file from an offset to the end of its chunk.
@@ -40,10 +41,22 @@ impl Download {
 }
 
 impl QueryHandler for Download {
-    fn audience(&self) -> Audience<'_> {
-        if self.backup { Audience::Backups } else { Audience::Authenticated }
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
 
+    fn adjust<'a>(&'a self, facts: &mut QueryFacts<'a>) {
+        facts.audience = if self.backup { Audience::Backups } else { Audience::Authenticated };
+    }
+}
+
+impl QueryRule for Download {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         DescribeFile { file: self.file, backup: self.backup }.state(&asker)?;
         let end = || Plan::Reply(QueryReply::Download(Box::default()));

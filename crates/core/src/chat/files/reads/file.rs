@@ -2,6 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::{FileId, FileInfo, Refusal};
 
 /// Describes a file, and how much of it has arrived.
@@ -44,10 +45,22 @@ impl DescribeFile {
 }
 
 impl QueryHandler for DescribeFile {
-    fn audience(&self) -> Audience<'_> {
-        if self.backup { Audience::Backups } else { Audience::Authenticated }
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
 
+    fn adjust<'a>(&'a self, facts: &mut QueryFacts<'a>) {
+        facts.audience = if self.backup { Audience::Backups } else { Audience::Authenticated };
+    }
+}
+
+impl QueryRule for DescribeFile {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         Ok(Plan::Reply(QueryReply::DescribeFile(Box::new(self.state(&asker)?))))
     }

@@ -3,6 +3,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::roles::OPERATOR;
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::{CHUNK_BYTES, MAX_FILES, Refusal};
 
 /// Tells the limits for files, and how much of them is used.
@@ -48,10 +49,18 @@ impl Storage {
 }
 
 impl QueryHandler for Storage {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
+}
 
+impl QueryRule for Storage {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, user) = (asker.chat, asker.user()?);
         let (usage, account_used) = (chat.file_usage(), chat.file_bytes_of(user));

@@ -2,16 +2,14 @@ use papo_markup::AT_SIGNS;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{
-    Act, AuditDetails, Consequences, Effects, LaterAction, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, Consequences, Effects, Scene};
 use crate::chat::operation::{ApplyContext, Field, InvalidKey, OperationHandler, Requester, SetHandle};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
 
 /// Takes a handle from its channel, so that the name is free again. An administrator may, even without seeing that channel.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct FreeHandle {
     /// The handle.
     pub handle: NameRef,
@@ -31,12 +29,18 @@ impl FreeHandle {
 }
 
 impl OperationHandler for FreeHandle {
-    fn since_version(&self) -> u32 {
-        5
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -48,6 +52,13 @@ impl OperationHandler for FreeHandle {
         Ok(())
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        // An import meets only what `for_backup` returns.
+        Effects::new()
+    }
+}
+
+impl Rule for FreeHandle {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         context.require_native()?;
         chat.require_admin(context)?;
@@ -58,15 +69,6 @@ impl OperationHandler for FreeHandle {
 }
 
 impl Consequences for FreeHandle {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        // An import meets only what `for_backup` returns.
-        Effects::new()
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         let channel = scene.chat.channel_of_handle(scene.id(&self.handle))?;
         SetHandle::new(NameRef::ById(channel), None).withdrawal(scene)
@@ -75,14 +77,6 @@ impl Consequences for FreeHandle {
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
         let channel = scene.chat.channel_of_handle(scene.id(&self.handle))?;
         let is_private = !scene.chat.may_read(None, channel);
-        Some(Act { channel, is_private, ..Act::new(LaterAction::RemoveHandle) })
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::logged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
+        Some(Act { channel, is_private, ..Act::new(AuditAction::RemoveHandle) })
     }
 }

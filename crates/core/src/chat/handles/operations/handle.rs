@@ -2,19 +2,17 @@ use papo_markup::{AT_SIGNS, Crowd};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{
-    Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Origin, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, Consequences, Effects, Matter, Origin, Scene};
 use crate::chat::handles::MAX_HANDLES;
 use crate::chat::operation::invalid::require;
 use crate::chat::operation::{ApplyContext, Field, InvalidKey, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
 use crate::log::{Index, NameKind, NameRef};
 
 /// Gives a handle to a channel that the author manages, or takes it away. `@handle` then mentions the members of that channel.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct SetHandle {
     /// The channel. It has one handle at most.
     pub channel: NameRef,
@@ -42,12 +40,18 @@ fn calls_a_person(chat: &ChatState, word: &NameRef) -> bool {
 }
 
 impl OperationHandler for SetHandle {
-    fn since_version(&self) -> u32 {
-        4
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -76,6 +80,16 @@ impl OperationHandler for SetHandle {
         )
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        let effects = Effects::new().sets(Matter::Handle.of_channel(&self.channel));
+        match &self.handle {
+            Some(handle) => effects.introduces(Origin::Handle, handle),
+            None => effects,
+        }
+    }
+}
+
+impl Rule for SetHandle {
     fn check_texts(&self, chat: &ChatState, author: Index) -> Result<(), Refusal> {
         let channel = self.channel.name().and_then(|name| chat.id_of(NameKind::Channel, name));
         // Others must not learn who is invited.
@@ -112,32 +126,12 @@ impl OperationHandler for SetHandle {
 }
 
 impl Consequences for SetHandle {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        let effects = Effects::new().sets(Matter::Handle.of_channel(&self.channel));
-        match &self.handle {
-            Some(handle) => effects.introduces(Origin::Handle, handle),
-            None => effects,
-        }
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         scene.chat.handle_of(scene.id(&self.channel))?;
         Some(format!("the handle of #{} was replaced or removed", scene.channel(&self.channel)))
     }
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        Some(scene.act(if self.remove { LaterAction::RemoveHandle } else { LaterAction::SetHandle }))
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::logged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
+        Some(scene.act(if self.remove { AuditAction::RemoveHandle } else { AuditAction::SetHandle }))
     }
 }

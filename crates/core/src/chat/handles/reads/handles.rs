@@ -3,16 +3,15 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::Refusal;
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::log::Index;
 
 /// Lists the handles that the asker can mention. The signal `team_changed` tells of a change.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ListHandles {}
 
 /// The handles.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct HandleList {
     /// The oldest first.
     pub handles: Vec<HandleInfo>,
@@ -23,7 +22,6 @@ pub struct HandleList {
 
 /// One handle.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct HandleInfo {
     /// Its name, without the `@`. A message that uses it has this among its `mentions`.
     pub handle: String,
@@ -42,10 +40,18 @@ pub struct HandleInfo {
 }
 
 impl QueryHandler for ListHandles {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
+}
 
+impl QueryRule for ListHandles {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let user = asker.user()?;
         let chat = asker.chat;

@@ -1,17 +1,15 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{
-    Act, AuditDetails, Consequences, Effects, Matter, Policy, Ruling, Scene, Senders,
-};
+use crate::chat::consequences::{Act, Consequences, Effects, Matter, Ruling, Scene};
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{Index, NameRef};
 
 /// Lets a guest into the channels of a link for guests, which the request has as its `invitation`. The guest's end date stays.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct AcceptInvitation {
     /// The id of the link. Set by the servidor; a client's value is ignored.
     #[schemars(skip)]
@@ -23,14 +21,30 @@ pub struct AcceptInvitation {
 }
 
 impl OperationHandler for AcceptInvitation {
-    fn since_version(&self) -> u32 {
-        if self.mail.is_some() { 5 } else { 4 }
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: false,
+            may_give_access: true,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn effects(&self, author: &NameRef) -> Effects {
+        Effects::new()
+            .also(Ruling::Set, Matter::GuestLinkUse.of_key(&self.id))
+            .requires(Matter::Activation.of_user(author))
+            .allowed_by(Matter::InvitationLink.of_key(&self.id))
+            .confidential()
     }
+}
 
+impl Rule for AcceptInvitation {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let user = context.author;
         context.require(chat.is_guest(user))?;
@@ -68,18 +82,6 @@ impl OperationHandler for AcceptInvitation {
 }
 
 impl Consequences for AcceptInvitation {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: false }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        Effects::new()
-            .also(Ruling::Set, Matter::GuestLinkUse.of_key(&self.id))
-            .requires(Matter::Activation.of_user(author))
-            .allowed_by(Matter::InvitationLink.of_key(&self.id))
-            .confidential()
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         let link = scene.chat.logins.invitation_links.get(&self.id)?;
         link.uses.map(|_| format!("{} used up a place of the invitation link {}", scene.author(), self.id))
@@ -87,13 +89,5 @@ impl Consequences for AcceptInvitation {
 
     fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
         None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::logged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
     }
 }

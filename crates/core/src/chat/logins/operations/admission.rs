@@ -2,13 +2,12 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::roles::OPERATOR;
-use crate::chat::consequences::{
-    Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::invalid::require;
 use crate::chat::operation::{ApplyContext, InvalidKey, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::views::Change;
-use crate::chat::{ADMISSION_VERSION, ChatState, Refusal, RegistrationRule};
+use crate::chat::{ChatState, Refusal, RegistrationRule};
 use crate::log::NameRef;
 
 /// Changes who gets into the chat. It has one of its two keys. The author is an administrator or an operator.
@@ -30,7 +29,7 @@ impl SetAdmission {
     /// says whether a broker is known to refuse clients without a key.
     pub fn keeping(chat: &ChatState, flag: RegistrationRule, has_strict_broker: bool) -> Option<Self> {
         let admission = chat.admission();
-        if chat.cluster_version() < ADMISSION_VERSION {
+        if !chat.rules().closes_for_team() {
             None
         } else if matches!(flag, RegistrationRule::Invite | RegistrationRule::Closed)
             && admission.registration != flag
@@ -62,12 +61,18 @@ impl SetAdmission {
 }
 
 impl OperationHandler for SetAdmission {
-    fn since_version(&self) -> u32 {
-        ADMISSION_VERSION
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::AuthenticatedOrOperator
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::AuthenticatedOrOperator,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: false,
+            may_give_access: true,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
     fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
@@ -79,6 +84,15 @@ impl OperationHandler for SetAdmission {
         )
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        match self.keyless {
+            Some(is_on) => Effects::new().switches(Matter::KeylessClients.of_chat(), is_on),
+            None => Effects::new().sets(Matter::Registration.of_chat()),
+        }
+    }
+}
+
+impl Rule for SetAdmission {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         context.require(chat.administers(context.author))?;
         let concerns_closing = self
@@ -103,17 +117,6 @@ impl OperationHandler for SetAdmission {
 }
 
 impl Consequences for SetAdmission {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: false }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        match self.keyless {
-            Some(is_on) => Effects::new().switches(Matter::KeylessClients.of_chat(), is_on),
-            None => Effects::new().sets(Matter::Registration.of_chat()),
-        }
-    }
-
     fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
         let opens = self.keyless == Some(true) || self.registration == Some(RegistrationRule::Open);
         (!opens).then(|| "the rules for getting into the chat were changed".to_owned())
@@ -121,21 +124,13 @@ impl Consequences for SetAdmission {
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
         let action = match self.registration {
-            Some(RegistrationRule::Auto) => LaterAction::RegistrationAuto,
-            Some(RegistrationRule::Open) => LaterAction::RegistrationOpen,
-            Some(RegistrationRule::Invite) => LaterAction::RegistrationInvite,
-            Some(RegistrationRule::Closed) => LaterAction::RegistrationClosed,
-            None if self.keyless? => LaterAction::AdmitKeyless,
-            None => LaterAction::RefuseKeyless,
+            Some(RegistrationRule::Auto) => AuditAction::RegistrationAuto,
+            Some(RegistrationRule::Open) => AuditAction::RegistrationOpen,
+            Some(RegistrationRule::Invite) => AuditAction::RegistrationInvite,
+            Some(RegistrationRule::Closed) => AuditAction::RegistrationClosed,
+            None if self.keyless? => AuditAction::AdmitKeyless,
+            None => AuditAction::RefuseKeyless,
         };
         (!self.is_overruled(scene.chat, scene.context)).then(|| scene.act(action))
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::logged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
     }
 }

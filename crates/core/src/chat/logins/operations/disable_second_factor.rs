@@ -3,10 +3,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::notices::NoticeKind;
 use crate::chat::accounts::roles::OPERATOR;
-use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
 
@@ -18,26 +17,35 @@ pub struct DisableSecondFactor {
 }
 
 impl OperationHandler for DisableSecondFactor {
-    fn since_version(&self) -> u32 {
-        3
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::AuthenticatedOrOperator
-    }
-
-    fn author_key(&self) -> &'static str {
-        "by"
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::AuthenticatedOrOperator,
+            author_key: "by",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: false,
+            fast_path: false,
+            may_give_access: true,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
         self.user.iter_mut().map(|user| Field::ExistingName(NameKind::User, "user", user)).collect()
     }
 
+    fn effects(&self, author: &NameRef) -> Effects {
+        let user = self.user.as_ref().unwrap_or(author);
+        Effects::new().revokes(Matter::SecondFactor.of_user(user))
+    }
+}
+
+impl Rule for DisableSecondFactor {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let user = self.user.as_ref().map_or(context.author, |user| user.id(context.index));
         let may_reset = context.author == OPERATOR
-            || chat.cluster_version() >= 4 && chat.may_give_away(context.author, user);
+            || chat.rules().lets_admins_reset_second_factors() && chat.may_give_away(context.author, user);
         context.require(context.author == user || may_reset)?;
         chat.user_names().require(&NameRef::ById(user), Refusal::NoSuchUser)?;
         if chat.has_second_factor(user) {
@@ -50,28 +58,11 @@ impl OperationHandler for DisableSecondFactor {
 }
 
 impl Consequences for DisableSecondFactor {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: false, fast_path: false }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        let user = self.user.as_ref().unwrap_or(author);
-        Effects::new().revokes(Matter::SecondFactor.of_user(user))
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         Some(format!("the second factor of {} was ended", scene.user_or_author(self.user.as_ref())))
     }
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
         Some(scene.own_act(AuditAction::DisableSecondFactor))
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::logged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
     }
 }

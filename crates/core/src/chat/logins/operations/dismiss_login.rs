@@ -3,17 +3,15 @@ use std::hash::{Hash, Hasher};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{
-    Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, Consequences, Effects, Matter, Scene};
 use crate::chat::logins::identities::check_identity;
 use crate::chat::operation::{ApplyContext, Field, InvalidKey, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
 
 /// Erases a refused single sign-on from the list. The author is an administrator or an operator.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct DismissLogin {
     /// As `refused_logins` names it.
     pub identity: String,
@@ -40,16 +38,18 @@ impl Hash for DismissLogin {
 }
 
 impl OperationHandler for DismissLogin {
-    fn since_version(&self) -> u32 {
-        4
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::AuthenticatedOrOperator
-    }
-
-    fn author_key(&self) -> &'static str {
-        "by"
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::AuthenticatedOrOperator,
+            author_key: "by",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: false,
+            may_give_access: true,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
     fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
@@ -60,6 +60,14 @@ impl OperationHandler for DismissLogin {
         self.user.iter_mut().map(|user| Field::ExistingName(NameKind::User, "user", user)).collect()
     }
 
+    fn effects(&self, author: &NameRef) -> Effects {
+        Effects::new()
+            .revokes(Matter::RefusedLogin.of_key(&self.identity))
+            .allowed_by(Matter::Role.of_user(author))
+    }
+}
+
+impl Rule for DismissLogin {
     fn use_state(&mut self, chat: &ChatState) {
         let account = chat.refused_login(&self.identity).and_then(|refusal| refusal.account);
         self.user = account.map(|user| chat.account_name(user).into());
@@ -81,29 +89,11 @@ impl OperationHandler for DismissLogin {
 }
 
 impl Consequences for DismissLogin {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: false }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        Effects::new()
-            .revokes(Matter::RefusedLogin.of_key(&self.identity))
-            .allowed_by(Matter::Role.of_user(author))
-    }
-
     fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
         Some("a refused login was erased".to_owned())
     }
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        self.admit.then(|| scene.act(LaterAction::AdmitLogin))
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::logged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
+        self.admit.then(|| scene.act(AuditAction::AdmitLogin))
     }
 }

@@ -1,11 +1,10 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{
-    Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Policy, Ruling, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, Consequences, Effects, Matter, Ruling, Scene};
 use crate::chat::ending::{EndedSessions, Ending};
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal, SessionClaims, SessionKind};
 use crate::log::{ErasableData, NameRef};
 
@@ -13,7 +12,6 @@ use crate::log::{ErasableData, NameRef};
 /// `password`, unless that is turned off. A session from single sign-on goes on, and all others end.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct DropPassword {
     /// Set by the servidor; a client's value is ignored.
     #[schemars(skip)]
@@ -21,18 +19,32 @@ pub struct DropPassword {
 }
 
 impl OperationHandler for DropPassword {
-    fn since_version(&self) -> u32 {
-        4
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: false,
+            fast_path: false,
+            may_give_access: true,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
     fn use_session(&mut self, session: &SessionClaims) {
         self.session_id = session.id();
     }
 
+    fn effects(&self, author: &NameRef) -> Effects {
+        Effects::new()
+            .revokes(Matter::Password.of_user(author))
+            .also(Ruling::Revoke, Matter::SecondFactor.of_user(author))
+    }
+}
+
+impl Rule for DropPassword {
     fn erases(&self, chat: &ChatState, context: ApplyContext) -> Vec<ErasableData> {
         chat.accounts.password_data_to_erase(context.author)
     }
@@ -58,29 +70,11 @@ impl OperationHandler for DropPassword {
 }
 
 impl Consequences for DropPassword {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: false, fast_path: false }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        Effects::new()
-            .revokes(Matter::Password.of_user(author))
-            .also(Ruling::Revoke, Matter::SecondFactor.of_user(author))
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         Some(format!("{} dropped their password", scene.author()))
     }
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        Some(scene.own_act(LaterAction::DropPassword))
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::logged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
+        Some(scene.own_act(AuditAction::DropPassword))
     }
 }

@@ -1,13 +1,12 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, Consequences, Effects, Matter, Scene};
 use crate::chat::ending::{EndedSessions, Ending};
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::operation::invalid::{InvalidKey, require};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, OperationReply, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal, SessionClaims, Totp};
 use crate::log::{Name, NameRef, Text};
 
@@ -28,12 +27,18 @@ pub struct EnableSecondFactor {
 }
 
 impl OperationHandler for EnableSecondFactor {
-    fn since_version(&self) -> u32 {
-        3
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: false,
+            fast_path: false,
+            may_give_access: true,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
     fn check(&mut self, is_restored: bool) -> Result<(), InvalidKey> {
@@ -53,6 +58,16 @@ impl OperationHandler for EnableSecondFactor {
         self.session_id = session.id();
     }
 
+    fn effects(&self, author: &NameRef) -> Effects {
+        let effects = Effects::new()
+            .sets(Matter::SecondFactor.of_user(author))
+            .requires(Matter::Activation.of_user(author));
+        // The deactivation or deletion that erased the secret may be overruled, and then no code would fit.
+        if self.totp().is_none() { effects.yields_to(Matter::Existence.of_user(author)) } else { effects }
+    }
+}
+
+impl Rule for EnableSecondFactor {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let user = context.author;
         context.require(chat.accounts.password(user).is_some() && !chat.has_second_factor(user))?;
@@ -79,31 +94,11 @@ impl EnableSecondFactor {
 }
 
 impl Consequences for EnableSecondFactor {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: false, fast_path: false }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        let effects = Effects::new()
-            .sets(Matter::SecondFactor.of_user(author))
-            .requires(Matter::Activation.of_user(author));
-        // The deactivation or deletion that erased the secret may be overruled, and then no code would fit.
-        if self.totp().is_none() { effects.yields_to(Matter::Existence.of_user(author)) } else { effects }
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         Some(format!("{} turned on a second factor", scene.author()))
     }
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
         Some(scene.own_act(AuditAction::EnableSecondFactor))
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::logged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
     }
 }

@@ -3,18 +3,15 @@ use std::hash::{Hash, Hasher};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{
-    Act, AuditDetails, Consequences, Effects, Matter, Policy, Ruling, Scene, Senders,
-};
+use crate::chat::consequences::{Act, Consequences, Effects, Matter, Ruling, Scene};
 use crate::chat::ending::{EndedSessions, Ending};
-use crate::chat::logins::devices::DEVICES_VERSION;
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, DeviceLabel, Refusal, SessionClaims};
 use crate::log::NameRef;
 
 /// Logs out one of the author's devices, and stops its streams and pushes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct EndDevice {
     /// An `id` from `devices`, or `older` for all sessions without a row of their own, except that of this request.
     #[schemars(with = "String")]
@@ -28,7 +25,6 @@ pub struct EndDevice {
 /// Names a row of the list of devices. It is a string, because programs that read numbers as floats would round it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(into = "String", try_from = "String")]
-#[non_exhaustive]
 pub enum DeviceId {
     /// The session with this id.
     Session(u64),
@@ -96,18 +92,35 @@ impl EndDevice {
 }
 
 impl OperationHandler for EndDevice {
-    fn since_version(&self) -> u32 {
-        DEVICES_VERSION
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: false,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
     fn use_session(&mut self, session: &SessionClaims) {
         self.asker = Some(*session);
     }
 
+    fn effects(&self, author: &NameRef) -> Effects {
+        let sessions = Matter::Sessions.of_user(author);
+        let ended = match self.id {
+            DeviceId::Session(session) => sessions.keyed(&session),
+            DeviceId::Older => sessions,
+        };
+        Effects::new().also(Ruling::Revoke, ended)
+    }
+}
+
+impl Rule for EndDevice {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         // A restore brings no sessions, but an earlier one may have brought their subscriptions.
         if context.is_restored {
@@ -132,19 +145,6 @@ impl OperationHandler for EndDevice {
 }
 
 impl Consequences for EndDevice {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: false, fast_path: true }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        let sessions = Matter::Sessions.of_user(author);
-        let ended = match self.id {
-            DeviceId::Session(session) => sessions.keyed(&session),
-            DeviceId::Older => sessions,
-        };
-        Effects::new().also(Ruling::Revoke, ended)
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         let ended = if self.id == DeviceId::Older { "their older sessions" } else { "a device" };
         Some(format!("{} logged out {ended}", scene.author()))
@@ -152,13 +152,5 @@ impl Consequences for EndDevice {
 
     fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
         None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::logged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
     }
 }

@@ -7,12 +7,13 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::sessions::hex;
 use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Ruling, Scene, Senders,
+    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Ruling, Scene,
 };
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::logins::invitation_links::InvitationLink;
 use crate::chat::operation::invalid::{InvalidKey, normalize_time, require};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, INVITATION_LIFETIME, Refusal};
 use crate::clock::WallTime;
 use crate::log::{NameKind, NameRef, Salt, Text};
@@ -59,12 +60,18 @@ impl CreateInvitationLink {
 }
 
 impl OperationHandler for CreateInvitationLink {
-    fn since_version(&self) -> u32 {
-        if self.guest_of.is_some() { 3 } else { 2 }
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
     fn check(&mut self, is_restored: bool) -> Result<(), InvalidKey> {
@@ -92,6 +99,19 @@ impl OperationHandler for CreateInvitationLink {
         self.secret = Some(hex(&draw("papo invitation secret")[..16]).into());
     }
 
+    fn effects(&self, author: &NameRef) -> Effects {
+        Effects::new()
+            .decides(Ruling::Create, Matter::InvitationLink.of_key(&self.id))
+            .requires(Matter::Role.of_user(author))
+            .with_loose_names()
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails { created: Some(self.id), until: self.guest_until.clone(), ..AuditDetails::default() }
+    }
+}
+
+impl Rule for CreateInvitationLink {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         chat.require_admin(context)?;
         let open = chat.logins.invitation_links.values().filter(|link| link.is_open(chat.wall_time()));
@@ -132,17 +152,6 @@ impl OperationHandler for CreateInvitationLink {
 }
 
 impl Consequences for CreateInvitationLink {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        Effects::new()
-            .decides(Ruling::Create, Matter::InvitationLink.of_key(&self.id))
-            .requires(Matter::Role.of_user(author))
-            .with_loose_names()
-    }
-
     fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
         None
     }
@@ -151,13 +160,5 @@ impl Consequences for CreateInvitationLink {
         let action =
             if self.guest_of.is_some() { AuditAction::GuestLink } else { AuditAction::InvitationLink };
         Some(scene.act(action))
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails { created: Some(self.id), until: self.guest_until.clone(), ..AuditDetails::logged() }
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
     }
 }

@@ -3,19 +3,17 @@ use std::hash::{Hash, Hasher};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, Consequences, Effects, Scene};
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::logins::named_invitations::InvitationNote;
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, INVITATION_LIFETIME, Refusal};
 use crate::log::{Index, NameKind, NameRef, Text};
 
 /// Notes an invitation for one name, and ends those before, except that a mail ends no other mail.
 /// A servidor writes this in its author's name.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct NoteInvitation {
     /// The name.
     pub name: Text,
@@ -45,16 +43,18 @@ impl Hash for NoteInvitation {
 }
 
 impl OperationHandler for NoteInvitation {
-    fn since_version(&self) -> u32 {
-        if self.letter.is_some() { 5 } else { 4 }
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Servidor
-    }
-
-    fn author_key(&self) -> &'static str {
-        "by"
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Servidor,
+            author_key: "by",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: false,
+            is_logged: false,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -62,6 +62,12 @@ impl OperationHandler for NoteInvitation {
         user.chain([Field::Text("name", &mut self.name), Field::Text("key", &mut self.key)]).collect()
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new()
+    }
+}
+
+impl Rule for NoteInvitation {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         context.require(true)?;
         let user = self.user.as_ref().map(|user| user.id(context.index));
@@ -89,27 +95,11 @@ impl OperationHandler for NoteInvitation {
 }
 
 impl Consequences for NoteInvitation {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Servidores, in_backups: false, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new()
-    }
-
     fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
         self.replaces.map(|id| format!("the invitation {id} was replaced"))
     }
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
         Some(scene.act(if self.admin { AuditAction::AdminInvitation } else { AuditAction::Invitation }))
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
     }
 }

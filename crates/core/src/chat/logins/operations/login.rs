@@ -3,11 +3,11 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::credentials::Role;
 use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, AuditSource, Consequences, Effects, Matter, Origin, Policy, Ruling,
-    Scene, Senders,
+    Act, AuditAction, AuditDetails, AuditSource, Consequences, Effects, Matter, Origin, Ruling, Scene,
 };
 use crate::chat::ending::{EndedSessions, Ending};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, OperationReply, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, InvitationGrant, PasswordHash, Refusal};
 use crate::log::{ErasableData, Name, NameRef};
@@ -29,26 +29,61 @@ pub struct Login {
 }
 
 impl OperationHandler for Login {
-    fn since_version(&self) -> u32 {
-        match self.grant {
-            Some(grant) if grant.origin.is_some() => 5,
-            Some(grant) if grant.is_guest => 3,
-            Some(_) | None => 1,
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Named,
+            author_key: "user",
+            gives_a_session: true,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: false,
+            may_give_access: true,
+            in_backups: true,
+            is_logged: true,
         }
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Named
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
         vec![Field::Hash(&mut self.hash), Field::InvitationGrant(&mut self.grant)]
     }
 
-    fn gives_a_session(&self) -> bool {
-        true
+    fn effects(&self, author: &NameRef) -> Effects {
+        let is_named = self.grant.is_some_and(|grant| grant.is_named());
+        let origin = if is_named { Origin::Invitation } else { Origin::Login };
+        let mut effects = Effects::new().introduces(origin, author);
+        effects.has_password = self.hash.is_some();
+        // An invitation replaces the password, even if its own hash is erased by now.
+        if self.hash.is_some() || is_named {
+            effects =
+                effects.sets(Matter::Password.of_user(author)).requires(Matter::Activation.of_user(author));
+        }
+        if is_named {
+            effects = effects
+                .revokes(Matter::Identity.of_user(author))
+                .also(Ruling::Grant, Matter::Activation.of_user(author));
+        }
+        if self.grant.is_some_and(|grant| grant.is_admin()) {
+            effects = effects.with_appointment(author);
+        }
+        if let Some(grant) = self.grant.filter(|grant| !grant.is_named()) {
+            effects = effects.allowed_by(Matter::InvitationLink.of_key(&grant.id));
+        }
+        if let Some(link) = self.grant.and_then(|grant| grant.guest_link()) {
+            effects = effects
+                .revokes(Matter::FullMembership.of_user(author))
+                .also(Ruling::Set, Matter::GuestLinkUse.of_key(&link));
+        }
+        effects
     }
 
+    fn audit_details(&self) -> AuditDetails {
+        // Only operators invite administrators.
+        let source = self.grant.filter(|grant| grant.is_admin).map(|_| AuditSource::Operator);
+        AuditDetails { source, ..AuditDetails::default() }
+    }
+}
+
+impl Rule for Login {
     fn erases(&self, chat: &ChatState, context: ApplyContext) -> Vec<ErasableData> {
         if context.is_restored && self.hash.is_none() {
             return Vec::new();
@@ -139,39 +174,6 @@ impl OperationHandler for Login {
 }
 
 impl Consequences for Login {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: false }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        let is_named = self.grant.is_some_and(|grant| grant.is_named());
-        let origin = if is_named { Origin::Invitation } else { Origin::Login };
-        let mut effects = Effects::new().introduces(origin, author);
-        effects.has_password = self.hash.is_some();
-        // An invitation replaces the password, even if its own hash is erased by now.
-        if self.hash.is_some() || is_named {
-            effects =
-                effects.sets(Matter::Password.of_user(author)).requires(Matter::Activation.of_user(author));
-        }
-        if is_named {
-            effects = effects
-                .revokes(Matter::Identity.of_user(author))
-                .also(Ruling::Grant, Matter::Activation.of_user(author));
-        }
-        if self.grant.is_some_and(|grant| grant.is_admin()) {
-            effects = effects.with_appointment(author);
-        }
-        if let Some(grant) = self.grant.filter(|grant| !grant.is_named()) {
-            effects = effects.allowed_by(Matter::InvitationLink.of_key(&grant.id));
-        }
-        if let Some(link) = self.grant.and_then(|grant| grant.guest_link()) {
-            effects = effects
-                .revokes(Matter::FullMembership.of_user(author))
-                .also(Ruling::Set, Matter::GuestLinkUse.of_key(&link));
-        }
-        effects
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         let author = scene.author();
         let Some(grant) = self.grant else {
@@ -205,15 +207,5 @@ impl Consequences for Login {
             _ => AuditAction::Claim,
         };
         Some(scene.own_act(action))
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        // Only operators invite administrators.
-        let source = self.grant.filter(|grant| grant.is_admin).map(|_| AuditSource::Operator);
-        AuditDetails { source, ..AuditDetails::logged() }
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
     }
 }

@@ -2,24 +2,24 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::identify::Doubt;
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
+use crate::chat::consequences::NoConsequences;
+use crate::chat::consequences::{Consequences, Effects, Matter};
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::logins::identities::check_identity;
 use crate::chat::logins::refusals::{KEYS, StoredRefusal};
 use crate::chat::operation::{ApplyContext, Field, InvalidKey, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef, Text};
 
 /// Shows a refused single sign-on to administrators. A servidor writes this.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(transparent)]
-#[non_exhaustive]
 pub struct RefuseLogin(pub Box<RefuseLoginFields>);
 
 /// The fields of [`RefuseLogin`]. They are boxed, because every entry in memory is as large as the largest operation.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct RefuseLoginFields {
     /// See [`SingleSignOn::identity`](crate::chat::operation::SingleSignOn::identity).
     pub identity: String,
@@ -43,16 +43,18 @@ impl RefuseLogin {
 }
 
 impl OperationHandler for RefuseLogin {
-    fn since_version(&self) -> u32 {
-        4
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Servidor
-    }
-
-    fn author_key(&self) -> &'static str {
-        "by"
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Servidor,
+            author_key: "by",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
+        }
     }
 
     fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
@@ -66,6 +68,12 @@ impl OperationHandler for RefuseLogin {
         user.chain(texts.filter_map(|(key, text)| Some(Field::Text(key, text.as_mut()?)))).collect()
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().sets(Matter::RefusedLogin.of_key(&self.0.identity))
+    }
+}
+
+impl Rule for RefuseLogin {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         context.require(true)?;
         self.0.user.iter().try_for_each(|user| chat.user_names().require(user, Refusal::NoSuchUser))?;
@@ -84,28 +92,4 @@ impl OperationHandler for RefuseLogin {
     }
 }
 
-impl Consequences for RefuseLogin {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Servidores, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().sets(Matter::RefusedLogin.of_key(&self.0.identity))
-    }
-
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
-        None
-    }
-
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
-        None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
-    }
-}
+impl NoConsequences for RefuseLogin {}

@@ -1,11 +1,10 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{
-    Act, AuditDetails, Consequences, Effects, Matter, Policy, Ruling, Scene, Senders,
-};
+use crate::chat::consequences::{Act, Consequences, Effects, Matter, Ruling, Scene};
 use crate::chat::ending::{EndedSessions, Ending};
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal, RequestKey, SessionClaims};
 use crate::log::{Index, NameRef, RequestId};
 
@@ -38,18 +37,32 @@ impl Logout {
 }
 
 impl OperationHandler for Logout {
-    fn since_version(&self) -> u32 {
-        1
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
     fn use_session(&mut self, session: &SessionClaims) {
         self.session_id = session.id();
     }
 
+    fn effects(&self, author: &NameRef) -> Effects {
+        let sessions = Matter::Sessions.of_user(author);
+        Effects::new()
+            .also(Ruling::Revoke, if self.all { sessions } else { sessions.keyed(&self.session_id) })
+    }
+}
+
+impl Rule for Logout {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         // A restore brings no sessions, but an earlier one may have brought their subscriptions, or the token.
         if context.is_restored {
@@ -70,16 +83,6 @@ impl OperationHandler for Logout {
 }
 
 impl Consequences for Logout {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        let sessions = Matter::Sessions.of_user(author);
-        Effects::new()
-            .also(Ruling::Revoke, if self.all { sessions } else { sessions.keyed(&self.session_id) })
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         let ended = if self.all { "all their sessions" } else { "a session" };
         Some(format!("{} ended {ended}", scene.author()))
@@ -87,13 +90,5 @@ impl Consequences for Logout {
 
     fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
         None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::logged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
     }
 }

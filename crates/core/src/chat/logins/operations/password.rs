@@ -1,11 +1,10 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{
-    Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, Consequences, Effects, Matter, Scene};
 use crate::chat::ending::{EndedSessions, Ending};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, OperationReply, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, PasswordHash, Refusal};
 use crate::log::{ErasableData, Name, NameRef};
 
@@ -20,22 +19,35 @@ pub struct SetPassword {
 }
 
 impl OperationHandler for SetPassword {
-    fn since_version(&self) -> u32 {
-        1
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: true,
+            for_guests: true,
+            for_tokens: false,
+            fast_path: false,
+            may_give_access: true,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
         vec![Field::Hash(&mut self.hash)]
     }
 
-    fn gives_a_session(&self) -> bool {
-        true
+    fn effects(&self, author: &NameRef) -> Effects {
+        let mut effects = Effects::new()
+            .sets(Matter::Password.of_user(author))
+            .requires(Matter::Activation.of_user(author));
+        effects.has_password = self.hash.is_some();
+        // A password that was replaced is erased.
+        if effects.has_password { effects } else { effects.obsolete() }
     }
+}
 
+impl Rule for SetPassword {
     fn erases(&self, chat: &ChatState, context: ApplyContext) -> Vec<ErasableData> {
         chat.accounts.password_data_to_erase(context.author)
     }
@@ -65,32 +77,11 @@ impl OperationHandler for SetPassword {
 }
 
 impl Consequences for SetPassword {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: false, fast_path: false }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        let mut effects = Effects::new()
-            .sets(Matter::Password.of_user(author))
-            .requires(Matter::Activation.of_user(author));
-        effects.has_password = self.hash.is_some();
-        // A password that was replaced is erased.
-        if effects.has_password { effects } else { effects.obsolete() }
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         Some(format!("{} changed their password", scene.author()))
     }
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        scene.own_change(LaterAction::ChangePassword)
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::logged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
+        scene.own_change(AuditAction::ChangePassword)
     }
 }

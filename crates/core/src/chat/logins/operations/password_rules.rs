@@ -2,18 +2,16 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::roles::OPERATOR;
-use crate::chat::consequences::{
-    Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::invalid::require;
 use crate::chat::operation::{ApplyContext, InvalidKey, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::NameRef;
 
 /// Changes the chat's rules for passwords. An absent key stays as it is. The author is an administrator or an operator.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct SetPasswordRules {
     /// Whether programs too need a reasonable new password, and the present one to replace it.
     pub guarded: Option<bool>,
@@ -29,12 +27,18 @@ impl SetPasswordRules {
 }
 
 impl OperationHandler for SetPasswordRules {
-    fn since_version(&self) -> u32 {
-        4
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::AuthenticatedOrOperator
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::AuthenticatedOrOperator,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
     fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
@@ -46,6 +50,18 @@ impl OperationHandler for SetPasswordRules {
         )
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        let mut effects = Effects::new();
+        for (matter, is_on) in [(Matter::PasswordBan, self.off), (Matter::PasswordGuard, self.guarded)] {
+            if let Some(is_on) = is_on {
+                effects = effects.switches(matter.of_chat(), is_on);
+            }
+        }
+        effects
+    }
+}
+
+impl Rule for SetPasswordRules {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         context.require(chat.administers(context.author))?;
         // Only an operator ends the exceptions that operators have made.
@@ -74,20 +90,6 @@ impl OperationHandler for SetPasswordRules {
 }
 
 impl Consequences for SetPasswordRules {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        let mut effects = Effects::new();
-        for (matter, is_on) in [(Matter::PasswordBan, self.off), (Matter::PasswordGuard, self.guarded)] {
-            if let Some(is_on) = is_on {
-                effects = effects.switches(matter.of_chat(), is_on);
-            }
-        }
-        effects
-    }
-
     fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
         [self.guarded, self.off]
             .contains(&Some(true))
@@ -97,19 +99,11 @@ impl Consequences for SetPasswordRules {
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
         let is_off = !scene.chat.allows_password(None);
         let action = match self.off.filter(|off| *off != is_off) {
-            Some(true) => LaterAction::PasswordsOff,
-            Some(false) => LaterAction::PasswordsOn,
-            None if self.guarded? => LaterAction::GuardPasswords,
-            None => LaterAction::RelaxPasswords,
+            Some(true) => AuditAction::PasswordsOff,
+            Some(false) => AuditAction::PasswordsOn,
+            None if self.guarded? => AuditAction::GuardPasswords,
+            None => AuditAction::RelaxPasswords,
         };
         Some(scene.act(action))
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::logged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
     }
 }

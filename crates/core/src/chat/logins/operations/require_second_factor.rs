@@ -1,10 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::NameRef;
 
@@ -17,14 +16,30 @@ pub struct RequireSecondFactor {
 }
 
 impl OperationHandler for RequireSecondFactor {
-    fn since_version(&self) -> u32 {
-        3
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::AuthenticatedOrOperator,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
-    fn requester(&self) -> Requester {
-        Requester::AuthenticatedOrOperator
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().switches(Matter::SecondFactorRule.of_chat(), !self.remove)
     }
 
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails { remove: Some(self.remove), ..AuditDetails::default() }
+    }
+}
+
+impl Rule for RequireSecondFactor {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         context.require(chat.administers(context.author))?;
         if !self.remove && !context.is_restored && chat.has_password_only(context.author) {
@@ -39,14 +54,6 @@ impl OperationHandler for RequireSecondFactor {
 }
 
 impl Consequences for RequireSecondFactor {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().switches(Matter::SecondFactorRule.of_chat(), !self.remove)
-    }
-
     fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
         (!self.remove).then(|| "a second factor became required".to_owned())
     }
@@ -55,13 +62,5 @@ impl Consequences for RequireSecondFactor {
         let action =
             if self.remove { AuditAction::WaiveSecondFactor } else { AuditAction::RequireSecondFactor };
         Some(scene.act(action))
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails { remove: Some(self.remove), ..AuditDetails::logged() }
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
     }
 }

@@ -1,10 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::NameRef;
 
@@ -17,22 +16,40 @@ pub struct RevokeInvitation {
 }
 
 impl OperationHandler for RevokeInvitation {
-    fn since_version(&self) -> u32 {
-        2
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::AuthenticatedOrOperator,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
-    fn requester(&self) -> Requester {
-        Requester::AuthenticatedOrOperator
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().ends(Matter::InvitationLink.of_key(&self.id))
     }
 
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails { revoked: Some(self.id), ..AuditDetails::default() }
+    }
+}
+
+impl Rule for RevokeInvitation {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        // Earlier versions know neither operators nor invitations for one name here.
-        let is_extended = chat.cluster_version() >= 4;
+        let is_extended = chat.rules().revokes_any_invitation();
         if !is_extended && !context.is_authenticated && !context.is_restored {
             return Err(Refusal::NotAuthenticated);
         }
         context.require(chat.administers(context.author))?;
-        if chat.tracks_invitations() && !context.is_restored && chat.revoke_mailed_invitations(self.id) {
+        if chat.rules().tracks_invitations()
+            && !context.is_restored
+            && chat.revoke_mailed_invitations(self.id)
+        {
             return Ok(());
         }
         if let Some(note) =
@@ -52,27 +69,11 @@ impl OperationHandler for RevokeInvitation {
 }
 
 impl Consequences for RevokeInvitation {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().ends(Matter::InvitationLink.of_key(&self.id))
-    }
-
     fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
         Some(format!("the invitation link {} was revoked", self.id))
     }
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
         Some(scene.act(AuditAction::RevokeInvitation))
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails { revoked: Some(self.id), ..AuditDetails::logged() }
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
     }
 }

@@ -2,11 +2,10 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::operations::email::check_address;
-use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, Consequences, Effects, Matter, Scene};
 use crate::chat::logins::identities::check_identity;
 use crate::chat::operation::{ApplyContext, Field, InvalidKey, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameRef, Text};
 
@@ -16,13 +15,11 @@ use crate::log::{NameRef, Text};
 /// this has only the identity and the traces, and its author is the account that the identity opens from then on.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(transparent)]
-#[non_exhaustive]
 pub struct SsoClaims(pub Box<SsoClaimsFields>);
 
 /// The fields of [`SsoClaims`]. They are boxed, because every entry in memory is as large as the largest operation.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct SsoClaimsFields {
     /// See [`SingleSignOn::identity`](crate::chat::operation::SingleSignOn::identity).
     pub identity: String,
@@ -55,12 +52,18 @@ impl SsoClaims {
 }
 
 impl OperationHandler for SsoClaims {
-    fn since_version(&self) -> u32 {
-        4
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Gateway
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Gateway,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: false,
+            may_give_access: true,
+            in_backups: true,
+            is_logged: false,
+        }
     }
 
     /// An odd claim is left out, because it must keep nobody from logging in.
@@ -87,18 +90,6 @@ impl OperationHandler for SsoClaims {
         texts.into_iter().filter_map(|(key, text)| Some(Field::Text(key, text.as_mut()?))).collect()
     }
 
-    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        chat.claim_by_sign_on(context, &self.0.identity)?;
-        chat.set_claimed_traces(context.author, context.index, self.0.traces.as_ref());
-        Ok(())
-    }
-}
-
-impl Consequences for SsoClaims {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Gateways, in_backups: true, for_tokens: true, fast_path: false }
-    }
-
     fn effects(&self, author: &NameRef) -> Effects {
         Effects::new().grants(Matter::Identity.of_user(author)).sets(Matter::Claims.of_user(author)).to(self
             .0
@@ -107,7 +98,17 @@ impl Consequences for SsoClaims {
             .and_then(Text::as_str)
             .unwrap_or_default())
     }
+}
 
+impl Rule for SsoClaims {
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        chat.claim_by_sign_on(context, &self.0.identity)?;
+        chat.set_claimed_traces(context.author, context.index, self.0.traces.as_ref());
+        Ok(())
+    }
+}
+
+impl Consequences for SsoClaims {
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         let is_new = !scene.chat.is_known_identity(&self.0.identity);
         is_new.then(|| format!("{} claimed their account by single sign-on", scene.author()))
@@ -115,13 +116,5 @@ impl Consequences for SsoClaims {
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
         (!scene.chat.is_known_identity(&self.0.identity)).then(|| scene.own_act(AuditAction::Claim))
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
     }
 }

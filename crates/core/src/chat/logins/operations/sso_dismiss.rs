@@ -3,10 +3,11 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::credentials::Role;
 use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, AuditSource, Consequences, Effects, Matter, Policy, Scene, Senders,
+    Act, AuditAction, AuditDetails, AuditSource, Consequences, Effects, Matter, Scene,
 };
 use crate::chat::logins::identities::check_identity;
-use crate::chat::operation::{ApplyContext, Field, InvalidKey, OperationHandler, Requester, SingleSignOn};
+use crate::chat::operation::{ApplyContext, Field, InvalidKey, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Operation, Refusal};
 use crate::log::{Index, NameRef};
 
@@ -14,7 +15,6 @@ use crate::log::{Index, NameRef};
 ///
 /// It is logged only if it takes a role away. Its author is then the account that the identity opens.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct SsoDismiss {
     /// See [`SingleSignOn::identity`].
     pub identity: String,
@@ -29,14 +29,7 @@ impl SsoDismiss {
     /// The administrator whom this dismisses, if any, and the write that does it.
     pub fn dismissal(&self, chat: &ChatState) -> Option<(Index, Operation)> {
         let user = *chat.logins.identities.get(&self.identity)?;
-        let write = if chat.cluster_version() >= self.since_version() {
-            self.clone().into()
-        } else {
-            // Servidores of 0.4.0 know only the dismissal that comes with a login. Nobody gets a session for this one.
-            SingleSignOn { admin: Some(false), identity: self.identity.clone(), ..SingleSignOn::default() }
-                .into()
-        };
-        may_dismiss(chat, user).then_some((user, write))
+        may_dismiss(chat, user).then(|| (user, self.clone().into()))
     }
 }
 
@@ -46,12 +39,18 @@ fn may_dismiss(chat: &ChatState, user: Index) -> bool {
 }
 
 impl OperationHandler for SsoDismiss {
-    fn since_version(&self) -> u32 {
-        5
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Gateway
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Gateway,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: false,
+            may_give_access: true,
+            in_backups: true,
+            is_logged: false,
+        }
     }
 
     fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
@@ -62,6 +61,16 @@ impl OperationHandler for SsoDismiss {
         Vec::new()
     }
 
+    fn effects(&self, author: &NameRef) -> Effects {
+        Effects::new().revokes(Matter::Role.of_user(author))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails { admin: Some(false), source: Some(AuditSource::Provider), ..AuditDetails::default() }
+    }
+}
+
+impl Rule for SsoDismiss {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         if may_dismiss(chat, context.author) {
             chat.tell_of_leaving_admin(context, context.author);
@@ -72,14 +81,6 @@ impl OperationHandler for SsoDismiss {
 }
 
 impl Consequences for SsoDismiss {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Gateways, in_backups: true, for_tokens: true, fast_path: false }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        Effects::new().revokes(Matter::Role.of_user(author))
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         may_dismiss(scene.chat, scene.context.author)
             .then(|| format!("{} was dismissed as an administrator", scene.author()))
@@ -87,13 +88,5 @@ impl Consequences for SsoDismiss {
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
         may_dismiss(scene.chat, scene.context.author).then(|| scene.own_act(AuditAction::Dismiss))
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails { admin: Some(false), source: Some(AuditSource::Provider), ..AuditDetails::unlogged() }
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
     }
 }

@@ -1,11 +1,10 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, LaterAction, Matter, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::invalid::InvalidKey;
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameRef, Text};
 
@@ -25,12 +24,18 @@ impl SsoEmail {
 }
 
 impl OperationHandler for SsoEmail {
-    fn since_version(&self) -> u32 {
-        3
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Gateway
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Gateway,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: false,
+            may_give_access: true,
+            in_backups: true,
+            is_logged: false,
+        }
     }
 
     fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
@@ -41,6 +46,16 @@ impl OperationHandler for SsoEmail {
         self.email.iter_mut().map(|email| Field::Text("email", email)).collect()
     }
 
+    fn effects(&self, author: &NameRef) -> Effects {
+        let address = self.email.as_ref().and_then(Text::as_str).unwrap_or_default();
+        Effects::new()
+            .sets(Matter::Email.of_user(author))
+            .to(address)
+            .grants(Matter::Identity.of_user(author))
+    }
+}
+
+impl Rule for SsoEmail {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let user = context.author;
         chat.claim_by_sign_on(context, &self.identity)?;
@@ -52,18 +67,6 @@ impl OperationHandler for SsoEmail {
 }
 
 impl Consequences for SsoEmail {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Gateways, in_backups: true, for_tokens: true, fast_path: false }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        let address = self.email.as_ref().and_then(Text::as_str).unwrap_or_default();
-        Effects::new()
-            .sets(Matter::Email.of_user(author))
-            .to(address)
-            .grants(Matter::Identity.of_user(author))
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         if !scene.chat.is_known_identity(&self.identity) {
             return Some(format!("{} claimed their account by single sign-on", scene.author()));
@@ -80,14 +83,6 @@ impl Consequences for SsoEmail {
         }
         // A first sign-on only verifies the address that the account has, or gives it one.
         let is_first = !chat.has_verified_address(user) && chat.claimed_traces(user).is_none();
-        scene.own_change(LaterAction::ChangeAddress).filter(|_| !is_first)
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
+        scene.own_change(AuditAction::ChangeAddress).filter(|_| !is_first)
     }
 }

@@ -5,10 +5,10 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::credentials::{AccountState, Role};
 use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, AuditSource, Consequences, Effects, LaterAction, Matter, Origin, Policy,
-    Scene, Senders,
+    Act, AuditAction, AuditDetails, AuditSource, Consequences, Effects, Matter, Origin, Scene,
 };
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, OperationReply, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{Name, NameRef, Text};
 
@@ -59,12 +59,18 @@ impl SingleSignOn {
 }
 
 impl OperationHandler for SingleSignOn {
-    fn since_version(&self) -> u32 {
-        2
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Gateway
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Gateway,
+            author_key: "user",
+            gives_a_session: true,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: false,
+            may_give_access: true,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -72,10 +78,21 @@ impl OperationHandler for SingleSignOn {
         texts.into_iter().filter_map(|(key, text)| Some(Field::Text(key, text.as_mut()?))).collect()
     }
 
-    fn gives_a_session(&self) -> bool {
-        true
+    fn effects(&self, author: &NameRef) -> Effects {
+        let effects =
+            Effects::new().introduces(Origin::SignOn, author).grants(Matter::Identity.of_user(author));
+        match self.admin {
+            Some(is_admin) => effects.switches(Matter::Role.of_user(author), is_admin),
+            None => effects,
+        }
     }
 
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails { admin: self.admin, source: Some(AuditSource::Provider), ..AuditDetails::default() }
+    }
+}
+
+impl Rule for SingleSignOn {
     fn use_state(&mut self, _: &ChatState) {
         (self.issuer, self.subject) = (None, None);
     }
@@ -139,19 +156,6 @@ impl OperationHandler for SingleSignOn {
 }
 
 impl Consequences for SingleSignOn {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Gateways, in_backups: true, for_tokens: true, fast_path: false }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        let effects =
-            Effects::new().introduces(Origin::SignOn, author).grants(Matter::Identity.of_user(author));
-        match self.admin {
-            Some(is_admin) => effects.switches(Matter::Role.of_user(author), is_admin),
-            None => effects,
-        }
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         let user = scene.context.author;
         if self.admin == Some(false) && scene.chat.accounts.role(user) == Role::Admin {
@@ -169,15 +173,7 @@ impl Consequences for SingleSignOn {
                 Some(scene.own_act(AuditAction::Appoint))
             }
             (Some(false), Role::Admin) => Some(scene.own_act(AuditAction::Dismiss)),
-            _ => scene.own_change(LaterAction::ConnectLogin).filter(|_| connects),
+            _ => scene.own_change(AuditAction::ConnectLogin).filter(|_| connects),
         }
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails { admin: self.admin, source: Some(AuditSource::Provider), ..AuditDetails::logged() }
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
     }
 }

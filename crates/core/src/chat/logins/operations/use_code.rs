@@ -1,8 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
+use crate::chat::consequences::{Act, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::NameRef;
 
@@ -22,24 +23,18 @@ impl UseCode {
 }
 
 impl OperationHandler for UseCode {
-    fn since_version(&self) -> u32 {
-        3
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Servidor
-    }
-
-    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        context.require(true)?;
-        chat.use_code(context, self)
-            .or_else(|refusal| if context.is_restored { Ok(()) } else { Err(refusal) })
-    }
-}
-
-impl Consequences for UseCode {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Servidores, in_backups: true, for_tokens: true, fast_path: true }
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Servidor,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
+        }
     }
 
     fn effects(&self, author: &NameRef) -> Effects {
@@ -49,20 +44,22 @@ impl Consequences for UseCode {
             .yields_to(Matter::SecondFactor.of_user(author))
             .confidential()
     }
+}
 
+impl Rule for UseCode {
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        context.require(true)?;
+        chat.use_code(context, self)
+            .or_else(|refusal| if context.is_restored { Ok(()) } else { Err(refusal) })
+    }
+}
+
+impl Consequences for UseCode {
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         self.recovery.map(|_| format!("{} used up a recovery code", scene.author()))
     }
 
     fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
         None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
     }
 }

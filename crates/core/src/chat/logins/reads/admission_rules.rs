@@ -2,6 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::{Refusal, RegistrationRule};
 
 /// Tells who gets into the chat.
@@ -31,10 +32,18 @@ pub struct AdmissionRules {
 }
 
 impl QueryHandler for DescribeAdmission {
-    fn audience(&self) -> Audience<'_> {
-        Audience::AuthenticatedOrOperator
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::AuthenticatedOrOperator,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
+}
 
+impl QueryRule for DescribeAdmission {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, flag) = (asker.chat, self.registration_flag);
         let registration = chat.registration_rule(flag);

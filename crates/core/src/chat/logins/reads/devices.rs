@@ -5,12 +5,12 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::devices::Device;
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::{DeviceId, DeviceLabel, DeviceProgram, DeviceSystem, Refusal, SessionClaims, SessionKind};
 use crate::clock::timestamp;
 
 /// Lists the devices on which the asker is logged in.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ListDevices {
     /// The session of the request, unless that has a token. Only a servidor sets it.
     #[serde(skip)]
@@ -19,7 +19,6 @@ pub struct ListDevices {
 
 /// The devices of an account.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct DeviceList {
     /// The asking device first, and then the most recently used. Beyond 100, a last row with the id `older` stands for the rest.
     pub devices: Vec<DeviceInfo>,
@@ -29,7 +28,6 @@ pub struct DeviceList {
 
 /// One device.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct DeviceInfo {
     /// What ends it.
     #[schemars(with = "String")]
@@ -64,10 +62,18 @@ impl DeviceInfo {
 }
 
 impl QueryHandler for ListDevices {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: true,
+            compares_timestamps: false,
+        }
     }
+}
 
+impl QueryRule for ListDevices {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (user, now) = (asker.user()?, asker.time);
         let mut known = asker.chat.devices_with_details(user);

@@ -3,6 +3,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::Refusal;
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::clock::{WallTime, timestamp};
 
 /// Lists the invitation links that can still be used. Only administrators may ask.
@@ -44,10 +45,18 @@ pub struct OpenInvitation {
 }
 
 impl QueryHandler for Invitations {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: false,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
+}
 
+impl QueryRule for Invitations {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let chat = asker.chat;
         if !chat.accounts.is_admin(asker.user()?) {

@@ -5,11 +5,11 @@ use crate::chat::Refusal;
 use crate::chat::mail::invitations::MailDelivery;
 use crate::chat::query::PAGE_ITEMS;
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::clock::timestamp;
 
 /// Lists the open invitations that are for one name, or were mailed to one address. For administrators and operators.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct NamedInvitations {
     /// The `next` of the page before.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -18,7 +18,6 @@ pub struct NamedInvitations {
 
 /// A page of invitations.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct NamedInvitationPage {
     /// In the order of their ids.
     pub invitations: Vec<NamedInvitation>,
@@ -29,7 +28,6 @@ pub struct NamedInvitationPage {
 
 /// One invitation, without its secret.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct NamedInvitation {
     /// What revokes it.
     pub id: u64,
@@ -60,10 +58,18 @@ pub struct NamedInvitation {
 }
 
 impl QueryHandler for NamedInvitations {
-    fn audience(&self) -> Audience<'_> {
-        Audience::AuthenticatedOrOperator
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::AuthenticatedOrOperator,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
+}
 
+impl QueryRule for NamedInvitations {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         asker.administrator()?;
         let chat = asker.chat;
@@ -81,9 +87,7 @@ impl QueryHandler for NamedInvitations {
             ..NamedInvitation::default()
         });
         let mut invitations: Vec<_> = page.collect();
-        if chat.tracks_invitations() {
-            invitations.extend(chat.mailed_invitations(after, PAGE_ITEMS + 1, asker.time));
-        }
+        invitations.extend(chat.mailed_invitations(after, PAGE_ITEMS + 1, asker.time));
         invitations.sort_by_key(|invitation| invitation.id);
         let next = (invitations.len() > PAGE_ITEMS).then(|| invitations[PAGE_ITEMS - 1].id);
         invitations.truncate(PAGE_ITEMS);

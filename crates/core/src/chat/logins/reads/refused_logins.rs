@@ -4,16 +4,15 @@ use serde::{Deserialize, Serialize};
 use crate::chat::Refusal;
 use crate::chat::accounts::identify::Doubt;
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::clock::timestamp;
 
 /// Lists the single sign-ons that wait for a decision. For administrators and operators.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct RefusedLogins {}
 
 /// The refused logins of the last 30 days.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct RefusedLoginList {
     /// The newest first, and at most 200.
     pub logins: Vec<RefusedLogin>,
@@ -21,7 +20,6 @@ pub struct RefusedLoginList {
 
 /// One refused login. The person may have chosen its names, and an address that is not verified.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct RefusedLogin {
     /// What `connect_login` and `dismiss_login` name it by.
     pub identity: String,
@@ -49,10 +47,18 @@ pub struct RefusedLogin {
 }
 
 impl QueryHandler for RefusedLogins {
-    fn audience(&self) -> Audience<'_> {
-        Audience::AuthenticatedOrOperator
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::AuthenticatedOrOperator,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
+}
 
+impl QueryRule for RefusedLogins {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         asker.administrator()?;
         let chat = asker.chat;

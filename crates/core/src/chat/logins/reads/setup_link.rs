@@ -5,10 +5,10 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::Refusal;
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 
 /// Makes a link that gives a chat its first administrator. Only operators may ask.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct MakeSetupLink {}
 
 impl MakeSetupLink {
@@ -18,7 +18,6 @@ impl MakeSetupLink {
 
 /// The parts of a setup link.
 #[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct SetupLink {
     /// Its code, which `login` and `setup` take as their `invitation`.
     pub invitation: String,
@@ -35,10 +34,18 @@ impl fmt::Debug for SetupLink {
 }
 
 impl QueryHandler for MakeSetupLink {
-    fn audience(&self) -> Audience<'_> {
-        Audience::AuthenticatedOrOperator
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::AuthenticatedOrOperator,
+            for_people: false,
+            only_reads: false,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
+}
 
+impl QueryRule for MakeSetupLink {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         if asker.user.is_some() {
             return Err(Refusal::Denied);

@@ -40,9 +40,7 @@ impl ChatState {
         let (signed, ..) = self.session_key()?.read_invitation(code)?;
         let mail = self.mails.invitations.get(LetterId::of_newcomer(signed.id));
         // Mails of 0.4.0 hold a plain invitation.
-        let is_earlier = self.tracks_invitations()
-            && signed.user.is_none()
-            && mail.is_some_and(|mail| mail.until == signed.until);
+        let is_earlier = signed.user.is_none() && mail.is_some_and(|mail| mail.until == signed.until);
         (is_earlier || code.split('.').nth(3) == Some(ROLE)).then_some(signed.id)
     }
 
@@ -151,7 +149,7 @@ impl ChatState {
     pub(in crate::chat) fn accept_mail(&mut self, entry: Index, user: Index, gets_address: bool) {
         let used = LetterId::of_newcomer(entry);
         let Some(mail) = self.mails.invitations.get(used).cloned() else { return };
-        if !self.tracks_invitations() {
+        if !self.rules().tracks_invitations() {
             return self.end_mailed_invitation(used);
         }
         if let Some(address) = mail.address.filter(|_| gets_address) {
@@ -186,7 +184,7 @@ impl ChatState {
 
     /// What must precede the deletion of somebody who was mailed, but came in another way. Nothing would recognise them afterwards.
     pub fn invitation_to_revoke(&self, author: Index, user: Index) -> Option<RevokeInvitation> {
-        if !self.tracks_invitations() || author != user && !self.may_give_away(author, user) {
+        if author != user && !self.may_give_away(author, user) {
             return None;
         }
         let mut mails = self.mails.invitations.by_letter.iter();
@@ -207,7 +205,7 @@ impl ChatState {
 
     /// The address that an event of the audit trail has invited, until it is erased. `user` is whom the event concerns, or 0.
     pub(in crate::chat) fn invited_address(&self, event: Index, user: Index) -> Option<&str> {
-        let all = self.tracks_invitations().then_some(&self.mails.invitations)?;
+        let all = self.rules().tracks_invitations().then_some(&self.mails.invitations)?;
         if let Some(mail) = all.get(LetterId::of_newcomer(event)) {
             Some(&mail.address.as_ref()?.text)
         } else if let Some(&Acceptance { user, used, .. }) = all.accepted.get(&event) {

@@ -1,17 +1,15 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{
-    Act, AuditDetails, Consequences, Effects, LaterAction, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, Consequences, Effects, Scene};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester, SetEmail};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameRef, Text};
 
 /// Gives the author the address to which a code was mailed. The request has that code as its `invitation`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct ConfirmEmail {
     /// The address. Set by the servidor; a client's value is ignored.
     #[schemars(skip)]
@@ -26,18 +24,30 @@ impl ConfirmEmail {
 }
 
 impl OperationHandler for ConfirmEmail {
-    fn since_version(&self) -> u32 {
-        4
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: false,
+            fast_path: false,
+            may_give_access: true,
+            in_backups: true,
+            is_logged: false,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
         self.email.iter_mut().map(|email| Field::Text("email", email)).collect()
     }
 
+    fn effects(&self, author: &NameRef) -> Effects {
+        self.as_change().effects(author)
+    }
+}
+
+impl Rule for ConfirmEmail {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         context.require(chat.may_choose_address(context.author))?;
         chat.set_confirmed_email(context.author, context.index, self.email.as_ref());
@@ -46,27 +56,11 @@ impl OperationHandler for ConfirmEmail {
 }
 
 impl Consequences for ConfirmEmail {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: false, fast_path: false }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        self.as_change().effects(author)
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         self.as_change().withdrawal(scene)
     }
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        scene.own_change(LaterAction::ChangeAddress)
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
+        scene.own_change(AuditAction::ChangeAddress)
     }
 }

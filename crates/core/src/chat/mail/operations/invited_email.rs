@@ -1,8 +1,10 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Policy, Scene, Senders};
+use crate::chat::consequences::Effects;
+use crate::chat::consequences::NoConsequences;
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester, SetEmail};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{Index, NameRef, Text};
 
@@ -10,7 +12,6 @@ use crate::log::{Index, NameRef, Text};
 /// writes this in its author's name.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct KeepInvitedEmail {
     /// The address.
     pub email: Option<Text>,
@@ -25,18 +26,30 @@ impl KeepInvitedEmail {
 }
 
 impl OperationHandler for KeepInvitedEmail {
-    fn since_version(&self) -> u32 {
-        5
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Servidor
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Servidor,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
         self.email.iter_mut().map(|email| Field::Text("email", email)).collect()
     }
 
+    fn effects(&self, author: &NameRef) -> Effects {
+        SetEmail { user: None, email: self.email.clone() }.effects(author)
+    }
+}
+
+impl Rule for KeepInvitedEmail {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let ApplyContext { author, index, .. } = context;
         context.require(true)?;
@@ -57,28 +70,4 @@ impl OperationHandler for KeepInvitedEmail {
     }
 }
 
-impl Consequences for KeepInvitedEmail {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Servidores, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        SetEmail { user: None, email: self.email.clone() }.effects(author)
-    }
-
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
-        None
-    }
-
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
-        None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
-    }
-}
+impl NoConsequences for KeepInvitedEmail {}

@@ -1,9 +1,10 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
+use crate::chat::consequences::{Act, Consequences, Effects, Matter, Scene};
 use crate::chat::mail::MailLanguage;
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Refusal};
 use crate::log::NameRef;
@@ -11,7 +12,6 @@ use crate::log::NameRef;
 /// Changes the author's choices about e-mail. What is left out stays as it is.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct SetMailChoices {
     /// Whether they get a mail about unread mentions and private messages. At first they do.
     pub unread: Option<bool>,
@@ -20,14 +20,29 @@ pub struct SetMailChoices {
 }
 
 impl OperationHandler for SetMailChoices {
-    fn since_version(&self) -> u32 {
-        4
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
+        }
     }
 
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn effects(&self, author: &NameRef) -> Effects {
+        let keys = [self.unread.map(|_| "unread"), self.language.map(|_| "language")];
+        keys.iter()
+            .flatten()
+            .fold(Effects::new(), |effects, key| effects.sets(Matter::MailChoice.of_user(author).keyed(key)))
     }
+}
 
+impl Rule for SetMailChoices {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         context.require(true)?;
         let recipient = chat.mails.recipient(context.author);
@@ -41,17 +56,6 @@ impl OperationHandler for SetMailChoices {
 }
 
 impl Consequences for SetMailChoices {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        let keys = [self.unread.map(|_| "unread"), self.language.map(|_| "language")];
-        keys.iter()
-            .flatten()
-            .fold(Effects::new(), |effects, key| effects.sets(Matter::MailChoice.of_user(author).keyed(key)))
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         (self.unread == Some(false))
             .then(|| format!("{} stopped the mails about unread messages", scene.author()))
@@ -59,13 +63,5 @@ impl Consequences for SetMailChoices {
 
     fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
         None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
     }
 }

@@ -5,12 +5,11 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::identify::{Claims, Doubt, Identification};
 use crate::chat::accounts::operations::email::check_address;
-use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, Consequences, Effects, Scene};
 use crate::chat::mail::{Letter, LetterId, LetterKind, MailLanguage};
 use crate::chat::operation::invalid::require;
 use crate::chat::operation::{ApplyContext, Field, InvalidKey, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{Index, NameKind, NameRef, Text};
 
@@ -18,7 +17,6 @@ use crate::log::{Index, NameKind, NameRef, Text};
 /// Repeat it to send an invitation again. Each mail works until one of them is used.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct MailInvitation {
     /// The address of a newcomer, who chooses their own name.
     pub email: Option<Text>,
@@ -65,16 +63,18 @@ fn require_stranger(chat: &ChatState, address: &str) -> Result<(), Refusal> {
 }
 
 impl OperationHandler for MailInvitation {
-    fn since_version(&self) -> u32 {
-        if self.repeats.is_some() { 5 } else { 4 }
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::AuthenticatedOrOperator
-    }
-
-    fn author_key(&self) -> &'static str {
-        "by"
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::AuthenticatedOrOperator,
+            author_key: "by",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: false,
+            may_give_access: true,
+            in_backups: false,
+            is_logged: false,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -99,9 +99,14 @@ impl OperationHandler for MailInvitation {
         )
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new()
+    }
+}
+
+impl Rule for MailInvitation {
     fn use_state(&mut self, chat: &ChatState) {
-        let address = self.address().filter(|_| chat.tracks_invitations());
-        self.repeats = address.and_then(|address| chat.mails.invitations.invitee_at(address));
+        self.repeats = self.address().and_then(|address| chat.mails.invitations.invitee_at(address));
     }
 
     fn check_texts(&self, chat: &ChatState, author: Index) -> Result<(), Refusal> {
@@ -147,7 +152,7 @@ impl OperationHandler for MailInvitation {
                 return Err(Refusal::AccountInUse);
             }
             context.require(chat.may_offer(author, user))?;
-            if chat.tracks_invitations() && chat.has_unconfirmed_address(user) {
+            if chat.rules().tracks_invitations() && chat.has_unconfirmed_address(user) {
                 return Err(Refusal::NoAddress);
             }
             chat.add_mailed_invitation(id(user), user, letter(LetterKind::Claim));
@@ -163,14 +168,6 @@ impl OperationHandler for MailInvitation {
 }
 
 impl Consequences for MailInvitation {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: false, for_tokens: true, fast_path: false }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new()
-    }
-
     fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
         None
     }
@@ -178,13 +175,5 @@ impl Consequences for MailInvitation {
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
         // The invitation for an account gets a note of its own.
         self.email.as_ref().map(|_| scene.act(AuditAction::Invitation))
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
     }
 }

@@ -1,16 +1,17 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Policy, Scene, Senders};
+use crate::chat::consequences::Effects;
+use crate::chat::consequences::NoConsequences;
 use crate::chat::mail::invitations::MailDelivery;
 use crate::chat::mail::{Letter, LetterId, LetterKind, MailLanguage};
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{Index, NameRef};
 
 /// What a servidor notes about the mail of some people. A note that is repeated or outdated changes nothing, and is not refused.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct NoteMail {
     pub(in crate::chat::mail) happening: MailEvent,
     /// Their ids.
@@ -56,21 +57,26 @@ impl NoteMail {
 }
 
 impl OperationHandler for NoteMail {
-    fn since_version(&self) -> u32 {
-        match self.happening {
-            MailEvent::Forgot
-            | MailEvent::Unread
-            | MailEvent::Back
-            | MailEvent::Sent
-            | MailEvent::Discarded => 4,
-            MailEvent::Refused | MailEvent::TurnedOn | MailEvent::TurnedOff => 5,
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Servidor,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: false,
+            is_logged: false,
         }
     }
 
-    fn requester(&self) -> Requester {
-        Requester::Servidor
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new()
     }
+}
 
+impl Rule for NoteMail {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         context.require_native()?;
         let ApplyContext { index, .. } = context;
@@ -101,28 +107,4 @@ impl OperationHandler for NoteMail {
     }
 }
 
-impl Consequences for NoteMail {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Servidores, in_backups: false, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new()
-    }
-
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
-        None
-    }
-
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
-        None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
-    }
-}
+impl NoConsequences for NoteMail {}

@@ -2,17 +2,18 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::operations::email::check_address;
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Policy, Scene, Senders};
+use crate::chat::consequences::Effects;
+use crate::chat::consequences::NoConsequences;
 use crate::chat::mail::{Letter, LetterKind, MailLanguage};
 use crate::chat::operation::invalid::require;
 use crate::chat::operation::{ApplyContext, Field, InvalidKey, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{Index, NameRef, Text};
 
 /// Mails a link to an address that the author wants for their account. It needs their `password`, because an address can replace that.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct RequestEmail {
     /// The address.
     pub email: Option<Text>,
@@ -21,12 +22,18 @@ pub struct RequestEmail {
 }
 
 impl OperationHandler for RequestEmail {
-    fn since_version(&self) -> u32 {
-        4
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: false,
+            fast_path: false,
+            may_give_access: true,
+            in_backups: false,
+            is_logged: false,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -38,6 +45,12 @@ impl OperationHandler for RequestEmail {
         require(self.email.is_some(), "email", "informado", "given")
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new()
+    }
+}
+
+impl Rule for RequestEmail {
     fn check_texts(&self, chat: &ChatState, author: Index) -> Result<(), Refusal> {
         chat.require_unsuspended_address(author, self.email.as_ref().and_then(Text::as_str))
     }
@@ -60,28 +73,4 @@ impl OperationHandler for RequestEmail {
     }
 }
 
-impl Consequences for RequestEmail {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: false, for_tokens: false, fast_path: false }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new()
-    }
-
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
-        None
-    }
-
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
-        None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
-    }
-}
+impl NoConsequences for RequestEmail {}

@@ -3,6 +3,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::mail::operations::mail_note::{MailEvent, NoteMail};
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::{ChatState, MailLanguage, Refusal};
 use crate::clock::WallTime;
 use crate::log::Name;
@@ -12,7 +13,6 @@ const MAX_ACCOUNTS: usize = 5;
 
 /// Mails a reset link to the owner of an account. The answer is the same if there is none, and then nothing is logged.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ForgotPassword {
     /// The name or the e-mail address of the account.
     pub account: String,
@@ -45,10 +45,18 @@ impl ForgotPassword {
 }
 
 impl QueryHandler for ForgotPassword {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Anybody
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Anybody,
+            for_people: false,
+            only_reads: false,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
+}
 
+impl QueryRule for ForgotPassword {
     fn plan(&self, _: Asker<'_>) -> Result<Plan, Refusal> {
         Ok(Plan::Reply(QueryReply::ForgotPassword(Box::default())))
     }

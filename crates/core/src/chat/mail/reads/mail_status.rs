@@ -4,15 +4,14 @@ use serde::{Deserialize, Serialize};
 use crate::chat::Refusal;
 use crate::chat::mail::health::MailAttempt;
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 
 /// Tells whether mail works, and why not. For administrators and operators.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct DescribeMail {}
 
 /// The state of mail. A new coordinator begins without `problem`, `last_sent` and `attempts`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct MailStatus {
     /// Whether the chat sends mail.
     pub enabled: bool,
@@ -33,10 +32,18 @@ pub struct MailStatus {
 }
 
 impl QueryHandler for DescribeMail {
-    fn audience(&self) -> Audience<'_> {
-        Audience::AuthenticatedOrOperator
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::AuthenticatedOrOperator,
+            for_people: true,
+            only_reads: true,
+            is_live: true,
+            compares_timestamps: false,
+        }
     }
+}
 
+impl QueryRule for DescribeMail {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let chat = asker.chat;
         let uninvited: Vec<_> = chat.uninvited(asker.administrator()?, asker.time).collect();

@@ -2,16 +2,15 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::{MailLanguage, Refusal};
 
 /// Tells whether the chat sends e-mail, and what the asker has chosen about that.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct DescribeOwnMail {}
 
 /// The asker's e-mail.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct OwnMail {
     /// Whether the chat sends mail.
     pub enabled: bool,
@@ -34,10 +33,18 @@ pub struct OwnMail {
 }
 
 impl QueryHandler for DescribeOwnMail {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
+}
 
+impl QueryRule for DescribeOwnMail {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let user = asker.user()?;
         let chat = asker.chat;

@@ -5,12 +5,12 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::operation::SetMailChoices;
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::Index;
 
 /// Stops the mails about unread messages, for somebody who has only such a mail and no session.
 #[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct StopMail {
     /// The code in the mail's link.
     pub link: String,
@@ -40,10 +40,18 @@ impl fmt::Debug for StopMail {
 }
 
 impl QueryHandler for StopMail {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Anybody
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Anybody,
+            for_people: false,
+            only_reads: false,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
+}
 
+impl QueryRule for StopMail {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         asker.chat.read_stop(&self.link).ok_or(Refusal::BadMailLink)?;
         Ok(Plan::Reply(QueryReply::StopMail(Box::default())))

@@ -10,7 +10,6 @@ use crate::chat::operation::invalid::require;
 
 /// A button, a menu or a field. Each type ignores the keys that do not concern it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct Element {
     /// What it is.
     #[serde(rename = "type")]
@@ -91,7 +90,6 @@ pub struct Element {
 /// The type of an element, which decides what its values are.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum ElementKind {
     /// A button. It has no value.
     #[default]
@@ -132,7 +130,6 @@ pub enum ElementKind {
 
 /// One option of an element.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct Choice {
     /// Its plain text.
     pub label: String,
@@ -155,7 +152,6 @@ pub struct Choice {
 /// When a typed field sends its action.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Trigger {
     /// The person presses Enter.
     Enter,
@@ -166,7 +162,6 @@ pub enum Trigger {
 /// A part of what a menu of conversations can offer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum ConversationKind {
     /// People.
     People,

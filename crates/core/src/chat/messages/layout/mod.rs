@@ -17,7 +17,6 @@ use crate::chat::operation::{Color, InvalidKey};
 /// Blocks in the order in which they are shown.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(transparent)]
-#[non_exhaustive]
 pub struct Layout {
     /// The blocks.
     pub blocks: Vec<Block>,
@@ -26,7 +25,6 @@ pub struct Layout {
 /// One part of a layout. Its texts are plain, unless they have the key `markdown`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(tag = "type", rename_all = "snake_case")]
-#[non_exhaustive]
 pub enum Block {
     /// A text, which may have a control beside it.
     Section {
@@ -102,7 +100,6 @@ pub enum Block {
 
 /// A text in Markdown.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct Formatted {
     /// The text.
     pub markdown: String,

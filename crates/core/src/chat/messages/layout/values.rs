@@ -19,7 +19,6 @@ pub struct Values(BTreeMap<String, BTreeMap<String, Vec<String>>>);
 
 /// Why values are sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Occasion<'a> {
     /// A form is submitted, so its inputs must be complete.
     Submit,
@@ -43,7 +42,6 @@ pub enum Pick<'a> {
 
 /// A block whose values are refused.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct InvalidValue {
     /// The block.
     pub block_id: String,
@@ -53,7 +51,6 @@ pub struct InvalidValue {
 
 /// What is wrong with the values of an element.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Problem {
     /// There is no such element, or it sends no action.
     NoElement,

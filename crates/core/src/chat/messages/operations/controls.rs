@@ -5,9 +5,10 @@ use serde::ser::SerializeStruct;
 use serde::{Deserialize, Serialize, Serializer};
 
 use super::target;
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
+use crate::chat::consequences::{Act, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::invalid::require;
 use crate::chat::operation::{ApplyContext, ConversationRef, Field, InvalidKey, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Control, Layout, Record, Refusal};
 use crate::log::{Index, Name, NameRef, Text};
@@ -19,7 +20,6 @@ pub struct SetControls(Box<SetControlsFields>);
 
 /// The fields of [`SetControls`]. They are boxed, because every entry in memory is as large as the largest operation.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct SetControlsFields {
     /// The index of the message.
     pub target: Index,
@@ -151,22 +151,18 @@ impl SetControls {
 }
 
 impl OperationHandler for SetControls {
-    fn since_version(&self) -> u32 {
-        if self.has_later_keys() { 5 } else { 4 }
-    }
-
-    fn use_state(&mut self, chat: &ChatState) {
-        // Release 0.4.0 ignored these keys, so they must not make the request fail during an upgrade.
-        if chat.cluster_version() < self.since_version() {
-            self.layout = None;
-            self.continues = None;
-            self.blocks.take_if(|blocks| blocks.len() > Control::MAX_BYTES);
-            self.drop_unused_texts();
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
         }
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -213,6 +209,14 @@ impl OperationHandler for SetControls {
         [&mut keys.target].into_iter().chain(&mut keys.thread).chain(&mut keys.continues).collect()
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new()
+            .sets(Matter::Controls.of_entry(self.target))
+            .yields_to(Matter::Text.of_entry(self.target))
+    }
+}
+
+impl Rule for SetControls {
     fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
         (self.channel, self.dst) = target::locate(chat, author, entry)?;
         self.thread = entry.thread();
@@ -243,16 +247,6 @@ impl OperationHandler for SetControls {
 }
 
 impl Consequences for SetControls {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new()
-            .sets(Matter::Controls.of_entry(self.target))
-            .yields_to(Matter::Text.of_entry(self.target))
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         scene.chat.controls_of(self.target)?;
         Some(format!("the buttons of {} were replaced", scene.message(self.target, self.channel.as_ref())))
@@ -260,13 +254,5 @@ impl Consequences for SetControls {
 
     fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
         None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
     }
 }

@@ -2,10 +2,9 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::target;
-use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, ConversationRef, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, ConversationId, Record, Refusal};
 use crate::log::{ErasableData, Index, Name, NameKind, NameRef};
@@ -38,12 +37,23 @@ impl DeleteMessage {
 }
 
 impl OperationHandler for DeleteMessage {
-    fn since_version(&self) -> u32 {
-        if self.thread.is_some() { 2 } else { 1 }
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn adjust(&self, facts: &mut OperationFacts) {
+        // Who writes to whom in private is not for the log.
+        facts.is_logged = self.dst.is_none();
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -62,6 +72,18 @@ impl OperationHandler for DeleteMessage {
         [&mut self.target].into_iter().chain(&mut self.thread).collect()
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new()
+            .ends(Matter::Existence.of_entry(self.target))
+            .yields_to(Matter::Text.of_entry(self.target))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails { message: Some(self.target), ..AuditDetails::default() }
+    }
+}
+
+impl Rule for DeleteMessage {
     fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
         let is_own = target::is_author(chat, author, entry);
         let (channel, dst) = match entry.operation.text().and(entry.operation.handler().conversation()) {
@@ -102,30 +124,11 @@ impl OperationHandler for DeleteMessage {
 }
 
 impl Consequences for DeleteMessage {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new()
-            .ends(Matter::Existence.of_entry(self.target))
-            .yields_to(Matter::Text.of_entry(self.target))
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         Some(format!("{} was deleted", scene.message(self.target, self.channel.as_ref())))
     }
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
         scene.removal(AuditAction::DeleteMessage, self.target, self.thread)
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        // Who writes to whom in private is not for the log.
-        AuditDetails { is_logged: self.dst.is_none(), message: Some(self.target), ..AuditDetails::unlogged() }
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
     }
 }

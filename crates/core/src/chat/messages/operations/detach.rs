@@ -2,12 +2,11 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::target;
-use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{
     ApplyContext, ConversationRef, DeleteMessage, Field, OperationHandler, Requester,
 };
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, FileId, Record, Refusal};
 use crate::log::{Index, Name, NameRef};
@@ -41,12 +40,23 @@ impl DetachFile {
 }
 
 impl OperationHandler for DetachFile {
-    fn since_version(&self) -> u32 {
-        3
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn adjust(&self, facts: &mut OperationFacts) {
+        // Who writes to whom in private is not for the log.
+        facts.is_logged = self.dst.is_none();
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -65,6 +75,16 @@ impl OperationHandler for DetachFile {
         [&mut self.target].into_iter().chain(&mut self.thread).collect()
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().ends(Matter::File.of_key(&self.file))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails { message: Some(self.target), ..AuditDetails::default() }
+    }
+}
+
+impl Rule for DetachFile {
     fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
         let mut deletion = DeleteMessage::new(self.target);
         deletion.authorize(chat, author, entry)?;
@@ -86,14 +106,6 @@ impl OperationHandler for DetachFile {
 }
 
 impl Consequences for DetachFile {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().ends(Matter::File.of_key(&self.file))
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         Some(format!(
             "the file {} was removed from {}",
@@ -104,14 +116,5 @@ impl Consequences for DetachFile {
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
         scene.removal(AuditAction::DeleteFile, self.target, self.thread)
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        // Who writes to whom in private is not for the log.
-        AuditDetails { is_logged: self.dst.is_none(), message: Some(self.target), ..AuditDetails::unlogged() }
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
     }
 }

@@ -3,10 +3,11 @@ use serde::ser::SerializeStruct;
 use serde::{Deserialize, Serialize, Serializer};
 
 use super::target;
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
+use crate::chat::consequences::{Act, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{
     ApplyContext, ColorChange, ConversationRef, Field, Mentions, MentionsAll, OperationHandler, Requester,
 };
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, KeywordMatches, Record, Refusal, Writing};
 use crate::log::{ErasableData, Index, Name, NameRef, Text};
@@ -89,7 +90,7 @@ impl EditMessage {
         chat.messages.revisions.insert(self.target, Some(context.index));
         let (message, thread, mentions) = (self.target, self.thread, self.mentions.ids(self.mentions_all));
         // An upgrade must not make old edits unread.
-        let called_at = if chat.cluster_version() >= 3 { context.index } else { message };
+        let called_at = if chat.rules().notifies_of_edits() { context.index } else { message };
         let handles = self
             .conversation()
             .map_or_else(Vec::new, |it| chat.handle_calls(&self.mentions, it.id(context.index)));
@@ -118,19 +119,18 @@ impl EditMessage {
 }
 
 impl OperationHandler for EditMessage {
-    fn since_version(&self) -> u32 {
-        if self.color == ColorChange::Keep { 2 } else { 3 }
-    }
-
-    fn use_state(&mut self, chat: &ChatState) {
-        // Earlier releases ignored the key, so it must not make an edit fail during an upgrade.
-        if chat.cluster_version() < self.since_version() {
-            self.color = ColorChange::Keep;
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
         }
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -156,6 +156,12 @@ impl OperationHandler for EditMessage {
         [&mut self.target].into_iter().chain(&mut self.thread).collect()
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().sets(Matter::Text.of_entry(self.target))
+    }
+}
+
+impl Rule for EditMessage {
     fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
         (self.channel, self.dst) = target::locate(chat, author, entry)?;
         self.thread = entry.thread();
@@ -176,27 +182,11 @@ impl OperationHandler for EditMessage {
 }
 
 impl Consequences for EditMessage {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().sets(Matter::Text.of_entry(self.target))
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         Some(format!("the text of {} was replaced", scene.message(self.target, self.channel.as_ref())))
     }
 
     fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
         None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
     }
 }

@@ -135,16 +135,6 @@ impl Extensions {
         keys.into_iter().map(usize::from).sum()
     }
 
-    pub(super) fn since_version(&self) -> u32 {
-        if self.also_to_channel {
-            3
-        } else if self.len() == 0 {
-            1
-        } else {
-            2
-        }
-    }
-
     pub(super) fn requester(&self) -> Requester {
         if self.reply_to.is_some() || !self.files.is_empty() {
             Requester::Authenticated
@@ -223,7 +213,7 @@ impl Extensions {
         // Authors call themselves only in their own notes, where a scheduled message does it for them.
         let is_reminder = timeline == Timeline::pair(author, author)
             && self.mentions.0.iter().any(|name| name.id(0) == author);
-        if is_reminder && is_tracked && chat.cluster_version() >= 5 {
+        if is_reminder && is_tracked && chat.rules().marks_own_reminders() {
             chat.note(Change::Marked {
                 user: author,
                 conversation: conversation.id(context.index),

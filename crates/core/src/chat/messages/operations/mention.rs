@@ -4,15 +4,16 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::target;
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Policy, Scene, Senders};
+use crate::chat::consequences::Effects;
+use crate::chat::consequences::NoConsequences;
 use crate::chat::operation::{ApplyContext, ConversationRef, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Record, Refusal};
 use crate::log::{Index, Name, NameKind, NameRef};
 
 /// Lets the author's own message mention somebody whom its text names, and who has joined its channel since. It works once.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct MentionNewcomer {
     /// The index of the message.
     pub target: Index,
@@ -34,16 +35,18 @@ impl MentionNewcomer {
 }
 
 impl OperationHandler for MentionNewcomer {
-    fn since_version(&self) -> u32 {
-        4
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
-    }
-
-    fn author_key(&self) -> &'static str {
-        "by"
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "by",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -64,6 +67,12 @@ impl OperationHandler for MentionNewcomer {
         [&mut self.target].into_iter().chain(&mut self.thread).collect()
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new()
+    }
+}
+
+impl Rule for MentionNewcomer {
     fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
         let (channel, _) = target::locate(chat, author, entry)?;
         self.channel = channel;
@@ -98,28 +107,4 @@ impl OperationHandler for MentionNewcomer {
     }
 }
 
-impl Consequences for MentionNewcomer {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new()
-    }
-
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
-        None
-    }
-
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
-        None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
-    }
-}
+impl NoConsequences for MentionNewcomer {}

@@ -1,11 +1,13 @@
 use schemars::JsonSchema;
 
 use super::extensions::message_encoding;
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
+use crate::chat::consequences::NoConsequences;
+use crate::chat::consequences::{Effects, Matter};
 use crate::chat::operation::{
     ApplyContext, ConversationRef, Extensions, Field, Mentions, MentionsAll, OperationHandler,
     OperationReply, Requester,
 };
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Record, Refusal};
 use crate::log::{Index, Name, NameKind, NameRef, Text};
 
@@ -25,12 +27,22 @@ pub struct SendToChannel {
 message_encoding!(SendToChannel, channel);
 
 impl OperationHandler for SendToChannel {
-    fn since_version(&self) -> u32 {
-        self.extensions.since_version()
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Named,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
+        }
     }
 
-    fn requester(&self) -> Requester {
-        self.extensions.requester()
+    fn adjust(&self, facts: &mut OperationFacts) {
+        facts.requester = self.extensions.requester();
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -61,6 +73,12 @@ impl OperationHandler for SendToChannel {
         self.extensions.reply_to.iter_mut().collect()
     }
 
+    fn effects(&self, author: &NameRef) -> Effects {
+        Effects::new().yields_to(Matter::BulkDeletion.of_user(author))
+    }
+}
+
+impl Rule for SendToChannel {
     fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
         self.extensions.authorize(chat, author, ConversationRef::Channel(&self.channel), entry)
     }
@@ -74,28 +92,4 @@ impl OperationHandler for SendToChannel {
     }
 }
 
-impl Consequences for SendToChannel {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        Effects::new().yields_to(Matter::BulkDeletion.of_user(author))
-    }
-
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
-        None
-    }
-
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
-        None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
-    }
-}
+impl NoConsequences for SendToChannel {}

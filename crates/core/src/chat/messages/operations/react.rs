@@ -4,8 +4,10 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::target;
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
+use crate::chat::consequences::NoConsequences;
+use crate::chat::consequences::{Effects, Matter};
 use crate::chat::operation::{ApplyContext, ConversationRef, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::views::{Change, List, Rows, TAKEN_BACK};
 use crate::chat::{ChatState, Record, Refusal};
 use crate::log::{Index, Name, NameRef};
@@ -41,12 +43,18 @@ impl React {
 }
 
 impl OperationHandler for React {
-    fn since_version(&self) -> u32 {
-        2
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -65,6 +73,13 @@ impl OperationHandler for React {
         vec![&mut self.target]
     }
 
+    fn effects(&self, author: &NameRef) -> Effects {
+        Effects::new()
+            .switches(Matter::Reaction.of_user(author).at(self.target).keyed(&self.emoji), !self.remove)
+    }
+}
+
+impl Rule for React {
     fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
         (self.channel, self.dst) = target::locate(chat, author, entry)?;
         match papo_markup::between_colons(&self.emoji) {
@@ -94,29 +109,4 @@ impl OperationHandler for React {
     }
 }
 
-impl Consequences for React {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        Effects::new()
-            .switches(Matter::Reaction.of_user(author).at(self.target).keyed(&self.emoji), !self.remove)
-    }
-
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
-        None
-    }
-
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
-        None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
-    }
-}
+impl NoConsequences for React {}

@@ -81,7 +81,8 @@ pub(in crate::chat) fn require_conversation(
         .into_iter()
         .try_for_each(|channel| chat.channel_names().require(channel, Refusal::NoSuchMessage))?;
     // In mode `open`, the sender of a private message need not have registered.
-    let is_there = |user| chat.is_partner(user) || chat.has_inheritance() && chat.user_names().has(user);
+    let is_there =
+        |user| chat.is_partner(user) || chat.rules().has_inheritance() && chat.user_names().has(user);
     if dst.is_none_or(|dst| is_there(dst.id(0))) { Ok(()) } else { Err(Refusal::NoSuchMessage) }
 }
 

@@ -2,12 +2,13 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::chronology::{Chronology, Written};
-use super::full_message::{FullMessage, MessageForm};
 use super::messages::find::Stored;
+use super::messages::show;
 use crate::chat::query::{
-    Asker, Audience, BadKey, Limit, PAGE_BYTES, Plan, QueryHandler, QueryReply, conversation_names,
-    require_conversation,
+    Asker, Audience, BadKey, Limit, PAGE_BYTES, Plan, PresentMessage, QueryHandler, QueryReply,
+    conversation_names, require_conversation,
 };
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::views::{ALL, List, Order, Tables};
 use crate::chat::{Refusal, Timeline};
 use crate::clock::timestamp;
@@ -15,7 +16,6 @@ use crate::log::{Index, NameKind, NameRef};
 
 /// Reads the messages of a period in the order of their writing. After an import, that differs from the order of `messages`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct MessagesByTime {
     /// The channel.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -45,18 +45,23 @@ pub struct MessagesByTime {
 
 /// A page of the messages of a period.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct PeriodPage {
     /// In the order that was asked for. A deleted message is among them only while it has replies.
-    pub messages: Vec<FullMessage>,
+    pub messages: Vec<PresentMessage>,
     /// Where the next page begins, if there is one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub next: Option<Index>,
 }
 
 impl QueryHandler for MessagesByTime {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
 
     fn names_mut(&mut self) -> Vec<(NameKind, &mut NameRef)> {
@@ -71,7 +76,9 @@ impl QueryHandler for MessagesByTime {
         }
         require_conversation(self.channel.as_ref(), self.with.as_ref())
     }
+}
 
+impl QueryRule for MessagesByTime {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let user = asker.user()?;
         let conversation = asker.conversation(self.channel.as_ref(), self.with.as_ref())?;
@@ -82,12 +89,12 @@ impl QueryHandler for MessagesByTime {
             let found = found.filter(|_| chat.may_open(user, conversation)).ok_or(Refusal::NoSuchMessage)?;
             let mut page = PeriodPage::default();
             let mut bytes = 0;
-            for message in found.iter().filter_map(|stored| FullMessage::show(chat, stored, find_mentions)) {
-                bytes += message.size();
+            for message in found.iter().filter_map(|stored| show::detailed(chat, stored, find_mentions)) {
+                bytes += show::size(&message);
                 if let Some(last) = page.messages.last()
                     && (page.messages.len() == limit || bytes > PAGE_BYTES)
                 {
-                    page.next = Some(last.present.index);
+                    page.next = Some(last.index);
                     break;
                 }
                 page.messages.push(message);

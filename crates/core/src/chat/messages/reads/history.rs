@@ -4,6 +4,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::query::{Asker, Audience, Limit, PageRange, Plan, QueryHandler, conversation_names};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::{Refusal, Timeline};
 use crate::log::{Index, NameKind, NameRef};
 
@@ -28,14 +29,26 @@ pub struct History {
 }
 
 impl QueryHandler for History {
-    fn audience(&self) -> Audience<'_> {
-        self.channel.as_ref().map_or(Audience::Authenticated, Audience::ReadersOf)
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
+    }
+
+    fn adjust<'a>(&'a self, facts: &mut QueryFacts<'a>) {
+        facts.audience = self.channel.as_ref().map_or(Audience::Authenticated, Audience::ReadersOf);
     }
 
     fn names_mut(&mut self) -> Vec<(NameKind, &mut NameRef)> {
         conversation_names(&mut self.channel, &mut self.with)
     }
+}
 
+impl QueryRule for History {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let timeline = match (self.channel.as_ref(), self.with.as_ref()) {
             (None, None) => Timeline::Inbox(asker.user()?),

@@ -1,11 +1,12 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::full_message::{FullMessage, MessageForm, full_read};
 use super::messages::find::{Stored, conversation_of, linked};
+use super::messages::show;
 use crate::chat::query::{
     Asker, Audience, BadKey, PAGE_BYTES, Plan, PresentMessage, QueryHandler, QueryReply,
 };
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::views::{ALL, List, RowKind, Tables};
 use crate::chat::{ConversationId, Refusal, Timeline};
 use crate::log::Index;
@@ -38,9 +39,9 @@ impl Lookup {
 
 /// The messages that were looked up, in the order of the targets.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-pub struct LookupReplyOf<M> {
+pub struct LookupReply {
     /// Those that are shown. A deleted message is among them only while it has replies.
-    pub messages: Vec<LookedUpOf<M>>,
+    pub messages: Vec<LookedUp>,
     /// Those that were deleted or have expired.
     pub removed: Vec<RemovedMessage>,
     /// The targets for which the reply had no room. Ask for them again.
@@ -52,29 +53,10 @@ pub struct LookupReplyOf<M> {
     pub last_before: Option<Index>,
 }
 
-/// The reply to `lookup`.
-pub type LookupReply = LookupReplyOf<PresentMessage>;
-/// The reply to `full_lookup`.
-pub type FullLookupReply = LookupReplyOf<FullMessage>;
-
-impl From<LookupReply> for FullLookupReply {
-    fn from(LookupReply { messages, removed, rest, last_before }: LookupReply) -> Self {
-        let messages =
-            messages.into_iter().map(|LookedUp { message, channel, with, revision, followers }| LookedUpOf {
-                message: FullMessage::without_details(message),
-                channel,
-                with,
-                revision,
-                followers,
-            });
-        Self { messages: messages.collect(), removed, rest, last_before }
-    }
-}
-
-impl<M: AsRef<PresentMessage>> LookupReplyOf<M> {
+impl LookupReply {
     /// The message with this index, if it is shown.
-    pub fn message(&self, index: Index) -> Option<&LookedUpOf<M>> {
-        self.messages.iter().find(|found| found.message.as_ref().index == index)
+    pub fn message(&self, index: Index) -> Option<&LookedUp> {
+        self.messages.iter().find(|found| found.message.index == index)
     }
 
     /// The message with this index, if it is no longer shown.
@@ -85,10 +67,10 @@ impl<M: AsRef<PresentMessage>> LookupReplyOf<M> {
 
 /// A message with its conversation.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-pub struct LookedUpOf<M> {
+pub struct LookedUp {
     /// The message as it is now.
     #[serde(flatten)]
-    pub message: M,
+    pub message: PresentMessage,
     /// The first name of its channel.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub channel: Option<String>,
@@ -102,9 +84,6 @@ pub struct LookedUpOf<M> {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub followers: Vec<String>,
 }
-
-/// A message in the reply to `lookup`.
-pub type LookedUp = LookedUpOf<PresentMessage>;
 
 /// A message that is no longer shown.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -120,8 +99,14 @@ pub struct RemovedMessage {
 }
 
 impl QueryHandler for Lookup {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
 
     fn check(&self) -> Result<(), BadKey> {
@@ -132,23 +117,10 @@ impl QueryHandler for Lookup {
             Err(BadKey::Range(key))
         }
     }
+}
 
+impl QueryRule for Lookup {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
-        self.plan_as(&asker, QueryReply::Lookup)
-    }
-}
-
-full_read! {
-    /// Like `lookup`, but each message comes with its preview, controls and repliers.
-    FullLookup(Lookup)
-}
-
-impl Lookup {
-    fn plan_as<M: MessageForm>(
-        &self,
-        asker: &Asker<'_>,
-        into_reply: fn(Box<LookupReplyOf<M>>) -> QueryReply,
-    ) -> Result<Plan, Refusal> {
         let (user, Self { targets, links, before }) = (asker.user()?, self.clone());
         let read = move |tables: &dyn Tables| -> (Vec<Found>, Option<Index>) {
             let linked = links.iter().flat_map(|link| match link.strip_prefix('-') {
@@ -159,33 +131,33 @@ impl Lookup {
             (found.collect(), before.map(|micros| first_since(tables, micros) - 1))
         };
         Ok(Plan::read(read, move |(found, last_before), chat, find_mentions| {
-            let (mut reply, mut bytes) = (LookupReplyOf { last_before, ..LookupReplyOf::default() }, 0);
+            let (mut reply, mut bytes) = (LookupReply { last_before, ..LookupReply::default() }, 0);
             for Found { index, conversation, shown, followers } in found {
                 if !chat.may_open(user, conversation) {
                     continue;
                 }
                 let (channel, with) = chat.conversation_keys(conversation);
-                let message = shown.as_ref().and_then(|stored| M::show(chat, stored, find_mentions));
+                let message = shown.as_ref().and_then(|stored| show::detailed(chat, stored, find_mentions));
                 let Some((message, stored)) = message.zip(shown) else {
                     reply.removed.push(RemovedMessage { index, channel, with });
                     continue;
                 };
                 let followers: Vec<_> =
                     followers.iter().map(|id| chat.user_names().display(*id).to_owned()).collect();
-                bytes += message.size() + followers.iter().map(|name| name.len() + 3).sum::<usize>();
+                bytes += show::size(&message) + followers.iter().map(|name| name.len() + 3).sum::<usize>();
                 if bytes > PAGE_BYTES && !reply.messages.is_empty() {
                     reply.rest.push(index);
                 } else {
-                    reply.messages.push(LookedUpOf {
+                    reply.messages.push(LookedUp {
                         message,
                         channel,
                         with,
-                        revision: M::revision(&stored),
+                        revision: stored.shown_revision(),
                         followers,
                     });
                 }
             }
-            Ok(into_reply(Box::new(reply)))
+            Ok(QueryReply::Lookup(Box::new(reply)))
         }))
     }
 }

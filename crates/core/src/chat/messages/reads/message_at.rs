@@ -5,6 +5,7 @@ use super::chronology::{Chronology, Written};
 use crate::chat::query::{
     Asker, Audience, BadKey, Plan, QueryHandler, QueryReply, conversation_names, require_conversation,
 };
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::views::{ALL, List, Order, Tables};
 use crate::chat::{Record, Refusal, Timeline};
 use crate::clock::timestamp;
@@ -12,7 +13,6 @@ use crate::log::{Index, NameKind, NameRef};
 
 /// Finds the message at which a time begins in a conversation. Replies count only if the conversation shows them too.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct MessageAt {
     /// The channel.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -28,7 +28,6 @@ pub struct MessageAt {
 
 /// The message that was found. All keys are absent if the conversation has no message.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct FoundMessage {
     /// Its index, for the key `around` of `messages`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -42,8 +41,14 @@ pub struct FoundMessage {
 }
 
 impl QueryHandler for MessageAt {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
 
     fn names_mut(&mut self) -> Vec<(NameKind, &mut NameRef)> {
@@ -56,7 +61,9 @@ impl QueryHandler for MessageAt {
         }
         require_conversation(self.channel.as_ref(), self.with.as_ref())
     }
+}
 
+impl QueryRule for MessageAt {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let user = asker.user()?;
         let conversation = asker.conversation(self.channel.as_ref(), self.with.as_ref())?;

@@ -3,13 +3,13 @@ use serde::{Deserialize, Serialize};
 
 use super::messages::find::conversation_of;
 use crate::chat::query::{Asker, Audience, BadKey, Lookup, PAGE_BYTES, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::views::Tables;
 use crate::chat::{Control, Operation, Refusal};
 use crate::log::{Entry, Index, Text};
 
 /// Reads the buttons and menus of some messages, from any conversations.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct MessageControls {
     /// Up to 50 indices. One that has no controls, or that the asker may not read, is left out of the reply.
     #[serde(default)]
@@ -18,7 +18,6 @@ pub struct MessageControls {
 
 /// The controls that were asked for, in the order of the targets.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ControlList {
     /// The messages that have controls.
     pub messages: Vec<ControlledMessage>,
@@ -29,7 +28,6 @@ pub struct ControlList {
 
 /// The controls of one message.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ControlledMessage {
     /// The index of the message.
     pub index: Index,
@@ -44,14 +42,22 @@ pub struct ControlledMessage {
 }
 
 impl QueryHandler for MessageControls {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
 
     fn check(&self) -> Result<(), BadKey> {
         if self.targets.len() <= Lookup::MAX_TARGETS { Ok(()) } else { Err(BadKey::Range("targets")) }
     }
+}
 
+impl QueryRule for MessageControls {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let user = asker.user()?;
         let chat = asker.chat;

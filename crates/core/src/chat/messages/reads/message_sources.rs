@@ -3,13 +3,13 @@ use serde::{Deserialize, Serialize};
 
 use super::messages::find::conversation_of;
 use crate::chat::query::{Asker, Audience, BadKey, Lookup, PAGE_BYTES, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::views::{ALL, Tables, was_accepted};
 use crate::chat::{Operation, Refusal};
 use crate::log::{Entry, Index};
 
 /// Reads what programs have stored beside some messages, and in which messages their texts go on.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct MessageSources {
     /// Up to 50 indices. One that is no message, or that the asker may not read, is left out of the reply.
     #[serde(default)]
@@ -18,7 +18,6 @@ pub struct MessageSources {
 
 /// The sources that were asked for, in the order of the targets.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct SourceList {
     /// The messages.
     pub messages: Vec<MessageSource>,
@@ -29,7 +28,6 @@ pub struct SourceList {
 
 /// What a program needs to rewrite one message.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct MessageSource {
     /// The index of the message.
     pub index: Index,
@@ -41,14 +39,22 @@ pub struct MessageSource {
 }
 
 impl QueryHandler for MessageSources {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: true,
+            compares_timestamps: false,
+        }
     }
 
     fn check(&self) -> Result<(), BadKey> {
         if self.targets.len() <= Lookup::MAX_TARGETS { Ok(()) } else { Err(BadKey::Range("targets")) }
     }
+}
 
+impl QueryRule for MessageSources {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let user = asker.user()?;
         let controls_of = |message| asker.chat.controls_of(message).filter(|_| asker.chat.is_bot(user));

@@ -6,12 +6,14 @@ use std::collections::BTreeMap;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::full_message::{FullMessage, MessageForm, full_read};
 use crate::chat::operation::Color;
 use crate::chat::query::{
-    Asker, Audience, BadKey, Limit, Plan, QueryHandler, QueryReply, conversation_names, require_conversation,
+    Asker, Audience, BadKey, CallSummary, Limit, LinkPreview, Plan, QueryHandler, QueryReply,
+    conversation_names, require_conversation,
 };
-use crate::chat::{FileInfo, ReactionGroup, Refusal, Rights};
+use crate::chat::query::{QueryFacts, QueryRule};
+use crate::chat::search::Excerpt;
+use crate::chat::{Control, FileId, FileInfo, Layout, ReactionGroup, Refusal, Rights};
 use crate::log::{Index, NameKind, NameRef};
 
 /// Reads a page of messages as they are now: the newest ones, unless a key says otherwise.
@@ -51,7 +53,7 @@ pub struct Messages {
 
 /// A page of messages.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-pub struct MessagePageOf<M> {
+pub struct MessagePage {
     /// The first name of the channel.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub channel: Option<String>,
@@ -62,10 +64,10 @@ pub struct MessagePageOf<M> {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub with: Option<String>,
     /// Ascending by index. A deleted message is among them only while it has replies.
-    pub messages: Vec<M>,
+    pub messages: Vec<PresentMessage>,
     /// The first message of the thread, if the page is of one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub root: Option<M>,
+    pub root: Option<PresentMessage>,
     /// What else happened in the stretch that the page covers.
     pub events: Vec<ChannelEvent>,
     /// Whether some of that is left out, because there are over 500 events. Ask with `all_events` to get it.
@@ -88,23 +90,15 @@ pub struct MessagePageOf<M> {
     pub may: Rights,
 }
 
-/// The reply to `messages`.
-pub type MessagePage = MessagePageOf<PresentMessage>;
-/// The reply to `full_messages`.
-pub type FullMessagePage = MessagePageOf<FullMessage>;
-
-impl<M: AsRef<PresentMessage>> MessagePageOf<M> {
+impl MessagePage {
     /// The `before` of the page with what is older.
     pub fn first_index(&self) -> Option<Index> {
-        self.messages
-            .first()
-            .map(|message| message.as_ref().index)
-            .or_else(|| Some(self.events.first()?.index))
+        self.messages.first().map(|message| message.index).or_else(|| Some(self.events.first()?.index))
     }
 
     /// The `after` of the page with what is newer.
     pub fn last_index(&self) -> Option<Index> {
-        self.messages.last().map(|message| message.as_ref().index).or_else(|| Some(self.events.last()?.index))
+        self.messages.last().map(|message| message.index).or_else(|| Some(self.events.last()?.index))
     }
 }
 
@@ -167,6 +161,39 @@ pub struct PresentMessage {
     /// When it was pinned.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pinned_at: Option<String>,
+    /// The preview of its link.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub preview: Option<LinkPreview>,
+    /// Its buttons and menus.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub controls: Vec<Control>,
+    /// What a client that draws the controls shows instead of the message's text.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub caption: Option<String>,
+    /// The blocks that a client can draw instead of the text and the controls.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub layout: Option<Layout>,
+    /// The first part of the long text that it continues.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub continues: Option<Index>,
+    /// Up to three different authors of its last 1000 replies, the latest first. The events of bots and exports lack this key.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub repliers: Option<Vec<String>>,
+    /// Those of its files and their thumbnails that are known to be lost.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub lost_files: Vec<FileId>,
+    /// The ids of the handles that it has mentioned, and that were renamed or removed since.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub former_handles: Vec<Index>,
+    /// In the reply to a search, the pieces of its text files that match.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub excerpts: Vec<Excerpt>,
+    /// The title of its thread, in a private conversation with a bot.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub thread_title: Option<String>,
+    /// The call that it has started.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub call_state: Option<CallSummary>,
 }
 
 /// The latest reply of a thread.
@@ -197,8 +224,14 @@ pub struct ChannelEvent {
 }
 
 impl QueryHandler for Messages {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
 
     fn names_mut(&mut self) -> Vec<(NameKind, &mut NameRef)> {
@@ -212,23 +245,10 @@ impl QueryHandler for Messages {
             require_conversation(self.channel.as_ref(), self.with.as_ref())
         }
     }
+}
 
+impl QueryRule for Messages {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
-        self.plan_as(&asker, QueryReply::Messages)
-    }
-}
-
-full_read! {
-    /// Like `messages`, but each message comes with its preview, controls and repliers.
-    FullMessages(Messages)
-}
-
-impl Messages {
-    fn plan_as<M: MessageForm>(
-        &self,
-        asker: &Asker<'_>,
-        into_reply: fn(Box<MessagePageOf<M>>) -> QueryReply,
-    ) -> Result<Plan, Refusal> {
         let (user, query, all_events) = (asker.user()?, self.clone(), self.all_events);
         let conversation = match self.link {
             Some(_) => None,
@@ -241,7 +261,7 @@ impl Messages {
                 let found = found.filter(|found| chat.may_open(user, found.conversation));
                 let page =
                     show::page(chat, user, found.ok_or(Refusal::NoSuchMessage)?, all_events, find_mentions);
-                Ok(into_reply(Box::new(page)))
+                Ok(QueryReply::Messages(Box::new(page)))
             },
         ))
     }

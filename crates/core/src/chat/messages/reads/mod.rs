@@ -2,7 +2,6 @@
 
 pub(in crate::chat) mod by_time;
 mod chronology;
-pub(in crate::chat) mod full_message;
 pub(in crate::chat) mod history;
 pub(in crate::chat) mod lookup;
 pub(in crate::chat) mod message_at;

@@ -3,6 +3,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::messages::authored;
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::views::timeline_of;
 use crate::chat::{ChatState, ConversationId, FileInfo, Refusal};
 use crate::clock::timestamp;
@@ -49,10 +50,18 @@ pub struct OwnMessage {
 }
 
 impl QueryHandler for OwnMessages {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
+}
 
+impl QueryRule for OwnMessages {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (user, after, upto) = (asker.user()?, self.after, asker.chat.last_applied());
         let author = asker.chat.author(user);

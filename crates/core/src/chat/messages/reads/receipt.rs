@@ -2,6 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::query::{Asker, Audience, BadKey, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::views::{List, Tables, changed_by, timeline_of};
 use crate::chat::{ChatState, Operation, Outcome, Refusal, RequestKey, Timeline};
 use crate::log::{Entry, Index, RequestId};
@@ -13,7 +14,6 @@ const LONGEST_ID: usize = 64;
 
 /// Finds out whether a write of the asker has taken effect, however long ago it was sent.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct Receipt {
     /// The `request_id` of the write.
     pub of: String,
@@ -24,7 +24,6 @@ pub struct Receipt {
 
 /// What became of the write. Without any key, it has not taken effect so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct WriteReceipt {
     /// The index at which it took effect.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -41,14 +40,22 @@ pub struct WriteReceipt {
 }
 
 impl QueryHandler for Receipt {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
 
     fn check(&self) -> Result<(), BadKey> {
         if (1..=LONGEST_ID).contains(&self.of.len()) { Ok(()) } else { Err(BadKey::Range("of")) }
     }
+}
 
+impl QueryRule for Receipt {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let user = asker.user()?;
         let id = RequestId::Client(self.of.clone());

@@ -3,6 +3,7 @@ use serde::{Deserialize, Serialize};
 
 use super::messages::find::conversation_of;
 use crate::chat::query::{Asker, Audience, BadKey, Lookup, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::views::{ALL, List, Order, RowKind, Tables};
 use crate::chat::{ConversationId, Refusal};
 use crate::log::Index;
@@ -14,7 +15,6 @@ const MAX_REPLIES: usize = 1000;
 
 /// Tells who replied last to some messages, from any conversations.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct Repliers {
     /// Up to 50 indices. One that has no replies, or that the asker may not read, is left out of the reply.
     #[serde(default)]
@@ -23,7 +23,6 @@ pub struct Repliers {
 
 /// The threads that were asked for, in the order of the targets.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ReplierList {
     /// Those that have replies.
     pub threads: Vec<ThreadRepliers>,
@@ -31,7 +30,6 @@ pub struct ReplierList {
 
 /// The people who replied last in one thread.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ThreadRepliers {
     /// The index of its first message.
     pub index: Index,
@@ -40,14 +38,22 @@ pub struct ThreadRepliers {
 }
 
 impl QueryHandler for Repliers {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
 
     fn check(&self) -> Result<(), BadKey> {
         if self.targets.len() <= Lookup::MAX_TARGETS { Ok(()) } else { Err(BadKey::Range("targets")) }
     }
+}
 
+impl QueryRule for Repliers {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let user = asker.user()?;
         let targets = self.targets.clone();

@@ -2,6 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::query::{Asker, Audience, Limit, Plan, QueryHandler, SyncTopics};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::{ConversationId, Refusal, Timeline};
 use crate::clock::{WallTime, timestamp};
 use crate::log::Index;
@@ -22,10 +23,18 @@ pub struct Sync {
 }
 
 impl QueryHandler for Sync {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
+}
 
+impl QueryRule for Sync {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, user) = (asker.chat, asker.user()?);
         // Clients know channels by name. They must see one go before they get a later one, which may have the same name.

@@ -1,23 +1,22 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
+use crate::chat::consequences::{Act, Consequences, Effects, Matter, Scene};
 use crate::chat::messages::operations::target;
 use crate::chat::operation::invalid::{normalize_line, require};
 use crate::chat::operation::{ApplyContext, ConversationRef, Field, InvalidKey, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Record, Refusal};
 use crate::log::{Index, Name, NameRef, Text};
 
 /// Gives the author's message the preview of a link. Only a gateway may request it, so nobody can make up what a site says.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 #[serde(transparent)]
 pub struct AddPreview(pub Box<AddPreviewFields>);
 
 /// The fields of [`AddPreview`]. They are boxed, because every entry in memory is as large as the largest operation.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct AddPreviewFields {
     /// The index of the message.
     pub target: Index,
@@ -66,12 +65,18 @@ impl AddPreview {
 }
 
 impl OperationHandler for AddPreview {
-    fn since_version(&self) -> u32 {
-        4
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Gateway
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Gateway,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -113,6 +118,14 @@ impl OperationHandler for AddPreview {
         vec![&mut self.0.target]
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new()
+            .sets(Matter::Preview.of_entry(self.0.target))
+            .yields_to(Matter::Text.of_entry(self.0.target))
+    }
+}
+
+impl Rule for AddPreview {
     fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
         (self.0.channel, self.0.dst) = target::locate(chat, author, entry)?;
         if target::is_author(chat, author, entry) { Ok(()) } else { Err(Refusal::Denied) }
@@ -132,16 +145,6 @@ impl OperationHandler for AddPreview {
 }
 
 impl Consequences for AddPreview {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Gateways, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new()
-            .sets(Matter::Preview.of_entry(self.0.target))
-            .yields_to(Matter::Text.of_entry(self.0.target))
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         scene.chat.preview_of(self.0.target)?;
         Some(format!("the preview of {} was replaced", scene.message(self.0.target, self.0.channel.as_ref())))
@@ -149,13 +152,5 @@ impl Consequences for AddPreview {
 
     fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
         None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
     }
 }

@@ -1,18 +1,18 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
+use crate::chat::consequences::{Act, Consequences, Effects, Matter, Scene};
 use crate::chat::messages::operations::target;
 use crate::chat::operation::{
     ApplyContext, ConversationRef, DeleteMessage, Field, OperationHandler, Requester,
 };
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, Record, Refusal};
 use crate::log::{Index, Name, NameRef};
 
 /// Erases the preview of a message that the author may delete.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct RemovePreview {
     /// The index of the message.
     pub target: Index,
@@ -32,12 +32,18 @@ impl RemovePreview {
 }
 
 impl OperationHandler for RemovePreview {
-    fn since_version(&self) -> u32 {
-        4
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -56,6 +62,12 @@ impl OperationHandler for RemovePreview {
         vec![&mut self.target]
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().sets(Matter::Preview.of_entry(self.target))
+    }
+}
+
+impl Rule for RemovePreview {
     fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
         let mut deletion = DeleteMessage::new(self.target);
         deletion.authorize(chat, author, entry)?;
@@ -74,14 +86,6 @@ impl OperationHandler for RemovePreview {
 }
 
 impl Consequences for RemovePreview {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().sets(Matter::Preview.of_entry(self.target))
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         scene.chat.preview_of(self.target)?;
         Some(format!("the preview of {} was removed", scene.message(self.target, self.channel.as_ref())))
@@ -89,13 +93,5 @@ impl Consequences for RemovePreview {
 
     fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
         None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
     }
 }

@@ -4,13 +4,13 @@ use serde::{Deserialize, Serialize};
 use crate::chat::messages::reads::messages::find::conversation_of;
 use crate::chat::operation::AddPreview;
 use crate::chat::query::{Asker, Audience, BadKey, Lookup, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::views::Tables;
 use crate::chat::{Operation, Refusal};
 use crate::log::{Entry, Index, Text};
 
 /// Reads the previews of the links in some messages, from any conversations.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ListPreviews {
     /// Up to 50 indices. One that has no preview, or that the asker may not read, is left out of the reply.
     #[serde(default)]
@@ -19,7 +19,6 @@ pub struct ListPreviews {
 
 /// The previews that were asked for.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct PreviewList {
     /// In the order of the targets.
     pub previews: Vec<LinkPreview>,
@@ -30,7 +29,6 @@ pub struct PreviewList {
 
 /// What a linked page said about itself when its link was sent.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct LinkPreview {
     /// The index of the message.
     pub index: Index,
@@ -58,14 +56,22 @@ impl LinkPreview {
 }
 
 impl QueryHandler for ListPreviews {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
 
     fn check(&self) -> Result<(), BadKey> {
         if self.targets.len() <= Lookup::MAX_TARGETS { Ok(()) } else { Err(BadKey::Range("targets")) }
     }
+}
 
+impl QueryRule for ListPreviews {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let user = asker.user()?;
         let wanted: Vec<_> =

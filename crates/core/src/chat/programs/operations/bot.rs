@@ -2,10 +2,9 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::bots::Bot;
-use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Origin, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, Consequences, Effects, Origin, Scene};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{Index, NameKind, NameRef};
 
@@ -17,18 +16,30 @@ pub struct CreateBot {
 }
 
 impl OperationHandler for CreateBot {
-    fn since_version(&self) -> u32 {
-        2
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::AuthenticatedOrOperator
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::AuthenticatedOrOperator,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
         vec![Field::NewName(NameKind::User, "name", &mut self.name)]
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().introduces(Origin::Bot, &self.name).confidential()
+    }
+}
+
+impl Rule for CreateBot {
     fn check_texts(&self, chat: &ChatState, author: Index) -> Result<(), Refusal> {
         let is_allowed = chat.may_create_bot(author);
         if is_allowed && chat.is_promised(&self.name) { Err(Refusal::UserExists) } else { Ok(()) }
@@ -44,27 +55,11 @@ impl OperationHandler for CreateBot {
 }
 
 impl Consequences for CreateBot {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().introduces(Origin::Bot, &self.name).confidential()
-    }
-
     fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
         None
     }
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
         Some(scene.act(AuditAction::CreateBot))
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::logged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
     }
 }

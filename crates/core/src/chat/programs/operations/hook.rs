@@ -2,10 +2,9 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::bots::Bot;
-use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Origin, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Origin, Scene};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::programs::tokens::{MAX_TOKENS, Purpose, Token};
 use crate::chat::{ChatState, HOOK_PREFIX, Refusal, TokenDigest};
 use crate::log::{Index, NameKind, NameRef};
@@ -31,12 +30,18 @@ impl CreateHook {
 }
 
 impl OperationHandler for CreateHook {
-    fn since_version(&self) -> u32 {
-        2
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::AuthenticatedOrOperator
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::AuthenticatedOrOperator,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -50,6 +55,16 @@ impl OperationHandler for CreateHook {
         Some((HOOK_PREFIX, &mut self.digest))
     }
 
+    fn effects(&self, author: &NameRef) -> Effects {
+        Effects::new().introduces(Origin::Hook, &self.name).confidential().allowed_in(&self.channel, author)
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails { created: Some(self.digest.id()), ..AuditDetails::default() }
+    }
+}
+
+impl Rule for CreateHook {
     fn check_texts(&self, chat: &ChatState, author: Index) -> Result<(), Refusal> {
         let channel = self.channel.name().and_then(|name| chat.id_of(NameKind::Channel, name));
         let is_allowed = channel.is_some_and(|channel| chat.may_manage_hooks(author, channel));
@@ -82,27 +97,11 @@ impl OperationHandler for CreateHook {
 }
 
 impl Consequences for CreateHook {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        Effects::new().introduces(Origin::Hook, &self.name).confidential().allowed_in(&self.channel, author)
-    }
-
     fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
         None
     }
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
         Some(scene.act(AuditAction::CreateHook))
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails { created: Some(self.digest.id()), ..AuditDetails::logged() }
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
     }
 }

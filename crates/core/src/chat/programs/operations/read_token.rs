@@ -1,15 +1,15 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Policy, Scene, Senders};
+use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Scene};
 use crate::chat::operation::{ApplyContext, CreateToken, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal, TokenDigest};
 use crate::log::NameRef;
 
 /// Creates a token that only reads. It can write nothing, and marks nothing as read. Only the reply has it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(transparent)]
-#[non_exhaustive]
 pub struct CreateReadToken {
     /// The keys, which are those of `token`.
     pub keys: CreateToken,
@@ -22,12 +22,22 @@ impl From<CreateToken> for CreateReadToken {
 }
 
 impl OperationHandler for CreateReadToken {
-    fn since_version(&self) -> u32 {
-        4
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: false,
+            fast_path: false,
+            may_give_access: true,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
-    fn requester(&self) -> Requester {
-        self.keys.requester()
+    fn adjust(&self, facts: &mut OperationFacts) {
+        self.keys.adjust(facts);
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -38,6 +48,16 @@ impl OperationHandler for CreateReadToken {
         self.keys.token_mut()
     }
 
+    fn effects(&self, author: &NameRef) -> Effects {
+        self.keys.effects(author)
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        self.keys.audit_details()
+    }
+}
+
+impl Rule for CreateReadToken {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         self.keys.apply(chat, context)?;
         // A backup also has the tokens that had ended.
@@ -49,27 +69,11 @@ impl OperationHandler for CreateReadToken {
 }
 
 impl Consequences for CreateReadToken {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: false, fast_path: false }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        self.keys.effects(author)
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         self.keys.withdrawal(scene)
     }
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
         self.keys.audited_act(scene)
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        self.keys.audit_details()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        self.keys.is_for_guests()
     }
 }

@@ -1,10 +1,9 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::NameRef;
 
@@ -16,14 +15,30 @@ pub struct RevokeToken {
 }
 
 impl OperationHandler for RevokeToken {
-    fn since_version(&self) -> u32 {
-        2
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::AuthenticatedOrOperator,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
-    fn requester(&self) -> Requester {
-        Requester::AuthenticatedOrOperator
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().ends(Matter::Token.of_key(&self.id))
     }
 
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails { revoked: Some(self.id), ..AuditDetails::default() }
+    }
+}
+
+impl Rule for RevokeToken {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         context.require(true)?;
         let may_revoke_any = context.is_restored || chat.accounts.is_admin(context.author);
@@ -39,14 +54,6 @@ impl OperationHandler for RevokeToken {
 }
 
 impl Consequences for RevokeToken {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().ends(Matter::Token.of_key(&self.id))
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         let token = scene.chat.token(self.id)?;
         let kind = if token.channel().is_some() { "hook" } else { "token" };
@@ -59,13 +66,5 @@ impl Consequences for RevokeToken {
         let Some(channel) = token.channel() else { return scene.unless_personal(act) };
         let is_private = !scene.chat.may_read(None, channel);
         Some(Act { action: AuditAction::RevokeHook.into(), channel, is_private, ..act })
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails { revoked: Some(self.id), ..AuditDetails::logged() }
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
     }
 }

@@ -2,10 +2,11 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Ruling, Scene, Senders,
+    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Ruling, Scene,
 };
 use crate::chat::erasable_text::ErasableText;
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::programs::tokens::{MAX_TOKENS, Purpose, Token};
 use crate::chat::{ChatState, Refusal, TOKEN_PREFIX, TokenDigest};
 use crate::log::{NameKind, NameRef, Text};
@@ -31,12 +32,22 @@ impl CreateToken {
 }
 
 impl OperationHandler for CreateToken {
-    fn since_version(&self) -> u32 {
-        2
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::AuthenticatedOrOperator,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: false,
+            fast_path: false,
+            may_give_access: true,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
-    fn requester(&self) -> Requester {
-        Requester::AuthenticatedOrOperator
+    fn adjust(&self, facts: &mut OperationFacts) {
+        facts.for_guests = self.bot.is_none();
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -48,6 +59,29 @@ impl OperationHandler for CreateToken {
         Some((TOKEN_PREFIX, &mut self.digest))
     }
 
+    fn effects(&self, author: &NameRef) -> Effects {
+        let user = self.bot.as_ref().unwrap_or(author);
+        let effects = Effects::new()
+            .also(Ruling::Grant, Matter::Token.of_user(user))
+            .requires(Matter::Activation.of_user(author))
+            .yields_to(Matter::Devices.of_user(author));
+        match &self.bot {
+            Some(bot) => effects
+                .requires(Matter::Activation.of_user(bot))
+                .requires(Matter::FullMembership.of_user(author))
+                .allowed_by(Matter::Role.of_user(author)),
+            None => effects
+                .yields_to(Matter::Sessions.of_user(author))
+                .yields_to(Matter::Password.of_user(author)),
+        }
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails { created: Some(self.digest.id()), ..AuditDetails::default() }
+    }
+}
+
+impl Rule for CreateToken {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         // It had ended when the backup was made. A text that was erased in this log has its hash.
         if context.is_restored && self.name == Text::Erased([0; 16]) {
@@ -82,40 +116,11 @@ impl OperationHandler for CreateToken {
 }
 
 impl Consequences for CreateToken {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: false, fast_path: false }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        let user = self.bot.as_ref().unwrap_or(author);
-        let effects = Effects::new()
-            .also(Ruling::Grant, Matter::Token.of_user(user))
-            .requires(Matter::Activation.of_user(author))
-            .yields_to(Matter::Devices.of_user(author));
-        match &self.bot {
-            Some(bot) => effects
-                .requires(Matter::Activation.of_user(bot))
-                .requires(Matter::FullMembership.of_user(author))
-                .allowed_by(Matter::Role.of_user(author)),
-            None => effects
-                .yields_to(Matter::Sessions.of_user(author))
-                .yields_to(Matter::Password.of_user(author)),
-        }
-    }
-
     fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
         None
     }
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
         scene.unless_personal(scene.own_act(AuditAction::CreateToken))
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails { created: Some(self.digest.id()), ..AuditDetails::logged() }
-    }
-
-    fn is_for_guests(&self) -> bool {
-        self.bot.is_none()
     }
 }

@@ -4,15 +4,14 @@ use serde::{Deserialize, Serialize};
 use crate::chat::Refusal;
 use crate::chat::accounts::roles::OPERATOR;
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 
 /// Tells which of the tokens that `tokens` lists only read, and which are paused.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ReadTokens {}
 
 /// The tokens that can do less than others.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ReadTokenList {
     /// The ids of those that only read.
     pub ids: Vec<u64>,
@@ -22,10 +21,18 @@ pub struct ReadTokenList {
 }
 
 impl QueryHandler for ReadTokens {
-    fn audience(&self) -> Audience<'_> {
-        Audience::AuthenticatedOrOperator
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::AuthenticatedOrOperator,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
+}
 
+impl QueryRule for ReadTokens {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, user) = (asker.chat, asker.user.unwrap_or(OPERATOR));
         let listed = || chat.tokens().filter(|token| chat.may_manage_token(user, token));

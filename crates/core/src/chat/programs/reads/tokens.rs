@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 use crate::chat::accounts::roles::OPERATOR;
 use crate::chat::programs::tokens::{Purpose, Token};
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::{ChatState, ConversationId, Refusal};
 use crate::clock::timestamp;
 use crate::log::{NameKind, NameRef};
@@ -50,14 +51,22 @@ pub struct TokenInfo {
 }
 
 impl QueryHandler for Tokens {
-    fn audience(&self) -> Audience<'_> {
-        Audience::AuthenticatedOrOperator
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::AuthenticatedOrOperator,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
 
     fn names_mut(&mut self) -> Vec<(NameKind, &mut NameRef)> {
         self.channel.iter_mut().map(|channel| (NameKind::Channel, channel)).collect()
     }
+}
 
+impl QueryRule for Tokens {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, user) = (asker.chat, asker.user.unwrap_or(OPERATOR));
         let channel =

@@ -1,17 +1,15 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{
-    Act, AuditDetails, Consequences, Effects, LaterAction, Matter, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
 
 /// Lets an address or a login work again that `end_sessions` has suspended. If none is suspended, nothing changes. The author has the
 /// right to invite that name.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct Reinstate {
     /// The account.
     pub user: NameRef,
@@ -28,22 +26,35 @@ impl Reinstate {
 }
 
 impl OperationHandler for Reinstate {
-    fn since_version(&self) -> u32 {
-        5
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::AuthenticatedOrOperator
-    }
-
-    fn author_key(&self) -> &'static str {
-        "by"
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::AuthenticatedOrOperator,
+            author_key: "by",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: false,
+            may_give_access: true,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
         vec![Field::ExistingName(NameKind::User, "user", &mut self.user)]
     }
 
+    fn effects(&self, author: &NameRef) -> Effects {
+        let effects = if self.login {
+            Effects::new().grants(Matter::Identity.of_user(&self.user))
+        } else {
+            Effects::new().yields_to(Matter::Email.of_user(&self.user))
+        };
+        effects.yields_to(Matter::Devices.of_user(author)).allowed_by(Matter::Role.of_user(author))
+    }
+}
+
+impl Rule for Reinstate {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let user = chat.require_connectable(context, &self.user)?;
         if !self.login {
@@ -56,19 +67,6 @@ impl OperationHandler for Reinstate {
 }
 
 impl Consequences for Reinstate {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: false }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        let effects = if self.login {
-            Effects::new().grants(Matter::Identity.of_user(&self.user))
-        } else {
-            Effects::new().yields_to(Matter::Email.of_user(&self.user))
-        };
-        effects.yields_to(Matter::Devices.of_user(author)).allowed_by(Matter::Role.of_user(author))
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         self.login.then(|| format!("a single sign-on was connected to {}", scene.user(&self.user)))
     }
@@ -76,17 +74,9 @@ impl Consequences for Reinstate {
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
         let user = scene.id(&self.user);
         if self.login {
-            scene.chat.suspended_login(user).map(|_| scene.act(LaterAction::ReinstateLogin))
+            scene.chat.suspended_login(user).map(|_| scene.act(AuditAction::ReinstateLogin))
         } else {
-            scene.chat.has_suspended_address(user).then(|| scene.act(LaterAction::ReinstateAddress))
+            scene.chat.has_suspended_address(user).then(|| scene.act(AuditAction::ReinstateAddress))
         }
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::logged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
     }
 }

@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 use self::findings::Finding;
 use crate::chat::accounts::roles::OPERATOR;
 use crate::chat::query::{Asker, Audience, Limit, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::recovery::period_before;
 use crate::chat::{ChatState, Refusal};
 use crate::clock::timestamp;
@@ -17,7 +18,6 @@ use crate::log::{Index, NameKind, NameRef};
 /// account, and administrators and operators about any.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct ReviewAccount {
     /// The account; the asker's if absent.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -30,7 +30,6 @@ pub struct ReviewAccount {
 
 /// A page of a review.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ReviewPage {
     /// How many items there are, on all pages.
     pub total: usize,
@@ -42,7 +41,6 @@ pub struct ReviewPage {
 
 /// One way in.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ReviewItem {
     /// `address`, `login`, `password`, `second_factor`, `account`, `role`, `bot`, `hook`, `member`, `link` or `setting`. Later releases
     /// may add words.
@@ -80,14 +78,22 @@ pub struct ReviewItem {
 }
 
 impl QueryHandler for ReviewAccount {
-    fn audience(&self) -> Audience<'_> {
-        Audience::AuthenticatedOrOperator
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::AuthenticatedOrOperator,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
 
     fn names_mut(&mut self) -> Vec<(NameKind, &mut NameRef)> {
         self.person.iter_mut().map(|person| (NameKind::User, person)).collect()
     }
+}
 
+impl QueryRule for ReviewAccount {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let chat = asker.chat;
         let reader = asker.user.unwrap_or(OPERATOR);

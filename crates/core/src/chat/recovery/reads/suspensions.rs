@@ -5,11 +5,11 @@ use serde::{Deserialize, Serialize};
 
 use crate::chat::Refusal;
 use crate::chat::query::{Asker, Audience, PAGE_ITEMS, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::log::Index;
 
 /// Lists the accounts whose address or login a recovery has suspended. Administrators and operators get all, and others only their own.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ListSuspensions {
     /// The `next` of the page before.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -18,7 +18,6 @@ pub struct ListSuspensions {
 
 /// A page of suspensions.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct SuspensionPage {
     /// In the order of `people`.
     pub suspensions: Vec<Suspension>,
@@ -29,7 +28,6 @@ pub struct SuspensionPage {
 
 /// What waits for `reinstate` in one account.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct Suspension {
     /// The account.
     pub user: String,
@@ -40,10 +38,18 @@ pub struct Suspension {
 }
 
 impl QueryHandler for ListSuspensions {
-    fn audience(&self) -> Audience<'_> {
-        Audience::AuthenticatedOrOperator
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::AuthenticatedOrOperator,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
+}
 
+impl QueryRule for ListSuspensions {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, after) = (asker.chat, self.after.unwrap_or(0));
         let has_login = |user| chat.suspended_login(user).is_some();

@@ -2,10 +2,9 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::roles::OPERATOR;
-use crate::chat::consequences::{
-    Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, AuditDetails, Consequences, Effects, Matter, Scene};
 use crate::chat::operation::{ApplyContext, ConversationRef, Field, OperationHandler, Requester};
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::{ChatState, Refusal};
 use crate::log::{NameKind, NameRef};
 
@@ -47,12 +46,18 @@ impl SetRetention {
 }
 
 impl OperationHandler for SetRetention {
-    fn since_version(&self) -> u32 {
-        2
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::AuthenticatedOrOperator
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::AuthenticatedOrOperator,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: true,
+        }
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -66,6 +71,19 @@ impl OperationHandler for SetRetention {
         self.channel.as_ref().map(ConversationRef::Channel)
     }
 
+    fn effects(&self, _: &NameRef) -> Effects {
+        let days = if self.replaced { 0 } else { self.days };
+        Effects::new()
+            .sets(Matter::Retention.of_chat().in_conversation(self.channel.as_ref(), None))
+            .to(days.to_string())
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails { days: Some(self.days), ..AuditDetails::default() }
+    }
+}
+
+impl Rule for SetRetention {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let channel = match &self.channel {
             Some(channel) if context.author == OPERATOR => {
@@ -85,17 +103,6 @@ impl OperationHandler for SetRetention {
 }
 
 impl Consequences for SetRetention {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        let days = if self.replaced { 0 } else { self.days };
-        Effects::new()
-            .sets(Matter::Retention.of_chat().in_conversation(self.channel.as_ref(), None))
-            .to(days.to_string())
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         let place = self
             .channel
@@ -110,13 +117,5 @@ impl Consequences for SetRetention {
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
         Some(scene.act(AuditAction::Retention))
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails { days: Some(self.days), ..AuditDetails::logged() }
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
     }
 }

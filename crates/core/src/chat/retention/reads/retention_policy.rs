@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 use crate::chat::Refusal;
 use crate::chat::accounts::roles::OPERATOR;
 use crate::chat::query::{Asker, Audience, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 
 /// Tells at which age messages and their files are erased.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -33,10 +34,18 @@ pub struct ChannelAge {
 }
 
 impl QueryHandler for RetentionPolicy {
-    fn audience(&self) -> Audience<'_> {
-        Audience::AuthenticatedOrOperator
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::AuthenticatedOrOperator,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
+}
 
+impl QueryRule for RetentionPolicy {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, user) = (asker.chat, asker.user.unwrap_or(OPERATOR));
         let visible = chat

@@ -4,13 +4,14 @@ use std::time::Duration;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::chat::consequences::{Act, AuditDetails, Consequences, Effects, Matter, Policy, Scene, Senders};
+use crate::chat::consequences::{Act, Consequences, Effects, Matter, Scene};
 use crate::chat::messages::operations::target;
 use crate::chat::operation::invalid::{normalize_time, require};
 use crate::chat::operation::{
     ApplyContext, Color, ConversationRef, Extensions, Field, InvalidKey, OperationHandler, Requester,
     SetControls,
 };
+use crate::chat::operation::{OperationFacts, Rule};
 use crate::chat::schedule::{MAX_SCHEDULED, Scheduled};
 use crate::chat::views::Change;
 use crate::chat::{ChatState, FileId, MAX_FILES, Record, Refusal};
@@ -22,14 +23,12 @@ const TOLERANCE: Duration = Duration::from_secs(30);
 
 /// Sends a message later, if its author may still post then. Until then nobody else sees it. The reply's `index` names it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 #[serde(transparent)]
 pub struct ScheduleMessage(pub Box<ScheduleFields>);
 
 /// The fields of [`ScheduleMessage`]. They are boxed, because every entry in memory is as large as the largest operation.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct ScheduleFields {
     /// The channel.
     pub channel: Option<NameRef>,
@@ -57,7 +56,6 @@ pub struct ScheduleFields {
 /// What goes with a scheduled message, from cluster version 5 on.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct ScheduledAdditions {
     /// The scheduled first part of the long text that it continues. Withdrawing that part withdraws this one too.
     pub continues: Option<Index>,
@@ -117,19 +115,18 @@ impl ScheduleMessage {
 }
 
 impl OperationHandler for ScheduleMessage {
-    fn since_version(&self) -> u32 {
-        if self.0.additions.is_some() { 5 } else { 4 }
-    }
-
-    fn use_state(&mut self, chat: &ChatState) {
-        // Release 0.4.0 ignored the key, so it must not make the request fail during an upgrade.
-        if chat.cluster_version() < self.since_version() {
-            self.0.additions = None;
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
         }
-    }
-
-    fn requester(&self) -> Requester {
-        Requester::Authenticated
     }
 
     fn fields_mut(&mut self) -> Vec<Field<'_>> {
@@ -184,6 +181,16 @@ impl OperationHandler for ScheduleMessage {
         keys.reply_to.iter_mut().chain(&mut keys.target).chain(first).collect()
     }
 
+    fn effects(&self, author: &NameRef) -> Effects {
+        let effects = Effects::new().yields_to(Matter::BulkDeletion.of_user(author)).confidential();
+        match self.0.target {
+            Some(replaced) => effects.ends(Matter::Existence.of_entry(replaced)),
+            None => effects,
+        }
+    }
+}
+
+impl Rule for ScheduleMessage {
     fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
         let mut extensions = self.extensions();
         extensions.authorize(chat, author, self.destination()?, entry)?;
@@ -223,31 +230,11 @@ impl OperationHandler for ScheduleMessage {
 }
 
 impl Consequences for ScheduleMessage {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Clients, in_backups: true, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, author: &NameRef) -> Effects {
-        let effects = Effects::new().yields_to(Matter::BulkDeletion.of_user(author)).confidential();
-        match self.0.target {
-            Some(replaced) => effects.ends(Matter::Existence.of_entry(replaced)),
-            None => effects,
-        }
-    }
-
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
         self.0.target.map(|_| format!("a scheduled message of {} was changed", scene.author()))
     }
 
     fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
         None
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::unlogged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        true
     }
 }

@@ -2,6 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::query::{Asker, Audience, Limit, PAGE_BYTES, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::views::Tables;
 use crate::chat::{ChatState, FileInfo, Operation, Refusal};
 use crate::clock::timestamp;
@@ -12,7 +13,6 @@ const OVERHEAD: usize = 1536;
 
 /// Lists the asker's scheduled messages, also those that were not sent. The signal `scheduled_changed` tells of a change.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ListScheduled {
     /// The `next` of the page before.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -24,7 +24,6 @@ pub struct ListScheduled {
 
 /// A page of scheduled messages.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ScheduledPage {
     /// In the order in which they were scheduled.
     pub messages: Vec<ScheduledMessage>,
@@ -35,7 +34,6 @@ pub struct ScheduledPage {
 
 /// One scheduled message.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct ScheduledMessage {
     /// The `target` with which it is changed or withdrawn.
     pub index: Index,
@@ -94,10 +92,18 @@ impl ScheduledMessage {
 }
 
 impl QueryHandler for ListScheduled {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
+}
 
+impl QueryRule for ListScheduled {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let user = asker.user()?;
         let mut later =

@@ -2,9 +2,10 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::search::find::{self, Found, Hit};
-use super::search::{FullSearchPage, Search, page};
+use super::search::{Search, SearchPage, page};
 use crate::chat::Refusal;
 use crate::chat::query::{Asker, Audience, BadKey, Plan, QueryHandler, QueryReply};
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::search::SearchIndex;
 use crate::chat::search::ranking::{Question, rank};
 use crate::chat::views::Tables;
@@ -14,7 +15,6 @@ use crate::log::Index;
 /// exclusions stay strict. There is one page, so `before` is refused.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(transparent)]
-#[non_exhaustive]
 pub struct RankedSearch(pub Search);
 
 impl From<Search> for RankedSearch {
@@ -25,11 +25,10 @@ impl From<Search> for RankedSearch {
 
 /// The reply to `ranked_search`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct RankedPage {
     /// The hits, best first. There is never `more`.
     #[serde(flatten)]
-    pub page: FullSearchPage,
+    pub page: SearchPage,
     /// The indices of the hits that lack a word, or have it in a form that a search by date does not find.
     #[serde(default)]
     pub near: Vec<Index>,
@@ -39,14 +38,22 @@ pub struct RankedPage {
 }
 
 impl QueryHandler for RankedSearch {
-    fn audience(&self) -> Audience<'_> {
-        self.0.audience()
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
 
     fn check(&self) -> Result<(), BadKey> {
         if self.0.before.is_some() { Err(BadKey::Range("before")) } else { self.0.check() }
     }
+}
 
+impl QueryRule for RankedSearch {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let user = asker.user()?;
         let (question, nothing) = self.0.resolve(&asker, user);
@@ -61,12 +68,9 @@ impl QueryHandler for RankedSearch {
                 best(tables, index, &question, limit)
             },
             move |Best { found, mut near, cut_short }, chat, find_mentions| {
-                let page = FullSearchPage {
-                    more: false,
-                    next: None,
-                    ..page(chat, user, found, nothing, find_mentions)
-                };
-                near.retain(|index| page.messages.iter().any(|hit| hit.message.present.index == *index));
+                let page =
+                    SearchPage { more: false, next: None, ..page(chat, user, found, nothing, find_mentions) };
+                near.retain(|index| page.messages.iter().any(|hit| hit.message.index == *index));
                 Ok(QueryReply::RankedSearch(Box::new(RankedPage { page, near, cut_short })))
             },
         ))

@@ -6,10 +6,11 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use self::find::Found;
-use crate::chat::messages::reads::full_message::{FullMessage, MessageForm, full_read};
+use crate::chat::messages::reads::messages::show;
 use crate::chat::query::{
     Asker, Audience, BadKey, PAGE_BYTES, Plan, PresentMessage, QueryHandler, QueryReply,
 };
+use crate::chat::query::{QueryFacts, QueryRule};
 use crate::chat::search::ranking::Question;
 use crate::chat::search::syntax::{Calendar, parse};
 use crate::chat::{ChatState, Record, Refusal};
@@ -37,9 +38,9 @@ pub struct Search {
 
 /// A page of what a search has found.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-pub struct SearchPageOf<M> {
+pub struct SearchPage {
     /// Newest first, or best first in a ranking.
-    pub messages: Vec<SearchHitOf<M>>,
+    pub messages: Vec<SearchHit>,
     /// Whether there may be older ones. A search that takes long is answered with a short or empty page, and can go on.
     pub more: bool,
     /// The `before` of the next page, if there is `more`.
@@ -59,17 +60,12 @@ pub struct SearchPageOf<M> {
     pub unsupported: Vec<String>,
 }
 
-/// The reply to `search`.
-pub type SearchPage = SearchPageOf<PresentMessage>;
-/// The reply to `full_search`.
-pub type FullSearchPage = SearchPageOf<FullMessage>;
-
 /// A message that was found.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-pub struct SearchHitOf<M> {
+pub struct SearchHit {
     /// The message as it is now.
     #[serde(flatten)]
-    pub message: M,
+    pub message: PresentMessage,
     /// The first name of its channel.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub channel: Option<String>,
@@ -84,39 +80,29 @@ pub struct SearchHitOf<M> {
     pub highlights: Vec<String>,
 }
 
-/// A message in the reply to `search`.
-pub type SearchHit = SearchHitOf<PresentMessage>;
-
 impl QueryHandler for Search {
-    fn audience(&self) -> Audience<'_> {
-        Audience::Authenticated
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
     }
 
     fn check(&self) -> Result<(), BadKey> {
         let is_valid = self.utc_offset.is_none_or(|minutes| (-DAY_MINUTES..=DAY_MINUTES).contains(&minutes));
         if is_valid { Ok(()) } else { Err(BadKey::Range("utc_offset")) }
     }
+}
 
+impl QueryRule for Search {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
-        self.plan_as(&asker, QueryReply::Search)
-    }
-}
-
-full_read! {
-    /// Like `search`, but each message comes with its preview, controls and repliers.
-    FullSearch(Search)
-}
-
-impl Search {
-    fn plan_as<M: MessageForm>(
-        &self,
-        asker: &Asker<'_>,
-        into_reply: fn(Box<SearchPageOf<M>>) -> QueryReply,
-    ) -> Result<Plan, Refusal> {
         let user = asker.user()?;
-        let (question, nothing) = self.resolve(asker, user);
+        let (question, nothing) = self.resolve(&asker, user);
         let Some(Question { mut criteria, .. }) = question else {
-            return Ok(Plan::Reply(into_reply(Box::new(nothing))));
+            return Ok(Plan::Reply(QueryReply::Search(Box::new(nothing))));
         };
         let limit = self.page_size();
         let before = self.before;
@@ -126,21 +112,17 @@ impl Search {
                 find::page(tables, index, &criteria, before, limit)
             },
             move |found, chat, find_mentions| {
-                Ok(into_reply(Box::new(page(chat, user, found, nothing, find_mentions))))
+                Ok(QueryReply::Search(Box::new(page(chat, user, found, nothing, find_mentions))))
             },
         ))
     }
+}
 
+impl Search {
     /// Returns the question, unless nothing can meet it, and the reply for the case that nothing is found.
-    pub(super) fn resolve<M: Default>(
-        &self,
-        asker: &Asker<'_>,
-        user: Index,
-    ) -> (Option<Question>, SearchPageOf<M>) {
+    pub(super) fn resolve(&self, asker: &Asker<'_>, user: Index) -> (Option<Question>, SearchPage) {
         let calendar = Calendar { now: asker.time, utc_offset: self.utc_offset.unwrap_or(0) };
-        let (question, nothing) = filters::resolve(asker.chat, user, calendar, &parse(&self.query));
-        let SearchPage { unknown, bad_dates, unsupported, .. } = nothing;
-        (question, SearchPageOf { unknown, bad_dates, unsupported, ..SearchPageOf::default() })
+        filters::resolve(asker.chat, user, calendar, &parse(&self.query))
     }
 
     pub(super) fn page_size(&self) -> usize {
@@ -148,34 +130,34 @@ impl Search {
     }
 }
 
-pub(super) fn page<M: MessageForm>(
+pub(super) fn page(
     chat: &ChatState,
     user: Index,
     found: Found,
-    nothing: SearchPageOf<M>,
+    nothing: SearchPage,
     find_mentions: &dyn Fn(&mut Record),
-) -> SearchPageOf<M> {
+) -> SearchPage {
     let Found { hits, mut next, indexing } = found;
-    let (mut messages, mut bytes) = (Vec::<SearchHitOf<M>>::new(), 0);
+    let (mut messages, mut bytes) = (Vec::<SearchHit>::new(), 0);
     for hit in hits {
         // The sender of a private message may never have registered, and the message may have been deleted meanwhile.
         let conversation = hit.timeline.seen_by(user);
         let is_shown = chat.may_open(user, conversation) && !chat.is_deleted_message(hit.stored.entry.index);
-        let message = is_shown.then(|| M::show(chat, &hit.stored, find_mentions)).flatten();
-        let Some(message) = message.filter(|message| message.as_ref().message.is_some()) else { continue };
-        let message = message.with_excerpts(hit.excerpts);
+        let message = is_shown.then(|| show::detailed(chat, &hit.stored, find_mentions)).flatten();
+        let Some(message) = message.filter(|message| message.message.is_some()) else { continue };
+        let message = PresentMessage { excerpts: hit.excerpts, ..message };
         let ((channel, with), title) =
             (chat.conversation_keys(conversation), chat.conversation_title(conversation));
         let texts = hit.highlights.iter().chain(&channel).chain(&title).chain(&with);
-        bytes += message.size() + texts.map(|text| text.len() + 3).sum::<usize>();
+        bytes += show::size(&message) + texts.map(|text| text.len() + 3).sum::<usize>();
         if let Some(last) = messages.last().filter(|_| bytes > PAGE_BYTES) {
-            next = Some(last.message.as_ref().index);
+            next = Some(last.message.index);
             break;
         }
-        messages.push(SearchHitOf { message, channel, title, with, highlights: hit.highlights });
+        messages.push(SearchHit { message, channel, title, with, highlights: hit.highlights });
     }
     if messages.is_empty() && next.is_none() {
-        return SearchPageOf { indexing, ..nothing };
+        return SearchPage { indexing, ..nothing };
     }
-    SearchPageOf { messages, more: next.is_some(), next, indexing, ..SearchPageOf::default() }
+    SearchPage { messages, more: next.is_some(), next, indexing, ..SearchPage::default() }
 }

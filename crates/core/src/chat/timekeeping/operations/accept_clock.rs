@@ -2,16 +2,14 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::chat::accounts::roles::OPERATOR;
-use crate::chat::consequences::{
-    Act, AuditDetails, Consequences, Effects, LaterAction, Policy, Scene, Senders,
-};
+use crate::chat::consequences::{Act, AuditAction, Consequences, Effects, Scene};
 use crate::chat::operation::{ApplyContext, OperationHandler, Requester};
-use crate::chat::{ChatState, ClockReading, Refusal};
+use crate::chat::operation::{OperationFacts, Rule};
+use crate::chat::{ChatState, Refusal};
 use crate::log::NameRef;
 
 /// Ends the waits after a step of the clock, because its time is right. Only for operators.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
-#[non_exhaustive]
 pub struct AcceptClock {}
 
 impl AcceptClock {
@@ -20,14 +18,26 @@ impl AcceptClock {
 }
 
 impl OperationHandler for AcceptClock {
-    fn since_version(&self) -> u32 {
-        ClockReading::SINCE_VERSION
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Operator,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: false,
+            is_logged: true,
+        }
     }
 
-    fn requester(&self) -> Requester {
-        Requester::AuthenticatedOrOperator
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new()
     }
+}
 
+impl Rule for AcceptClock {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         context.require_native()?;
         context.require(context.author == OPERATOR)?;
@@ -37,27 +47,11 @@ impl OperationHandler for AcceptClock {
 }
 
 impl Consequences for AcceptClock {
-    fn policy() -> Policy {
-        Policy { senders: Senders::Operators, in_backups: false, for_tokens: true, fast_path: true }
-    }
-
-    fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new()
-    }
-
     fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
         None
     }
 
     fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
-        Some(Act::new(LaterAction::AcceptClock))
-    }
-
-    fn audit_details(&self) -> AuditDetails {
-        AuditDetails::logged()
-    }
-
-    fn is_for_guests(&self) -> bool {
-        false
+        Some(Act::new(AuditAction::AcceptClock))
     }
 }

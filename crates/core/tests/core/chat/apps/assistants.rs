@@ -15,7 +15,7 @@ fn start(chat: &mut MemoryChat, keys: Value) -> Index {
     let message = Operation::read("message", json!({"dst": "robo", "message": "oi"})).unwrap().unwrap();
     let mut extras = MessageExtras::default();
     extras.chat = serde_json::from_value(keys).unwrap();
-    chat.append(Some(&name("bia")), true, None, Payload::message(message, extras, 5)).unwrap()
+    chat.append(Some(&name("bia")), true, None, Payload::message(message, extras)).unwrap()
 }
 
 fn last_event(chat: &mut MemoryChat) -> Value {

@@ -31,7 +31,7 @@ fn write(chat: &mut MemoryChat, service: &str, keys: &Value, unchanged_at: Optio
     let is_repeat = chat.state.repeats_text(&operation, chat.user("ana").unwrap());
     let mut extras = MessageExtras::default();
     extras.unchanged_at = unchanged_at.or(is_repeat.then_some(chat.state.last_applied()));
-    chat.append(Some(&name("ana")), true, None, Payload::message(operation, extras, 5)).expect(service)
+    chat.append(Some(&name("ana")), true, None, Payload::message(operation, extras)).expect(service)
 }
 
 #[test]

@@ -8,8 +8,8 @@ use axum::http::header::{CONTENT_DISPOSITION, CONTENT_TYPE};
 use axum::response::{IntoResponse, Response};
 use papo_client::operation::Login;
 use papo_client::query::{
-    DescribeOwnMail, Directory, Download, FullPreferences, Limit, ListScheduled, LocalTime, OwnMessagePage,
-    OwnMessages, People, Person, Preferences, Query, QueryReply, SavedMessages, Sidebar, Tokens,
+    DescribeOwnMail, Directory, Download, Limit, ListScheduled, LocalTime, OwnMessagePage, OwnMessages,
+    People, Person, Preferences, Query, QueryReply, SavedMessages, Sidebar, Tokens,
 };
 use papo_client::{Answer, Reason, Refusal};
 use papo_core::chat::{FileId, FileInfo};
@@ -124,7 +124,7 @@ impl Reader {
             return Err(unexpected());
         };
         let local_time = json!(self.read_if_offered(LocalTime::of(person.user.as_str().into())).await?);
-        let preferences = self.read_if_offered(FullPreferences::default()).await?.unwrap_or(preferences);
+        let preferences = self.read_if_offered(Preferences::default()).await?.unwrap_or(preferences);
         let mail = self.read_if_offered(DescribeOwnMail::default()).await?;
         directory.channels.retain(|channel| channel.joined);
         list.tokens.retain(|token| token.user == person.user);

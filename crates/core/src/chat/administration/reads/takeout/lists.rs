@@ -17,7 +17,6 @@ pub(super) const INDEX_BYTES: usize = 9;
 /// An account, which may be deleted.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct TakeoutPerson {
     /// How channels and messages name it.
     pub index: Index,
@@ -40,7 +39,6 @@ pub struct TakeoutPerson {
 /// A channel or a group.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct TakeoutChannel {
     /// How messages name it.
     pub index: Index,

@@ -19,7 +19,6 @@ const LOOKS: Index = 4096;
 /// A message with the indices of its people, since names do not tell deleted accounts apart.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
-#[non_exhaustive]
 pub struct TakeoutMessage {
     /// It has no text if it is deleted, but has replies.
     pub present: PresentMessage,

@@ -30,6 +30,16 @@ pub(in crate::chat) struct Stored {
 }
 
 impl Stored {
+    /// The last entry of which the message or its details show something.
+    pub(in crate::chat) fn shown_revision(&self) -> Index {
+        // A gateway holds a message back until the record of its revision arrives, and the end of a call has none.
+        let published = self
+            .details
+            .iter()
+            .filter(|entry| !matches!(entry.payload.operation(), Some(Operation::EndCall(_))));
+        published.map(|entry| entry.index).fold(self.revision(), Index::max)
+    }
+
     pub(in crate::chat) fn load(tables: &dyn Tables, timeline: Timeline, index: Index) -> Option<Self> {
         Finder { tables, timeline }.stored(index)
     }

@@ -3,33 +3,32 @@
 use std::collections::BTreeMap;
 
 use super::find::{Found, Item, MAX_EVENTS, Side, Stored};
-use super::{ChannelEvent, LastReply, MessagePageOf, PresentMessage};
+use super::{ChannelEvent, LastReply, MessagePage, PresentMessage};
 use crate::chat::messages::reactions;
-use crate::chat::messages::reads::full_message::MessageForm;
-use crate::chat::operation::{Field, Operation};
-use crate::chat::query::PAGE_BYTES;
+use crate::chat::operation::{Field, Operation, SetControls};
+use crate::chat::query::{LinkPreview, PAGE_BYTES};
 use crate::chat::views::TAKEN_BACK;
 use crate::chat::{ChatState, Record};
 use crate::clock::timestamp;
-use crate::log::{Entry, Index, NameKind};
+use crate::log::{Entry, Index, NameKind, Text};
 
 /// Upper bound for the keys, numbers and times of one message, in bytes.
 const OVERHEAD: usize = 384;
 
-pub(super) fn page<M: MessageForm>(
+pub(super) fn page(
     chat: &ChatState,
     user: Index,
     found: Found,
     all_events: bool,
     find_mentions: &dyn Fn(&mut Record),
-) -> MessagePageOf<M> {
+) -> MessagePage {
     let Found { conversation, older, newer, is_forwards, root, linked, following } = found;
-    let show = |stored: &Stored| M::show(chat, stored, find_mentions);
+    let show = |stored: &Stored| detailed(chat, stored, find_mentions);
     let sides = usize::from(!older.items.is_empty()) + usize::from(!newer.items.is_empty());
     let [older, newer] =
         [older, newer].map(|side| Shown::of(chat, &side, PAGE_BYTES / sides.max(1), all_events, &show));
     let (channel, with) = chat.conversation_keys(conversation);
-    MessagePageOf {
+    MessagePage {
         channel,
         title: chat.conversation_title(conversation),
         with,
@@ -48,21 +47,21 @@ pub(super) fn page<M: MessageForm>(
 
 /// What fits of one side of a page, the nearest first.
 #[derive(Default)]
-struct Shown<M> {
-    messages: Vec<M>,
+struct Shown {
+    messages: Vec<PresentMessage>,
     events: Vec<ChannelEvent>,
     more: bool,
     omits_events: bool,
 }
 
-impl<M: MessageForm> Shown<M> {
+impl Shown {
     /// Messages may take `budget` bytes, and events half as many besides.
     fn of(
         chat: &ChatState,
         side: &Side,
         budget: usize,
         all_events: bool,
-        show: &dyn Fn(&Stored) -> Option<M>,
+        show: &dyn Fn(&Stored) -> Option<PresentMessage>,
     ) -> Self {
         let mut shown = Self { more: side.more, ..Self::default() };
         let (mut message_bytes, mut event_bytes, mut at_last_message) = (0, 0, None);
@@ -70,7 +69,7 @@ impl<M: MessageForm> Shown<M> {
             match item {
                 Item::Message(stored) => {
                     let Some(message) = show(stored) else { continue };
-                    message_bytes += message.size();
+                    message_bytes += size(&message);
                     if message_bytes > budget && !shown.messages.is_empty() {
                         shown.more = true;
                         break;
@@ -101,6 +100,33 @@ impl<M: MessageForm> Shown<M> {
     }
 }
 
+/// A message with all that is shown beside it, except its lost files, which only the servidor knows.
+pub(in crate::chat) fn detailed(
+    chat: &ChatState,
+    stored: &Stored,
+    find_mentions: &dyn Fn(&mut Record),
+) -> Option<PresentMessage> {
+    let plain = message(chat, stored, find_mentions)?;
+    let repliers = stored.repliers.iter().map(|user| chat.user_names().display(*user).to_owned());
+    let controls = stored.controls();
+    Some(PresentMessage {
+        preview: stored.details.iter().find_map(LinkPreview::of),
+        controls: controls.map(SetControls::parsed).unwrap_or_default(),
+        caption: controls.and_then(|set| set.caption.as_ref()).and_then(Text::as_str).map(str::to_owned),
+        layout: controls.and_then(SetControls::parsed_layout),
+        continues: chat.first_part_of(plain.index),
+        repliers: Some(repliers.collect()),
+        former_handles: stored.mentions().map(|logged| chat.former_handles_in(logged)).unwrap_or_default(),
+        call_state: chat.call_summary(plain.index, &stored.details),
+        thread_title: stored.details.iter().find_map(|entry| {
+            let Operation::SetThreadTitle(set) = entry.payload.operation()? else { return None };
+            set.title.as_ref()?.as_str().map(str::to_owned)
+        }),
+        ..plain
+    })
+}
+
+/// A message without what is shown beside it.
 pub(in crate::chat) fn message(
     chat: &ChatState,
     stored: &Stored,
@@ -165,9 +191,11 @@ pub(in crate::chat) fn message(
         pinned_at: pin.map(|pin| timestamp::format(pin.time)),
         user: record.from,
         request_id: record.request_id,
+        ..PresentMessage::default()
     })
 }
 
+/// An upper bound for its bytes in a reply.
 pub(in crate::chat) fn size(message: &PresentMessage) -> usize {
     let reactions = message.reactions.iter().flat_map(|(emoji, users)| users.iter().chain([emoji]));
     let texts = reactions.chain(&message.mentions).chain(&message.message).chain([&message.user]);
@@ -182,6 +210,26 @@ pub(in crate::chat) fn size(message: &PresentMessage) -> usize {
     OVERHEAD
         + files.chain(acts).chain(groups).sum::<usize>()
         + texts.map(|text| text.len() + 3).sum::<usize>()
+        + size_of_details(message)
+}
+
+fn size_of_details(message: &PresentMessage) -> usize {
+    let PresentMessage {
+        preview,
+        controls,
+        caption,
+        layout,
+        repliers,
+        former_handles,
+        excerpts,
+        thread_title,
+        call_state,
+        ..
+    } = message;
+    let details =
+        (preview, controls, caption, layout, repliers, former_handles, excerpts, thread_title, call_state);
+    // JSON is no shorter than the encoding of the wire.
+    serde_json::to_vec(&details).map_or(0, |json| json.len())
 }
 
 fn event_size(event: &ChannelEvent) -> usize {

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::chat::ChatState;
-use crate::chat::consequences::Action;
+use crate::chat::consequences::AuditAction;
 use crate::chat::query::Asker;
 use crate::chat::recovery::{Opening, Stamp};
 use crate::clock::WallTime;
@@ -24,7 +24,7 @@ pub(super) struct Finding {
     pub(super) link_by: Index,
     pub(super) shows_address: bool,
     pub(super) id: Option<u64>,
-    pub(super) action: Option<Action>,
+    pub(super) action: Option<AuditAction>,
 }
 
 impl Finding {
@@ -175,7 +175,7 @@ fn weigh(chat: &ChatState, user: Index, opening: &Opening, by: Index, stamp: Sta
             is_member.then(|| Finding { channel, ..plain("member") })
         }
         Opening::Setting { action, channel } => {
-            let setting = Finding { channel, action: Action::from_code(action), ..plain("setting") };
+            let setting = Finding { channel, action: AuditAction::from_code(action), ..plain("setting") };
             (channel == 0 || !chat.is_deleted_channel(channel)).then_some(setting)
         }
     }
