@@ -1,0 +1,38 @@
+use papo_protocol::Refusal;
+use papo_protocol::consequences::AuditAction;
+use papo_protocol::log::Index;
+use papo_protocol::operation::{DirectoryStatus, SetDirectoryEntry};
+
+use crate::ChatState;
+use crate::consequences::{Act, Consequences, Scene};
+use crate::operation::{ApplyContext, Rule};
+
+impl Rule for SetDirectoryEntry {
+    fn check_texts(&self, chat: &ChatState, author: Index) -> Result<(), Refusal> {
+        chat.require_free_user_name(author, &self.user, self.user_name.as_ref())
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let user = chat.require_managed_person(context, &self.user)?;
+        chat.set_directory_entry(user, context.index, [&self.user_name, &self.external_id, &self.attributes]);
+        chat.return_to_directory(user);
+        if self.unlisted {
+            chat.hide_from_directory(user);
+            chat.set_directory_status(user, DirectoryStatus::Deleted);
+        } else if self.user_name.is_some() {
+            chat.note_listed(user);
+        }
+        Ok(())
+    }
+}
+
+impl Consequences for SetDirectoryEntry {
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        let had_one = scene.chat.accounts.directory.entries.contains_key(&scene.id(&self.user));
+        had_one.then(|| format!("the directory entry of {} was replaced or removed", scene.user(&self.user)))
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        scene.unless_personal(scene.act(AuditAction::EditAccount))
+    }
+}

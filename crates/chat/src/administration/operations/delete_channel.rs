@@ -1,0 +1,44 @@
+use papo_protocol::Refusal;
+use papo_protocol::consequences::AuditAction;
+use papo_protocol::log::ErasableData;
+use papo_protocol::operation::DeleteChannel;
+
+use crate::ChatState;
+use crate::consequences::{Act, Consequences, Scene};
+use crate::ending::Ending;
+use crate::operation::{ApplyContext, Rule};
+
+impl Rule for DeleteChannel {
+    fn erases(&self, chat: &ChatState, context: ApplyContext) -> Vec<ErasableData> {
+        chat.names_of_channel(self.channel.id(context.index))
+            .into_iter()
+            .map(ErasableData::ChannelName)
+            .collect()
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let channel = self.channel.id(context.index);
+        if !chat.may_delete_abandoned(context.author, channel) {
+            chat.require_moderator(context, &self.channel)?;
+        }
+        // An import must not delete channels of this chat, and backups hold nothing of deleted ones.
+        if context.is_imported {
+            return Err(Refusal::Denied);
+        }
+        chat.end(Ending::ChannelDeleted(channel));
+        Ok(())
+    }
+}
+
+impl Consequences for DeleteChannel {
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        Some(format!("#{} was deleted", scene.channel(&self.channel)))
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        let mut act = scene.act(AuditAction::DeleteChannel);
+        // All administrators have seen an abandoned channel listed.
+        act.is_private &= !scene.chat.may_delete_abandoned(scene.context.author, act.channel);
+        Some(act)
+    }
+}

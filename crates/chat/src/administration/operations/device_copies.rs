@@ -1,0 +1,28 @@
+use papo_protocol::Refusal;
+use papo_protocol::consequences::AuditAction;
+use papo_protocol::operation::SetDeviceCopies;
+
+use crate::ChatState;
+use crate::consequences::{Act, Consequences, Scene};
+use crate::operation::{ApplyContext, Rule};
+use crate::views::Change;
+
+impl Rule for SetDeviceCopies {
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        chat.require_admin(context)?;
+        chat.administration.are_device_copies_off = self.off;
+        chat.note(Change::Team);
+        Ok(())
+    }
+}
+
+impl Consequences for SetDeviceCopies {
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        self.off.then(|| "the copies on devices were turned off".to_owned())
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        let action = if self.off { AuditAction::DeviceCopiesOff } else { AuditAction::DeviceCopiesOn };
+        Some(scene.act(action))
+    }
+}

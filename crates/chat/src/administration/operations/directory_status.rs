@@ -1,0 +1,85 @@
+use papo_protocol::Refusal;
+use papo_protocol::accounts::roles::OPERATOR;
+use papo_protocol::consequences::AuditAction;
+use papo_protocol::log::Index;
+use papo_protocol::operation::{Deactivate, DirectoryStatus, Reactivate, SetDirectoryStatus};
+
+use crate::ChatState;
+use crate::consequences::{Act, Consequences, Scene};
+use crate::operation::{ApplyContext, Rule};
+
+/// Whether the directory has said this last time too. Then nothing is written.
+///
+/// # Errors
+/// If the author administers nothing, or the directory deletes an account that it does not manage.
+pub fn is_repeated_status(
+    request: &SetDirectoryStatus,
+    chat: &ChatState,
+    author: Option<Index>,
+) -> Result<bool, Refusal> {
+    if !chat.administers(author.unwrap_or(OPERATOR)) {
+        return Err(Refusal::Denied);
+    }
+    let user = chat.named_user(&request.user)?;
+    let is_repeated = chat.directory_status(user) == Some(request.state);
+    if !is_repeated && request.state == DirectoryStatus::Deleted && !chat.is_managed(user) {
+        return Err(Refusal::Denied);
+    }
+    Ok(is_repeated)
+}
+
+fn deactivates(request: &SetDirectoryStatus, chat: &ChatState, user: Index) -> bool {
+    request.state != DirectoryStatus::Active && !chat.is_removed(user)
+}
+
+impl Rule for SetDirectoryStatus {
+    fn use_state(&mut self, chat: &ChatState) {
+        let user = chat.named_user(&self.user).ok();
+        let returning = user
+            .filter(|user| self.state == DirectoryStatus::Active && chat.is_suspended_by_directory(*user));
+        self.reactivates = returning
+            .and_then(|user| chat.account_to_revive(user))
+            .map(|user| chat.account_name(user).into());
+        self.traces = user
+            .filter(|_| self.state == DirectoryStatus::Deleted)
+            .and_then(|user| chat.traces_to_keep(user));
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let user = chat.require_managed_person(context, &self.user)?;
+        context.require(self.state != DirectoryStatus::Deleted || chat.is_managed(user))?;
+        let deactivates = deactivates(self, chat, user);
+        if deactivates {
+            chat.require_dispensable(context, user)?;
+        }
+        if let Some(returning) = self.reactivates.clone() {
+            Reactivate { user: returning }.apply(chat, context)?;
+        }
+        chat.set_directory_status(user, self.state);
+        if deactivates {
+            Deactivate { user: self.user.clone() }.apply(chat, context)?;
+        }
+        if self.state == DirectoryStatus::Deleted {
+            chat.unlist(user);
+            chat.set_erased_traces(user, context.index, self.traces.as_ref());
+        }
+        Ok(())
+    }
+}
+
+impl Consequences for SetDirectoryStatus {
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        (self.state != DirectoryStatus::Active).then(|| format!("{} was deactivated", scene.user(&self.user)))
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        let user = scene.id(&self.user);
+        if deactivates(self, scene.chat, user) {
+            Some(scene.act(AuditAction::Deactivate))
+        } else if let Some(returning) = &self.reactivates {
+            Some(Act { user: scene.id(returning), ..scene.act(AuditAction::Reactivate) })
+        } else {
+            (self.state == DirectoryStatus::Deleted).then(|| scene.act(AuditAction::EditAccount))
+        }
+    }
+}

@@ -1,0 +1,33 @@
+use papo_protocol::Refusal;
+use papo_protocol::consequences::AuditAction;
+use papo_protocol::operation::PastAct;
+
+use crate::ChatState;
+use crate::consequences::{Act, Consequences, Scene};
+use crate::operation::{ApplyContext, Rule};
+
+impl Rule for PastAct {
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        context.require(false)?;
+        if let Some(channel) = &self.0.deleted_channel {
+            chat.administration.past_channels.entry(channel.clone()).or_insert(context.index);
+        }
+        Ok(())
+    }
+}
+
+impl Consequences for PastAct {
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        let mut act = scene.act(AuditAction::parse(&self.0.action)?);
+        act.is_private = self.0.was_private;
+        if let Some(channel) = &self.0.deleted_channel {
+            let known = scene.chat.administration.past_channels.get(channel);
+            act.channel = known.copied().unwrap_or(scene.context.index);
+        }
+        Some(act)
+    }
+}

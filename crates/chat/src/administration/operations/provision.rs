@@ -1,0 +1,46 @@
+use papo_protocol::Refusal;
+use papo_protocol::accounts::roles::OPERATOR;
+use papo_protocol::consequences::AuditAction;
+use papo_protocol::log::Index;
+use papo_protocol::operation::Provision;
+
+use crate::ChatState;
+use crate::consequences::{Act, Consequences, Scene};
+use crate::operation::{ApplyContext, Rule};
+
+impl Rule for Provision {
+    fn check_texts(&self, chat: &ChatState, author: Index) -> Result<(), Refusal> {
+        chat.require_free_user_name(author, &self.name, self.user_name.as_ref())
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        context.require(chat.administers(context.author))?;
+        let user = chat.add_account(context, &self.name, None)?;
+        chat.replace_topics_of(user, context.index);
+        chat.list_user(user);
+        chat.note_provisioned_user(user);
+        chat.set_directory_entry(user, context.index, [&self.user_name, &self.external_id, &self.attributes]);
+        if context.is_restored {
+            chat.note_imported_people();
+        }
+        // Importers write as an operator, and directories with an administrator's token.
+        if context.author != OPERATOR {
+            chat.note_blank(user);
+        }
+        if self.user_name.is_some() {
+            chat.note_listed(user);
+        }
+        chat.note_person(context.author);
+        Ok(())
+    }
+}
+
+impl Consequences for Provision {
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        Some(scene.act(AuditAction::Provision))
+    }
+}

@@ -1,0 +1,48 @@
+use papo_protocol::Refusal;
+use papo_protocol::log::Index;
+use papo_protocol::query::{Departure, Handover, PassedChannel, PassedHook, QueryReply};
+
+use crate::query::{Asker, Plan, QueryRule};
+
+impl QueryRule for Departure {
+    fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
+        let (chat, reader) = (asker.chat, asker.administrator()?);
+        let user = self
+            .person
+            .name()
+            .and_then(|name| chat.user_names().find_listed(name))
+            .ok_or(Refusal::NoSuchUser)?;
+        let name = |user: Index| chat.user_names().display(user).to_owned();
+        let owns = |channel| chat.owner_of(channel) == Some(user);
+        let next_owner = |channel| chat.owner_after(user, channel).map(name);
+        let mut handover = Handover::default();
+        for id in chat.channel_names().listed().filter(|id| owns(*id)) {
+            if chat.may_oversee(reader, id) {
+                let to = next_owner(id);
+                let abandoned = to.is_none() && !chat.may_read(None, id);
+                handover.channels.push(PassedChannel { channel: chat.present_name(id), to, abandoned });
+            } else {
+                handover.hidden_channels += 1;
+            }
+        }
+        for token in chat.tokens() {
+            match token.channel() {
+                Some(id) if (token.author() == user || owns(id)) && chat.may_oversee(reader, id) => {
+                    handover.hooks.push(PassedHook {
+                        name: name(token.user()),
+                        channel: chat.present_name(id),
+                        to: next_owner(id),
+                    });
+                }
+                _ if token.user() == user => handover.tokens += 1,
+                _ if token.gives_access_to(user) => handover.bot_tokens.push(name(token.user())),
+                _ => {}
+            }
+        }
+        handover.bot_tokens.sort();
+        handover.bot_tokens.dedup();
+        handover.bots = chat.bots().filter(|bot| chat.owner_of_bot(*bot) == Some(user)).map(name).collect();
+        handover.invitation_links = chat.open_links_of(user, asker.time) as u64;
+        Ok(Plan::Reply(QueryReply::Departure(Box::new(handover))))
+    }
+}

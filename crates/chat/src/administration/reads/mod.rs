@@ -1,0 +1,8 @@
+//! Each of these reads also has a line in [the list](crate::chat::query).
+
+pub(crate) mod audit;
+pub(crate) mod cluster;
+pub(crate) mod departure;
+pub(crate) mod greeting;
+pub(crate) mod takeout;
+pub(crate) mod team;

@@ -1,0 +1,16 @@
+use papo_protocol::Refusal;
+use papo_protocol::query::{QueryReply, Team, TeamInfo};
+
+use crate::query::{Asker, Plan, QueryRule};
+
+impl QueryRule for Team {
+    fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
+        let chat = asker.chat;
+        Ok(Plan::Reply(QueryReply::Team(Box::new(TeamInfo {
+            name: chat.team_name().map(str::to_owned),
+            picture: chat.team_picture(),
+            has_admin: chat.has_admin(),
+            device_copies_off: chat.are_device_copies_off(),
+        }))))
+    }
+}

@@ -1,0 +1,35 @@
+use papo_protocol::Refusal;
+use papo_protocol::consequences::AuditAction;
+use papo_protocol::operation::SetBotAddresses;
+
+use crate::ChatState;
+use crate::consequences::{Act, Consequences, Scene};
+use crate::operation::{ApplyContext, Rule};
+use crate::views::Change;
+
+impl Rule for SetBotAddresses {
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        context.require(chat.administers(context.author))?;
+        chat.user_names().require(&self.bot, Refusal::NoSuchUser)?;
+        let bot = chat.require_bot(self.bot.id(context.index))?;
+        if self.remove {
+            chat.apps.address_readers.remove(&bot);
+        } else {
+            chat.apps.address_readers.insert(bot);
+        }
+        // The bot's list of people is stale now.
+        chat.note(Change::Account { user: bot });
+        chat.note(Change::Team);
+        Ok(())
+    }
+}
+
+impl Consequences for SetBotAddresses {
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        self.remove.then(|| format!("e-mail addresses were hidden from the bot {}", scene.user(&self.bot)))
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        Some(scene.act(if self.remove { AuditAction::HideAddresses } else { AuditAction::ShowAddresses }))
+    }
+}

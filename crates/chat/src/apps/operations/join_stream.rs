@@ -1,0 +1,18 @@
+use papo_protocol::Refusal;
+use papo_protocol::operation::JoinStream;
+
+use crate::ChatState;
+use crate::consequences::NoConsequences;
+use crate::operation::{ApplyContext, Rule};
+
+impl Rule for JoinStream {
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let bot = chat.require_bot(context.author)?;
+        if context.is_imported {
+            return Err(Refusal::Denied);
+        }
+        chat.apps.stream_writers.add((bot, self.target), self.writer, context.time)
+    }
+}
+
+impl NoConsequences for JoinStream {}

@@ -1,0 +1,205 @@
+//! Whom a message concerns, by the state in memory.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::{Entry, Index};
+use papo_protocol::operation::EVERYBODY;
+use papo_protocol::{ConversationId, NotifyLevel, Timeline};
+
+use super::read::DueReminder;
+use super::{Notification, Route};
+use crate::{ChatState, Live};
+
+/// A message that is due.
+#[derive(Debug)]
+pub(super) struct Message {
+    pub(super) index: Index,
+    /// The entry that is due: the message itself, or an edit.
+    pub(super) at: Index,
+    pub(super) author: Index,
+    pub(super) timeline: Timeline,
+    pub(super) thread: Option<Index>,
+    /// The users whom that entry mentions, and those who took part in its thread or chose to follow it, sorted.
+    pub(super) called: Vec<Index>,
+    /// The same with those who follow all threads of the conversation.
+    pub(super) marked: Vec<Index>,
+    /// Only those whom it mentions.
+    pub(super) mentioned: Vec<Index>,
+}
+
+/// A message that a user is notified of, unless they have read it.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Candidate {
+    pub(super) user: Index,
+    pub(super) conversation: ConversationId,
+    pub(super) thread: Option<Index>,
+    pub(super) index: Index,
+    pub(super) at: Index,
+    author: Index,
+}
+
+/// For each subscriber, the newest message that concerns them in each conversation and thread, and each late mention; oldest first.
+pub(super) fn candidates(
+    chat: &ChatState,
+    live: &Live,
+    messages: &[Message],
+    now: WallTime,
+) -> Vec<Candidate> {
+    let mut timelines = BTreeMap::<Timeline, Vec<&Message>>::new();
+    for message in messages.iter().rev() {
+        timelines.entry(message.timeline).or_default().push(message);
+    }
+    let mut candidates = Vec::new();
+    for (timeline, messages) in timelines {
+        for user in audience(chat, timeline, &messages).into_iter().filter(|user| chat.is_subscriber(*user)) {
+            let conversation = timeline.seen_by(user);
+            let level = level(chat, user, conversation, now);
+            if level == NotifyLevel::None {
+                continue;
+            }
+            let concerns = |it: &Message| {
+                if chat.first_part_of(it.index).is_some() {
+                    return it.author != user
+                        && [EVERYBODY, user].iter().any(|user| it.mentioned.contains(user));
+                }
+                let is_called = [EVERYBODY, user].iter().any(|user| it.called.binary_search(user).is_ok());
+                let is_marked = it.thread.is_none() || it.marked.binary_search(&user).is_ok();
+                let is_reminder = conversation == ConversationId::User(user) && it.marked.contains(&user);
+                (it.author != user || is_reminder)
+                    && (is_called || level == NotifyLevel::All && it.at == it.index && is_marked)
+            };
+            let mut threads = BTreeSet::new();
+            let newest =
+                messages.iter().filter(|it| concerns(it) && (it.at != it.index || threads.insert(it.thread)));
+            let newest = newest.map(|&&Message { index, at, author, thread, .. }| Candidate {
+                at,
+                user,
+                conversation,
+                thread,
+                index,
+                author,
+            });
+            candidates.extend(newest.filter(|it| !is_read(live, it)));
+        }
+    }
+    candidates.sort_by_key(|candidate| candidate.at);
+    candidates
+}
+
+/// Everybody whom these messages may concern. In a large channel, that is usually far fewer than its members.
+fn audience(chat: &ChatState, timeline: Timeline, messages: &[&Message]) -> BTreeSet<Index> {
+    let called = || messages.iter().flat_map(|it| &it.called).copied();
+    match timeline {
+        Timeline::Pair(one, other) => [one, other].into(),
+        Timeline::Channel(channel) if chat.is_group(channel) || called().any(|user| user == EVERYBODY) => {
+            chat.members(channel).collect()
+        }
+        Timeline::Channel(channel) => chat.watchers(channel).into_iter().chain(called()).collect(),
+        Timeline::Inbox(_) => BTreeSet::new(),
+    }
+}
+
+/// Adds names and subscriptions. The state has moved on while the views were read, so it is asked again.
+pub(super) fn notifications(
+    chat: &ChatState,
+    live: &Live,
+    unread: Vec<(Candidate, Arc<Entry>)>,
+    now: WallTime,
+) -> Vec<Notification> {
+    let is_due = |it: &Candidate| {
+        level(chat, it.user, it.conversation, now) != NotifyLevel::None && !is_read(live, it)
+    };
+    let due = unread.into_iter().filter(|(candidate, _)| is_due(candidate));
+    let notify = |(candidate, entry): (Candidate, Arc<Entry>)| {
+        let plain = notification(chat, candidate, entry.payload.operation()?.text()?.as_str()?.into(), now)?;
+        if candidate.at == candidate.index {
+            return Some(plain);
+        }
+        let route = Route::LateMention { message: candidate.index, link: chat.record(&entry)?.link() };
+        Some(Notification { route, thread: None, ..plain })
+    };
+    due.filter_map(notify).collect()
+}
+
+/// The user has chosen its time, so neither a muted conversation nor working hours silence it.
+pub(super) fn reminder(
+    chat: &ChatState,
+    DueReminder { user, message, at }: DueReminder,
+    entry: &Entry,
+    now: WallTime,
+) -> Option<Notification> {
+    chat.attention
+        .reminders
+        .get(user, message)
+        .filter(|it| it.is_unread && !chat.is_paused(user, now) && !chat.is_removed(user))?;
+    let (conversation, record, author) =
+        (chat.saved_in(user, message)?, chat.record(entry)?, entry.author.id(message));
+    let candidate = Candidate { user, conversation, thread: None, index: message, at, author };
+    let plain = notification(chat, candidate, record.text()?.into(), now)?;
+    Some(Notification {
+        route: Route::Reminder { message, link: record.link() },
+        title: format!("⏰ {}", plain.title),
+        ..plain
+    })
+}
+
+fn notification(
+    chat: &ChatState,
+    candidate: Candidate,
+    text: Arc<str>,
+    now: WallTime,
+) -> Option<Notification> {
+    let Candidate { user, conversation, thread, index, at, author } = candidate;
+    let is_barred = |id| chat.is_session_barred(user, chat.attention.subscriptions.by_id[&id].session_id);
+    let subscriptions: Vec<_> =
+        chat.subscriptions(user).filter(|it| it.until > now && !is_barred(it.id)).collect();
+    if subscriptions.is_empty() || chat.is_deleted_message(index) {
+        return None;
+    }
+    let mut title = chat.label(user, author);
+    if chat.is_bot(author) {
+        // No name has a colon.
+        title.insert_str(0, "bot: ");
+    }
+    let route = match conversation {
+        ConversationId::User(other) => Route::Private(chat.partner_name(other)),
+        ConversationId::Channel(channel) => {
+            let name = chat.channel_names().display(channel);
+            let place = match chat.group(channel) {
+                Some(group) => {
+                    let others = group.iter().filter(|member| **member != user);
+                    others.map(|member| chat.label(user, *member)).collect::<Vec<_>>().join(", ")
+                }
+                None => format!("#{}", chat.title(channel).unwrap_or(name)),
+            };
+            title = format!("{title} · {place}");
+            Route::Channel(name.to_owned())
+        }
+    };
+    let files = chat.file_names(index).join(", ");
+    let text = if files.is_empty() { text } else { format!("{text} 📎 {files}").trim_start().into() };
+    let receiver = chat.user_names().display(user).to_owned();
+    Some(Notification { user, receiver, subscriptions, route, thread, index: at, title, text })
+}
+
+/// The user's level, or `None` while they are paused, are outside their working hours, or take no part in the conversation.
+fn level(chat: &ChatState, user: Index, conversation: ConversationId, now: WallTime) -> NotifyLevel {
+    let is_member = match conversation {
+        ConversationId::Channel(channel) => chat.is_member(user, channel),
+        ConversationId::User(_) => true,
+    };
+    // Only reminders call in a user's own notes, and the user has chosen their time.
+    let is_own_note = conversation == ConversationId::User(user);
+    let listens = is_member
+        && !chat.is_removed(user)
+        && chat.may_open(user, conversation)
+        && !chat.is_paused(user, now)
+        && (is_own_note || !chat.off_hours(user, now).0);
+    if listens { chat.notify_level(user, conversation) } else { NotifyLevel::None }
+}
+
+fn is_read(live: &Live, &Candidate { user, conversation, thread, at, .. }: &Candidate) -> bool {
+    live.markers_of(user).get(&(conversation, thread)) >= Some(&at)
+}

@@ -1,0 +1,24 @@
+use std::time::Duration;
+
+use papo_protocol::Refusal;
+use papo_protocol::clock::WallTime;
+use papo_protocol::operation::PauseNotifications;
+
+use crate::ChatState;
+use crate::consequences::NoConsequences;
+use crate::operation::{ApplyContext, Rule};
+use crate::views::Change;
+
+impl Rule for PauseNotifications {
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        chat.attention.preferences.entry(context.author).or_default().paused_until = match self.seconds {
+            None => Some(WallTime::NEVER),
+            Some(0) => None,
+            Some(seconds) => Some(chat.wall_time_of(context).plus(Duration::from_secs(seconds.into()))),
+        };
+        chat.note(Change::Preferences { user: context.author });
+        Ok(())
+    }
+}
+
+impl NoConsequences for PauseNotifications {}

@@ -1,0 +1,150 @@
+//! Guests see only the channels that they were added to, and the people in them. All else seems not to exist.
+//!
+//! [`ChatState::may_read`] decides that for channels, and [`ChatState::may_see`] for people.
+
+use std::collections::BTreeSet;
+
+use papo_protocol::Refusal;
+use papo_protocol::clock::{WallTime, timestamp};
+use papo_protocol::log::Index;
+use papo_protocol::operation::EndGuest;
+use serde::{Deserialize, Serialize};
+
+use crate::operation::ApplyContext;
+use crate::views::Change;
+use crate::{ChatState, DueTime};
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Guest {
+    until: Option<WallTime>,
+    /// The people with whom they have exchanged private messages as a guest.
+    partners: BTreeSet<Index>,
+    /// The entries by which they may have lost a channel.
+    losses: BTreeSet<Index>,
+}
+
+impl ChatState {
+    /// Whether that account is a guest's.
+    pub fn is_guest(&self, user: Index) -> bool {
+        self.channels.guests.contains_key(&user)
+    }
+
+    /// Whether `user` may know that `other` exists.
+    pub fn may_see(&self, user: Index, other: Index) -> bool {
+        !self.is_guest(user) || user == other || self.channels_of(user).any(|id| self.is_member(other, id))
+    }
+
+    /// The first `count` listed users with an id above `after` whom `user` may see, ascending.
+    pub(crate) fn visible_users(&self, user: Option<Index>, after: Index, count: usize) -> Vec<Index> {
+        let names = self.user_names();
+        let Some(guest) = user.filter(|user| self.is_guest(*user)) else {
+            return names.listed_after(after).take(count).collect();
+        };
+        let is_wanted = |other: &Index| *other > after && names.is_listed(*other);
+        let members = self.channels_of(guest).flat_map(|id| self.members(id).filter(is_wanted).take(count));
+        let all: BTreeSet<_> = members.chain(Some(guest).filter(is_wanted)).collect();
+        all.into_iter().take(count).collect()
+    }
+
+    /// Whether `user` is a guest who may have seen other people at that entry.
+    pub(crate) fn sees_others_since(&self, user: Index, entry: Index) -> bool {
+        let Some(guest) = self.channels.guests.get(&user) else { return false };
+        let changes = self.channels_of(user).filter_map(|id| self.channels.members_changed_at.get(&id));
+        changes.chain(guest.losses.last()).any(|change| *change > entry)
+    }
+
+    /// Whether `user` may read their private conversation with `other`, which outlasts the channel that they shared.
+    pub(crate) fn may_look_back(&self, user: Index, other: Index) -> bool {
+        self.channels
+            .guests
+            .get(&user)
+            .is_none_or(|guest| guest.partners.contains(&other) || self.may_see(user, other))
+    }
+
+    /// Refuses to address somebody if one of the two may not see the other.
+    pub(crate) fn require_reach(&self, user: Index, other: Index) -> Result<(), Refusal> {
+        match (self.may_see(user, other), self.may_see(other, user)) {
+            (false, _) => Err(Refusal::NoSuchRecipient),
+            (true, false) => Err(Refusal::GuestOutOfReach),
+            (true, true) => Ok(()),
+        }
+    }
+
+    pub(crate) fn note_partners(&mut self, one: Index, other: Index) {
+        for (user, partner) in [(one, other), (other, one)] {
+            self.channels.guests.entry(user).and_modify(|guest| _ = guest.partners.insert(partner));
+        }
+    }
+
+    /// Call it when a user has lost a channel. A guest may then no longer read even a public one.
+    pub(super) fn note_loss(&mut self, user: Index, index: Index) {
+        if let Some(guest) = self.channels.guests.get_mut(&user) {
+            guest.losses.insert(index);
+            self.channels.left_private_at.insert(user, index);
+            self.note(Change::Barred { user });
+        }
+    }
+
+    /// The entries after which a name that the user knew may mean another channel.
+    pub(crate) fn deletions_for(&self, user: Index) -> &BTreeSet<Index> {
+        self.channels.guests.get(&user).map_or(&self.channels.deletions, |guest| &guest.losses)
+    }
+
+    pub(crate) fn make_guest(&mut self, user: Index, until: Option<WallTime>, index: Index) {
+        self.channels
+            .guests
+            .entry(user)
+            .or_insert_with(|| Guest { losses: self.channels.deletions.clone(), ..Guest::default() });
+        self.set_guest_until(user, until);
+        self.note_loss(user, index);
+    }
+
+    pub(crate) fn make_member(&mut self, user: Index) {
+        if self.remove_guest(user).is_some() {
+            self.pass_on_all();
+            self.note(Change::Person { user });
+        }
+    }
+
+    pub(super) fn remove_guest(&mut self, user: Index) -> Option<Guest> {
+        self.channels.guest_ends.retain(|(_, guest)| *guest != user);
+        self.channels.guests.remove(&user)
+    }
+
+    /// Reads an end date. One that has passed is more likely a slip than a wish to deactivate.
+    pub(crate) fn end_date(
+        &self,
+        context: ApplyContext,
+        until: Option<&str>,
+    ) -> Result<Option<WallTime>, Refusal> {
+        match until.and_then(timestamp::parse) {
+            Some(until) if until <= self.wall_time() && !context.is_restored => Err(Refusal::EndInThePast),
+            until => Ok(until),
+        }
+    }
+
+    pub(crate) fn guest_until(&self, user: Index) -> Option<WallTime> {
+        self.channels.guests.get(&user)?.until
+    }
+
+    pub(crate) fn set_guest_until(&mut self, user: Index, until: Option<WallTime>) {
+        let guest = Guest { until, ..self.remove_guest(user).unwrap_or_default() };
+        self.channels.guests.insert(user, guest);
+        self.channels.guest_ends.extend(until.filter(|_| !self.is_removed(user)).map(|until| (until, user)));
+    }
+
+    pub(crate) fn has_guest_ended(&self, user: Index, now: WallTime) -> bool {
+        self.guest_until(user).is_some_and(|until| until <= now)
+    }
+
+    /// The writes that deactivate the guests whose date has come. They wait for a restore, which may bring a later date.
+    pub fn ended_guests(&self, now: impl Into<DueTime>) -> impl Iterator<Item = EndGuest> {
+        let now = now.into();
+        let due = self
+            .channels
+            .guest_ends
+            .iter()
+            .take_while(move |(until, _)| *until <= now.certain && !self.is_restoring(now.timestamp));
+        due.map(|(_, user)| EndGuest { user: self.user_names().name(*user).into() })
+    }
+}

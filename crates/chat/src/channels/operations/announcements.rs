@@ -1,0 +1,31 @@
+use papo_protocol::Refusal;
+use papo_protocol::consequences::AuditAction;
+use papo_protocol::operation::SetAnnouncements;
+
+use crate::ChatState;
+use crate::consequences::{Act, Consequences, Scene};
+use crate::operation::{ApplyContext, Rule};
+
+impl Rule for SetAnnouncements {
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        context.require(true)?;
+        let channel = chat.require_moderator(context, &self.channel)?;
+        if !context.is_restored {
+            self.users.iter().try_for_each(|user| chat.user_names().require(user, Refusal::NoSuchUser))?;
+        }
+        let posters = self.users.iter().map(|user| user.id(context.index));
+        chat.channels.access.entry(channel).or_default().posters = (!self.remove).then(|| posters.collect());
+        Ok(())
+    }
+}
+
+impl Consequences for SetAnnouncements {
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        (!self.remove).then(|| format!("posting in #{} was restricted", scene.channel(&self.channel)))
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        let action = if self.remove { AuditAction::OpenPosting } else { AuditAction::RestrictPosting };
+        Some(Act { user: 0, ..scene.act(action) })
+    }
+}

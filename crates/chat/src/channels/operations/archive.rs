@@ -1,0 +1,25 @@
+use papo_protocol::Refusal;
+use papo_protocol::consequences::AuditAction;
+use papo_protocol::operation::ArchiveChannel;
+
+use crate::ChatState;
+use crate::consequences::{Act, Consequences, Scene};
+use crate::operation::{ApplyContext, Rule};
+
+impl Rule for ArchiveChannel {
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let channel = chat.require_moderator(context, &self.channel)?;
+        chat.channels.access.entry(channel).or_default().is_archived = true;
+        Ok(())
+    }
+}
+
+impl Consequences for ArchiveChannel {
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        Some(format!("#{} was archived", scene.channel(&self.channel)))
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        Some(scene.act(AuditAction::Archive))
+    }
+}

@@ -1,0 +1,50 @@
+use papo_protocol::consequences::AuditAction;
+use papo_protocol::log::NameRef;
+use papo_protocol::operation::CreateChannel;
+use papo_protocol::{ConversationId, Refusal};
+
+use crate::ChatState;
+use crate::channels::permissions::ChannelAccess;
+use crate::consequences::{Act, Consequences, Scene};
+use crate::operation::{ApplyContext, Rule};
+
+impl Rule for CreateChannel {
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        // Bots and first visitors create public channels before the restore begins. Their owner is the backup's.
+        if let NameRef::ById(channel) = self.channel
+            && context.is_restored
+            && !self.private
+            && chat.may_read(None, channel)
+        {
+            let owner = if context.is_authenticated { context.author } else { 0 };
+            chat.channels.access.entry(channel).or_default().owner = owner;
+            return Ok(());
+        }
+        // The coordinator knew whether the name was free when it appended this.
+        let NameRef::New(name) = &self.channel else { return Err(Refusal::ChannelExists) };
+        let channel = context.index;
+        chat.channels.names.introduce(channel, name);
+        chat.channels.names.list(channel);
+        if context.is_authenticated && context.author != 0 {
+            let owner = context.author;
+            let access = ChannelAccess { owner, is_private: self.private, ..ChannelAccess::default() };
+            chat.channels.access.insert(channel, access);
+        }
+        if self.private {
+            chat.add_member(context.author, channel);
+            chat.channels.private_topics.change(ConversationId::Channel(channel), context.index);
+        }
+        Ok(())
+    }
+}
+
+impl Consequences for CreateChannel {
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        let has_owner = scene.context.is_authenticated && scene.context.author != 0;
+        has_owner.then(|| Act { is_private: self.private, ..scene.act(AuditAction::CreateChannel) })
+    }
+}

@@ -1,0 +1,35 @@
+use papo_protocol::Refusal;
+use papo_protocol::consequences::AuditAction;
+use papo_protocol::operation::SetDefaultChannel;
+
+use crate::ChatState;
+use crate::consequences::{Act, Consequences, Scene};
+use crate::operation::{ApplyContext, Rule};
+
+impl Rule for SetDefaultChannel {
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let channel = chat.require_participant(context, &self.channel)?;
+        let is_allowed = context.is_restored || chat.may_set_default(context.author, channel);
+        if !is_allowed || !chat.may_read(None, channel) {
+            return Err(Refusal::Denied);
+        }
+        if self.remove {
+            chat.channels.defaults.remove(&channel);
+        } else {
+            chat.require_writer(context, &self.channel)?;
+            chat.channels.defaults.insert(channel);
+        }
+        Ok(())
+    }
+}
+
+impl Consequences for SetDefaultChannel {
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        let action = if self.remove { AuditAction::RemoveDefault } else { AuditAction::AddDefault };
+        Some(scene.act(action))
+    }
+}

@@ -1,0 +1,31 @@
+use papo_protocol::Refusal;
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::{Name, NameRef};
+use papo_protocol::operation::{Join, OperationReply};
+
+use crate::ChatState;
+use crate::consequences::NoConsequences;
+use crate::operation::reply::channel_reply;
+use crate::operation::{ApplyContext, Rule};
+
+impl Rule for Join {
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        chat.user_names().require(&NameRef::ById(context.author), Refusal::NoSuchUser)?;
+        let channel = chat.require_participant(context, &self.channel)?;
+        // Another chat's export does not say when somebody joined, so the channel has nothing to show.
+        if context.is_restored && context.time == WallTime::UNIX_EPOCH {
+            chat.add_member(context.author, channel);
+            chat.pass_on(channel);
+        } else {
+            chat.join(context.author, channel);
+        }
+        chat.channels.private_topics.notify_devices(context.author, context.index);
+        Ok(())
+    }
+
+    fn answer(&self, chat: &ChatState, author: &Name) -> OperationReply {
+        channel_reply(chat, &self.channel, author)
+    }
+}
+
+impl NoConsequences for Join {}

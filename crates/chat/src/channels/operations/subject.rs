@@ -1,0 +1,42 @@
+use papo_protocol::Refusal;
+use papo_protocol::log::{ErasableData, Name};
+use papo_protocol::operation::{OperationReply, SetSubject};
+
+use crate::ChatState;
+use crate::consequences::{Act, Consequences, Scene};
+use crate::erasable_text::ErasableText;
+use crate::operation::reply::channel_reply;
+use crate::operation::{ApplyContext, Rule};
+
+impl Rule for SetSubject {
+    fn erases(&self, chat: &ChatState, context: ApplyContext) -> Vec<ErasableData> {
+        let before = chat.channels.subjects.get(&self.channel.id(context.index));
+        before.map(|subject| ErasableData::Text(subject.set)).into_iter().collect()
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let channel = chat.require_writer(context, &self.channel)?;
+        chat.require_poster(context, channel)?;
+        chat.channels.subject_changed_at.insert(channel, context.index);
+        match &self.subject {
+            Some(text) => chat.channels.subjects.insert(channel, ErasableText::new(context.index, text)),
+            None => chat.channels.subjects.remove(&channel),
+        };
+        Ok(())
+    }
+
+    fn answer(&self, chat: &ChatState, author: &Name) -> OperationReply {
+        channel_reply(chat, &self.channel, author)
+    }
+}
+
+impl Consequences for SetSubject {
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        let had_one = scene.chat.channels.subjects.contains_key(&scene.id(&self.channel));
+        had_one.then(|| format!("the subject of #{} was replaced or removed", scene.channel(&self.channel)))
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+}

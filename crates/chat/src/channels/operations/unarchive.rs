@@ -1,0 +1,25 @@
+use papo_protocol::Refusal;
+use papo_protocol::consequences::AuditAction;
+use papo_protocol::operation::UnarchiveChannel;
+
+use crate::ChatState;
+use crate::consequences::{Act, Consequences, Scene};
+use crate::operation::{ApplyContext, Rule};
+
+impl Rule for UnarchiveChannel {
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let channel = chat.require_moderator(context, &self.channel)?;
+        chat.channels.access.entry(channel).or_default().is_archived = false;
+        Ok(())
+    }
+}
+
+impl Consequences for UnarchiveChannel {
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        Some(scene.act(AuditAction::Unarchive))
+    }
+}

@@ -1,0 +1,64 @@
+use std::cmp::Reverse;
+
+use papo_protocol::Refusal;
+use papo_protocol::log::Index;
+use papo_protocol::name_search::{Fit, NameQuery, fold};
+use papo_protocol::query::{FindChannels, FoundChannels, QueryReply};
+
+use super::directory::abandoned_channels;
+use crate::ChatState;
+use crate::channels::reads::directory::channel_seen_by;
+use crate::name_search::page_of;
+use crate::query::{Asker, Plan, QueryRule};
+
+/// A result. Its fields are in the order by which results are sorted.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Ranked {
+    is_by_subject: bool,
+    fit: Fit,
+    is_archived: bool,
+    size: Reverse<usize>,
+    name: String,
+    channel: Index,
+}
+
+fn search_channels(
+    query: &FindChannels,
+    chat: &ChatState,
+    user: Index,
+    fit: impl Fn(&str) -> Option<Fit>,
+) -> Vec<Ranked> {
+    let rank = |channel| {
+        let first_name = fold(chat.channels.names.display(channel));
+        let title = chat.title(channel).map(fold);
+        let by_name = title.iter().chain([&first_name]).filter_map(|name| fit(name)).min();
+        let by_subject = || fit(&fold(&chat.channels.subjects.get(&channel)?.text));
+        let best = by_name.or_else(by_subject)?;
+        let is_visible = chat.may_read(Some(user), channel) && !chat.is_group(channel);
+        is_visible.then(|| Ranked {
+            is_by_subject: by_name.is_none(),
+            fit: best,
+            is_archived: chat.is_archived(channel),
+            size: Reverse(if query.largest { chat.channels.memberships.count(channel) } else { 0 }),
+            name: title.unwrap_or(first_name),
+            channel,
+        })
+    };
+    chat.channels.names.listed().filter_map(rank).collect()
+}
+
+impl QueryRule for FindChannels {
+    fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
+        let (chat, user) = (asker.chat, asker.user()?);
+        let query = NameQuery::new(&self.query);
+        let mut results = search_channels(self, chat, user, |name| query.fit(name));
+        if results.is_empty() && self.similar {
+            results = search_channels(self, chat, user, |name| query.near_fit(name));
+        }
+        let total = results.len() as u64;
+        let best = page_of(results, 0, self.limit.get());
+        let channels = best.map(|result| channel_seen_by(chat, user, result.channel)).collect();
+        let abandoned = if self.query.is_empty() { abandoned_channels(chat, user) } else { Vec::new() };
+        Ok(Plan::Reply(QueryReply::FindChannels(Box::new(FoundChannels { channels, total, abandoned }))))
+    }
+}

@@ -1,0 +1,50 @@
+//! What an operation means for backups, imports, the audit trail, tokens and guests.
+//!
+//! Each operation says that in its own file, by implementing [`Consequences`]. Those who need to know keep no list of operations.
+
+mod audit;
+mod scene;
+
+use papo_protocol::log::{Entry, Name, NameRef, Payload};
+
+use super::ChatState;
+use crate::operation::WithRule;
+
+pub use audit::Act;
+pub use scene::Scene;
+
+/// The consequences of one kind of operation. No method has a default, so an operation that leaves one open does not compile.
+pub trait Consequences {
+    /// Says which access the operation withdraws, or what it erases. A restore to an earlier time gives that back, and tells its operator.
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String>;
+
+    /// Its place in the audit trail, if it is an act of an administrator, an owner or an operator.
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act>;
+}
+
+/// Marks an operation that withdraws nothing, and is no act of the audit trail.
+pub trait NoConsequences {}
+
+impl<T: NoConsequences> Consequences for T {
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+}
+
+impl ChatState {
+    /// Says what the next entry withdraws or erases if it is accepted. Applying it may erase the names that this needs.
+    pub fn withdrawal(&self, entry: &Entry) -> Option<String> {
+        if let Payload::SessionKey(_) = entry.payload {
+            return Some("all sessions were ended by `papo logout`".to_owned());
+        }
+        let operation = entry.payload.operation()?;
+        let new_author = if let NameRef::New(name) = &entry.author { Name::of_text(name) } else { None };
+        let mut scene = Scene::new(self, operation, self.context_of(entry));
+        scene.new_author = new_author.as_ref();
+        operation.consequences().withdrawal(scene)
+    }
+}

@@ -1,0 +1,23 @@
+use papo_protocol::Refusal;
+use papo_protocol::operation::CancelUpload;
+
+use crate::ChatState;
+use crate::consequences::{Act, Consequences, Scene};
+use crate::operation::{ApplyContext, Rule};
+
+impl Rule for CancelUpload {
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        chat.cancel_upload(context.author, self.file)
+    }
+}
+
+impl Consequences for CancelUpload {
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        // Only its uploader could read the file, and it expires by itself.
+        None
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+}

@@ -1,0 +1,31 @@
+use papo_protocol::Refusal;
+use papo_protocol::consequences::AuditAction;
+use papo_protocol::operation::RemoveEmoji;
+
+use crate::ChatState;
+use crate::consequences::{Act, Consequences, Scene};
+use crate::operation::{ApplyContext, Rule};
+use crate::views::Change;
+
+impl Rule for RemoveEmoji {
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        if !context.is_restored {
+            chat.emoji_maker(self.file).ok_or(Refusal::NoSuchEmoji)?;
+            context.require(chat.may_remove_emoji(context.author, self.file))?;
+            chat.note(Change::Emoji { removed: Some(self.file) });
+        }
+        chat.remove_emoji(self.file);
+        Ok(())
+    }
+}
+
+impl Consequences for RemoveEmoji {
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        Some(format!("the custom emoji with the picture {} was removed", self.file))
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        let user = scene.chat.emoji_maker(self.file)?;
+        scene.unless_personal(Act { user, ..scene.act(AuditAction::RemoveEmoji) })
+    }
+}

@@ -1,0 +1,38 @@
+use papo_protocol::Refusal;
+use papo_protocol::consequences::AuditAction;
+use papo_protocol::operation::DismissLogin;
+
+use crate::ChatState;
+use crate::consequences::{Act, Consequences, Scene};
+use crate::operation::{ApplyContext, Rule};
+
+impl Rule for DismissLogin {
+    fn use_state(&mut self, chat: &ChatState) {
+        let account = chat.refused_login(&self.identity).and_then(|refusal| refusal.account);
+        self.user = account.map(|user| chat.account_name(user).into());
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        context.require(chat.administers(context.author))?;
+        chat.require_refused_login(context, &self.identity)?;
+        if self.admit {
+            // A login that has an account is not a new person's.
+            context.require(!chat.is_known_identity(&self.identity))?;
+            chat.logins
+                .identities
+                .admit(&self.identity, self.user.as_ref().map_or(0, |user| user.id(context.index)));
+        }
+        chat.remove_refused_logins(|refusal| refusal.identity == self.identity);
+        Ok(())
+    }
+}
+
+impl Consequences for DismissLogin {
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        Some("a refused login was erased".to_owned())
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        self.admit.then(|| scene.act(AuditAction::AdmitLogin))
+    }
+}

@@ -1,0 +1,65 @@
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use papo_protocol::clock::WallTime;
+use papo_protocol::consequences::AuditAction;
+use papo_protocol::operation::CreateInvitationLink;
+use papo_protocol::{INVITATION_LIFETIME, Refusal};
+
+use crate::ChatState;
+use crate::consequences::{Act, Consequences, Scene};
+use crate::erasable_text::ErasableText;
+use crate::logins::invitation_links::InvitationLink;
+use crate::operation::{ApplyContext, Rule};
+
+impl Rule for CreateInvitationLink {
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        chat.require_admin(context)?;
+        let open = chat.logins.invitation_links.values().filter(|link| link.is_open(chat.wall_time()));
+        if !context.is_restored && open.count() >= Self::MAX_OPEN {
+            return Err(Refusal::TooManyInvitations);
+        }
+        let until = match self.expires_in {
+            None => chat.wall_time_of(context).plus(INVITATION_LIFETIME),
+            Some(0) => WallTime::NEVER,
+            Some(seconds) => chat.wall_time_of(context).plus(Duration::from_secs(seconds.into())),
+        };
+        for channel in self.guest_of.iter().flatten().filter(|_| !context.is_restored) {
+            chat.require_moderator(context, channel)?;
+        }
+        let guest_of =
+            self.guest_of.as_ref().map(|channels| channels.iter().map(|it| it.id(context.index)).collect());
+        let guest_until = chat.end_date(context, self.guest_until.as_deref())?;
+        let until = until.min(guest_until.unwrap_or(WallTime::NEVER));
+        // A backup lacks the secret of a revoked link.
+        let secret = ErasableText::new(context.index, self.secret.as_ref().unwrap_or(&"".into()));
+        let ApplyContext { author, time: created, .. } = context;
+        let link = InvitationLink {
+            secret,
+            author,
+            created,
+            until,
+            uses: self.uses,
+            used: 0,
+            is_revoked: false,
+            guest_of,
+            guest_until,
+            mailed_by: BTreeSet::new(),
+            holders: BTreeSet::new(),
+        };
+        chat.logins.invitation_links.entry(self.id).or_insert(link);
+        Ok(())
+    }
+}
+
+impl Consequences for CreateInvitationLink {
+    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+        None
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        let action =
+            if self.guest_of.is_some() { AuditAction::GuestLink } else { AuditAction::InvitationLink };
+        Some(scene.act(action))
+    }
+}

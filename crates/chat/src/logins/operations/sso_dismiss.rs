@@ -1,0 +1,41 @@
+use papo_protocol::consequences::AuditAction;
+use papo_protocol::log::Index;
+use papo_protocol::operation::SsoDismiss;
+use papo_protocol::{Operation, Refusal};
+
+use crate::ChatState;
+use crate::accounts::credentials::Role;
+use crate::consequences::{Act, Consequences, Scene};
+use crate::operation::{ApplyContext, Rule};
+
+/// The administrator whom this dismisses, if any, and the write that does it.
+pub fn provider_dismissal(request: &SsoDismiss, chat: &ChatState) -> Option<(Index, Operation)> {
+    let user = *chat.logins.identities.get(&request.identity)?;
+    may_dismiss(chat, user).then(|| (user, request.clone().into()))
+}
+
+/// As at a login, the provider decides about every administrator whom no operator has appointed.
+fn may_dismiss(chat: &ChatState, user: Index) -> bool {
+    chat.accounts.role(user) == Role::Admin
+}
+
+impl Rule for SsoDismiss {
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        if may_dismiss(chat, context.author) {
+            chat.tell_of_leaving_admin(context, context.author);
+            chat.set_admin(context.author, false);
+        }
+        Ok(())
+    }
+}
+
+impl Consequences for SsoDismiss {
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        may_dismiss(scene.chat, scene.context.author)
+            .then(|| format!("{} was dismissed as an administrator", scene.author()))
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        may_dismiss(scene.chat, scene.context.author).then(|| scene.own_act(AuditAction::Dismiss))
+    }
+}

@@ -1,0 +1,58 @@
+//! What the coordinator has last heard from the mail server. It is outside the log, because an answer may quote an address.
+
+use std::collections::VecDeque;
+
+use papo_protocol::query::MailAttempt;
+
+use crate::{ChatState, Live};
+
+/// How many attempts are remembered.
+const REMEMBERED: usize = 20;
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct MailHealth {
+    is_on: bool,
+    /// Why the last attempt has failed, if that was the server's fault and not the recipient's.
+    pub(super) problem: Option<String>,
+    pub(super) last_sent: Option<String>,
+    /// Failures and tests, the newest first.
+    pub(super) attempts: VecDeque<MailAttempt>,
+}
+
+impl MailHealth {
+    pub(super) fn note(&mut self, attempt: MailAttempt) {
+        if attempt.error.is_none() {
+            self.problem = None;
+            self.last_sent = Some(attempt.timestamp.clone());
+        }
+        self.attempts.retain(|earlier| earlier.index != attempt.index || earlier.email != attempt.email);
+        if attempt.test || attempt.error.is_some() {
+            self.attempts.push_front(attempt);
+            self.attempts.truncate(REMEMBERED);
+        }
+    }
+}
+
+impl Live {
+    /// Notes that the operator has named a mail server.
+    pub const fn turn_on_mail(&mut self) {
+        self.mail.is_on = true;
+    }
+
+    /// Whether this servidor sends mail when it coordinates.
+    pub fn sends_mail(&self, chat: &ChatState) -> bool {
+        self.mail.is_on && !chat.is_rehearsal()
+    }
+
+    /// Why the mail server takes no mails, if the last attempt has shown that.
+    pub fn mail_problem(&self) -> Option<&str> {
+        self.mail.problem.as_deref()
+    }
+}
+
+impl ChatState {
+    /// How many mails wait to be sent.
+    pub fn waiting_mails(&self) -> usize {
+        self.mails.letters.len()
+    }
+}

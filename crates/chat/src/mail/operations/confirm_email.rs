@@ -1,0 +1,25 @@
+use papo_protocol::Refusal;
+use papo_protocol::consequences::AuditAction;
+use papo_protocol::operation::ConfirmEmail;
+
+use crate::ChatState;
+use crate::consequences::{Act, Consequences, Scene};
+use crate::operation::{ApplyContext, Rule};
+
+impl Rule for ConfirmEmail {
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        context.require(chat.may_choose_address(context.author))?;
+        chat.set_confirmed_email(context.author, context.index, self.email.as_ref());
+        Ok(())
+    }
+}
+
+impl Consequences for ConfirmEmail {
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        self.as_change().withdrawal(scene)
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        scene.own_change(AuditAction::ChangeAddress)
+    }
+}

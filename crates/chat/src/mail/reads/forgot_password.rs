@@ -1,0 +1,36 @@
+use papo_protocol::Refusal;
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::Name;
+use papo_protocol::mail::operations::mail_note::MailEvent;
+use papo_protocol::operation::NoteMail;
+use papo_protocol::query::{ForgotPassword, QueryReply};
+
+use crate::ChatState;
+use crate::query::{Asker, Plan, QueryRule};
+
+/// The most accounts with one address that get a mail.
+const MAX_ACCOUNTS: usize = 5;
+
+/// What to write before the answer, if anything. `name` is `account`, if that can be a name.
+pub fn reset_note(
+    query: &ForgotPassword,
+    chat: &ChatState,
+    name: Option<&Name>,
+    now: WallTime,
+) -> Option<NoteMail> {
+    let mut people: Vec<_> = chat.accounts_with_address(query.account.trim()).collect();
+    let named = name.and_then(|name| chat.user_names().find_listed(name));
+    people.extend(named.filter(|user| chat.email(*user).is_some() && !people.contains(user)));
+    people.retain(|user| {
+        chat.may_reset(*user, chat.last_applied() + 1, now) && chat.mails.may_request(*user, now)
+    });
+    people.truncate(MAX_ACCOUNTS);
+    (!people.is_empty())
+        .then(|| NoteMail { language: query.language, ..NoteMail::new(MailEvent::Forgot, people) })
+}
+
+impl QueryRule for ForgotPassword {
+    fn plan(&self, _: Asker<'_>) -> Result<Plan, Refusal> {
+        Ok(Plan::Reply(QueryReply::ForgotPassword(Box::default())))
+    }
+}

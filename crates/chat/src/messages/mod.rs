@@ -1,0 +1,145 @@
+//! Messages: sending, editing, deleting, reacting, pinning, and reading them.
+//!
+//! **Keeps** which messages are edited, deleted, have controls, continue another or have just expired. Texts are in the log, and all else is in the [views](super::views).
+//!
+//! **Uses** `accounts`, `channels`, `handles` and `files`. Against the order, it asks `attention` who follows all threads of a conversation, and for
+//! the status of a recipient.
+
+pub(super) mod authored;
+pub(super) mod operations;
+mod parts;
+pub(super) mod reactions;
+pub(super) mod reads;
+pub(super) mod revisions;
+pub(super) mod writing;
+
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::{ErasableData, Index};
+use papo_protocol::{Refusal, Timeline};
+use serde::{Deserialize, Serialize};
+
+use self::parts::Parts;
+use self::revisions::Revisions;
+use super::ChatState;
+use super::ending::Ending;
+use super::operation::ApplyContext;
+use super::views::Change;
+
+/// How many of the last expired entries the state remembers.
+const JUST_EXPIRED: usize = 1024;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Messages {
+    /// For each edited message, the entry that holds its text; `None` for a deleted message. The views know this too, but
+    /// only applying can decide what the second of two simultaneous edits erases.
+    revisions: Revisions,
+    /// For each message with controls or a layout, the entry that holds them.
+    controls: Revisions,
+    parts: Parts,
+    /// The conversations whose last message cannot be unread.
+    backfilling: BTreeSet<Timeline>,
+    /// The conversations whose last message is imported, each with the time of that message.
+    imported_until: BTreeMap<Timeline, WallTime>,
+    /// The users whose messages are being deleted, each with the entry that asked for it.
+    bulk_deletions: BTreeMap<Index, Index>,
+    /// An edit may have been authorized just before its message expired.
+    just_expired: VecDeque<Index>,
+}
+
+impl Messages {
+    /// About how many bytes of memory edits and deletions take.
+    pub(super) fn memory(&self) -> u64 {
+        self.revisions.memory() + self.controls.memory()
+    }
+}
+
+impl ChatState {
+    /// The edit that holds the text of a message, if it was edited and is not deleted.
+    pub(super) fn revision(&self, message: Index) -> Option<Index> {
+        self.messages.revisions.get(message).flatten()
+    }
+
+    /// The entry that holds the buttons and menus of a message.
+    pub(super) fn controls_of(&self, message: Index) -> Option<Index> {
+        self.messages.controls.get(message).flatten()
+    }
+
+    /// Call it when a message is gone. Its controls and its preview repeat parts of its text.
+    fn remove_extras(&mut self, message: Index) {
+        self.remove_controls(message);
+        self.remove_preview(message);
+        self.messages.parts.remove(message);
+        self.remove_thread_title(message);
+    }
+
+    /// Refuses controls or a preview that were made for the text in the entry `revision`, if the message has lost that text.
+    pub(super) fn require_revision(
+        &self,
+        context: ApplyContext,
+        message: Index,
+        revision: Option<Index>,
+    ) -> Result<(), Refusal> {
+        let present = self.revision(message).unwrap_or(message);
+        let is_outdated =
+            revision.is_some_and(|revision| revision != present) || self.has_just_expired(message);
+        if is_outdated && !context.is_restored { Err(Refusal::NoSuchMessage) } else { Ok(()) }
+    }
+
+    fn remove_controls(&mut self, message: Index) {
+        self.erasures.extend(self.controls_of(message).map(ErasableData::Text));
+        self.messages.controls.remove(message);
+    }
+
+    pub(super) fn is_deleted_message(&self, message: Index) -> bool {
+        self.messages.revisions.get(message) == Some(None)
+    }
+
+    /// Erases the text and the files of a message that has reached its age, or of an entry that changed one.
+    pub(super) fn expire_entry(&mut self, entry: Index) {
+        let edit = self.revision(entry);
+        self.erasures.extend([entry].into_iter().chain(edit).map(ErasableData::Text));
+        self.end_files_of(entry);
+        self.remove_extras(entry);
+        self.messages.revisions.remove(entry);
+        if self.messages.just_expired.len() == JUST_EXPIRED {
+            self.messages.just_expired.pop_front();
+        }
+        self.messages.just_expired.push_back(entry);
+    }
+
+    pub(super) fn has_just_expired(&self, message: Index) -> bool {
+        self.messages.just_expired.contains(&message)
+    }
+
+    pub(super) fn is_deleting_messages_of(&self, user: Index) -> bool {
+        self.messages.bulk_deletions.contains_key(&user)
+    }
+
+    /// Notes whether time may go back at the message that is being applied. It can only do so at or after an imported one.
+    fn note_time_of_message(&mut self, timeline: Timeline, context: ApplyContext) {
+        let previous = if context.is_imported {
+            self.messages.imported_until.insert(timeline, context.time)
+        } else {
+            self.messages.imported_until.remove(&timeline)
+        };
+        if previous.map_or(context.is_imported, |time| time > context.time) {
+            self.note(Change::Rewound);
+        }
+    }
+
+    pub(super) fn end_in_messages(&mut self, ending: Ending) {
+        match ending {
+            Ending::ChannelDeleted(channel) => {
+                self.messages.imported_until.remove(&Timeline::Channel(channel));
+                self.messages.backfilling.remove(&Timeline::Channel(channel));
+            }
+            Ending::Sessions(..)
+            | Ending::SessionKey
+            | Ending::Credentials(_)
+            | Ending::AccountDeactivated(_)
+            | Ending::AccountDeleted(_) => {}
+        }
+    }
+}

@@ -1,0 +1,22 @@
+use papo_protocol::Refusal;
+use papo_protocol::operation::AttachFile;
+
+use super::target;
+use crate::ChatState;
+use crate::consequences::NoConsequences;
+use crate::operation::{ApplyContext, Rule};
+
+impl Rule for AttachFile {
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        context.require(false)?;
+        let conversation = papo_protocol::messages::operations::target::conversation(
+            self.channel.as_ref(),
+            self.dst.as_ref(),
+        );
+        target::require_changeable(chat, context, self.target, conversation)?;
+        let conversation = conversation.ok_or(Refusal::NoSuchMessage)?.id(context.index);
+        chat.attach_later(context.author, self.file, self.target, conversation)
+    }
+}
+
+impl NoConsequences for AttachFile {}

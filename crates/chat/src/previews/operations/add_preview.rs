@@ -1,0 +1,39 @@
+use papo_protocol::log::Name;
+use papo_protocol::operation::{AddPreview, OperationHandler};
+use papo_protocol::{Record, Refusal};
+
+use crate::ChatState;
+use crate::consequences::{Act, Consequences, Scene};
+use crate::messages::operations::target;
+use crate::operation::{ApplyContext, Rule};
+use crate::views::Change;
+
+impl Rule for AddPreview {
+    fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
+        (self.0.channel, self.0.dst) = target::locate(chat, author, entry)?;
+        if target::is_author(chat, author, entry) { Ok(()) } else { Err(Refusal::Denied) }
+    }
+
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let message = self.0.target;
+        context.require(context.is_authenticated)?;
+        target::require_changeable(chat, context, message, self.conversation())?;
+        chat.require_revision(context, message, self.0.revision)?;
+        context.require(!chat.is_preview_declined(message))?;
+        chat.remove_preview(message);
+        chat.previews.entries.insert(message, Some(context.index));
+        chat.note(Change::Preview { message });
+        Ok(())
+    }
+}
+
+impl Consequences for AddPreview {
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        scene.chat.preview_of(self.0.target)?;
+        Some(format!("the preview of {} was replaced", scene.message(self.0.target, self.0.channel.as_ref())))
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+}

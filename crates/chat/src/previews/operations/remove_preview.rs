@@ -1,0 +1,38 @@
+use papo_protocol::log::Name;
+use papo_protocol::operation::{DeleteMessage, RemovePreview};
+use papo_protocol::{Record, Refusal};
+
+use crate::ChatState;
+use crate::consequences::{Act, Consequences, Scene};
+use crate::messages::operations::target;
+use crate::operation::{ApplyContext, Rule};
+use crate::views::Change;
+
+impl Rule for RemovePreview {
+    fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
+        let mut deletion = DeleteMessage::new(self.target);
+        deletion.authorize(chat, author, entry)?;
+        self.channel = deletion.channel;
+        self.dst = deletion.dst;
+        Ok(())
+    }
+
+    fn apply(&self, chat: &mut ChatState, _: ApplyContext) -> Result<(), Refusal> {
+        target::require_conversation(chat, self.channel.as_ref(), self.dst.as_ref())?;
+        target::require_present(chat, self.target)?;
+        chat.decline_preview(self.target);
+        chat.note(Change::Preview { message: self.target });
+        Ok(())
+    }
+}
+
+impl Consequences for RemovePreview {
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        scene.chat.preview_of(self.target)?;
+        Some(format!("the preview of {} was removed", scene.message(self.target, self.channel.as_ref())))
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+}

@@ -1,0 +1,4 @@
+//! Each of these reads also has a line in [the list](crate::chat::query).
+
+pub(crate) mod read_tokens;
+pub(crate) mod tokens;

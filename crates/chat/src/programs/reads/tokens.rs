@@ -1,0 +1,45 @@
+use papo_protocol::accounts::roles::OPERATOR;
+use papo_protocol::clock::timestamp;
+use papo_protocol::query::{QueryReply, TokenInfo, TokenList, Tokens};
+use papo_protocol::{ConversationId, Refusal};
+
+use crate::ChatState;
+use crate::programs::tokens::{Purpose, Token};
+use crate::query::{Asker, Plan, QueryRule};
+
+impl QueryRule for Tokens {
+    fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
+        let (chat, user) = (asker.chat, asker.user.unwrap_or(OPERATOR));
+        let channel =
+            match self.channel.as_ref().map(|channel| asker.conversation(Some(channel), None)).transpose()? {
+                Some(ConversationId::Channel(channel)) if chat.may_manage_hooks(user, channel) => {
+                    Some(channel)
+                }
+                Some(_) => return Err(Refusal::Denied),
+                None => None,
+            };
+        let is_wanted = |token: &&Token| match token.purpose {
+            Purpose::Hook(of) => channel.map_or(user == OPERATOR, |channel| channel == of),
+            Purpose::Account(_) => channel.is_none() && chat.may_manage_token(user, token),
+        };
+        let mut tokens: Vec<_> = chat.programs.tokens.by_id.values().filter(is_wanted).collect();
+        tokens.sort_by_key(|token| token.entry);
+        let bots = chat.bots().filter(|bot| chat.may_manage_bot(user, *bot));
+        Ok(Plan::Reply(QueryReply::Tokens(Box::new(TokenList {
+            tokens: tokens.into_iter().map(|token| describe(chat, token)).collect(),
+            bots: bots.map(|bot| chat.user_names().display(bot).to_owned()).collect(),
+            may_create_bot: chat.may_create_bot(user),
+        }))))
+    }
+}
+
+fn describe(chat: &ChatState, token: &Token) -> TokenInfo {
+    let user = chat.user_names().display(token.user).to_owned();
+    let (name, channel) = match &token.purpose {
+        Purpose::Account(label) => (label.text.to_string(), None),
+        Purpose::Hook(id) => (user.clone(), Some(chat.present_name(*id))),
+    };
+    let (id, created) = (token.digest.id(), timestamp::format(token.created));
+    let by = (token.author != OPERATOR).then(|| chat.user_names().display(token.author).to_owned());
+    TokenInfo { id, name, user, channel, created, by, bot: chat.is_bot(token.user) }
+}

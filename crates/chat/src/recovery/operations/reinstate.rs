@@ -1,0 +1,34 @@
+use papo_protocol::Refusal;
+use papo_protocol::consequences::AuditAction;
+use papo_protocol::operation::Reinstate;
+
+use crate::ChatState;
+use crate::consequences::{Act, Consequences, Scene};
+use crate::operation::{ApplyContext, Rule};
+
+impl Rule for Reinstate {
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let user = chat.require_connectable(context, &self.user)?;
+        if !self.login {
+            chat.set_address_suspended(user, false);
+        } else if let Some(identity) = chat.suspended_login(user).cloned() {
+            chat.hand_over_login(context, user, &identity);
+        }
+        Ok(())
+    }
+}
+
+impl Consequences for Reinstate {
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        self.login.then(|| format!("a single sign-on was connected to {}", scene.user(&self.user)))
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        let user = scene.id(&self.user);
+        if self.login {
+            scene.chat.suspended_login(user).map(|_| scene.act(AuditAction::ReinstateLogin))
+        } else {
+            scene.chat.has_suspended_address(user).then(|| scene.act(AuditAction::ReinstateAddress))
+        }
+    }
+}

@@ -1,0 +1,218 @@
+//! Notes the openings of each entry, and has people told when the ways into their account change.
+//!
+//! The account is compared before and after the entry, so an operation cannot forget to report a change.
+
+use papo_protocol::accounts::roles::OPERATOR;
+use papo_protocol::log::Index;
+use papo_protocol::operation::{Login, SetEmail};
+use papo_protocol::{InvitationGrant, Operation};
+
+use super::{Opening, insert, period_before};
+use crate::consequences::Act;
+use crate::erasable_text::ErasableText;
+use crate::operation::ApplyContext;
+use crate::{AccountChange, ChatState};
+
+/// The ways into an account at one moment.
+pub(crate) struct WaysIn {
+    user: Index,
+    /// Whether a person has used the account.
+    is_in_use: bool,
+    /// Whether the account waits for its person.
+    is_claimable: bool,
+    address: Option<ErasableText>,
+    is_address_suspended: bool,
+    password: Option<Index>,
+    has_second_factor: bool,
+    login: Option<String>,
+}
+
+impl WaysIn {
+    fn changes_to(&self, later: &Self) -> Vec<AccountChange> {
+        let all = [
+            (AccountChange::Address, self.address != later.address),
+            (AccountChange::Password, self.password != later.password),
+            (AccountChange::SecondFactor, self.has_second_factor != later.has_second_factor),
+            (AccountChange::Login, self.login != later.login),
+        ];
+        all.into_iter().filter_map(|(change, differs)| differs.then_some(change)).collect()
+    }
+}
+
+/// Whether the operation only repeats the address that an invitation has given, for backups.
+const fn repeats_address(operation: &Operation) -> bool {
+    matches!(operation, Operation::KeepInvitedEmail(_))
+}
+
+/// Whether the operation replaces a password through a mailed link.
+fn is_reset(operation: &Operation) -> bool {
+    matches!(operation, Operation::Login(login) if login.grant.is_some_and(InvitationGrant::is_reset))
+}
+
+impl ChatState {
+    /// Call it before an operation is applied. Returns `None` for the many that change nobody's access, such as messages.
+    pub(crate) fn watch_account(
+        &self,
+        operation: &Operation,
+        context: ApplyContext,
+        act: Option<Act>,
+    ) -> Option<WaysIn> {
+        let is_foreign = context.is_imported && !context.is_restored;
+        let may_open = if matches!(operation, Operation::PastAct(_)) {
+            false
+        } else if repeats_address(operation) {
+            // A thief's new account is deactivated, but one that has waited returns to its person, and must lose the address.
+            self.is_provisioned(context.author)
+        } else {
+            act.is_some() || operation.facts().may_give_access
+        };
+        (may_open && !is_foreign).then(|| self.ways_in(act.map_or(context.author, |act| act.user)))
+    }
+
+    fn ways_in(&self, user: Index) -> WaysIn {
+        WaysIn {
+            user,
+            is_in_use: self.user_names().is_listed(user) && self.is_person(user) && !self.is_claimable(user),
+            is_claimable: self.is_claimable(user),
+            address: self.stored_address(user).cloned(),
+            is_address_suspended: self.has_suspended_address(user),
+            password: self.accounts.password(user).map(|password| password.set),
+            has_second_factor: self.has_second_factor(user),
+            login: self.login_of(user).map(str::to_owned),
+        }
+    }
+
+    /// Call it once that operation is accepted.
+    pub(crate) fn note_in_recovery(
+        &mut self,
+        operation: &Operation,
+        context: ApplyContext,
+        act: Option<Act>,
+        before: WaysIn,
+    ) {
+        let user = before.user;
+        let after = self.ways_in(user);
+        let changes = before.changes_to(&after);
+        let author = self.answerable_for(operation, context, &before, &after);
+        let mut openings: Vec<_> = act.and_then(|act| self.opening_of(act, operation)).into_iter().collect();
+        if after.is_in_use && !before.is_in_use {
+            openings.push(Opening::Account);
+            if before.is_claimable {
+                openings.extend(self.opened_by_claim(operation, context, &changes, &after));
+            }
+        } else {
+            let opened =
+                changes.iter().filter_map(|change| self.opened_by(*change, operation, context, &after));
+            openings.extend(opened);
+            let mailed_to = before.address.as_ref().filter(|_| is_reset(operation));
+            openings.extend(mailed_to.map(|address| Opening::Reset { address: address.set }));
+        }
+        for opening in openings {
+            if matches!(opening, Opening::Login { .. }) {
+                self.recovery.connected_at.insert(user, self.opening_time(context));
+                self.recovery.suspended_logins.remove(&user);
+            }
+            self.note_opening(context, author, user, opening);
+            if context.is_restored {
+                self.catch_up_with_recovery(context, author);
+            }
+        }
+        if self.accounts.is_admin(user) {
+            self.recovery.appointed.entry(user).or_insert(context.index);
+        } else if self.rules().withdraws_admissions() {
+            self.withdraw_admissions(user);
+        }
+        self.note_entrance(operation, context, &before);
+        let is_told = before.is_in_use && after.is_in_use && !before.is_address_suspended;
+        let has_changed = !changes.is_empty() && !repeats_address(operation);
+        if let Some(address) = before.address.filter(|_| is_told && has_changed) {
+            self.alert(context, user, address, changes);
+        }
+    }
+
+    /// Somebody who comes by an invitation or an admission is the author of their entry, but another account has let them in.
+    fn answerable_for(
+        &mut self,
+        operation: &Operation,
+        context: ApplyContext,
+        before: &WaysIn,
+        after: &WaysIn,
+    ) -> Index {
+        if let Operation::Login(login) = operation {
+            return login.grant.and_then(|grant| self.issuer_of(grant)).unwrap_or(context.author);
+        }
+        let admitter = after.login.as_ref().and_then(|login| self.recovery.admissions.remove(login));
+        admitter.filter(|_| !before.is_in_use).unwrap_or(context.author)
+    }
+
+    /// An administrator can decide who claims an account, so a claim vouches for no address. The login itself is not suspended, or the
+    /// recovery of a directory's administrator would lock out everybody who has come lately.
+    fn opened_by_claim(
+        &mut self,
+        operation: &Operation,
+        context: ApplyContext,
+        changes: &[AccountChange],
+        after: &WaysIn,
+    ) -> Option<Opening> {
+        if changes.contains(&AccountChange::Login) {
+            self.recovery.connected_at.insert(after.user, self.opening_time(context));
+        }
+        let change = changes.iter().find(|change| **change == AccountChange::Address)?;
+        self.opened_by(*change, operation, context, after)
+    }
+
+    fn opened_by(
+        &self,
+        change: AccountChange,
+        operation: &Operation,
+        context: ApplyContext,
+        after: &WaysIn,
+    ) -> Option<Opening> {
+        match change {
+            AccountChange::Address => {
+                let is_erased = matches!(operation, Operation::SetEmail(SetEmail { email: None, .. }));
+                let is_chosen =
+                    after.address.is_some() && !is_erased && !self.is_vouched_for(operation, context);
+                is_chosen.then_some(Opening::Address)
+            }
+            AccountChange::Password => after.password.map(|_| Opening::Password),
+            AccountChange::SecondFactor => after.password.map(|_| Opening::SecondFactor),
+            AccountChange::Login => after.login.clone().map(|identity| Opening::Login { identity }),
+        }
+    }
+
+    /// Whether the address of an operation comes from a provider, where a thief has not chosen it.
+    fn is_vouched_for(&self, operation: &Operation, context: ApplyContext) -> bool {
+        // A login that a thief has connected brings the thief's address.
+        let connected_at = self.recovery.connected_at.get(&context.author);
+        let is_login_old = connected_at.is_none_or(|time| *time < period_before(context.time));
+        matches!(operation, Operation::SsoEmail(_)) && is_login_old
+    }
+
+    /// Notes admitted logins, and the uses of invitations whose giver is uncertain.
+    fn note_entrance(&mut self, operation: &Operation, context: ApplyContext, before: &WaysIn) {
+        if let Operation::DismissLogin(login) = operation
+            && login.admit
+            && context.author != OPERATOR
+        {
+            self.recovery.admissions.insert(login.identity.clone(), context.author);
+        }
+        let (link, opening) = if let Operation::Login(Login { grant: Some(grant), .. }) = operation {
+            let knows_issuer = !context.is_restored && self.rules().tracks_invitations();
+            let link = self.is_of_link(*grant).then_some(grant.id);
+            let is_uncertain = !knows_issuer || link.is_some() && !grant.is_mailed();
+            // No administrator gives these two.
+            if !is_uncertain || grant.is_admin() || grant.is_reset() {
+                return;
+            }
+            (link, if before.is_in_use { Opening::Password } else { Opening::Account })
+        } else if let Operation::AcceptInvitation(accept) = operation {
+            (Some(accept.id), Opening::Account)
+        } else {
+            return;
+        };
+        let time = self.opening_time(context);
+        let uses = self.recovery.by_any_admin.entry(link).or_default();
+        insert(uses, (context.author, opening), context.index, time);
+    }
+}

@@ -1,0 +1,45 @@
+use papo_protocol::Refusal;
+use papo_protocol::accounts::roles::OPERATOR;
+use papo_protocol::consequences::AuditAction;
+use papo_protocol::operation::SetRetention;
+
+use crate::ChatState;
+use crate::consequences::{Act, Consequences, Scene};
+use crate::operation::{ApplyContext, Rule};
+
+impl Rule for SetRetention {
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let channel = match &self.channel {
+            Some(channel) if context.author == OPERATOR => {
+                chat.channel_names().require(channel, Refusal::NoSuchChannel)?;
+                Some(channel.id(context.index))
+            }
+            Some(channel) => Some(chat.require_moderator(context, channel)?),
+            None => None,
+        };
+        let is_allowed = |channel| !chat.is_group(channel);
+        context.require(channel.map_or_else(|| chat.may_set_retention(context.author), is_allowed))?;
+        if !self.replaced {
+            chat.set_retention(context, channel, self.days);
+        }
+        Ok(())
+    }
+}
+
+impl Consequences for SetRetention {
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        let place = self
+            .channel
+            .as_ref()
+            .map_or_else(|| "the chat".to_owned(), |it| format!("#{}", scene.channel(it)));
+        Some(match self.days {
+            // The earlier age would erase what somebody has decided to keep.
+            0 => format!("{place} stopped erasing old messages"),
+            days => format!("{place} began to erase messages after {days} days"),
+        })
+    }
+
+    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+        Some(scene.act(AuditAction::Retention))
+    }
+}

@@ -1,0 +1,168 @@
+//! Messages that are to be sent later.
+//!
+//! The entry of a `schedule` belongs to no conversation, so only its author can read it. At its time, the coordinator [sends](sending) an
+//! ordinary message in the author's name, and that erases the waiting copy.
+//!
+//! **Keeps** when and where each one is to be sent, or why it was not. Its text stays in the log.
+//!
+//! **Uses** `accounts`, `channels`, `files` and `messages`. Against the order, deleting all messages of a person erases theirs here.
+
+pub(super) mod operations;
+pub(super) mod reads;
+pub(super) mod sending;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::{ErasableData, Index, NameRef};
+use papo_protocol::operation::{ScheduleFields, ScheduleMessage};
+use papo_protocol::{ConversationId, FileId, Refusal};
+use serde::{Deserialize, Serialize};
+
+use super::ChatState;
+use super::ending::{EndedSessions, Ending};
+use super::views::Change;
+
+/// The most scheduled messages of one account.
+const MAX_SCHEDULED: usize = 1000;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Schedule {
+    /// By author and entry.
+    all: BTreeMap<(Index, Index), Scheduled>,
+    /// Those that were not returned, by time, entry and author.
+    queue: BTreeSet<(WallTime, Index, Index)>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+struct Scheduled {
+    at: WallTime,
+    conversation: ConversationId,
+    files: Vec<FileId>,
+    /// The first part of its text: a scheduled message, and then the message which that has become.
+    continues: Option<Index>,
+    /// Why it was returned to its author, who can change or withdraw it.
+    refusal: Option<Refusal>,
+}
+
+impl Scheduled {
+    /// Corrects the fields of its entry, if its channel has been deleted since.
+    fn readdress(&self, logged: &mut ScheduleFields) {
+        if let ConversationId::User(author) = self.conversation
+            && logged.channel.take().is_some()
+        {
+            logged.dst = Some(NameRef::ById(author));
+            logged.reply_to = None;
+            logged.also_to_channel = false;
+            // The message that it has replaced is left out of backups with the channel, and so is a first part that was sent.
+            logged.target = None;
+            logged.additions = None;
+        }
+    }
+}
+
+impl Schedule {
+    fn of(&self, author: Index) -> impl Iterator<Item = (Index, &Scheduled)> {
+        self.all.range((author, 0)..=(author, Index::MAX)).map(|((_, entry), it)| (*entry, it))
+    }
+
+    fn later_parts(&mut self, author: Index, first: Index) -> impl Iterator<Item = (Index, &mut Scheduled)> {
+        let later = self.all.range_mut((author, first)..=(author, Index::MAX));
+        later.filter(move |(_, part)| part.continues == Some(first)).map(|((_, entry), part)| (*entry, part))
+    }
+}
+
+impl ChatState {
+    /// Erases a scheduled message, and those of its files that are neither sent nor `kept`.
+    fn end_scheduled(&mut self, author: Index, entry: Index, kept: &[FileId]) {
+        let Some(ended) = self.schedule.all.remove(&(author, entry)) else { return };
+        self.schedule.queue.remove(&(ended.at, entry, author));
+        self.erasures.push(ErasableData::Text(entry));
+        for file in ended.files.into_iter().filter(|file| !kept.contains(file)) {
+            self.end_held_upload(file);
+        }
+        self.note(Change::Scheduled { user: author });
+    }
+
+    fn return_scheduled(&mut self, author: Index, entry: Index, refusal: Refusal) {
+        let Some(scheduled) = self.schedule.all.get_mut(&(author, entry)) else { return };
+        scheduled.refusal.get_or_insert(refusal);
+        self.schedule.queue.remove(&(scheduled.at, entry, author));
+        self.note(Change::Scheduled { user: author });
+    }
+
+    fn return_messages_of(&mut self, author: Index, refusal: Refusal) {
+        let entries: Vec<_> = self.schedule.of(author).map(|(entry, _)| entry).collect();
+        for entry in entries {
+            self.return_scheduled(author, entry, refusal);
+        }
+    }
+
+    /// Call it when a rehearsal ends. Its original may have sent what was due until now.
+    pub(super) fn return_overdue_messages(&mut self) {
+        while let Some(&(_, entry, author)) =
+            self.schedule.queue.first().filter(|(at, ..)| *at <= self.wall_time())
+        {
+            self.return_scheduled(author, entry, Refusal::Restored);
+        }
+    }
+
+    /// Leaves a backup only the text and the files that still wait.
+    pub(super) fn prepare_scheduled_for_backup(
+        &self,
+        author: Index,
+        entry: Index,
+        scheduled: &mut ScheduleMessage,
+    ) {
+        let waiting = self.schedule.all.get(&(author, entry));
+        let waits = waiting.is_some();
+        if let Some(waiting) = waiting {
+            waiting.readdress(&mut scheduled.0);
+        }
+        scheduled.0.message.take_if(|_| !waits);
+        scheduled.0.additions.take_if(|_| !waits);
+        scheduled.0.files.retain(|file| waits && self.is_held_upload(*file));
+    }
+
+    pub(super) fn forget_user_in_schedule(&mut self, user: Index) {
+        let entries: Vec<_> = self.schedule.of(user).map(|(entry, _)| entry).collect();
+        for entry in entries {
+            self.end_scheduled(user, entry, &[]);
+        }
+    }
+
+    fn forget_channel_in_schedule(&mut self, channel: Index) {
+        let there =
+            self.schedule.all.iter().filter(|(_, it)| it.conversation == ConversationId::Channel(channel));
+        let keys: Vec<_> = there.map(|(key, _)| *key).collect();
+        for (author, entry) in keys {
+            if self.rules().returns_messages_of_deleted_channels() {
+                self.address_to_author(author, entry);
+            } else {
+                self.end_scheduled(author, entry, &[]);
+            }
+        }
+    }
+
+    /// Returns a message whose channel is deleted. As a note to its author, it needs no channel to be shown, changed or backed up.
+    fn address_to_author(&mut self, author: Index, entry: Index) {
+        if let Some(scheduled) = self.schedule.all.get_mut(&(author, entry)) {
+            scheduled.conversation = ConversationId::User(author);
+            scheduled.refusal = Some(Refusal::ChannelDeleted);
+        }
+        self.return_scheduled(author, entry, Refusal::ChannelDeleted);
+    }
+
+    pub(super) fn end_in_schedule(&mut self, ending: Ending) {
+        match ending {
+            Ending::Sessions(user, EndedSessions::All) if self.rules().returns_exposed_messages() => {
+                self.return_messages_of(user, Refusal::SessionsEnded);
+            }
+            Ending::Credentials(user) => self.return_messages_of(user, Refusal::SessionsEnded),
+            Ending::AccountDeleted(user) => self.forget_user_in_schedule(user),
+            Ending::ChannelDeleted(channel) => self.forget_channel_in_schedule(channel),
+            // The message of a deactivated account is returned at its time, unless the account is active again.
+            Ending::Sessions(..) | Ending::SessionKey | Ending::AccountDeactivated(_) => {}
+        }
+    }
+}

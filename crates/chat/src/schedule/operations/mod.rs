@@ -1,0 +1,5 @@
+//! Each of these operations also has a line in [the list](crate::chat::operation).
+
+pub(crate) mod return_scheduled;
+pub(crate) mod schedule;
+pub(crate) mod unschedule;

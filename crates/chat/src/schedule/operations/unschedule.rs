@@ -1,0 +1,29 @@
+use papo_protocol::Refusal;
+use papo_protocol::operation::Unschedule;
+
+use crate::ChatState;
+use crate::consequences::{Act, Consequences, Scene};
+use crate::operation::{ApplyContext, Rule};
+
+impl Rule for Unschedule {
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        if !context.is_restored && !chat.schedule.all.contains_key(&(context.author, self.target)) {
+            return Err(Refusal::NotScheduled);
+        }
+        let later = chat.schedule.later_parts(context.author, self.target).map(|(entry, _)| entry);
+        for entry in later.chain([self.target]).collect::<Vec<_>>() {
+            chat.end_scheduled(context.author, entry, &[]);
+        }
+        Ok(())
+    }
+}
+
+impl Consequences for Unschedule {
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        Some(format!("a scheduled message of {} was withdrawn", scene.author()))
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+}

@@ -1,0 +1,3 @@
+//! The operations on the clock.
+
+pub(crate) mod accept_clock;

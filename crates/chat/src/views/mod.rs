@@ -1,0 +1,313 @@
+//! The present state of messages, and what each person has read: lists of rows that are derived from the log.
+//!
+//! They grow with the history, so they are not part of [`ChatState`](super::ChatState). The store keeps them on disk, and
+//! tests keep them in memory. Both only provide sorted lists: [`index`] decides what is written, and the
+//! [queries](super::query) what is read. No row holds a name or a text, so erasing concerns only the log.
+
+mod calls;
+mod present;
+mod reading;
+mod repeats;
+mod threads;
+mod update;
+
+use std::ops::RangeInclusive;
+
+use papo_protocol::log::{Blob, Entry, Index};
+use papo_protocol::{ConversationId, Timeline};
+
+pub(super) use calls::{Call, CallRow, UnnamedCall};
+pub(super) use present::timeline_of;
+pub use present::{present, present_with_mentions, was_accepted};
+pub use reading::Mark;
+pub(super) use reading::{Progress, is_ticked, reply_called_at};
+pub(super) use repeats::changed_by;
+pub(super) use threads::follows;
+pub use update::{Change, index};
+
+/// Every index that a row can have.
+pub const ALL: RangeInclusive<Index> = 0..=i64::MAX as Index;
+
+/// Stands for the user of a reaction that was taken back, and still marks the place of its group.
+pub(super) const TAKEN_BACK: Index = 0;
+
+/// A list of rows, sorted by their index. A conversation is named as its reader sees it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum List {
+    /// The records of a timeline, each with its [`RowKind`].
+    Timeline(Timeline),
+    /// The replies to a message that are not deleted, each with its [`RowKind`].
+    Thread(Index),
+    /// The pinned messages of a conversation. The [`RowKind`] of each has the entry that pinned it in place of an author.
+    Pins(Timeline),
+    /// The reactions to a message: the entry, the user and the emoji.
+    Reactions(Index),
+    /// Edited messages, each with the entry that holds its text; 0 for a deleted message.
+    Revisions,
+    /// The users who took part in a thread, each with the entry by which they first did.
+    Followers(Index),
+    /// The users whom a message calls, each with the reason.
+    Notified(Index),
+    /// The messages outside threads that mention a user or [`EVERYBODY`], each with its author.
+    Mentions(Index, ConversationId),
+    /// The unread replies in the threads that a user follows. The value is twice the root, plus one for a mention.
+    Replies(Index, ConversationId),
+    /// How far a user has read: the conversation at index 0, and each thread at its root.
+    Markers(Index, ConversationId),
+    /// The channels of a user, each with the entry by which they last joined it.
+    Joined(Index),
+    /// The people with whom a user has a private conversation.
+    Partners(Index),
+    /// The imported messages that were first written in this microsecond, each with its Lamport clock of then.
+    Imported(u64),
+    /// The entries by which people joined a channel without an invitation. `history` has never had them, so no timeline does.
+    Arrivals(Index),
+    /// Numbered blocks of the log, each with the last entry that erased or replaced a text in it.
+    Rewrites,
+    /// The entries that hold the names of a message's files, each with the entry that holds the file's text, or 0.
+    Uploads(Index),
+    /// The messages whose files, or the texts of those, have changed after they were sent, each with the last entry that did so.
+    FileChanges,
+    /// The records that retention has taken out of a timeline, each with the [`RowKind`] that it had. So pages need not
+    /// skip them, and `history` still has them.
+    Expired(Timeline),
+    /// Where each run of messages begins that cannot be unread, such as imported ones. Counting skips such a run.
+    Backfills(Timeline),
+    /// The messages and edits that call a user, read or not, each with its conversation.
+    Calls(Index),
+    /// The same for mentions of [`EVERYBODY`], in one channel or in the whole chat.
+    CallsToAll(Option<Index>),
+    /// The edits that added a row to [`List::Mentions`], each with its message.
+    LateMentions(Index, ConversationId),
+    /// The messages outside threads that a user has read one by one, each with the entry that says so.
+    Ticked(Index, ConversationId),
+    /// The entries by which a user marked a conversation or a thread as unread. The value is twice the last index that stays
+    /// read, plus one while the message after it is the marked one.
+    Holds(Index, ConversationId, Option<Index>),
+    /// The users who have marked everything as read, each with the entry by which they last did.
+    AllRead,
+    /// The entries besides messages that a marker must reach: those of holds, and those that added a mention later.
+    Anchors(Timeline),
+    /// The roots of the threads that a user follows, each with its latest reply.
+    Threads(Index),
+    /// The users who have chosen to follow a thread (1), or not to (0).
+    Choosers(Index),
+    /// The roots of the threads in which a user has made that choice.
+    Choices(Index, ConversationId),
+    /// The messages and edits that have called somebody without naming them, each with the strongest way in which it did.
+    UnnamedCalls,
+    /// The audit trail: what each entry did, and to whom.
+    Acts,
+    /// The channels of those acts. The value is twice the id, plus one if it is private.
+    ActChannels,
+    /// The messages that ever got a reaction with the emoji of this hash, or with any for 0.
+    Reacted(u64),
+    /// The messages whose colour an edit has changed. The bytes of the value are 1, red, green and blue; it is 0 for no bar.
+    Colors,
+    /// The messages that may be older than the one before them, because of an import. Between two of these, times never decrease.
+    Rewinds(Timeline),
+    /// For each kind of detail of a message, such as its preview, the entry that last set it. Removing a detail erases that entry's texts.
+    Details(Index),
+    /// Small numbered blocks of the log. The value has a bit for each entry that is an imported message.
+    ImportedInBlock,
+    /// The same blocks, each with the microsecond in which the oldest of those messages was written.
+    OldestInBlock,
+    /// The same for the newest.
+    NewestInBlock,
+    /// The accepted entries that have changed nothing, each with the entry that first had the same text, or 0.
+    Repeats,
+    /// What has happened to people, channels and emoji while a bot subscribed to that. One entry can have several rows.
+    News(Index),
+}
+
+impl List {
+    /// Three numbers that no other list has.
+    pub fn key(self) -> (u8, u64, u64) {
+        let of_timeline = |first, timeline| match timeline {
+            Timeline::Channel(channel) => (first, channel, 0),
+            Timeline::Pair(one, other) => (first + 1, one, other),
+            Timeline::Inbox(user) => (first + 2, user, 0),
+        };
+        let of_reader = |first, user, conversation| match conversation {
+            ConversationId::Channel(channel) => (first, user, channel),
+            ConversationId::User(other) => (first + 1, user, other),
+        };
+        match self {
+            Self::Timeline(timeline) => of_timeline(0, timeline),
+            Self::Pins(timeline) => of_timeline(3, timeline),
+            Self::Mentions(user, conversation) => of_reader(6, user, conversation),
+            Self::Replies(user, conversation) => of_reader(8, user, conversation),
+            Self::Markers(user, conversation) => of_reader(10, user, conversation),
+            Self::Thread(root) => (12, root, 0),
+            Self::Reactions(message) => (13, message, 0),
+            Self::Revisions => (14, 0, 0),
+            Self::Followers(root) => (15, root, 0),
+            Self::Notified(message) => (16, message, 0),
+            Self::Joined(user) => (17, user, 0),
+            Self::Partners(user) => (18, user, 0),
+            Self::Imported(micros) => (19, micros, 0),
+            Self::Arrivals(channel) => (20, channel, 0),
+            Self::Rewrites => (21, 0, 0),
+            Self::Uploads(message) => (22, message, 0),
+            Self::Details(message) => (23, message, 0),
+            Self::FileChanges => (24, 0, 0),
+            Self::Expired(timeline) => of_timeline(30, timeline),
+            Self::Backfills(timeline) => of_timeline(33, timeline),
+            Self::Anchors(timeline) => of_timeline(36, timeline),
+            Self::LateMentions(user, conversation) => of_reader(40, user, conversation),
+            Self::Ticked(user, conversation) => of_reader(42, user, conversation),
+            Self::Choices(user, conversation) => of_reader(44, user, conversation),
+            Self::Holds(user, conversation, None) => of_reader(46, user, conversation),
+            Self::Holds(user, _, Some(root)) => (48, user, root),
+            Self::Calls(user) => (49, user, 0),
+            Self::CallsToAll(channel) => (50, channel.unwrap_or(0), 0),
+            Self::AllRead => (51, 0, 0),
+            Self::Threads(user) => (52, user, 0),
+            Self::Choosers(root) => (53, root, 0),
+            Self::Acts => (54, 0, 0),
+            Self::ActChannels => (55, 0, 0),
+            Self::UnnamedCalls => (57, 0, 0),
+            Self::Reacted(emoji) => (60, emoji, 0),
+            Self::Colors => (61, 0, 0),
+            Self::Rewinds(timeline) => of_timeline(62, timeline),
+            Self::ImportedInBlock => (65, 0, 0),
+            Self::OldestInBlock => (66, 0, 0),
+            Self::NewestInBlock => (67, 0, 0),
+            Self::Repeats => (80, 0, 0),
+            Self::News(bot) => (81, bot, 0),
+        }
+    }
+}
+
+/// One row of a [`List`], which says what the fields mean.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Row {
+    /// Its place in the list.
+    pub index: Index,
+    /// A number below 2^63.
+    pub value: u64,
+    /// The emoji of a reaction.
+    pub emoji: Option<String>,
+}
+
+impl Row {
+    pub(super) const fn new(index: Index, value: u64) -> Self {
+        Self { index, value, emoji: None }
+    }
+}
+
+/// What a row of a timeline stands for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RowKind {
+    /// A reply, a deleted message, or an operation that changes a message.
+    Hidden,
+    /// Something that happened to the channel.
+    Event,
+    /// A deleted or expired message that still has replies.
+    DeletedRoot,
+    /// A message.
+    Message {
+        /// The id of its author.
+        author: Index,
+        /// Whether it can be unread: see [`ApplyContext::is_tracked`](super::operation::ApplyContext::is_tracked).
+        is_tracked: bool,
+    },
+}
+
+impl RowKind {
+    pub(super) const fn value(self) -> u64 {
+        match self {
+            Self::Hidden => 0,
+            Self::Event => 1,
+            Self::DeletedRoot => 2,
+            Self::Message { author, is_tracked } => 4 + 2 * author + is_tracked as u64,
+        }
+    }
+
+    pub(super) const fn of(value: u64) -> Self {
+        match value {
+            0 | 3 => Self::Hidden,
+            1 => Self::Event,
+            2 => Self::DeletedRoot,
+            _ => Self::Message { author: (value - 4) / 2, is_tracked: value % 2 == 1 },
+        }
+    }
+
+    /// Whether people see it as a message.
+    pub(super) const fn is_shown(self) -> bool {
+        matches!(self, Self::Message { .. } | Self::DeletedRoot)
+    }
+}
+
+/// The direction of a scan.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Order {
+    /// The lowest index first.
+    Ascending,
+    /// The highest index first.
+    Descending,
+}
+
+/// Reads the lists. A store that fails returns nothing more, and discards what its caller made of that.
+pub trait Rows {
+    /// Passes the rows in the range to `each`, until that returns false.
+    fn scan(&self, list: List, range: RangeInclusive<Index>, order: Order, each: &mut dyn FnMut(Row) -> bool);
+
+    /// The first row in the range.
+    fn first(&self, list: List, range: RangeInclusive<Index>, order: Order) -> Option<Row> {
+        let mut first = None;
+        self.scan(list, range, order, &mut |row| {
+            first = Some(row);
+            false
+        });
+        first
+    }
+
+    /// The value of the row at `index`.
+    fn get(&self, list: List, index: Index) -> Option<u64> {
+        self.first(list, index..=index, Order::Ascending).map(|row| row.value)
+    }
+
+    /// All rows of a list, ascending.
+    fn all(&self, list: List) -> Vec<Row> {
+        self.take(list, ALL, Order::Ascending, usize::MAX)
+    }
+
+    /// The first `most` rows in the range, which must be at least one.
+    fn take(&self, list: List, range: RangeInclusive<Index>, order: Order, most: usize) -> Vec<Row> {
+        let mut rows = Vec::new();
+        self.scan(list, range, order, &mut |row| {
+            rows.push(row);
+            rows.len() < most
+        });
+        rows
+    }
+}
+
+/// Changes the lists.
+pub trait RowsMut: Rows {
+    /// Adds a row, or replaces the one with its index.
+    fn put(&mut self, list: List, row: Row);
+
+    /// Removes the rows in the range.
+    fn remove(&mut self, list: List, range: RangeInclusive<Index>);
+
+    /// Removes the row at `index`.
+    fn delete(&mut self, list: List, index: Index) {
+        self.remove(list, index..=index);
+    }
+}
+
+/// The lists, and the log that they are derived from.
+pub trait Tables: Rows {
+    /// The index up to which the lists are complete.
+    fn applied(&self) -> Index;
+
+    /// An applied entry, without what was erased since.
+    fn entry(&self, index: Index) -> Option<Entry>;
+
+    /// The bytes of the chunk in such an entry; `None` if they are gone or damaged.
+    fn bytes(&self, entry: &Entry) -> Option<Blob> {
+        entry.chunk()?.data.clone()
+    }
+}

@@ -1,0 +1,79 @@
+//! What is refused, or has ended, leaves the log.
+
+use std::time::Duration;
+
+use papo_fuzz::samples::{name, operation};
+use papo_protocol::clock::timestamp;
+use papo_protocol::log::{ErasableData, Payload, RequestId};
+use papo_protocol::{Operation, Refusal};
+
+use super::*;
+
+const HOUR: Duration = Duration::from_hours(1);
+
+#[test]
+fn a_message_to_a_mistyped_name_or_channel_is_erased() {
+    for mut chat in [team_of_version(5), team()] {
+        let refusals = [
+            chat.tries("bia", "message", json!({"dst": "aan", "message": "segredo"})),
+            chat.tries("bia", "publish", json!({"channel": "gerla", "message": "segredo"})),
+            chat.tries("caio", "subject", json!({"channel": "cofre", "subject": "segredo"})),
+        ];
+        assert_eq!(refusals[..2], [Err(Refusal::NoSuchRecipient), Err(Refusal::NoSuchChannel)]);
+        assert!(refusals[2].is_err() && !is_in_log(&chat, "segredo"));
+    }
+}
+
+#[test]
+fn no_operation_leaves_a_text_when_it_is_refused_or_repeated() {
+    for service in Operation::WIRE_NAMES {
+        let mut chat = team();
+        let id = RequestId::Client("pedido".to_owned());
+        // Without her session, nearly all are refused. The second attempt is a retry in any case.
+        for attempt in 0..2 {
+            let payload = Payload::from(operation(service, "novo", "bia", "segredo"));
+            let outcome = chat.append(Some(&name("ana")), false, Some(id.clone()), payload);
+            let entry = chat.tables.log.last().expect("it is logged");
+            let kept =
+                [ErasableData::Text, ErasableData::ChannelName].map(|what| entry.holds(what(entry.index)));
+            assert!(attempt == 0 && outcome.is_ok() || kept == [false; 2], "{service}");
+        }
+    }
+}
+
+fn set_status(chat: &mut MemoryChat, text: &str, hours: u32) {
+    let until = timestamp::format(chat.time.plus(hours * HOUR));
+    chat.must("bia", "set_status", json!({"text": text, "until": until}));
+}
+
+#[test]
+fn a_status_is_erased_when_it_ends_and_takes_no_successor_with_it() {
+    let mut chat = team();
+    set_status(&mut chat, "no médico", 1);
+    assert_eq!(chat.state.ended_statuses(chat.time).count(), 0);
+    chat.time = chat.time.plus(HOUR);
+    let on_its_way = chat.state.ended_statuses(chat.time).map(Operation::from).collect();
+    set_status(&mut chat, "de férias", 2);
+    chat.log_all(on_its_way);
+    assert_eq!(["no médico", "de férias"].map(|text| is_in_log(&chat, text)), [false, true]);
+
+    chat.time = chat.time.plus(2 * HOUR);
+    let mut deleted = chat.clone();
+    deleted.must("bia", "forget", json!({}));
+    chat.end_statuses();
+    for chat in [chat, deleted] {
+        assert!(!is_in_log(&chat, "de férias"));
+        assert_eq!(chat.state.ended_statuses(chat.time).count(), 0);
+    }
+}
+
+#[test]
+fn a_status_that_has_ended_before_an_upgrade_is_erased_once_that_is_finished() {
+    let mut chat = team_of_version(5);
+    set_status(&mut chat, "no médico", 1);
+    chat.time = chat.time.plus(HOUR);
+    assert_eq!(chat.state.ended_statuses(chat.time).count(), 0);
+    chat.append(None, false, None, Payload::RaiseClusterVersion(6)).expect("it is logged");
+    chat.end_statuses();
+    assert!(!is_in_log(&chat, "no médico"));
+}

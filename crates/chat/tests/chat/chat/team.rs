@@ -1,0 +1,76 @@
+//! The name and the picture of the team, and the copies on its devices.
+
+use papo_fuzz::MemoryChat;
+use papo_fuzz::samples::TIME;
+use papo_protocol::operation::{OperationHandler, SetTeamName};
+use papo_protocol::{Refusal, Signal};
+use serde_json::json;
+
+fn team() -> MemoryChat {
+    let mut chat = MemoryChat::new(TIME);
+    chat.invite("ana", true);
+    chat.invite("bia", true);
+    chat.invite("gil", false);
+    chat.must("ana", "guest", json!({"user": "gil"}));
+    chat
+}
+
+#[test]
+fn replaced_and_refused_names_are_erased_and_changes_are_signalled() {
+    let mut chat = team();
+    chat.ask("gil", "presence", json!({})).unwrap();
+    chat.must("ana", "team_name", json!({"name": "Antes"}));
+    chat.must("bia", "team_name", json!({"name": "Depois"}));
+    chat.live.announce(&chat.state, chat.accepted.last().unwrap());
+    assert!(chat.live.take_signals().iter().any(|(_, signal)| *signal == Signal::TeamChanged));
+    assert_eq!(chat.tries("gil", "team_name", json!({"name": "Recusado"})), Err(Refusal::Denied));
+    assert_eq!(chat.ask("gil", "team", json!({})), Ok(json!({"name": "Depois", "has_admin": true})));
+    let stored = json!(chat.tables.log).to_string();
+    assert!(stored.contains("Depois") && !stored.contains("Antes") && !stored.contains("Recusado"));
+}
+
+#[test]
+fn a_name_is_one_short_line_and_an_empty_one_removes_it() {
+    let checked = |name: &str| {
+        let mut operation = SetTeamName::new(Some(name.into()));
+        operation.check(false).ok().map(|()| operation)
+    };
+    assert_eq!(checked(" \n"), Some(SetTeamName::new(None)));
+    assert!(checked(&"ç".repeat(64)).is_some());
+    assert_eq!(checked(&"ç".repeat(65)), None);
+    assert_eq!(checked("a\u{1b}[2J"), None);
+}
+
+#[test]
+fn the_picture_outlasts_its_uploader_and_ends_when_it_is_replaced() {
+    let mut chat = team();
+    let first = chat.upload("ana", "a.gif", b"GIF", true).unwrap();
+    assert_eq!(chat.tries("bia", "team_picture", json!({"file": first})), Err(Refusal::NoSuchFile));
+    chat.must("ana", "team_picture", json!({"file": first}));
+    chat.must("ana", "forget", json!({}));
+    assert_eq!(chat.ask("gil", "team", json!({})).unwrap()["picture"], json!(first));
+    assert!(chat.ask("gil", "download", json!({"file": first, "offset": 0})).is_ok());
+
+    let second = chat.upload("bia", "b.gif", b"GIF", true).unwrap();
+    chat.must("bia", "team_picture", json!({"file": second}));
+    assert_eq!(chat.state.file_info(first), None);
+    chat.must("bia", "team_picture", json!({}));
+    assert_eq!(chat.state.file_info(second), None);
+}
+
+#[test]
+fn everybody_learns_that_an_administrator_has_turned_the_copies_on_devices_off() {
+    let mut chat = team();
+    chat.invite("eva", false);
+    chat.ask("gil", "presence", json!({})).unwrap();
+    assert_eq!(chat.tries("eva", "device_copies", json!({"off": true})), Err(Refusal::Denied));
+    assert_eq!(chat.ask("gil", "team", json!({})), Ok(json!({"has_admin": true})));
+
+    chat.must("ana", "device_copies", json!({"off": true}));
+    chat.live.announce(&chat.state, chat.accepted.last().unwrap());
+    assert!(chat.live.take_signals().iter().any(|(_, signal)| *signal == Signal::TeamChanged));
+    assert_eq!(chat.ask("gil", "team", json!({})).unwrap()["device_copies_off"], true);
+
+    chat.must("bia", "device_copies", json!({"off": false}));
+    assert_eq!(chat.ask("gil", "team", json!({})), Ok(json!({"has_admin": true})));
+}

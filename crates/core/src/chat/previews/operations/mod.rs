@@ -1,4 +1,0 @@
-//! Each of these operations also has a line in [the list](crate::chat::operation).
-
-pub(in crate::chat) mod add_preview;
-pub(in crate::chat) mod remove_preview;

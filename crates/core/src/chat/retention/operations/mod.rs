@@ -1,3 +1,0 @@
-//! Each of these operations also has a line in [the list](crate::chat::operation).
-
-pub(in crate::chat) mod retention;

@@ -1,3 +1,0 @@
-//! The operations on the clock.
-
-pub(in crate::chat) mod accept_clock;

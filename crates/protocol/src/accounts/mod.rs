@@ -1,0 +1,14 @@
+//! Who exists: people and bots.
+
+pub(super) mod admission;
+pub(super) mod credentials;
+pub(super) mod device_label;
+pub mod directory;
+pub(super) mod identify;
+pub(super) mod listings;
+pub mod operations;
+pub(super) mod reads;
+pub mod roles;
+pub mod sessions;
+pub(super) mod traces;
+pub(super) mod twins;

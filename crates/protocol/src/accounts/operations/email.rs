@@ -1,0 +1,61 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::consequences::{Effects, Matter};
+use crate::log::{NameKind, NameRef, Text};
+use crate::operation::invalid::{InvalidKey, normalize_line, require};
+use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
+
+/// Sets or erases the e-mail address of an account. Everybody can erase their own. Anything else needs the right to invite that name,
+/// because an address decides who gets an account.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub struct SetEmail {
+    /// The account; the author's if absent.
+    pub user: Option<NameRef>,
+    /// The address. Without it, the present one is erased.
+    pub email: Option<Text>,
+}
+
+impl OperationHandler for SetEmail {
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::AuthenticatedOrOperator,
+            author_key: "by",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: false,
+            may_give_access: true,
+            in_backups: true,
+            is_logged: true,
+        }
+    }
+
+    fn check(&mut self, _: bool) -> Result<(), InvalidKey> {
+        check_address(&mut self.email)
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        let user = self.user.iter_mut().map(|user| Field::ExistingName(NameKind::User, "user", user));
+        user.chain(self.email.iter_mut().map(|email| Field::Text("email", email))).collect()
+    }
+
+    fn effects(&self, author: &NameRef) -> Effects {
+        let user = self.user.as_ref().unwrap_or(author);
+        let address = self.email.as_ref().and_then(Text::as_str).unwrap_or_default();
+        let effects = Effects::new().sets(Matter::Email.of_user(user)).to(address);
+        // An address decides who gets an account.
+        if user == author { effects } else { effects.allowed_by(Matter::Role.of_user(author)) }
+    }
+}
+
+pub(crate) fn check_address(email: &mut Option<Text>) -> Result<(), InvalidKey> {
+    normalize_line(email);
+    email.take_if(|email| email.is_empty());
+    let is_valid = email.as_ref().and_then(Text::as_str).is_none_or(|email| {
+        let has_parts =
+            email.split_once('@').is_some_and(|(local, domain)| !local.is_empty() && !domain.is_empty());
+        has_parts && email.len() <= 254 && !email.contains([' ', '<', '>'])
+    });
+    require(is_valid, "email", "um endereço como nome@example.org", "an address such as name@example.org")
+}

@@ -1,0 +1,77 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::log::{Index, NameKind, NameRef};
+use crate::name_search::NameQuery;
+use crate::query::{Audience, BadKey, Limit, PAGE_ITEMS, Person, QueryFacts, QueryHandler};
+
+/// Describes some people, by their names or by a search. Unlike that of `people`, its reply does not grow with the chat.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct FindPeople {
+    /// The names of at most 200 accounts. If there are any, the keys of a search are ignored.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub users: Vec<NameRef>,
+    /// Leaves out those of the `users` who have surely not changed after this index.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub since: Option<Index>,
+    /// A part of a name or a display name, in which case and accents do not count. An empty one finds every active account.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub query: String,
+    /// Whether to forgive a slip or two in the query if it finds nobody otherwise.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub similar: bool,
+    /// Searches only the members of this channel, including the deactivated ones.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub channel: Option<NameRef>,
+    /// Whether to search only the administrators.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub admins: bool,
+    /// How many of the best results to skip.
+    #[serde(default)]
+    pub offset: usize,
+    /// The most results.
+    #[serde(default)]
+    pub limit: Limit,
+}
+
+/// Some people.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct FoundPeople {
+    /// The best results of a search come first, and equal ones in the order of their display names.
+    pub people: Vec<Person>,
+    /// Those of them whose display name could be taken for somebody else. Show the account's name beside it.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub ambiguous: Vec<String>,
+    /// Those of the `users` that are no accounts.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub missing: Vec<String>,
+    /// The number of all results.
+    pub total: u64,
+    /// The number of accounts in the chat, unless a guest asks.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub accounts: Option<u64>,
+}
+
+impl QueryHandler for FindPeople {
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
+    }
+
+    fn names_mut(&mut self) -> Vec<(NameKind, &mut NameRef)> {
+        let users = self.users.iter_mut().map(|name| (NameKind::User, name));
+        users.chain(self.channel.iter_mut().map(|name| (NameKind::Channel, name))).collect()
+    }
+
+    fn check(&self) -> Result<(), BadKey> {
+        if self.users.len() > PAGE_ITEMS {
+            return Err(BadKey::Range("users"));
+        }
+        NameQuery::check(&self.query)
+    }
+}

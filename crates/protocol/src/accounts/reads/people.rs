@@ -1,0 +1,88 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::FileId;
+use crate::log::Index;
+use crate::query::{Audience, PersonStatus, QueryFacts, QueryHandler};
+
+/// Describes the people of the chat.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct People {
+    /// The `next` of the page before.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub after: Option<Index>,
+}
+
+/// A page of people.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct PeoplePage {
+    /// In the order in which their names entered the log.
+    pub people: Vec<Person>,
+    /// Where the next page begins, if there is one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub next: Option<Index>,
+}
+
+/// One person.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct Person {
+    /// The name of their account.
+    pub user: String,
+    /// The name that they have chosen to be shown by.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub display_name: Option<String>,
+    /// Their profile picture.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub avatar: Option<FileId>,
+    /// Their status, until it ends.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub status: Option<PersonStatus>,
+    /// Whether they are an administrator.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub admin: bool,
+    /// Whether an operator appointed them, so that no other administrator can dismiss them.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub by_operator: bool,
+    /// Whether they were deactivated.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub removed: bool,
+    /// Whether it is a program.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub bot: bool,
+    /// Who made that bot, unless an operator did.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub owner: Option<String>,
+    /// Whether they can log in with single sign-on.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub sso: bool,
+    /// Whether they have no password besides.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub sso_only: bool,
+    /// Whether they see only the channels that they were added to.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub guest: bool,
+    /// Whether nobody has used the account yet.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub unclaimed: bool,
+    /// When that guest is deactivated. Only they and administrators get this key and the next two.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub guest_until: Option<String>,
+    /// Their e-mail address. A bot gets it too after `bot_addresses`, unless `suspensions` lists it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub email: Option<String>,
+    /// Whether they have a second factor.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub second_factor: bool,
+}
+
+impl QueryHandler for People {
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::AuthenticatedOrOperator,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
+    }
+}

@@ -1,0 +1,3 @@
+pub(super) mod archives;
+pub(super) mod operations;
+pub(super) mod reads;

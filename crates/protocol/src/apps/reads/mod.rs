@@ -1,0 +1,14 @@
+pub(crate) mod apps;
+pub(crate) mod bot_events;
+pub(crate) mod bot_socket;
+pub(crate) mod bot_status;
+pub(crate) mod commands;
+pub(crate) mod describe;
+pub(crate) mod ephemeral;
+pub(crate) mod ids;
+pub(crate) mod interaction_details;
+pub(crate) mod interaction_state;
+pub(crate) mod show_prompts;
+pub(crate) mod show_status;
+pub(crate) mod sync_stream;
+pub(crate) mod views;

@@ -1,0 +1,36 @@
+use super::mark::{mark_handler, mark_operation};
+use crate::consequences::{Effects, Matter};
+use crate::log::NameRef;
+use crate::operation::{OperationFacts, OperationHandler, Requester};
+
+mark_operation! {
+    /// Marks one message and its reminder as read, whatever is unread before it, and even if it was marked as unread.
+    MarkAsRead {
+        /// Whether the earlier messages of its conversation or thread are read too.
+        earlier: bool,
+    }
+}
+
+impl OperationHandler for MarkAsRead {
+    mark_handler!();
+
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: false,
+        }
+    }
+
+    fn effects(&self, author: &NameRef) -> Effects {
+        let reading =
+            Matter::Reading.of_user(author).in_conversation(self.channel.as_ref(), self.dst.as_ref());
+        Effects::new().sets(reading).yields_to(Matter::AllRead.of_user(author))
+    }
+}

@@ -1,0 +1,28 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::log::Index;
+use crate::query::{Audience, Limit, QueryFacts, QueryHandler};
+
+/// Lists the messages that the asker has saved and may still read, the newest message first.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct SavedMessages {
+    /// The `next` of the page before.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub before: Option<Index>,
+    /// The most messages to return.
+    #[serde(default)]
+    pub limit: Limit,
+}
+
+impl QueryHandler for SavedMessages {
+    fn facts() -> QueryFacts<'static> {
+        QueryFacts {
+            audience: Audience::Authenticated,
+            for_people: true,
+            only_reads: true,
+            is_live: false,
+            compares_timestamps: false,
+        }
+    }
+}

@@ -1,0 +1,12 @@
+//! The hours in which a person wants to be notified.
+
+use jiff::civil::Time;
+use jiff::tz::{TimeZone, TimeZoneDatabase};
+
+pub fn time_of_day(text: &str) -> Option<Time> {
+    Time::strptime("%H:%M", text).ok().filter(|_| text.len() <= "00:00".len())
+}
+
+pub fn time_zone(name: &str) -> Option<TimeZone> {
+    TimeZoneDatabase::bundled().get(name).ok().filter(|zone| !zone.is_unknown())
+}

@@ -1,0 +1,2 @@
+pub(crate) mod call_answer;
+pub(crate) mod end_call;

@@ -1,0 +1,41 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::consequences::{Effects, Matter};
+use crate::log::{NameKind, NameRef};
+use crate::operation::{ConversationRef, Field, OperationFacts, OperationHandler, Requester};
+
+/// Lets people write in an archived channel again.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub struct UnarchiveChannel {
+    /// The channel, which the author moderates.
+    pub channel: NameRef,
+}
+
+impl OperationHandler for UnarchiveChannel {
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: false,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: true,
+        }
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        vec![Field::ExistingName(NameKind::Channel, "channel", &mut self.channel)]
+    }
+
+    fn conversation(&self) -> Option<ConversationRef<'_>> {
+        Some(ConversationRef::Channel(&self.channel))
+    }
+
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().revokes(Matter::Archiving.of_channel(&self.channel))
+    }
+}

@@ -1,0 +1,4 @@
+pub(crate) mod about;
+pub(crate) mod channels;
+pub(crate) mod directory;
+pub(crate) mod find_channels;

@@ -1,0 +1,2 @@
+pub(super) mod fork;
+pub(super) mod version;

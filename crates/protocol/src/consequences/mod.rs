@@ -1,0 +1,9 @@
+//! What an operation means for backups, imports, the audit trail, tokens and guests.
+
+mod audit;
+mod effects;
+mod thing;
+
+pub use audit::{AuditAction, AuditDetails, AuditSource};
+pub use effects::{Decision, Effects, Origin, Ruling};
+pub use thing::{Matter, Thing};

@@ -1,0 +1,4 @@
+pub(crate) mod custom_emoji;
+pub(crate) mod download;
+pub(crate) mod file;
+pub(crate) mod storage;

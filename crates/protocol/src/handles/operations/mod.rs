@@ -1,0 +1,2 @@
+pub(crate) mod free_handle;
+pub(crate) mod handle;

@@ -1,0 +1,4 @@
+pub(crate) mod forgot_password;
+pub(crate) mod mail_status;
+pub(crate) mod own_mail;
+pub(crate) mod stop_mail;

@@ -1,0 +1,8 @@
+//! Messages: sending, editing, deleting, reacting, pinning, and reading them.
+
+pub(super) mod control;
+pub mod layout;
+pub mod operations;
+pub mod reactions;
+pub(super) mod reads;
+pub(super) mod writing;

@@ -1,0 +1,81 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::target;
+use crate::FileId;
+use crate::consequences::{AuditDetails, Effects, Matter};
+use crate::log::{Index, NameRef};
+use crate::operation::{ConversationRef, Field, OperationFacts, OperationHandler, Requester};
+
+/// Removes one file from a message, and erases it from every disk. Everybody who may delete the message can do it.
+///
+/// The message keeps its thread and its reactions, even if it has neither a text nor a file left.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub struct DetachFile {
+    /// The index of the message.
+    pub target: Index,
+    /// One of its files.
+    pub file: FileId,
+    /// The channel of the message, if it is in one. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
+    pub channel: Option<NameRef>,
+    /// The other person of a private conversation. Set by the servidor; a client's value is ignored.
+    #[schemars(skip)]
+    pub dst: Option<NameRef>,
+    /// The root of the thread, if the message is a reply. Set by the servidor; a client's value is ignored.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(skip)]
+    pub thread: Option<Index>,
+}
+
+impl DetachFile {
+    /// The request, without what the servidor sets.
+    pub const fn new(target: Index, file: FileId) -> Self {
+        Self { target, file, channel: None, dst: None, thread: None }
+    }
+}
+
+impl OperationHandler for DetachFile {
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: true,
+            fast_path: true,
+            may_give_access: false,
+            in_backups: true,
+            is_logged: true,
+        }
+    }
+
+    fn adjust(&self, facts: &mut OperationFacts) {
+        // Who writes to whom in private is not for the log.
+        facts.is_logged = self.dst.is_none();
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        target::fields(&mut self.channel, &mut self.dst)
+    }
+
+    fn conversation(&self) -> Option<ConversationRef<'_>> {
+        target::conversation(self.channel.as_ref(), self.dst.as_ref())
+    }
+
+    fn target_entry(&self) -> Option<Index> {
+        Some(self.target)
+    }
+
+    fn references_mut(&mut self) -> Vec<&mut Index> {
+        [&mut self.target].into_iter().chain(&mut self.thread).collect()
+    }
+
+    fn effects(&self, _: &NameRef) -> Effects {
+        Effects::new().ends(Matter::File.of_key(&self.file))
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        AuditDetails { message: Some(self.target), ..AuditDetails::default() }
+    }
+}

@@ -1,0 +1,3 @@
+pub(super) mod link;
+pub(super) mod operations;
+pub(super) mod reads;

@@ -1,0 +1,2 @@
+pub(crate) mod add_preview;
+pub(crate) mod remove_preview;

@@ -1,0 +1,3 @@
+pub(super) mod operations;
+pub(super) mod reads;
+pub(super) mod tokens;

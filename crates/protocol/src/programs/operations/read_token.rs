@@ -1,0 +1,57 @@
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use crate::TokenDigest;
+use crate::consequences::{AuditDetails, Effects};
+use crate::log::NameRef;
+use crate::operation::{CreateToken, Field, OperationFacts, OperationHandler, Requester};
+
+/// Creates a token that only reads. It can write nothing, and marks nothing as read. Only the reply has it.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+#[serde(transparent)]
+pub struct CreateReadToken {
+    /// The keys, which are those of `token`.
+    pub keys: CreateToken,
+}
+
+impl From<CreateToken> for CreateReadToken {
+    fn from(keys: CreateToken) -> Self {
+        Self { keys }
+    }
+}
+
+impl OperationHandler for CreateReadToken {
+    fn facts() -> OperationFacts {
+        OperationFacts {
+            requester: Requester::Authenticated,
+            author_key: "user",
+            gives_a_session: false,
+            for_guests: true,
+            for_tokens: false,
+            fast_path: false,
+            may_give_access: true,
+            in_backups: true,
+            is_logged: true,
+        }
+    }
+
+    fn adjust(&self, facts: &mut OperationFacts) {
+        self.keys.adjust(facts);
+    }
+
+    fn fields_mut(&mut self) -> Vec<Field<'_>> {
+        self.keys.fields_mut()
+    }
+
+    fn token_mut(&mut self) -> Option<(&'static str, &mut TokenDigest)> {
+        self.keys.token_mut()
+    }
+
+    fn effects(&self, author: &NameRef) -> Effects {
+        self.keys.effects(author)
+    }
+
+    fn audit_details(&self) -> AuditDetails {
+        self.keys.audit_details()
+    }
+}

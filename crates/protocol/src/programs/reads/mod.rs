@@ -1,0 +1,2 @@
+pub(crate) mod read_tokens;
+pub(crate) mod tokens;

@@ -1,0 +1,3 @@
+pub(super) mod operations;
+mod own_tokens;
+pub(super) mod reads;

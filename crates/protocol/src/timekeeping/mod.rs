@@ -1,0 +1,2 @@
+pub(super) mod logged_clock;
+pub(super) mod operations;

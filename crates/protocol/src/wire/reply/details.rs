@@ -1,0 +1,78 @@
+//! The keys of a status for which the released [`Status`] has no room. Only operators and services get them.
+
+use serde::{Deserialize, Serialize};
+
+use crate::query::Election;
+
+#[cfg(doc)]
+use super::Status;
+use super::{ArchiveStatus, ClockStatus, FileHealth, Reachability};
+use crate::wire::limits::Limits;
+use crate::wire::message::Opened;
+
+/// The value of the key `details` in a reply to `status`.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct StatusDetails {
+    /// Whether brokers are told to send clients to this servidor.
+    pub serving: bool,
+    /// Whether its log has no room to grow.
+    pub disk_full: bool,
+    /// The places to which its log says that the chat is archived.
+    pub places: Vec<String>,
+    /// Those of them that only the original of this restored chat has written to.
+    pub inherited_places: Vec<String>,
+    /// What archivers have told this servidor.
+    pub archivers: Vec<ArchiverReport>,
+    /// The elections that it remembers, newest first.
+    pub elections: Vec<Election>,
+    /// Why the mail server takes no mails, if this servidor coordinates and has found that.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub mail_problem: Option<String>,
+    /// What is wrong with LiveKit, if this servidor coordinates and has found that.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub calls_problem: Option<String>,
+    /// Whether the path of its data folder no longer leads to its log.
+    pub folder_gone: bool,
+    /// Whether its log is empty because its data was set aside.
+    pub set_aside: bool,
+    /// The effects of a wrong clock.
+    pub clock: ClockStatus,
+    /// What it hears of brokers and gateways. Release 0.4.0 does not tell.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub reach: Option<Reachability>,
+    /// How many panics its process has survived.
+    pub panics: u64,
+    /// The files of which it has no good copy.
+    pub files: FileHealth,
+}
+
+/// The last report of one process of `papo archive`.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct ArchiverReport {
+    /// Its place.
+    pub place: String,
+    /// Tells the process from others.
+    pub archiver: u64,
+    /// How long ago it was first heard.
+    pub known_ms: u64,
+    /// Whether its place has since had all that the chat had then.
+    pub has_caught_up: bool,
+    /// Whether any archiver has reported a success at this place.
+    pub has_held_entries: bool,
+    /// What it said.
+    pub archive: ArchiveStatus,
+}
+
+impl StatusDetails {
+    /// Reads the details in an encoded reply; `None` if it has none.
+    pub fn of_reply(payload: &[u8]) -> Option<Self> {
+        #[derive(Deserialize)]
+        struct Data {
+            details: StatusDetails,
+        }
+        let data: Data = Opened::open(payload, &Limits::REPLY).ok()?.read().ok()?;
+        Some(data.details)
+    }
+}
