@@ -6,7 +6,7 @@ import { Client } from '../../crates/gateway/page/logic/client.js';
 import { Clock, Gateway, Shelf } from './stand-ins.mjs';
 
 /** A page without a connection, in which two messages wait. */
-async function stranded({ version = 5, isAllowed = true } = {}) {
+async function stranded({ isAllowed = true } = {}) {
   const page = { clock: new Clock(), gateway: new Gateway(), attempts: new Map() };
   const offer = async (batch) => {
     page.offered = batch?.writes.map(({ request }) => request.message);
@@ -14,7 +14,6 @@ async function stranded({ version = 5, isAllowed = true } = {}) {
   };
   const sender = { offer, attempts: { getAll: async () => new Map(page.attempts), delete: async (id) => page.attempts.delete(id) } };
   page.client = new Client({ user: 'ana', admin: false, connect: page.gateway.connect, shelf: new Shelf(), sender });
-  page.client.features.assume({ version, services: ['receipt'] });
   page.write = (message, keys, details) => page.client.connection.write('publish', { channel: 'geral', message, expect: { id: 'C1' }, ...keys }, details);
   page.writes = [page.write('um'), page.write('dois')];
   page.update = async () => {
@@ -36,7 +35,6 @@ test('the worker gets the writes up to the first that needs a page', async () =>
   const restored = await stranded();
   restored.client.actions.forgetIndexes();
   assert.deepEqual(await restored.update(), [undefined, true]);
-  assert.deepEqual(await (await stranded({ version: 4 })).update(), [undefined, true]);
   assert.deepEqual(await (await stranded({ isAllowed: false })).update(), [['um', 'dois'], true]);
 });
 

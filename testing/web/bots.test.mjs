@@ -16,7 +16,7 @@ const record = (service, index, target) => ({ event: 'happened', service, index,
 async function open(shelf) {
   const session = await Session.open(shelf);
   const { client, gateway } = session;
-  await session.answer('features', { cluster_version: 4, services: ['commands'] });
+  await session.answer('features', { cluster_version: 5 });
   const conversation = client.store.get('#geral');
   const run = () => client.interactions.run({ conversation }, { name: 'deploy', bot: 'ci' }, 'now');
   return { session, client, gateway, conversation, run, states: () => client.interactions.all.map(({ state }) => state) };

@@ -7,7 +7,7 @@ import { callService } from '../../crates/gateway/page/logic/calls/service.js';
 import { TestCall } from '../../crates/gateway/page/logic/calls/test-call.js';
 import { Session } from './session.mjs';
 
-const FEATURES = { cluster_version: 5, supported_version: 5, services: ['calls'] };
+const FEATURES = { cluster_version: 5, supported_version: 5 };
 const RUNNING = { call: 7, channel: 'geral', user: 'bia', users: ['bia'], ringing: [] };
 
 class Track {

@@ -35,7 +35,6 @@ class Device {
   counts = {};
   /** The indexes that `activity` and `saved` list. */
   lists = { activity: [], saved: [] };
-  services = ['team', 'device_copies'];
   areCopiesOff = false;
   /** The services that the chat is too busy for. */
   busy = [];
@@ -96,14 +95,16 @@ class Device {
     }
   }
 
-  #answer({ service, channel, around, limit, thread, targets = this.lists[service] }) {
+  #answer({ service, channel, around, limit, thread, users = [], targets = this.lists[service] }) {
     const { index } = this;
     if (service === 'messages' && limit > 1) this.reads.push(channel);
     if (this.busy.includes(service)) return { event: 'answer', outcome: 'failed', reason: 'rate_limited' };
     if (service === 'retention_policy') return { days: this.retentionDays };
-    if (service === 'features') return { cluster_version: 4, supported_version: 4, services: this.services };
+    if (service === 'features') return { cluster_version: 5, supported_version: 5, services: [] };
+    if (service === 'changed_lists') return { cluster_version: 5, supported_version: 5, lists: {} };
     if (service === 'team') return { name: 'Acme', device_copies_off: this.areCopiesOff };
     if (service === 'people') return { index, people: this.people.map((user) => ({ user })) };
+    if (service === 'find_people') return { index, people: users.map((user) => ({ user })), missing: [], accounts: this.people.length };
     if (service === 'about') return { users: this.people, private: true };
     const everything = Object.entries(this.channels).flatMap(([name, all]) => all.map((message) => ({ ...message, channel: name })));
     if (targets) return { index, all: targets, messages: everything.filter((message) => targets.includes(message.index)) };
@@ -334,7 +335,7 @@ test('an erasure that has failed is repeated, and a lost channel leaves no name 
   assert.doesNotMatch(JSON.stringify(client.drawer.keys().map((key) => client.drawer.get(key))), /obras/);
 });
 
-test('nothing is kept where an administrator forbids it, or could not yet', async () => {
+test('nothing is kept where an administrator forbids it', async () => {
   const device = new Device();
   await device.visit();
   device.areCopiesOff = true;
@@ -347,9 +348,6 @@ test('nothing is kept where an administrator forbids it, or could not yet', asyn
   device.areCopiesOff = false;
   await device.visit();
   assert.equal(device.table.rows.size, 3);
-  device.services = ['team'];
-  await device.visit();
-  assert.equal(device.table.rows.size, 0);
 });
 
 test('a full device loses the row that it cannot renew, and nothing is written after a logout', async () => {

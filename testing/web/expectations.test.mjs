@@ -1,4 +1,4 @@
-/** What the page's requests say about what the user saw, and how the page checks that itself until an upgrade is finished. */
+/** What the page's requests say about what the user saw. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { withChanges } from '../../crates/gateway/page/logic/pending.js';
@@ -8,18 +8,18 @@ import { Shelf } from './stand-ins.mjs';
 const ID = '#geral';
 const ENTRY = { id: ID, index: 7, asOf: 100, from: 'ana', link: '7-7', text: 'oi' };
 const stored = (index) => ({ event: 'answer', outcome: 'stored', index });
-const ids = (id, isPrivate = true) => ({ ids: { users: [], channels: [{ channel: 'geral', id, private: isPrivate }] } });
+const ids = (id) => ({ ids: { users: [], channels: [{ channel: 'geral', id, private: true }] } });
 const writesOf = ({ client }) => client.connection.outbox.writes;
 
-async function open(cluster_version, shelf) {
-  const page = await Session.open(shelf);
-  await page.answer('features', { cluster_version, services: ['ids'] });
+async function open() {
+  const page = await Session.open();
+  await page.answer('features', { cluster_version: 5 });
   await page.answer('ids', ids('A'));
   return page;
 }
 
 test('a text expects its readers, and a vote its poll, while another reaction outlasts both changes', async () => {
-  const page = await open(5);
+  const page = await open();
   const poll = { ...ENTRY, text: '📊 Onde?\n1️⃣ Aqui\n2️⃣ Lá' };
   page.client.say(ID, 'segredo');
   for (const emoji of ['1️⃣', '🎉']) page.client.react(ID, poll, emoji);
@@ -28,7 +28,7 @@ test('a text expects its readers, and a vote its poll, while another reaction ou
 });
 
 test('later actions follow an own edit, but not a newer text that it hides', async () => {
-  const page = await open(5);
+  const page = await open();
   const { client } = page;
   client.edit(ID, ENTRY, 'olá');
   const [shown] = withChanges([{ ...ENTRY, asOf: 105 }], writesOf(page), 'ana');
@@ -41,34 +41,11 @@ test('later actions follow an own edit, but not a newer text that it hides', asy
 });
 
 test('a press names the buttons that were shown', async () => {
-  const page = await open(5);
+  const page = await open();
   const source = { conversation: page.client.store.get(ID), key: '7', bot: 'robo', target: 7, revision: 90 };
   page.client.interactions.press(source, { action_id: 'sim', label: 'Sim' });
   await page.answer('deadline', { deadline: 1 });
   assert.deepEqual(page.open('press')[0].expect, { revision: 90 });
-});
-
-test('until the upgrade is finished, the page asks first and sends no expectation', async () => {
-  const page = await open(4);
-  for (const answer of [ids('B'), ids('A', false), ids('A')]) {
-    page.client.say(ID, 'segredo');
-    await page.answer('ids', answer);
-  }
-  assert.equal((await page.answer('publish', stored(101))).expect, undefined);
-  page.client.edit(ID, ENTRY, 'olá');
-  await page.answer('ids', ids('A'));
-  await page.answer('lookup', { messages: [{ link: '7-7', message: 'outro', edited: '2027-01-01T00:00:00Z' }] });
-  assert.deepEqual(writesOf(page).map(({ failure }) => failure.reason), ['channel_replaced', 'made_public', 'text_changed']);
-});
-
-test('a write stays on its way when the chat turns out to check nothing', async () => {
-  const page = await open(5);
-  page.client.pin(ID, ENTRY);
-  await page.answer('pin', { event: 'answer', outcome: 'failed', reason: 'upgrade_unfinished' });
-  await page.answer('features', { cluster_version: 4, services: ['ids'] });
-  await page.wait(1500);
-  await page.answer('receipt', {});
-  assert.equal(page.open('pin')[0].expect, undefined);
 });
 
 test('a private text that an earlier release left waiting expects the channel of its saved state', async () => {

@@ -22,7 +22,7 @@ class Tab {
     const { client } = session;
     const tab = Object.assign(new Tab(), { session, shelf, client, modals: client.modals });
     client.addEventListener('notice', ({ detail }) => tab.notices.push(detail(en)));
-    await session.answer('features', { cluster_version: 5, services: ['views', 'interact'] });
+    await session.answer('features', { cluster_version: 5 });
     return tab;
   }
 

@@ -10,7 +10,7 @@ const calling = (name) => ({ event: 'message', channel: 'geral', index: 101, fro
 
 async function open(shelf) {
   const session = await Session.open(shelf);
-  await session.answer('features', { cluster_version: 4, services: ['handles'] });
+  await session.answer('features', { cluster_version: 5 });
   return session;
 }
 

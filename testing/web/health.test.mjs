@@ -7,7 +7,7 @@ import texts from '../../crates/gateway/page/texts/health/en.js';
 import { Clock } from './stand-ins.mjs';
 
 const MISSING = { kind: 'missing', servidor: 'servidor-3' };
-const report = (needs_operator, servidores = []) => ({ needs_operator, servidores, cluster_version: 4, supported_version: 4 });
+const report = (needs_operator, servidores = []) => ({ needs_operator, servidores, cluster_version: 5, supported_version: 5 });
 
 /** An administrator's page. Its chat gives `chat.answer`, or nothing while that is undefined. */
 function openPage(admin = true) {
@@ -17,7 +17,7 @@ function openPage(admin = true) {
     chat.asked += 1;
     return new Promise((resolve) => chat.answer && resolve(chat.answer));
   };
-  const features = { offers: () => true, isUpgrading: false };
+  const features = { isKnown: true, isUpgrading: false };
   const health = new Health({ admin, features, connection: { askOnce }, changed() {} });
   const pass = async (milliseconds, check = () => {}) => {
     for (let passed = 0; passed < milliseconds; passed += 100) {

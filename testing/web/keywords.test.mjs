@@ -9,8 +9,8 @@ import { Session } from './session.mjs';
 /** @param {object} preferences @returns {Promise<Session>} */
 async function open(preferences) {
   const session = await Session.open();
-  await session.answer('preferences', { default_level: 'mentions', ...preferences });
-  await session.answer('features', { cluster_version: 5, services: ['keywords', 'notify_default'] });
+  await session.answer('full_preferences', { default_level: 'mentions', ...preferences });
+  await session.answer('features', { cluster_version: 5 });
   return session;
 }
 

@@ -6,7 +6,6 @@ import { Shelf } from './stand-ins.mjs';
 
 const LISTS = ['apps', 'custom_emoji', 'full_preferences', 'handles', 'notices', 'own_mail', 'retention_policy', 'scheduled', 'sidebar', 'team'];
 const VERSIONS = { cluster_version: 5, supported_version: 5 };
-const services = [...LISTS, 'changed_lists', 'find_people', 'people_updates'];
 const EMPTY = { ...Object.fromEntries(['apps', 'emoji', 'handles', 'notices', 'messages', 'conversations', 'sections'].map((key) => [key, []])), total: 0 };
 
 /** Answers the oldest lookup as a chat would in which everybody but `hook` has an account. @returns {Promise<string[]>} the names */
@@ -20,7 +19,7 @@ async function answerLookup(page, index = 100, more = {}) {
 /** A page of a chat with 10,000 people, which has shown `users`. */
 async function open(users = [], shelf = new Shelf()) {
   const page = await Session.open(shelf);
-  await page.answer('features', { ...VERSIONS, services });
+  await page.answer('features', VERSIONS);
   await page.answer('people', { people: Array.from({ length: 500 }, (_, n) => ({ user: `p${n}` })), next: 7, index: 100 });
   await answerLookup(page);
   for (const user of users) page.client.people.label(user);
@@ -151,7 +150,7 @@ test('a page that comes back checks all its lists in one request, and keeps thos
   const page = await open();
   const answerAll = async (lists) => {
     for (let round = 0; round < 6; round++) {
-      for (const service of [...LISTS, 'preferences']) while (page.open(service).length) await page.answer(service, EMPTY);
+      for (const service of LISTS) while (page.open(service).length) await page.answer(service, EMPTY);
       while (page.open('changed_lists').length) await page.answer('changed_lists', { ...VERSIONS, lists, index: 110 });
       await page.wait(1000);
     }

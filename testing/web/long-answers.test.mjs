@@ -5,7 +5,7 @@ import { Session } from './session.mjs';
 
 test('only the first part of a long answer notifies', async () => {
   const session = await Session.open();
-  await session.answer('features', { cluster_version: 5, services: ['message_sources'] });
+  await session.answer('features', { cluster_version: 5 });
   const shown = [];
   const notifier = new Notifier(session.client, { show: (_, body) => shown.push(body), close() {} });
   const add = (index, text) => notifier.add({ event: 'message', channel: 'geral', index, from: 'ci', bot: true, text, mentions_all: true });

@@ -5,10 +5,11 @@ import { Session } from './session.mjs';
 const users = ['ana', ...Array.from({ length: 999 }, (_, n) => `p${n}`)];
 const people = users.map((user) => ({ user }));
 
-/** A page of a chat with 1000 people, who are all in `geral`. @param {string[]} [services] @returns {Promise<Session>} */
-async function open(services = ['people_changes']) {
+/** A page of a chat with 1000 people, who are all in `geral`. A screen has needed their whole list. @returns {Promise<Session>} */
+async function open() {
   const page = await Session.open();
-  await page.answer('features', { cluster_version: 3, services });
+  page.client.people.loadAll();
+  await page.answer('features', { cluster_version: 5 });
   await page.answer('people', { people: people.slice(0, 500), next: 7, index: 100 });
   await page.answer('people', { people: people.slice(500), index: 105 });
   await page.answer('about', { users, private: false });
@@ -20,24 +21,23 @@ test('a long list of people follows its changes, from the index of its first pag
   const page = await open();
   const list = page.client.people;
   for (const user of ['p1', 'p2']) page.gateway.tell({ event: 'person', user });
-  assert.deepEqual(page.open('people_changes'), []);
+  assert.deepEqual(page.open('people_updates'), []);
   await page.wait(6000);
-  const first = await page.answer('people_changes', { people: [{ user: 'p1', display_name: 'Bia' }, { user: 'nova' }], index: 110 });
+  const first = await page.answer('people_updates', { people: [{ user: 'p1', display_name: 'Bia' }, { user: 'nova' }], index: 110 });
   assert.deepEqual([first.since, list.label('p1'), list.size], [100, 'Bia', 1001]);
 
   await page.wait(1000);
   page.gateway.tell({ event: 'person', user: 'ana' });
-  const second = await page.answer('people_changes', { people: [], deletions: true, index: 120 });
-  await page.answer('users', { users });
+  const second = await page.answer('people_updates', { people: [], gaps: [{ after: 'p998' }], index: 120 });
   assert.deepEqual([second.since, list.label('p1'), list.get('nova'), page.open('people')], [110, 'Bia', undefined, []]);
 });
 
-test('the whole list is fetched if its changes are stale, of a lost history, or not offered', async () => {
-  for (const reason of ['stale', 'restored', 'not offered']) {
-    const page = await open(reason === 'not offered' ? [] : undefined);
+test('the whole list is fetched if its changes are stale or of a lost history', async () => {
+  for (const reason of ['stale', 'restored']) {
+    const page = await open();
     page.client.people.refresh();
     if (reason === 'restored') page.gateway.tell({ event: 'restored', index: 50 });
-    if (reason !== 'not offered') await page.answer('people_changes', { people: [], stale: reason === 'stale', index: 110 });
+    await page.answer('people_updates', { people: [], stale: reason === 'stale', index: 110 });
     await page.wait(1000);
     await page.answer('people', { people: [{ user: 'ana' }], index: 110 });
     assert.equal(page.client.people.size, 1, reason);
@@ -62,8 +62,7 @@ test('many members and many channels are checked only after a pause', async () =
 test('a large channel loses a deleted member, and learns of announcements, within that pause', async () => {
   const page = await open();
   page.client.people.refresh();
-  await page.answer('people_changes', { people: [], deletions: true, index: 120 });
-  await page.answer('users', { users: users.slice(0, -1) });
+  await page.answer('people_updates', { people: [], gaps: [{ after: 'p997' }], index: 120 });
   assert.deepEqual(page.client.store.get('#geral').about.users, users.slice(0, -1));
   page.gateway.tell({ event: 'happened', service: 'announcements', channel: 'geral', from: 'p1', index: 121, changed: [], removed: [] });
   page.client.show('#geral');
@@ -71,7 +70,7 @@ test('a large channel loses a deleted member, and learns of announcements, withi
 });
 
 test('deleted accounts leave a long list without a fetch of all names, and a name that is taken again moves to its end', async () => {
-  const page = await open(['people_changes', 'people_updates']);
+  const page = await open();
   page.client.people.refresh();
   const gaps = [{ after: 'p0', before: 'p3' }, { after: 'p997' }];
   await page.answer('people_updates', { gaps, people: [{ user: 'ana', display_name: 'Ana' }, { user: 'p1' }], index: 110 });
@@ -82,7 +81,7 @@ test('deleted accounts leave a long list without a fetch of all names, and a nam
 
 test('the whole list is fetched if its updates are stale, name an unknown neighbour, or give the user another role', async () => {
   for (const keys of [{ stale: true }, { gaps: [{ after: 'nova' }] }, { gaps: [{ before: 'nova' }] }, { people: [{ user: 'ana', admin: true }] }]) {
-    const page = await open(['people_updates']);
+    const page = await open();
     page.client.people.refresh();
     await page.answer('people_updates', { people: [], index: 110, ...keys });
     assert.deepEqual([page.open('people').length, page.client.people.size], [1, 1000]);
@@ -91,11 +90,12 @@ test('the whole list is fetched if its updates are stale, name an unknown neighb
 
 // The benchmark's company plays these reads, in testing/bench/src/company/page.rs.
 test('a page that comes back makes each read once', async () => {
-  const extras = ['custom_emoji', 'handles', 'notices', 'own_mail', 'people_updates', 'scheduled', 'team'];
-  const reads = [...extras, 'features', 'preferences', 'retention_policy', 'sidebar'];
+  const reads = [
+    'custom_emoji', 'features', 'full_preferences', 'handles', 'notices', 'own_mail', 'people_updates', 'retention_policy', 'scheduled', 'sidebar', 'team',
+  ];
   const lists = ['emoji', 'handles', 'notices', 'people', 'messages', 'channels', 'conversations', 'levels', 'sections'];
-  const keys = { ...Object.fromEntries(lists.map((list) => [list, []])), total: 0, index: 110, cluster_version: 3, services: extras };
-  const page = await open(extras);
+  const keys = { ...Object.fromEntries(lists.map((list) => [list, []])), total: 0, index: 110, cluster_version: 5 };
+  const page = await open();
   const answerAll = async () => {
     const answered = [];
     for (let round = 0; round < 4; round++) {

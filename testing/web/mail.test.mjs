@@ -20,7 +20,7 @@ test('the language of mails is stored if there is none, and when it changes on t
   const stored = async (shelf, language, state) => {
     const session = await Session.open(shelf);
     session.client.mail.language = language;
-    await session.answer('features', { cluster_version: 4, services: ['own_mail'] });
+    await session.answer('features', { cluster_version: 5 });
     await session.answer('own_mail', state);
     return session.open('mail_choices')[0]?.language;
   };

@@ -29,7 +29,7 @@ class Page {
     session.client.addEventListener('change', () => notifier.update());
     await page.answer('people', { people: [{ user: 'ana' }, { user: 'bia', display_name: 'Bia Lima' }] });
     await page.count();
-    await page.answer('preferences', { ...NO_PREFERENCES, ...preferences });
+    await page.answer('full_preferences', { ...NO_PREFERENCES, ...preferences });
     return page;
   }
 
@@ -158,7 +158,7 @@ test('a push that arrives just after its message was read is closed too', async 
 test('a pause from another device applies here, and ends by itself', async () => {
   const page = await Page.open();
   await page.tell({ event: 'preferences_changed' });
-  await page.answer('preferences', { ...NO_PREFERENCES, paused: true, paused_until: new Date(Date.now() + 15_000).toISOString() });
+  await page.answer('full_preferences', { ...NO_PREFERENCES, paused: true, paused_until: new Date(Date.now() + 15_000).toISOString() });
   page.hear('during', { to: 'ana' });
   assert.ok(page.preferences.isPaused);
   await page.session.wait(15_000);

@@ -38,6 +38,7 @@ test('the writes that waited in 2a59ace are sent once, under their ids and with 
   const page = await open();
   const [withFile, plain] = stored('outbox').sort((a, b) => a.written - b.written).map(({ request }) => request);
   const [{ id: file }] = stored('upload');
+  assert.equal((await page.answer('receipt')).of, plain.request_id, 'it may have arrived');
   assert.deepEqual(await page.answer('publish', { event: 'answer', outcome: 'stored', index: 1001 }), plain);
   assert.equal((await page.answer('file')).file, file);
   assert.deepEqual(await page.answer('publish', { event: 'answer', outcome: 'stored', index: 1002 }), { ...withFile, files: [file] });
@@ -46,7 +47,7 @@ test('the writes that waited in 2a59ace are sent once, under their ids and with 
 
 test('a write that 2a59ace sent two days ago is kept, but not repeated', async () => {
   const page = await open(48 * HOUR);
-  await page.answer('receipt', { event: 'answer', outcome: 'refused', reason: 'upgrade_unfinished' });
+  await page.answer('receipt', { event: 'answer', outcome: 'refused', reason: 'denied' });
   const { request, failure } = page.client.connection.outbox.writes.at(-1);
   assert.deepEqual([request.message, failure, page.open('publish')], ['na fila', { reason: 'expired' }, []]);
 });

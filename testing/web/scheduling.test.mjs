@@ -58,7 +58,7 @@ test('the list is read once the chat offers it, with all its pages, and a change
   const session = await Session.open();
   const { scheduled } = session.client;
   assert.deepEqual(session.open('scheduled'), []);
-  await session.answer('features', { cluster_version: 4, services: ['scheduled'] });
+  await session.answer('features', { cluster_version: 5 });
   await session.answer('scheduled', { messages: [{ index: 5, channel: 'geral', message: 'a', at, reply_to: 3, files: [{ id: 'f' }] }], next: 5 });
   assert.equal((await session.answer('scheduled', { messages: [{ index: 6, dst: 'bia', message: 'b', at, refused: 'restored' }] })).after, 5);
   assert.deepEqual(scheduled.all.map(({ index }) => index), [6, 5]);

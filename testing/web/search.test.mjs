@@ -52,29 +52,36 @@ async function searching(shelf) {
   return session;
 }
 
+/** Answers with exact hits. The ranking that may follow them finds no near ones. @returns {Promise<object>} the request */
+async function answerExact(session, answer) {
+  const request = await session.answer('search', answer);
+  if (session.open('ranked_search').length) await session.answer('ranked_search', page([], { indexing: answer.indexing }));
+  return request;
+}
+
 test('a search goes on through short pages, and only the last query counts', async () => {
   const session = await searching();
   const { search } = session.client;
   search.start(' bolo\ud800 quente ');
-  await session.answer('search', page([99]));
+  await answerExact(session, page([99]));
   assert.deepEqual([shown(session), search.isLoading], [[], true]);
-  assert.equal((await session.answer('search', page([], { more: true, next: 80 }))).query, 'bolo quente');
-  assert.equal((await session.answer('search', page([70], { more: true, next: 60 }))).before, 80);
-  await session.answer('search', page([50]));
+  assert.equal((await answerExact(session, page([], { more: true, next: 80 }))).query, 'bolo quente');
+  assert.equal((await answerExact(session, page([70], { more: true, next: 60 }))).before, 80);
+  await answerExact(session, page([50]));
   assert.deepEqual([shown(session), search.isLoading, search.hasMore], [[70, 50], false, false]);
 });
 
 test('hits follow deletions and edits, also those that overtake the answer', async () => {
   const session = await searching();
   session.gateway.tell(happened(101, 'delete', { target: 40, removed: [40] }));
-  await session.answer('search', page([40, 30, 20, 10]));
+  await answerExact(session, page([40, 30, 20, 10]));
   assert.deepEqual(shown(session), [30, 20, 10]);
   session.gateway.tell(edited(102, 30, 'torta'), edited(103, 20, 'bolo de milho'));
   assert.deepEqual(session.client.search.hits.map(({ text }) => text), ['torta', 'bolo de milho', 'bolo 10']);
   // The first check began before the second edit.
-  await session.answer('search', page([20, 10], { index: 102 }));
+  await answerExact(session, page([20, 10], { index: 102 }));
   assert.deepEqual(session.client.search.hits.map(({ text }) => text), ['bolo de milho', 'bolo 10']);
-  await session.answer('search', page([20, 10], { index: 103 }));
+  await answerExact(session, page([20, 10], { index: 103 }));
   assert.equal(session.open('search').length, 0);
   session.gateway.tell({ event: 'left', channel: 'geral' });
   assert.deepEqual(shown(session), []);
@@ -83,7 +90,7 @@ test('hits follow deletions and edits, also those that overtake the answer', asy
 test('a hit is checked when it loses a file, whose name may have been the match', async () => {
   const session = await searching();
   const [message] = page([20]).messages;
-  await session.answer('search', page([], { messages: [{ ...message, files: [{ id: 'f', name: 'bolo.txt' }] }] }));
+  await answerExact(session, page([], { messages: [{ ...message, files: [{ id: 'f', name: 'bolo.txt' }] }] }));
   session.gateway.tell(happened(101, 'detach', { target: 20, changed: [{ ...message, files: [] }] }));
   assert.equal(session.open('search').length, 1);
 });
@@ -91,11 +98,11 @@ test('a hit is checked when it loses a file, whose name may have been the match'
 test('a hit is checked when an event does not bring its message', async () => {
   for (const keys of [{ stale: true }, { changed: undefined, removed: undefined }]) {
     const session = await searching();
-    await session.answer('search', page([20, 10]));
+    await answerExact(session, page([20, 10]));
     session.gateway.tell(happened(101, 'delete', { target: 5, ...keys }));
     assert.equal(session.open('search').length, 0);
     session.gateway.tell(happened(102, 'delete', { target: 20, ...keys }));
-    await session.answer('search', page([10], { index: 102 }));
+    await answerExact(session, page([10], { index: 102 }));
     assert.deepEqual(shown(session), [10]);
   }
 });
@@ -104,9 +111,9 @@ test('hits in a channel that sends no events are checked while they are on the s
   const session = await searching();
   const { search } = session.client;
   const outside = (from, count) => Array.from({ length: count }, (_, n) => hit(from - n, { channel: 'alheio' }));
-  await session.answer('search', page([], { messages: outside(90, 20), more: true, next: 71 }));
+  await answerExact(session, page([], { messages: outside(90, 20), more: true, next: 71 }));
   await session.wait(10_000);
-  await session.answer('search', page([], { messages: outside(89, 50), more: true, next: 40 }));
+  await answerExact(session, page([], { messages: outside(89, 50), more: true, next: 40 }));
   assert.deepEqual([shown(session).length, shown(session)[0], search.hasMore], [19, 89, true]);
   search.watch(false);
   await session.wait(30_000);
@@ -119,12 +126,12 @@ test('a search that failed can be repeated, and its words are neither stored nor
   const shelf = new Shelf();
   const session = await searching(shelf);
   const { search } = session.client;
-  await session.answer('search', { event: 'answer', outcome: 'failed', reason: 'unavailable' });
+  await answerExact(session, { event: 'answer', outcome: 'failed', reason: 'unavailable' });
   assert.equal(search.failure.reason, 'unavailable');
   search.loadMore();
-  await session.answer('search', page([10], { indexing: 40 }));
+  await answerExact(session, page([10], { indexing: 40 }));
   await session.wait(3000);
-  await session.answer('search', page([10, 5]));
+  await answerExact(session, page([10, 5]));
   assert.deepEqual([shown(session), search.failure, search.indexing], [[10, 5], undefined, undefined]);
   assert.ok(shelf.length > 0);
   for (let n = 0; n < shelf.length; n++) assert.doesNotMatch(shelf.getItem(shelf.key(n)), /bolo/);
@@ -136,36 +143,30 @@ test('a check keeps the order of the chat, leaves out later messages, and does n
   const session = await searching();
   const { search } = session.client;
   const imported = Array.from({ length: 19 }, (_, n) => 60 + n);
-  await session.answer('search', page([5, ...imported], { more: true, next: 9000 }));
+  await answerExact(session, page([5, ...imported], { more: true, next: 9000 }));
   search.check();
-  assert.equal((await session.answer('search', page([101, 5], { index: 101, more: true, next: 1 }))).before, undefined);
-  assert.equal((await session.answer('search', page([...imported, 90], { index: 101 }))).before, 1);
+  assert.equal((await answerExact(session, page([101, 5], { index: 101, more: true, next: 1 }))).before, undefined);
+  assert.equal((await answerExact(session, page([...imported, 90], { index: 101 }))).before, 1);
   assert.deepEqual(shown(session), [5, ...imported]);
   // The last hit no longer matches.
   search.check();
-  await session.answer('search', page([5, ...imported.slice(0, -1), 90, 3], { index: 101, more: true, next: 7 }));
+  await answerExact(session, page([5, ...imported.slice(0, -1), 90, 3], { index: 101, more: true, next: 7 }));
   search.loadMore();
   assert.deepEqual([shown(session).slice(-3), session.open('search')[0].before], [[77, 90, 3], 7]);
 });
 
 test('a check does not search the whole history for a hit that is gone', async () => {
   const session = await searching();
-  await session.answer('search', page([90]));
+  await answerExact(session, page([90]));
   session.client.search.check();
-  for (let round = 0; round < 11; round++) await session.answer('search', page([], { more: true, next: 80 - round }));
+  for (let round = 0; round < 11; round++) await answerExact(session, page([], { more: true, next: 80 - round }));
   assert.deepEqual([shown(session), session.open('search'), session.client.search.hasMore], [[], [], true]);
 });
-
-async function searchingWithRanks() {
-  const session = await searching();
-  session.client.features.assume({ version: 5, services: ['ranked_search'] });
-  return session;
-}
 
 const near = ({ client }) => client.search.hits.filter(({ isNear }) => isNear).map(({ index }) => index);
 
 test('near hits come after the last exact one, and no message comes twice', async () => {
-  const session = await searchingWithRanks();
+  const session = await searching();
   const exact = Array.from({ length: 60 }, (_, n) => 90 - n);
   for (const from of [0, 20, 40]) {
     assert.deepEqual(session.open('ranked_search'), []);
@@ -177,7 +178,7 @@ test('near hits come after the last exact one, and no message comes twice', asyn
 });
 
 test('near hits follow deletions and edits, and may change places with exact ones', async () => {
-  const session = await searchingWithRanks();
+  const session = await searching();
   await session.answer('search', page([40]));
   session.gateway.tell(happened(101, 'delete', { target: 10, removed: [10] }));
   await session.answer('ranked_search', page([40, 10, 20, 30], { near: [10, 20, 30] }));
@@ -191,7 +192,7 @@ test('near hits follow deletions and edits, and may change places with exact one
 });
 
 test('a ranking with hits that send no events is repeated only when one of them has changed', async () => {
-  const session = await searchingWithRanks();
+  const session = await searching();
   const outside = hit(10, { channel: 'alheio' });
   await session.answer('search', page([]));
   await session.answer('ranked_search', page([], { messages: [outside], near: [10] }));
@@ -204,7 +205,7 @@ test('a ranking with hits that send no events is repeated only when one of them 
 });
 
 test('exact hits stay if the ranking fails, and only the ranking is repeated', async () => {
-  const session = await searchingWithRanks();
+  const session = await searching();
   const { search } = session.client;
   await session.answer('search', page([40]));
   await session.answer('ranked_search', { event: 'answer', outcome: 'failed', reason: 'unavailable' });
@@ -216,7 +217,7 @@ test('exact hits stay if the ranking fails, and only the ranking is repeated', a
 });
 
 test('quick searches by relevance ask for one ranking at a time, and skip the outdated ones', async () => {
-  const session = await searchingWithRanks();
+  const session = await searching();
   const { search } = session.client;
   search.sortBy('relevance');
   for (const query of ['bolo d', 'bolo de', 'bolo de milho']) {
@@ -227,18 +228,6 @@ test('quick searches by relevance ask for one ranking at a time, and skip the ou
   await session.answer('ranked_search', page([99]));
   assert.equal((await session.answer('ranked_search', page([10, 30, 20], { near: [10] }))).query, 'bolo de milho');
   assert.deepEqual([shown(session), near(session), session.open('ranked_search')], [[10, 30, 20], [], []]);
-});
-
-test('until an upgrade is finished, a search by relevance goes by date', async () => {
-  const session = await Session.open();
-  const { search } = session.client;
-  search.sortBy('relevance');
-  search.start('bolo');
-  await session.answer('search', page([10]));
-  assert.deepEqual([shown(session), search.isByRelevance, session.open('ranked_search')], [[10], false, []]);
-  session.client.features.assume({ version: 5, services: ['ranked_search'] });
-  search.sortBy('relevance');
-  assert.equal(search.isByRelevance, true);
 });
 
 test('an excerpt outlasts a reaction, but not its file', async () => {

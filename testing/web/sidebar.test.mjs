@@ -39,7 +39,7 @@ test('rows that are held keep their order, and let new ones in', async () => {
 test('the way through what is unread visits threads, and of muted conversations only mentions', async () => {
   const { session, count } = await talkingTo('abc');
   const { store } = session.client;
-  await session.answer('preferences', { conversations: [{ with: 'a', level: 'none' }] });
+  await session.answer('full_preferences', { conversations: [{ with: 'a', level: 'none' }] });
   count('a', { unread: 3, threads: [unreadThread(1), unreadThread(2, 1)] });
   count('c', { unread: 1, threads: [unreadThread(10), unreadThread(9)] });
   const visited = [1, 1, 1, 1, 1, -1].map((step) => {
@@ -53,7 +53,7 @@ test('the way through what is unread visits threads, and of muted conversations 
 test('a private reply notifies only if it is counted, or also sent to the conversation', async () => {
   const { session, count } = await talkingTo('ab');
   const { store, preferences } = session.client;
-  await session.answer('preferences', { conversations: [{ with: 'b', level: 'mentions' }] });
+  await session.answer('full_preferences', { conversations: [{ with: 'b', level: 'mentions' }] });
   for (const name of 'ab') count(name, { threads: [unreadThread(1)], newest: [{ index: 99, thread: 1 }] });
   const calls = (from) => [{ reply_to: 1 }, { reply_to: 2 }, { reply_to: 2, also_to_channel: true }]
     .map((keys) => preferences.calls(store.get(`@${from}`), { index: 99, from, ...keys }));
@@ -64,11 +64,11 @@ test('working hours begin on time, even before the chat has answered again', asy
   const session = await Session.open();
   const { store, preferences } = session.client;
   const calls = () => preferences.calls(store.get('@bia'), { index: 101, from: 'bia' });
-  await session.answer('preferences', { off_hours: true, hours_change_at: soon(15_000) });
+  await session.answer('full_preferences', { off_hours: true, hours_change_at: soon(15_000) });
   await session.wait(14_000);
-  assert.deepEqual([calls(), session.open('preferences').length], [false, 0]);
+  assert.deepEqual([calls(), session.open('full_preferences').length], [false, 0]);
   await session.wait(2000);
-  assert.deepEqual([calls(), session.open('preferences').length], [true, 1]);
+  assert.deepEqual([calls(), session.open('full_preferences').length], [true, 1]);
 });
 
 test('each status vanishes from the page at its end', async () => {

@@ -21,7 +21,7 @@ const timezoneId = `Etc/GMT${(new Date().getUTCHours() - 12).toLocaleString('en'
 /** Waits until a page is connected and knows the people and the services. A dialog that is opened earlier lacks some of its parts. @param {object} page */
 export const informed = (page) => page.waitForFunction(() => {
   const client = document.querySelector('papo-chat')?.client;
-  return client?.people.hasAnswer && client.features.offers('people');
+  return client?.people.hasAnswer && client.features.isKnown;
 });
 
 /** Registers somebody in a browser that closes with the test. @param {object} context @param {string} user @param {object} [options] @param {string} [at] */

@@ -104,12 +104,6 @@ export async function testStoredPage(release, waiting) {
     assert.deepEqual(requests.map(({ service }) => service), ['publish', 'react', 'save', 'react', 'schedule', 'publish']);
     const withFile = requests.pop();
     assert.equal((await page.answer('receipt')).of, requests[0].request_id, 'the first one may have arrived');
-    // From 2339d91 on, a write names the channel that its author saw. The page checks that until it learns that the chat does.
-    const { expect } = requests[0];
-    if (expect) {
-      await page.answer('ids', { ids: { channels: [{ id: expect.id, channel: 'geral', private: false }], users: [] } });
-      await page.answer('features', { cluster_version: 5, services: ['receipt'] });
-    }
     for (const [n, request] of requests.entries()) {
       // The page makes sure that the index still names the same message.
       if (request.target) await page.answer('lookup', { messages: [{ index: request.target, link: writes[n].link }], removed: [] });

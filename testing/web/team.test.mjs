@@ -37,6 +37,7 @@ async function show(page, id) {
 test('names and roles follow the signal, over several pages', async () => {
   const page = await open();
   const { client } = page;
+  client.people.loadAll();
   page.gateway.tell({ event: 'person', user: 'ana' });
   await page.wait(1000);
   await page.answer('people', { people: [{ user: 'ana', admin: true }], next: 7, index: 101 });
@@ -107,7 +108,7 @@ test('mentions and private messages wait for the user, but not in a muted conver
   page.gateway.tell(counted(102, { unread: 2, mentions: 1, last: 102 }), counted(103, { with: 'caio', unread: 1, last: 103 }));
   assert.deepEqual([page.client.waiting(), page.client.waiting('@caio')], [2, 1]);
   await page.wait(100);
-  await page.answer('preferences', { conversations: [{ channel: 'geral', level: 'none' }] });
+  await page.answer('full_preferences', { conversations: [{ channel: 'geral', level: 'none' }] });
   assert.equal(page.client.waiting(), 1);
 });
 

@@ -48,21 +48,19 @@ test('a page reloads only once the other version is whole on the device', async 
   assert.equal(await reloads(() => 'new', { refresh: (asked) => (asked > 30 ? { version: 'new' } : {}) }), 1);
 });
 
-test('only cluster version 1 is too old for the page, which learns by itself when an upgrade is finished', async () => {
+test('the page learns by itself when an upgrade is finished, and which services that brings', async () => {
   const page = await Session.open();
   const { features } = page.client;
-  const version = (cluster_version) => ({ cluster_version, supported_version: 3 });
   const failure = { event: 'answer', outcome: 'failed', reason: 'unavailable' };
-  for (const [answer, isTooOld, isUpgrading] of [
+  for (const [answer, isUpgrading, isOffered] of [
     [failure, false, false],
-    [version(1), true, true],
-    [failure, true, true],
-    [version(2), false, true],
-    [version(3), false, false],
+    [{ cluster_version: 5, supported_version: 6, services: [] }, true, false],
+    [failure, true, false],
+    [{ cluster_version: 6, supported_version: 6, services: ['admission'] }, false, true],
   ]) {
     await page.answer('features', answer);
-    assert.deepEqual([features.isTooOld, features.isUpgrading], [isTooOld, isUpgrading]);
-    await page.wait(isTooOld ? 3000 : 30_000);
+    assert.deepEqual([features.isUpgrading, features.offers('admission')], [isUpgrading, isOffered]);
+    await page.wait(30_000);
   }
 });
 

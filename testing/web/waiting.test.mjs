@@ -99,7 +99,7 @@ test('a write that may have arrived is checked, whatever the clock says, and sen
 test('where the chat cannot say, an old write waits for the user', async () => {
   const { page } = await reopenAfter((client) => client.say(ID, 'oi'));
   page.clock.now += 2 * DAY;
-  await page.answer('receipt', refused('upgrade_unfinished'));
+  await page.answer('receipt', refused('denied'));
   assert.deepEqual([page.open('publish'), outboxOf(page)], [[], ['expired']]);
 });
 
@@ -248,8 +248,7 @@ test('a message that was shown as too old is settled with its correction if it h
       client.actions.correct(client.connection.outbox.writes[0], 'olá');
     });
     page.clock.now += 2 * DAY;
-    await page.answer('receipt', refused('upgrade_unfinished'));
-    await page.answer('features', { cluster_version: 4, services: ['receipt'] });
+    await page.answer('receipt', refused('denied'));
     await page.answer('receipt', receipt);
     assert.deepEqual([page.open('publish'), outboxOf(page)], [[], left]);
   }

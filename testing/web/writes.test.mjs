@@ -89,9 +89,9 @@ test('the page offers what the servidor allows', async () => {
 
 test('a shown conversation gets the rights of a new cluster version', async () => {
   const { page, client, conversation } = await open();
-  await page.answer('features', { cluster_version: 2, supported_version: 3 });
+  await page.answer('features', { cluster_version: 5, supported_version: 6 });
   await page.wait(30_000);
-  await page.answer('features', { cluster_version: 3, supported_version: 3 });
+  await page.answer('features', { cluster_version: 6, supported_version: 6 });
   await page.answer('messages', { index: 101, messages: [], may: { ...may, here: ['post', 'rename'] } });
   assert.ok(client.may(conversation, 'rename'));
 });

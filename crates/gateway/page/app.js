@@ -19,7 +19,6 @@ import { sharing } from './elements/sharing.js';
 import { announceOutcome } from './elements/sso.js';
 import { watchUncalled } from './elements/uncalled.js';
 import { UnsentBar } from './elements/unsent.js';
-import { upgradeRequest } from './elements/upgrade.js';
 import { senderOf, watchOutbox } from './background.js';
 import { deviceOf, eraseCopy, eraseSidebar, isSameAccount, loadCopy } from './device-copy.js';
 import { h } from './dom.js';
@@ -240,13 +239,6 @@ function showChat(who, isNewcomer = false, copy = undefined) {
     history.replaceState(null, '', location.pathname + location.search);
     end({ note: t.login.loggedOutOffline });
   });
-  client.addEventListener('change', () => {
-    if (client.features.isTooOld) return void (page.isConnected && show(upgradeRequest()));
-    if (page.isConnected) return;
-    // The upgrade is finished. A new client repeats the reads that the chat has refused.
-    stop();
-    showChat(who, isNewcomer);
-  }, { signal });
   // The steps of the setup take the place of the whole chat.
   addEventListener('hashchange', () => {
     if (isSettingUp === (client.admin && isAtSetup())) return void client.changed();

@@ -13,7 +13,7 @@ export function shareTimeZone(client, signal) {
   let shared = '';
   client.addEventListener('change', () => {
     // A hidden page may be on a computer that was left at home.
-    if (document.hidden || shared === clockVersion() || !client.features.offers('time_zone')) return;
+    if (document.hidden || shared === clockVersion() || !client.features.hasAnswer) return;
     shared = clockVersion();
     // The chat may not know the zone, which the user cannot help.
     share(client).catch(() => {});

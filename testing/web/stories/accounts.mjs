@@ -135,29 +135,3 @@ test('the audit trail of a channel is read page by page', LONG, async (context) 
   await showsTrail(admin, all);
   await admin.waitForSelector('papo-audit [name=more]', { state: 'hidden' });
 });
-
-test('a chat without the services for guests and leaving offers none of them, and still removes and readmits', LONG, async (context) => {
-  const [admin, page] = [await arriveAsAdmin(context, 'Veterana'), await arrive(context, 'Veterano')];
-  const missing = ['guest', 'deactivate', 'reactivate', 'departure', 'delete_messages', 'email', 'audit', 'audit_trail', 'notices', 'refused_logins',
-    'doubles', 'end_sessions', 'review', 'named_invitations'];
-  const asked = [];
-  await admin.routeWebSocket('**/chat', (socket) => {
-    const gateway = socket.connectToServer();
-    socket.onMessage((text) => asked.push(JSON.parse(text).service) && gateway.send(text));
-    gateway.onMessage((text) => socket.send(text.replace(/(?<="services":)\[.*?\]/, (all) => JSON.stringify(JSON.parse(all).filter((one) => !missing.includes(one))))));
-  });
-  await admin.reload();
-  await informed(admin);
-  await go(admin, '#/convites');
-  await admin.waitForSelector('papo-links [name=create]');
-  assert.equal(await admin.locator('[name=guests]:visible, [data-section=auditoria]').count(), 0);
-  await go(admin, '#/administracao/pessoas');
-  await manage(admin, 'Veterano', 'remove');
-  assert.deepEqual(await admin.$$eval('dialog .menu button', (all) => all.map(({ name }) => name)), ['appoint', 'reset', 'remove', 'delete']);
-  await conclude(admin);
-  await page.waitForSelector('papo-login');
-  await admin.waitForSelector('[data-user=Veterano] .is-past');
-  await manage(admin, 'Veterano', 'readmit');
-  await arrive(context, 'Veterano', {}, await admin.inputValue('[name=personal-link]'));
-  assert.deepEqual(asked.filter((service) => missing.includes(service)), []);
-});

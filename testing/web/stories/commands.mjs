@@ -66,7 +66,7 @@ test('the habits of Slack lead to what Papo has, and none is published', async (
   await inspect(phone, 'commands-pause');
   await dismiss(phone, '[name=hour]');
   await run(desk, '/mute', 'is muted');
-  assert.deepEqual((await ask(desk, 'preferences')).conversations, [{ channel: 'old habits', level: 'none' }]);
+  assert.deepEqual((await ask(desk, 'full_preferences')).conversations, [{ channel: 'old habits', level: 'none' }]);
   await run(desk, '/mute #Old Habits', 'not muted');
   await run(desk, '/star', 'is a favourite');
   await refuse(desk, '/who broke it', 'nothing after');

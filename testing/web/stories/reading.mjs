@@ -165,7 +165,7 @@ test('a reminder shows on all devices, times follow the zone, and the day leads 
 
   await desk.reload();
   await desk.waitForSelector(message('contract'));
-  await desk.waitForFunction(() => document.querySelector('papo-chat').client.features.offers('message_at'));
+  await desk.waitForFunction(() => document.querySelector('papo-chat').client.features.hasAnswer);
   await desk.focus('.day-label');
   await desk.keyboard.press('Enter');
   await inspect(desk, 'reading-dates');

@@ -14,10 +14,10 @@ const texts = t.accounts.deletion;
  * What an account writes while its messages are being deleted would stay. But a deactivation also hits the person's other accounts.
  * @param {Client} client @param {string} user @returns {Promise<boolean>}
  */
-async function shouldDeactivate({ connection, features, people }, user) {
+async function shouldDeactivate({ connection, people }, user) {
   const { removed, bot } = people.get(user) ?? {};
   if (removed) return false;
-  if (bot || !features.offers('doubles')) return true;
+  if (bot) return true;
   const { doubles } = await connection.ask('doubles', { person: user });
   return !doubles.some((/** @type {{confirmed?: boolean}} */ pair) => pair.confirmed);
 }
@@ -29,11 +29,10 @@ async function shouldDeactivate({ connection, features, people }, user) {
 export async function deleteAccount(client, user, words = t.team.manage) {
   client.requireConnection();
   const name = client.people.inFull(user);
-  const isOffered = client.admin && client.features.offers('delete_messages');
-  const deactivates = isOffered && await shouldDeactivate(client, user);
+  const deactivates = client.admin && await shouldDeactivate(client, user);
   const withMessages = h('input', { type: 'checkbox', name: 'with-messages' });
   const hint = deactivates ? `${texts.hint} ${texts.deactivates}` : texts.hint;
-  const offer = isOffered ? checkbox(withMessages, texts.withMessages, hint) : h('p', { class: 'hint' }, texts.askAdministrator);
+  const offer = client.admin ? checkbox(withMessages, texts.withMessages, hint) : h('p', { class: 'hint' }, texts.askAdministrator);
   const progress = h('p', { class: 'warning deletion-progress', role: 'status' });
   const closing = new AbortController();
 

@@ -35,7 +35,7 @@ export class AccountNotices extends View {
     });
     this.hidden = !rows.length;
     const wasRecovered = this.client.accountNews.notices.some(({ kind }) => kind === 'sessions_ended');
-    this.#review.hidden = !wasRecovered || !this.client.features.offers('review');
+    this.#review.hidden = !wasRecovered;
     reconcile(this.#list, rows, {
       key: ({ key }) => key,
       create: ({ time, text, terms }) => h('li', null, text, ' ', h('time', { dateTime: time }, `(${momentText(time)})`), ' ',

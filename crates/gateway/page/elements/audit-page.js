@@ -134,9 +134,8 @@ class Audit extends View {
     this.#isFiltered = Object.values(filters).some(Boolean);
     this.#offerClearing();
     this.#trail?.close();
-    const { connection, features } = this.client;
-    const service = features.offers('audit_trail') ? 'audit_trail' : 'audit';
-    this.#trail = new AuditTrail({ ask: connection.ask.bind(connection), changed: () => this.update() }, filters, service);
+    const { connection } = this.client;
+    this.#trail = new AuditTrail({ ask: connection.ask.bind(connection), changed: () => this.update() }, filters);
     this.#trail.more();
   }
 

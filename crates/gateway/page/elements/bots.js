@@ -30,8 +30,7 @@ class Bots extends SecretsView {
     return [section({ title: texts.title, hint: texts.hint },
       this.drawNote(),
       may_create_bot && keep('create', creation),
-      may_create_bot && this.client.features.offers('command')
-        && button([icon('plus'), t.bots.setUp], () => this.#open(''), '', { name: 'set-up-bot', 'aria-haspopup': 'dialog' }),
+      may_create_bot && button([icon('plus'), t.bots.setUp], () => this.#open(''), '', { name: 'set-up-bot', 'aria-haspopup': 'dialog' }),
       this.answer && !may_create_bot && h('p', null, texts.onlyAdmins),
       may_create_bot && !rows.length && h('p', { class: 'hint' }, texts.none),
       rows.length > 0 && h('ul', { class: 'row-list ruled bots' }, rows),

@@ -142,12 +142,12 @@ export class ChatPage extends View {
   /** Returns to the last conversation, unless something calls the user. Opening it earlier would mark it as read. @param {string} last */
   #resume(last) {
     const { client } = this;
-    const { markers, connection, features } = client;
+    const { markers, connection } = client;
     const id = placeOfAddress(last)?.id;
     // The device's copy has nothing that calls the user.
     const isHarmless = !!id && client.copy.has(client.store.get(id)) && client.waiting() === 0;
     if (!markers.hasAnswer && !isHarmless && ['connecting', 'online'].includes(connection.state)) return;
-    const staysHere = client.waiting() > 0 && markers.hasAnswer && features.hasActivity;
+    const staysHere = client.waiting() > 0 && markers.hasAnswer;
     // Navigating closes dialogs.
     if (document.querySelector('dialog[open]')) {
       this.#last = undefined;
@@ -164,7 +164,7 @@ export class ChatPage extends View {
     const { client } = this;
     const isUntouched = location.hash === this.#guess && !document.querySelector('dialog[open]');
     this.#guess = undefined;
-    if (!isUntouched || !client.waiting() || !client.features.hasActivity) return;
+    if (!isUntouched || !client.waiting()) return;
     // The next drawing would mark the conversation as read.
     client.show(null);
     redirect(HOME);
@@ -188,7 +188,7 @@ export class ChatPage extends View {
     const { admin, guest, people, features } = this.client;
     const admins = !admin && location.hash === INVITATIONS && people.admins().map(({ user }) => people.label(user));
     const isAdministration = location.hash === AUDIT || location.hash.startsWith(ADMIN);
-    return [admin, guest, admins, features.hasActivity, isAdministration && features.offers('audit')].join();
+    return [admin, guest, admins, isAdministration && features.offers('suspensions')].join();
   }
 
   /** Shows what the address selects. */
@@ -261,15 +261,15 @@ export class ChatPage extends View {
     if (isSearch(location.hash)) return Object.assign(new SearchPage(), { client, leave: () => this.#leaveSearch() });
     switch (list ?? location.hash) {
       case ACTIVITY:
-        return client.features.hasActivity ? new ActivityPage(client) : undefined;
+        return new ActivityPage(client);
       case UNREADS:
-        return client.features.hasActivity ? new UnreadsPage(client) : undefined;
+        return new UnreadsPage(client);
       case PRIVATE:
         return new PrivatePage(client);
       case THREADS:
         return new ThreadsPage(client);
       case SAVED:
-        return client.features.hasActivity ? savedPage(client) : undefined;
+        return savedPage(client);
       case CHANNELS:
         return client.guest ? undefined : channelsPage(client);
       case PEOPLE:

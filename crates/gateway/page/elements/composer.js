@@ -160,7 +160,7 @@ export class Composer extends View {
     const typing = t.composer.typing(client.presence.typing(conversation, thread).map((user) => isolate(client.people.label(user))));
     redraw(this.#typing, [...statusLines(this.destination), typing].filter(Boolean).join(' · '));
     this.#shortcuts.hidden = !client.apps.shortcuts('global').length;
-    this.#also.hidden = !client.features.hasActivity || (!!conversation.may && !client.may(conversation, 'post'));
+    this.#also.hidden = !!conversation.may && !client.may(conversation, 'post');
     if (this.#also.hidden) this.#alsoBox.checked = false;
     redraw(this.#alsoText, isRoom(conversation) ? t.activity.threads.alsoTo(labelOf(conversation)) : t.activity.threads.alsoToConversation);
     this.#uncalled.update(client, conversation, !!this.timeline && thread === client.store.panel?.thread, () => isTouch() || textarea.focus());

@@ -20,9 +20,9 @@ const texts = t.logins.doubles;
  * @param {import('../logic/client.js').Client} client @param {string} person @returns {Promise<HTMLElement[]>}
  */
 export async function twinWarnings(client, person) {
-  const { connection, features, people } = client;
+  const { connection, people } = client;
   /** @type {Pair[]} */
-  const pairs = features.offers('doubles') ? (await connection.ask('doubles', { person })).doubles : [];
+  const pairs = (await connection.ask('doubles', { person })).doubles;
   return pairs.flatMap(({ user, other, confirmed }) => {
     const twin = people.get(user) === people.get(person) ? other : user;
     const describe = confirmed && twin !== client.user ? texts.goesToo : texts.stays;
@@ -45,8 +45,8 @@ export class Doubles extends Review {
   }
 
   update() {
-    const { people, features } = this.client;
-    if (features.offers('doubles') && this.#version !== people.version) {
+    const { people } = this.client;
+    if (this.#version !== people.version) {
       this.#version = people.version;
       this.#refresh();
     }

@@ -32,10 +32,8 @@ export class FactorSettings extends View {
     if (!enabled && !available) return [section({ ...caption, hint: texts.needsPassword })];
     if (!enabled) return [section({ ...caption, hint: t.preferences.factorHint, action: this.#button('factor-on', texts.setUp, () => this.#turnOn()) })];
     const turnOff = () => askCode((code) => askSession('disable_second_factor', { code }), texts.disableTitle);
-    // Chats take the password here since the cluster version that brought `drop_password`.
-    const takesPassword = !recovery_codes_left && this.client.features.offers('drop_password');
     return [section({ ...caption, hint: texts.isOn(recovery_codes_left), action: this.#button('factor-off', texts.disable, turnOff) },
-      takesPassword && this.#button('factor-off-by-password', t.logins.factor.byPassword, turnOffByPassword))];
+      !recovery_codes_left && this.#button('factor-off-by-password', t.logins.factor.byPassword, turnOffByPassword))];
   }
 
   /** @param {string} name @param {string} label @param {() => Promise<unknown>} change @returns {HTMLElement} */

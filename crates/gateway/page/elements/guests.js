@@ -45,15 +45,12 @@ export class GuestOptions extends View {
   }
 
   update() {
-    this.hidden = !this.client.features.offers('guest') && !this.#box.checked;
     this.#fields.hidden = this.#fields.disabled = !this.#box.checked;
   }
 
   /** The keys to add to `invitation_link`. Throws what the user must correct. @returns {object} */
   keys() {
     if (!this.#box.checked) return {};
-    // In both cases the link would make full members: an older servidor ignores these keys.
-    if (!this.client.features.offers('guest')) throw complaint(t.errorText({ reason: 'upgrade_unfinished' }));
     if (!this.#channels.size) throw complaint(texts.needsChannel);
     return { guest_of: [...this.#channels], guest_until: timeOn(this.#end, END_OF_DAY) };
   }

@@ -54,11 +54,11 @@ export class Home extends View {
   }
 
   render() {
-    const { people, user, guest, admin, features } = this.client;
+    const { people, user, guest, admin } = this.client;
     const texts = t.team.home;
     const { isKnown, hasChannel, hasCompany, isMember, isNew } = this.#findState();
     const hasLists = isKnown && !guest && (hasChannel || hasCompany) && !(this.isInSidebar && isMember);
-    const lacksAdmin = isNew && !admin && features.offers('setup') && !people.admins().length;
+    const lacksAdmin = isNew && !admin && !people.admins().length;
     if (this.isInSidebar) this.hidden = !this.isNeeded && !hasLists;
     if (this.hidden) return [];
     const title = isNew || !isMember ? texts.greeting(people.inSentence(user)) : t.welcome.title;

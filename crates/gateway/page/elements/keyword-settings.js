@@ -22,8 +22,7 @@ export class KeywordSettings extends View {
 
   /** @returns {HTMLElement[]} */
   render() {
-    const { preferences, features } = this.client;
-    if (!features.offers('keywords')) return [];
+    const { preferences } = this.client;
     const chips = preferences.keywords.all.map((keyword) =>
       button([h('bdi', null, keyword), icon('close')], () => this.#remove(keyword), '', { 'aria-label': texts.remove(keyword) }));
     return [section({ title: texts.title, hint: texts.hint, level: 'h3' },

@@ -96,7 +96,7 @@ const ACTIONS = { rename, announcements: openAnnouncements, transfer, archive, u
 
 /** The setting for an action, if the user may take it. @param {Client} client @param {Conversation} channel @param {keyof typeof ACTIONS} service @returns {HTMLElement | false} */
 function actionSection(client, channel, service) {
-  const isAllowed = service === 'announcements' ? client.features.offers(service) && client.may(channel, 'rename') : client.may(channel, service);
+  const isAllowed = client.may(channel, service === 'announcements' ? 'rename' : service);
   if (!isAllowed) return false;
   const press = () => client.attempt(ACTIONS[service](client, channel));
   // A button's label must contain its visible word.

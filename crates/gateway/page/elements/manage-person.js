@@ -45,7 +45,6 @@ export function accountFacts({ people }, { user, removed, unclaimed, bot, owner,
 
 /** Opens a dialog with what the user may do with an account. @param {Client} client @param {string} user @returns {HTMLDialogElement} */
 export function openManagement(client, user) {
-  const { features } = client;
   const person = client.people.get(user) ?? { user };
   const { admin, by_operator, removed, bot, guest, unclaimed, second_factor } = person;
   const texts = t.team.manage;
@@ -56,20 +55,19 @@ export function openManagement(client, user) {
   const actions = /** @type {const} */ ([
     ['appoint', 'shield', isMember && isActive && !guest && !unclaimed, appoint],
     ['dismiss', 'shield', admin && !isProtected, dismiss],
-    ['makeGuest', 'person', isMember && isActive && !guest && features.offers('guest'), editGuest],
+    ['makeGuest', 'person', isMember && isActive && !guest, editGuest],
     ['guestUntil', 'clock', guest && isActive, editGuest],
     ['makeMember', 'people', guest && isActive, makeMember],
-    ['email', 'mail', !bot && features.offers('email'), editEmail],
+    ['email', 'mail', !bot, editEmail],
     ['reset', 'key', isMember && isActive && !isProtected && !unclaimed, showLink('reset')],
     ['claim', 'link', isMember && isActive && unclaimed, showLink('claim')],
     ['mailInvitation', 'send', isMember && isActive && unclaimed && person.email && client.mail.state.enabled, inviteAccount],
-    // Administrators may do this since the cluster version that brought `end_sessions`.
-    ['resetFactor', 'lock', isMember && !isProtected && second_factor && features.offers('end_sessions'), resetFactor],
-    ['endSessions', 'close', !bot && !unclaimed && features.offers('end_sessions'), endSessions],
-    ['review', 'search', !unclaimed && features.offers('review'), review],
-    ['readmit', 'check', removed && !bot, features.offers('reactivate') ? reactivate : showLink('readmit')],
-    ['remove', 'leave', isActive && !isSelf && (!admin || features.offers('deactivate')), deactivate],
-    ['deleteMessages', 'trash', isMember && !isProtected && features.offers('delete_messages'), deleteMessages],
+    ['resetFactor', 'lock', isMember && !isProtected && second_factor, resetFactor],
+    ['endSessions', 'close', !bot && !unclaimed, endSessions],
+    ['review', 'search', !unclaimed, review],
+    ['readmit', 'check', removed && !bot, reactivate],
+    ['remove', 'leave', isActive && !isSelf, deactivate],
+    ['deleteMessages', 'trash', isMember && !isProtected, deleteMessages],
     ['delete', 'trash', isMember && !isProtected, deleteAccount],
   ]);
   const error = h('p', { class: 'error', role: 'alert' });
@@ -148,11 +146,10 @@ function makeMember(client, user) {
 /** @type {Action} */
 async function endSessions(client, user) {
   const [name, texts] = [client.people.inFull(user), t.logins.sessions];
-  const suspends = client.features.offers('review');
-  const question = { title: texts.title(name), text: suspends ? `${texts.text} ${t.recovery.suspends}` : texts.text, action: t.team.manage.endSessions };
+  const question = { title: texts.title(name), text: `${texts.text} ${t.recovery.suspends}`, action: t.team.manage.endSessions };
   if (!(await askAndSend(client, question, 'end_sessions', { user }, texts.done(name)))) return false;
   // Whoever ends their own sessions is offered the review after their next login.
-  if (suspends && user !== client.user) await review(client, user);
+  if (user !== client.user) await review(client, user);
   return true;
 }
 
@@ -188,13 +185,13 @@ async function resetFactor(client, user) {
 
 /** @type {Action} */
 async function deactivate(client, user) {
-  const { connection, features, people } = client;
+  const { connection, people } = client;
   const [name, texts] = [people.inFull(user), t.accounts.deactivate];
   client.requireConnection();
-  const handover = features.offers('departure') && drawHandover(people, user, await connection.ask('departure', { person: user }));
+  const handover = drawHandover(people, user, await connection.ask('departure', { person: user }));
   const twins = await twinWarnings(client, user);
   return ask({ title: texts.title(name), text: texts.text, action: t.team.manage.remove, isDangerous: true }, [...twins, handover], async () => {
-    await connection.ask(features.offers('deactivate') ? 'deactivate' : 'remove', { user });
+    await connection.ask('deactivate', { user });
     client.notice(() => texts.done(name));
   }).isDone;
 }
@@ -207,8 +204,7 @@ async function reactivate(client, user) {
   const question = { title: texts.title(name), text: `${texts.text} ${texts[login]}`, action: t.team.manage.readmit, isSafe: true };
   if (!(await askAndSend(client, question, 'reactivate', { user }, texts.done(name)))) return false;
   if (login !== 'byLink') return true;
-  // Reactivated people can be mailed since the cluster version that brought `free_handle`.
-  const canMail = !!email && !!client.mail.state.enabled && client.features.offers('free_handle');
+  const canMail = !!email && !!client.mail.state.enabled;
   return (canMail && await inviteAccount(client, user)) || showLink('reset')(client, user);
 }
 
@@ -219,7 +215,7 @@ function deleteMessages(client, user) {
   return askAndSend(client, question, 'delete_messages', { user }, texts.done(name));
 }
 
-/** An invitation for an account's name sets a new password, and ends a removal. @param {'reset' | 'readmit' | 'claim'} purpose @returns {Action} */
+/** An invitation for an account's name sets a new password. @param {'reset' | 'claim'} purpose @returns {Action} */
 const showLink = (purpose) => async (client, user) => {
   const { invitation } = await client.connection.ask('invitation', { for: user }).catch((failure) => Promise.reject(whyNoInvitation(client, failure)));
   const texts = t.team.manage;

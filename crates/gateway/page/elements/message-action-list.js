@@ -52,7 +52,7 @@ export function allows(timeline, action, entry) {
     case 'more':
       return MENU.some(([item]) => allows(timeline, item, entry));
     case 'unread':
-      return client.features.hasActivity && conversation.joined && !!entry.link && !entry.deleted;
+      return conversation.joined && !!entry.link && !entry.deleted;
     case 'copy':
       return !!entry.text;
     case 'who':

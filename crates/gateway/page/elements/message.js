@@ -135,7 +135,7 @@ function drawMessage(row, client) {
   const picture = client.people.hasAccount(entry) ? client.people.pictureOf(from) : undefined;
   const isWaiting = !!write && client.held.isWaiting(write);
   const files = write?.isHeld ? client.uploads.inWrite(write).flatMap(({ info }) => info ?? []) : entry.files;
-  const canRemove = client.features.hasActivity && client.may(client.store.get(entry.id), 'delete', entry);
+  const canRemove = client.may(client.store.get(entry.id), 'delete', entry);
   // The line of the waiting action says the same.
   const isSaving = !row.remindAt && waitingOn(entry, client).some(({ request }) => request.service === 'save');
   // The message's own text names its controls, for clients that do not draw them.

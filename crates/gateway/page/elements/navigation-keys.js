@@ -15,23 +15,23 @@ import { openStatus } from './status-dialog.js';
 
 /** A shortcut that has no action now is left to the browser. @param {Client} client @returns {Record<import('../logic/keys.js').Shortcut, false | (() => unknown)>} */
 function actionsOf(client) {
-  const { store, reading, features: { hasActivity } } = client;
+  const { store, reading } = client;
   const shown = !!store.shown && store.get(store.shown);
   const list = listOfAddress();
   return {
     switcher: () => openSwitcher(client),
     search: () => openSearch(client),
     searchHere: shown && (() => searchIn(client, shown)),
-    unreads: hasActivity && (() => goTo(UNREADS)),
-    activity: hasActivity && (() => goTo(ACTIVITY)),
+    unreads: () => goTo(UNREADS),
+    activity: () => goTo(ACTIVITY),
     threads: () => goTo(THREADS),
-    saved: hasActivity && (() => goTo(SAVED)),
+    saved: () => goTo(SAVED),
     private: () => goTo(PRIVATE),
     write: () => openPeople(client),
     channels: !client.guest && (() => goTo(CHANNELS)),
     people: () => goTo(PEOPLE),
     details: shown && (() => openDetails(client, shown)),
-    status: hasActivity && (() => openStatus(client)),
+    status: () => openStatus(client),
     settings: () => openSettings(client),
     firstUnread: shown && (() => reading.visits.get(store.panel ?? shown.feed)?.jumpToUnread()),
     closePanel: shown && !!(list ?? store.panel) && (() => goBack(list ?? routeTo(shown.id))),

@@ -112,8 +112,7 @@ export class ChannelDefault extends View {
 
   /** @returns {HTMLElement[]} */
   render() {
-    const { preferences, features } = this.client;
-    if (!features.offers('notify_default')) return [];
+    const { preferences } = this.client;
     const { title, hints, exceptions } = texts.channels;
     const chosen = this.#saver.isBusy ? this.#wanted : preferences.channelDefault;
     const options = LEVELS.map((level) => [level, texts.levels[level]]);

@@ -82,7 +82,7 @@ export class Panel extends View {
     const { client } = this;
     const { feed } = this.timeline;
     const { thread, loaded } = feed;
-    if (!thread || loaded !== 'yes' || !this.#conversation.joined || !client.features.hasActivity) return false;
+    if (!thread || loaded !== 'yes' || !this.#conversation.joined) return false;
     const texts = t.activity.threads;
     const content = isFollowing(client, feed) ? [icon('bellOff'), texts.unfollow] : [icon('bell'), texts.follow];
     return button(content, () => toggleFollowing(client, this.#conversation.id, feed), 'quiet', { name: 'follow', title: texts.followHint });

@@ -114,10 +114,8 @@ class PersonCard extends View {
 
   /** @returns {Promise<void>} */
   async #loadZone() {
-    const { connection, features } = this.client;
-    if (!features.offers('local_time')) return;
     // The card is of use without the time.
-    const answer = await connection.ask('local_time', { person: this.#user }).catch(() => undefined);
+    const answer = await this.client.connection.ask('local_time', { person: this.#user }).catch(() => undefined);
     this.#zone = answer?.time_zone;
     this.update();
   }

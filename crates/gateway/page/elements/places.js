@@ -46,7 +46,7 @@ const countOf = ({ count }) => badge(count, true, t.sidebar.unread(count));
 export class PlaceRows extends View {
   render() {
     const { activity, unreads, threads, saved } = placesOf(this.client);
-    const places = this.client.features.hasActivity ? [activity, unreads, threads, saved] : [threads];
+    const places = [activity, unreads, threads, saved];
     // The bare address shows Activity beside the sidebar.
     const shown = document.querySelector('papo-activity') ? ACTIVITY : listOfAddress();
     const rows = places.map((place) => row({ ...place, end: countOf(place), isCurrent: shown === place.href, isUnread: place.isUnread ?? place.count > 0 }));
@@ -62,11 +62,11 @@ export class BottomBar extends View {
     const tabs = [
       { href: '#/', title: t.frame.home, symbol: 'home', count: 0 },
       places.private,
-      this.client.features.hasActivity && places.activity,
+      places.activity,
       { href: addressOfSearch(this.client.search.order), title: t.search.submit, symbol: 'search', count: 0 },
     ];
     const shown = isTab(location.hash) && location.hash.length > 2 ? location.hash : '#/';
-    const links = tabs.map((tab) => tab && h('a', { href: tab.href, 'aria-current': shown === tab.href ? 'page' : null },
+    const links = tabs.map((tab) => h('a', { href: tab.href, 'aria-current': shown === tab.href ? 'page' : null },
       icon(tab.symbol), h('span', { class: 'name' }, tab.title), countOf(tab)));
     return [h('nav', { 'aria-label': t.frame.bar }, links)];
   }

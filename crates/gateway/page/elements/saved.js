@@ -20,7 +20,7 @@ const weekday = timeFormat({ weekday: 'short', hour: 'numeric', minute: '2-digit
 
 /** The items of a message's menu. @param {Client} client @param {Entry} entry @returns {HTMLElement[]} */
 export function savingItems(client, entry) {
-  if (!client.features.hasActivity || !entry.link || entry.deleted) return [];
+  if (!entry.link || entry.deleted) return [];
   const saving = client.saved.of(entry.index);
   const toggle = saving
     ? menuItem('unsave', 'bookmark', texts.unsave, () => save(client, entry, { remove: true }, texts.removed))

@@ -98,18 +98,18 @@ export class SearchPage extends View {
 
   update() {
     const { client } = this;
-    const { query, hits, isLoading, hasMore, failure, indexing, canRank, isCutShort, isByRelevance } = client.search;
+    const { query, hits, isLoading, hasMore, failure, indexing, isCutShort, isByRelevance } = client.search;
     // The switcher can start a search while this page is open.
     if (query !== this.#query && query !== this.#input.value.trim()) this.#input.value = query;
     this.#query = query;
     setText(this.#status, this.#outcome());
     this.#status.classList.toggle('error', !!failure);
     this.#retry.hidden = !failure;
-    this.#order.hidden = !canRank || !query;
+    this.#order.hidden = !query;
     for (const radio of this.#order.querySelectorAll('input')) radio.checked = radio.value === (isByRelevance ? 'relevance' : 'date');
     const caveats = [indexing !== undefined && t.search.indexing(indexing), isCutShort && (isByRelevance ? t.search.cutShort : t.search.nearCutShort)];
     setText(this.#caveats, caveats.filter(Boolean).join(' '));
-    setText(this.#helpText, canRank ? `${t.search.helpText} ${t.search.rankingHelp}` : t.search.helpText);
+    setText(this.#helpText, `${t.search.helpText} ${t.search.rankingHelp}`);
     this.#help.hidden = !(this.#wantsHelp ?? (!!query && !hits.length && !isLoading && !failure && !hasMore));
     this.#blank.hidden = !!query || !this.#help.hidden;
     this.#helpButton.ariaExpanded = String(!this.#help.hidden);

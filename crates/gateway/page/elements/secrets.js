@@ -59,12 +59,11 @@ export class SecretsView extends View {
 
   /** @param {Token[]} tokens @returns {Promise<void>} */
   async #markReadTokens(tokens) {
-    const { connection, features } = this.client;
-    if (!tokens.length || 'channel' in this.keys || (features.hasAnswer && !features.offers('read_tokens'))) return;
-    const answer = await connection.ask('read_tokens').catch((failure) => (features.offers('read_tokens') ? Promise.reject(failure) : undefined));
+    if (!tokens.length || 'channel' in this.keys) return;
+    const answer = await this.client.connection.ask('read_tokens');
     for (const token of tokens) {
-      token.onlyReads = answer?.ids.includes(token.id);
-      token.isPaused = answer?.paused?.includes(token.id);
+      token.onlyReads = answer.ids.includes(token.id);
+      token.isPaused = answer.paused?.includes(token.id);
     }
   }
 
@@ -86,7 +85,7 @@ export class SecretsView extends View {
     const texts = t.tokens.token;
     const secret = await this.create('token', { name, bot });
     const command = curlForToken(addressOfPage(), secret, { dst: user, message: t.tokens.hello });
-    const extra = !!bot && this.client.features.offers('command') && drawVariables(secret);
+    const extra = !!bot && drawVariables(secret);
     showSecret({ title: texts.shownTitle(people.inFull(bot ?? user)), warning: texts.once, label: texts.label, secret, command, usage: texts.terminal, extra });
   }
 

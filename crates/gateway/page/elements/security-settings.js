@@ -56,11 +56,11 @@ export class SecuritySettings extends View {
     return [
       !me?.sso_only && !me?.bot && setting(texts.password, button(texts.password.action, () => client.attempt(changePassword(client)), '', { name: 'change-password' })),
       this.#provider && ssoSection(client, this.#provider, this.#isLoginSuspended),
-      features.offers('second_factor') && !me?.bot && keep(`factor ${!me?.sso_only}`, Object.assign(new FactorSettings(), { client })),
-      features.hasAnswer && features.offers('devices') && keep('devices', Object.assign(new DeviceList(), { client })),
+      !me?.bot && keep(`factor ${!me?.sso_only}`, Object.assign(new FactorSettings(), { client })),
+      features.hasAnswer && keep('devices', Object.assign(new DeviceList(), { client })),
       setting(texts.devices, button(texts.devices.action, () => logOut(client, { everywhere: true }), '', { name: 'logout-all' })),
       setting(texts.tokens, button(texts.tokens.action, openTokens, '', { name: 'tokens' })),
-      features.offers('own_messages') && setting(texts.data, h('a', { class: 'button', 'data-action': 'own-data', ...download }, texts.data.action)),
+      setting(texts.data, h('a', { class: 'button', 'data-action': 'own-data', ...download }, texts.data.action)),
     ];
   }
 }

@@ -16,7 +16,7 @@ const texts = t.preferences.menu;
 /** Opens the menu at the user's own name. @param {Client} client @param {HTMLElement} anchor @returns {void} */
 export function openSelfMenu(client, anchor) {
   openMenu(anchor, [
-    client.features.hasActivity && statusItem(client),
+    statusItem(client),
     pauseItem(client, anchor),
     SEPARATOR,
     menuItem('settings', 'gear', t.settings.title, () => openSettings(client)),

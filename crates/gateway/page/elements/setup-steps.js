@@ -42,9 +42,7 @@ export class SetupSteps extends View {
 
   update() {
     const { client } = this;
-    const { connection, directory, team, features } = client;
-    // This is so while an upgrade is unfinished.
-    if (features.offers('people') && !features.offers('team')) return this.#leave();
+    const { connection, directory, team } = client;
     if (connection.state === 'online' && team.hasAnswer && !this.#isReady) this.#askForMissing();
     this.#isReady ||= !!this.#rules && !!this.#admission && !!directory.channels;
     const isInviting = location.hash === INVITING;

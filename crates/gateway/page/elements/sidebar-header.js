@@ -20,14 +20,14 @@ const teamName = ({ team }) => team.name || 'Papo';
 
 /** @param {Client} client @param {Element} anchor */
 function openTeamMenu(client, anchor) {
-  const { admin, guest, features } = client;
+  const { admin, guest } = client;
   openMenu(anchor, [
     !guest && menuItem('channels', 'hash', t.team.channels.title, CHANNELS),
     menuItem('people', 'people', t.team.people.title, PEOPLE),
     !guest && menuItem('invite', 'personAdd', t.frame.invite, INVITATIONS),
     SEPARATOR,
     !guest && menuItem('new-channel', 'plus', t.frame.newChannel, () => openCreation(client, '')),
-    features.hasActivity && menuItem('new-section', 'list', t.arranging.newSection, () => openNewSection(client)),
+    menuItem('new-section', 'list', t.arranging.newSection, () => openNewSection(client)),
     SEPARATOR,
     admin && menuItem('administration', 'shield', t.frame.administration, ADMIN, waitingLogins(client)),
   ], teamName(client));

@@ -15,7 +15,7 @@ export function pressShortcut(event, client, rows) {
   const { key, altKey, shiftKey } = event;
   const step = altKey && STEPS[key];
   // The list of unread messages has its own way to mark all, which spares what has arrived since.
-  const marksAll = key === 'Escape' && shiftKey && !altKey && client.features.hasActivity && listOfAddress() !== UNREADS;
+  const marksAll = key === 'Escape' && shiftKey && !altKey && listOfAddress() !== UNREADS;
   if ((!step && !marksAll) || event.ctrlKey || event.metaKey || document.querySelector('dialog[open]')) return;
   event.preventDefault();
   event.stopPropagation();

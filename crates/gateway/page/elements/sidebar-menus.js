@@ -57,13 +57,13 @@ export async function closeConversation(client, conversation) {
 
 /** @param {Client} client @param {Conversation} conversation @param {HTMLElement} anchor @returns {void} */
 export function openConversationMenu(client, conversation, anchor) {
-  const { preferences, markers, features } = client;
+  const { preferences, markers } = client;
   const { arrangement } = preferences;
   const texts = t.arranging;
   const { favourite, section } = arrangement.of(conversation);
   const { replies, isMuted } = summarize(client, conversation);
   const hasUnread = conversation.unread + replies > 0;
-  const arranges = features.hasActivity && conversation.joined;
+  const arranges = conversation.joined;
   /** @type {Action[]} */
   const moves = arrangement.sections.map(({ id, name }) => (id === section && !favourite
     ? ['back', texts.takeOut(isolate(name)), () => arrangement.move(conversation, 0)]

@@ -80,7 +80,7 @@ export class SidebarSection extends HTMLElement {
     const client = this.#client;
     const { arrangement } = client.preferences;
     this.addEventListener('dragover', (event) => {
-      if (!client.features.hasActivity || !event.dataTransfer?.types.includes(DRAGGED)) return;
+      if (!event.dataTransfer?.types.includes(DRAGGED)) return;
       event.preventDefault();
       this.classList.add('target');
     });

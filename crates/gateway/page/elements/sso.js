@@ -68,7 +68,7 @@ export async function beginConnecting() {
  */
 export function ssoSection(client, { label }, isSuspended) {
   const me = client.people.get(client.user);
-  const mayDrop = me?.sso && !me.sso_only && client.features.offers('drop_password');
+  const mayDrop = me?.sso && !me.sso_only;
   const hint = me?.sso ? t.sso.connected(label) : t.sso.connectHint(label);
   const element = section({ title: t.sso.title, hint, level: 'h3' },
     !me?.sso && isSuspended && warning(t.logins.refusals.login_suspended),

@@ -17,7 +17,7 @@ export class StartPage extends View {
   update() {
     const { client } = this;
     this.#wasCalled ||= client.waiting() > 0;
-    const showsActivity = client.features.hasActivity && (this.#wasCalled || !this.#home.isNeeded);
+    const showsActivity = this.#wasCalled || !this.#home.isNeeded;
     if (showsActivity === !!this.#activity) return;
     this.#home.hidden = showsActivity;
     this.#home.update();

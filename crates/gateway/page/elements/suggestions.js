@@ -106,7 +106,7 @@ function commands({ client, conversation, thread }, begun) {
   /** @type {Record<string, boolean>} */
   const works = {
     call: !!meetingService.template || client.calls.isAvailable, join: !client.guest, leave: isChannel, subject: isChannel, who: isChannel,
-    remind: client.features.offers('schedule'), unmute: !!thread || client.isMuted(conversation),
+    unmute: !!thread || client.isMuted(conversation),
   };
   for (const right of ['invite', 'rename', 'remove', 'archive']) works[right] = client.may(conversation, right);
   const taken = client.commands.all.filter(({ name, bot }) => name.startsWith(begun) && !client.people.get(bot)?.removed);

@@ -26,15 +26,13 @@ function midnightBefore(days) {
  * @param {Client} client @param {Conversation} conversation @param {Date} [time] without one, the very first @returns {Promise<void>}
  */
 async function goToTime(client, conversation, time) {
-  const { connection, features, store } = client;
+  const { connection, store } = client;
   const place = placeOf(conversation);
   client.requireConnection();
-  const found = features.offers('message_at')
-    ? await connection.ask('message_at', { ...place, at: time?.toISOString() })
-    : (await connection.ask('messages', { ...place, after: 0, limit: 1 })).messages[0];
+  const found = await connection.ask('message_at', { ...place, at: time?.toISOString() });
   // The user may have gone elsewhere meanwhile.
   if (store.shown !== conversation.id) return;
-  if (!found?.link) return client.notice(() => texts.empty);
+  if (!found.link) return client.notice(() => texts.empty);
   if (time && Date.parse(found.written) < time.getTime()) client.notice(() => texts.nothingSince);
   goTo(addressOfMessage(found.link, listOfAddress()));
 }
@@ -53,13 +51,12 @@ function askForDate(client, conversation, day) {
 
 /** @param {Client} client @param {Conversation} conversation @param {HTMLElement} anchor its `data-date` is the day that it names, if any */
 export function openDateMenu(client, conversation, anchor) {
-  const hasDates = client.features.offers('message_at');
   const day = new Date(anchor.dataset.date || Date.now());
   const goTo = (/** @type {Date | undefined} */ time) => client.attempt(goToTime(client, conversation, time));
   openMenu(anchor, [
-    ...PRESETS.map(([name, days]) => hasDates && menuItem(name, 'clock', texts[name], () => goTo(midnightBefore(days)))),
+    ...PRESETS.map(([name, days]) => menuItem(name, 'clock', texts[name], () => goTo(midnightBefore(days)))),
     SEPARATOR,
     menuItem('beginning', 'up', texts.beginning, () => goTo(undefined)),
-    hasDates && menuItem('date', 'calendar', texts.choose, () => askForDate(client, conversation, day)),
+    menuItem('date', 'calendar', texts.choose, () => askForDate(client, conversation, day)),
   ], texts.title);
 }

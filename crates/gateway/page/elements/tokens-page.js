@@ -12,7 +12,7 @@ import { nameForm, SecretsView, showSecret } from './secrets.js';
 class Tokens extends SecretsView {
   render() {
     const { title, hint } = t.tokens.token;
-    return [section({ title, hint }, ...this.drawTokens()), this.client.features.offers('read_token') && this.#drawAssistants()];
+    return [section({ title, hint }, ...this.drawTokens()), this.#drawAssistants()];
   }
 
   /** @returns {HTMLElement} */

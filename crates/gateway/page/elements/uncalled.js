@@ -59,19 +59,17 @@ async function call(client, conversation, missed) {
   const { user = '', target } = missed;
   const name = isolate(client.people.label(user));
   const isOutside = !conversation.about?.users.includes(user);
-  const canCall = client.features.offers('mention');
   latest.set(conversation, (latest.get(conversation) ?? []).filter((other) => other !== missed));
   client.changed();
   try {
     if (isOutside) await client.change('invite', conversation.name, { user });
-    if (canCall) await client.connection.ask('mention', { target, user });
+    await client.connection.ask('mention', { target, user });
   } catch (/** @type {any} */ failure) {
     if (failure.reason !== 'no_such_message') latest.set(conversation, [missed, ...(latest.get(conversation) ?? [])]);
     client.changed();
     throw failure;
   }
-  if (!canCall) client.notice((t) => t.writing.newcomer.onlyAdded(name));
-  else client.notice((t) => (isOutside ? t.writing.newcomer.added(name) : t.writing.newcomer.notified(name)));
+  client.notice((t) => (isOutside ? t.writing.newcomer.added(name) : t.writing.newcomer.notified(name)));
 }
 
 /** The note above a conversation's text field. */
@@ -82,7 +80,7 @@ export class UncalledNote {
   update(client, conversation, isShown, done) {
     const hasJoined = (/** @type {Uncalled} */ { user }) => !!user && !!conversation.about?.users.includes(user);
     const all = isShown ? latest.get(conversation) ?? [] : [];
-    const missed = all.filter((one) => !hasJoined(one) || (!one.isScheduled && client.features.offers('mention')));
+    const missed = all.filter((one) => !hasJoined(one) || !one.isScheduled);
     const more = missed.slice(SHOWN).some(({ user }) => user) && h('p', null, t.handles.more);
     const dismiss = () => {
       forgetUncalled(conversation);

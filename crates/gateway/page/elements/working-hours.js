@@ -49,8 +49,7 @@ export function openWorkingHours(client) {
 /** Shows the working hours in the settings. */
 export class WorkingHoursControl extends View {
   render() {
-    const { preferences, features } = this.client;
-    if (!features.hasActivity) return [];
+    const { preferences } = this.client;
     const { title, open, always, only, change } = t.arranging.hours;
     const hours = preferences.workingHours;
     const hint = hours ? only(`${hours.days.map(dayName).join(', ')}, ${hours.start}–${hours.end} (${zoneName(hours.time_zone)})`) : always;

@@ -38,7 +38,7 @@ export class AccountNews {
   /** @returns {Promise<void>} */
   async #fetch() {
     const { connection, features, admin } = this.#client;
-    if (!features.hasAnswer || !features.offers('notices')) return;
+    if (!features.hasAnswer) return;
     try {
       this.notices = (await connection.ask('notices')).notices;
       this.refusedLogins = admin ? (await connection.ask('refused_logins')).logins : [];

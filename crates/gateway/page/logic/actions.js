@@ -137,10 +137,10 @@ export class Actions {
     return true;
   }
 
-  /** Follows the time and the chat's features. */
+  /** Follows the time and the connection. */
   update() {
-    const { connection, features } = this.#client;
-    for (const write of features.offers('receipt') && connection.state === 'online' ? this.#outbox.writes : []) {
+    const { connection } = this.#client;
+    for (const write of connection.state === 'online' ? this.#outbox.writes : []) {
       if (write.failure?.reason === 'expired' && !this.#rechecked.has(write)) this.#recheck(write);
     }
     const young = this.unanswered.find((write) => !write.isHeld && !this.isWaiting(write));

@@ -97,7 +97,7 @@ export class Arrangement {
   async #fetch() {
     const client = this.#client;
     const number = ++this.#fetches;
-    const answer = client.features.hasActivity && await client.connection.ask('sidebar').catch(() => void setTimeout(this.refresh, RETRY));
+    const answer = await client.connection.ask('sidebar').catch(() => void setTimeout(this.refresh, RETRY));
     if (!answer || number < this.#adopted) return;
     this.#adopted = number;
     const known = { sections: answer.sections ?? [], conversations: answer.conversations ?? [] };

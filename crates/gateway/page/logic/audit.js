@@ -1,5 +1,5 @@
 /**
- * An act, as the services `audit` and `audit_trail` report it. Only the latter gives numbers to deleted accounts and channels.
+ * An act, as the service `audit_trail` reports it.
  * @typedef {{index: number, timestamp: string, action: string, by?: string, source: string, user?: string, channels?: string[], days?: number,
  *   until?: string, id?: number, server?: string, version?: number, other?: string, email?: string,
  *   by_number?: number, user_number?: number, channel_number?: number, export?: ExportDetails}} AuditEvent
@@ -24,13 +24,11 @@ export class AuditTrail {
   #isClosed = false;
   #chat;
   #filters;
-  #service;
 
-  /** @param {import('./people.js').Chat} chat @param {object} filters @param {string} [service] */
-  constructor(chat, filters, service = 'audit') {
+  /** @param {import('./people.js').Chat} chat @param {object} filters */
+  constructor(chat, filters) {
     this.#chat = chat;
     this.#filters = filters;
-    this.#service = service;
   }
 
   /** Adds older events. An answer may be short or empty long before the trail ends. @returns {Promise<void>} */
@@ -41,7 +39,7 @@ export class AuditTrail {
     try {
       while (this.hasMore && !this.#isClosed && this.events.length < wanted) {
         this.#chat.changed();
-        const { events, next } = await this.#chat.ask(this.#service, { ...this.#filters, before: this.#before, limit: wanted - this.events.length });
+        const { events, next } = await this.#chat.ask('audit_trail', { ...this.#filters, before: this.#before, limit: wanted - this.events.length });
         this.events.push(...events);
         [this.#before, this.hasMore] = [next, next != null];
       }

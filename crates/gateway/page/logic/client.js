@@ -26,7 +26,6 @@ import { Handles } from './handles/handles.js';
 import { Health } from './health.js';
 import { inquire } from './inquiry.js';
 import { KeptLists } from './kept-lists.js';
-import { LateDetails } from './late-details.js';
 import { LinkedMessages } from './linked.js';
 import { lifetimeOf, spreadFor, staggered } from './long-lists.js';
 import { OwnMail } from './mail/own-mail.js';
@@ -114,7 +113,7 @@ export class Client extends EventTarget {
     /** @type {Connection} */
     const connection = new Connection({
       connect, drawer: this.drawer, positions, listener: (event) => this.#hear(event), inquire: (write) => inquire(this, write),
-      complete: (service, keys) => this.expectations.complete(service, keys), hasChecks: () => this.features.hasChecks,
+      complete: (service, keys) => this.expectations.complete(service, keys),
     });
     this.connection = connection;
     /** @type {Actions} */
@@ -133,14 +132,14 @@ export class Client extends EventTarget {
       this.endings.checkAccounts();
       this.#roles.check();
       this.#checkForDeletedOwner();
-    }, people, (service) => this.features.offers(service), user);
+    }, people, user);
     if (hasManyPeople) this.people.assumeMany();
     this.#lists = new KeptLists((service, keys) => connection.askDirectly(service, keys), (answer) => this.features.confirm(answer));
     connection.divert = (service, keys) => (this.#isLarge ? this.#lists.ask(service, keys) : undefined);
     this.#roles = new RoleWatcher(this, (id) => this.loadRights(id));
     this.directory = new Directory(chat);
     /** @type {CustomEmoji} */
-    this.emoji = new CustomEmoji(chat, () => this.features.offers('custom_emoji'));
+    this.emoji = new CustomEmoji(chat);
     /** @type {Preview} */
     this.preview = new Preview(this);
     const ask = (/** @type {object} */ keys) => connection.ask('messages', { ...keys, all_events: true }).finally(() => this.changed());
@@ -181,8 +180,6 @@ export class Client extends EventTarget {
     this.apps = new Apps(this);
     /** @type {Assistants} */
     this.assistants = new Assistants(this);
-    /** @type {LateDetails} */
-    this.lateDetails = new LateDetails(this);
     /** @type {MessageForms} */
     this.messageForms = new MessageForms(this);
     /** @type {Interactions} */
@@ -226,7 +223,7 @@ export class Client extends EventTarget {
 
   /** Whether the chat is so large that the page saves requests and events where it can. @returns {boolean} */
   get #isLarge() {
-    return this.people.isPartial && this.features.offers('changed_lists');
+    return this.people.isPartial;
   }
 
   /** Whether the user wants no notifications of a conversation. @param {Conversation} conversation @returns {boolean} */
@@ -379,7 +376,7 @@ export class Client extends EventTarget {
     this.#missed = 0;
   }
 
-  /** Fetches what only some cluster versions offer, and what signals announce, which may be lost. */
+  /** Fetches what the first screen can do without, and what signals announce, which may be lost. */
   refreshExtras() {
     this.#refreshAfterLogin();
     this.accountNews.refresh();

@@ -58,22 +58,19 @@ export class Connection {
   #index = 0;
   /** @type {Write | undefined} */
   #sending;
-  /** Whether that write has left with its expectation. */
-  #isChecked = false;
   /** What the chat is being asked about that write. @type {Inquiry | undefined} */
   #inquiry;
   #inquire;
   #complete;
-  #hasChecks;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #resend;
 
   /**
    * @param {{connect: () => Socket, drawer: import('./drawer.js').Drawer, positions?: any, listener: (event: ChatEvent) => void,
-   *   inquire?: (write: Write) => Inquiry | undefined, complete?: (service: string, keys?: object) => object | undefined,
-   *   hasChecks?: () => boolean | undefined}} options `complete` adds what the user saw to a request that is asked
+   *   inquire?: (write: Write) => Inquiry | undefined, complete?: (service: string, keys?: object) => object | undefined}} options
+   *   `complete` adds what the user saw to a request that is asked
    */
-  constructor({ connect, drawer, positions = null, listener, inquire = () => undefined, complete = (_, keys) => keys, hasChecks = () => true }) {
+  constructor({ connect, drawer, positions = null, listener, inquire = () => undefined, complete = (_, keys) => keys }) {
     this.#link = new Link({
       connect,
       opened: (wishes) => this.#resume(wishes),
@@ -85,7 +82,6 @@ export class Connection {
     this.#listener = listener;
     this.#inquire = inquire;
     this.#complete = complete;
-    this.#hasChecks = hasChecks;
     this.positions = positions;
     this.outbox = new Outbox(drawer);
   }
@@ -256,10 +252,7 @@ export class Connection {
   #transmit(write) {
     const { request, isSuperseded } = write;
     this.outbox.markSent(write, this.#index);
-    // Until an upgrade is finished, the inquiry takes the place of the chat's check.
-    const expect = this.#hasChecks() === false ? undefined : request.expect;
-    this.#isChecked = !!expect;
-    this.#send(isSuperseded ? { service: 'withdraw', request_id: request.request_id } : { ...request, expect });
+    this.#send(isSuperseded ? { service: 'withdraw', request_id: request.request_id } : request);
     this.#sendAgainIn(ANSWER_DEADLINE);
   }
 
@@ -351,7 +344,7 @@ export class Connection {
       else this.#judge(write, { outcome: 'failed', reason: write.withdrawn ? 'unchecked' : reason });
       return;
     }
-    if (isPassing || (reason === 'upgrade_unfinished' && this.#isChecked)) {
+    if (isPassing) {
       this.#sendAgainIn(retry_after_ms);
       return;
     }

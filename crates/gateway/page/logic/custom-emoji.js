@@ -24,12 +24,10 @@ export class CustomEmoji {
   /** @type {Promise<void>} */
   #fetching = Promise.resolve();
   #chat;
-  #isOffered;
 
-  /** @param {import('./people.js').Chat} chat @param {() => boolean} isOffered */
-  constructor(chat, isOffered) {
+  /** @param {import('./people.js').Chat} chat */
+  constructor(chat) {
     this.#chat = chat;
-    this.#isOffered = isOffered;
   }
 
   /** For pickers and suggestions. @returns {import('./emoji.js').Emoji[]} */
@@ -79,7 +77,6 @@ export class CustomEmoji {
 
   /** @param {boolean} isAnew @returns {Promise<void>} */
   async #read(isAnew) {
-    if (!this.#isOffered()) return;
     const { version } = this;
     const all = isAnew ? [] : [...this.all];
     let page;

@@ -33,7 +33,7 @@ import { carryControls } from './bots/controls.js';
  * @property {number} [reply_to]
  * @property {boolean} [also_to_channel]  Whether a reply is also among the messages of its conversation.
  * @property {{index: number, user: string, timestamp: string}} [last_reply]
- * @property {string[]} [repliers]  A message without this key has come without its details.
+ * @property {string[]} [repliers]
  * @property {import('./previews/previews.js').LinkPreview} [preview]
  * @property {import('./bots/controls.js').Control[]} [controls]
  * @property {import('./blocks/layout.js').Layout} [layout]  What is shown instead of the text and the controls.

@@ -2,10 +2,6 @@
 const PAUSE = 30_000;
 /** The same while other answers confirm the version. */
 const LONG_PAUSE = 120_000;
-/** The same while the user can only wait. */
-const SHORT_PAUSE = 3000;
-/** The first cluster version that has all services that the page uses. */
-const NEEDED_VERSION = 2;
 
 /** @typedef {{version?: number, services: string[]}} Offer */
 
@@ -31,22 +27,15 @@ export class Features {
     this.#upgraded = upgraded;
   }
 
-  /** Whether the page cannot work until the upgrade is finished. @returns {boolean} */
-  get isTooOld() {
-    return (this.#version ?? NEEDED_VERSION) < NEEDED_VERSION;
+  /** Whether the chat has answered, now or at the visit that left the device's copy. @returns {boolean} */
+  get isKnown() {
+    return this.#version !== undefined;
   }
 
-  /** Whether the chat has activity, saved messages, sections and the other services of cluster version 3. @returns {boolean} */
-  get hasActivity() {
-    return (this.#version ?? 3) >= 3;
-  }
-
-  /** Whether the chat checks `expect`. Undefined until its version is known. @returns {boolean | undefined} */
-  get hasChecks() {
-    return this.#version === undefined ? undefined : this.#version >= 5;
-  }
-
-  /** Whether a service can be used. None can until the first answer. @param {string} service @returns {boolean} */
+  /**
+   * Whether a service of a cluster version after 5 can be used. None can until the first answer. Every chat has those of version 5.
+   * @param {string} service @returns {boolean}
+   */
   offers(service) {
     return this.#services.includes(service);
   }
@@ -82,7 +71,7 @@ export class Features {
     this.#services = answer?.services ?? this.#services;
     this.hasAnswer ||= !!answer;
     this.#isAsking = false;
-    this.#timer = setTimeout(() => this.refresh(), this.isTooOld ? SHORT_PAUSE : PAUSE);
+    this.#timer = setTimeout(() => this.refresh(), PAUSE);
     if (before && before !== this.#version) this.#upgraded();
     this.#chat.changed();
   }

@@ -13,8 +13,8 @@ const PAUSE = 300;
 export function watchFollowing(client) {
   const refresh = throttle(async () => client.store.panel?.loadFollowing(), PAUSE);
   return ({ event, service, target, reply_to, thread = reply_to, from, mentions, write, outcome }) => {
-    const { store: { panel }, user, features } = client;
-    if (!panel?.thread || !features.hasActivity) return;
+    const { store: { panel }, user } = client;
+    if (!panel?.thread) return;
     if (write?.request.service === 'follow' && outcome === 'stored' && write.thread === panel.thread) panel.following = !write.request.remove;
     const takesPart = thread === panel.thread && (from === user || mentions?.includes(user));
     // Nobody follows a thread of which nothing is left.

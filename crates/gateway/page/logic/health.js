@@ -101,9 +101,8 @@ export class Health {
     if (this.#isAsking) return;
     clearTimeout(this.#timer);
     const { admin, features } = this.#client;
-    if (!admin) return this.#enter('asking');
-    // Servidores answer this at every cluster version.
-    if (!features.offers('cluster') && !features.isUpgrading) return this.#enter('asking');
+    // A page that is still making its first connection is not offline.
+    if (!admin || !features.isKnown) return this.#enter('asking');
     this.#isAsking = true;
     await this.#ask();
     this.#isAsking = false;

@@ -1,6 +1,5 @@
 /** What the chat is asked before a write is sent, if the write may have arrived already or may have become needless or wrong. */
-import { changeBetween, fingerprintOf } from './expectations/expectation.js';
-import { identitiesIn, namesOf } from './expectations/identities.js';
+import { fingerprintOf } from './expectations/expectation.js';
 import { isMessage } from './pending.js';
 import { UNDECIDED } from './request-error.js';
 
@@ -17,19 +16,12 @@ const LARGEST_PAGE = 200;
  * @returns {Promise<Verdict | undefined> | undefined} Without a verdict, the write is sent. The promise fails if it is worth asking again.
  */
 export function inquire(client, write) {
-  const { connection, features } = client;
   /** @type {(typeof askWhetherSaved)[]} */
   const questions = [];
   // The device's clock may have been changed, so it does not decide that the chat still remembers the id.
-  const mayAsk = write.after !== undefined || features.offers('receipt') || connection.outbox.isForgotten(write);
-  if (write.sent && mayAsk) questions.push(askWhetherArrived);
+  if (write.sent) questions.push(askWhetherArrived);
   else if (write.handedOver !== undefined) questions.push(askWorker);
-  const { expect = {}, message } = write.request;
-  // A chat that is being upgraded checks nothing. Asking first leaves only a moment for a change to slip through.
-  const mustCheck = !features.hasChecks && (features.offers('ids') || !!expect.id);
-  if (mustCheck && message !== undefined) questions.push(askWhetherSamePlace);
-  const mayBeAnother = write.link && !connection.outbox.isOwn(write);
-  if (indexIn(write) && (mayBeAnother || (mustCheck && expect.revision))) questions.push(askWhetherSameMessage);
+  if (indexIn(write) && write.link && !client.connection.outbox.isOwn(write)) questions.push(askWhetherSameMessage);
   if (!write.sent && write.isUnlessSaved) questions.push(askWhetherSaved);
   return questions.length ? firstVerdict(client, write, questions) : undefined;
 }
@@ -46,24 +38,13 @@ async function firstVerdict(client, write, questions) {
 /** @param {Write} write @returns {number | undefined} */
 const indexIn = ({ request }) => request.target ?? request.reply_to;
 
-/** @param {Client} client @param {Write} write @returns {Promise<Verdict | undefined>} */
-async function askWhetherSamePlace({ actions, connection, store }, write) {
-  const conversation = actions.conversationOf(write);
-  const answer = await connection.askOnce('ids', namesOf([conversation])).catch(throwIfPassing);
-  if (!answer) return undefined;
-  // A channel that was renamed to this name is listed under its first one. Without any, the chat refuses the write itself.
-  const present = answer.ids.channels[0] ?? identitiesIn(answer, store).get(conversation);
-  const reason = present && changeBetween(write.request.expect ?? {}, present, conversation.isChannel);
-  return reason ? { outcome: 'failed', reason } : undefined;
-}
-
 /** The tab that made a write may have missed a restore. @param {Client} client @param {Write} write @returns {Promise<Verdict | undefined>} */
-async function askWhetherSameMessage({ connection, features }, write) {
+async function askWhetherSameMessage({ connection }, write) {
   const answer = await connection.askOnce('lookup', { targets: [indexIn(write)] }).catch(throwIfPassing);
   const found = answer?.messages[0];
   if (!found) return undefined;
-  if (write.link && found.link !== write.link) return { outcome: 'misdirected' };
-  const isLeftToChat = features.hasChecks && write.request.expect?.revision;
+  if (found.link !== write.link) return { outcome: 'misdirected' };
+  const isLeftToChat = write.request.expect?.revision;
   return !isLeftToChat && hasOtherText(found, write) ? { outcome: 'failed', reason: 'text_changed' } : undefined;
 }
 
@@ -139,7 +120,7 @@ async function hasLookalike({ connection, user }, { request, follows }) {
   return false;
 }
 
-/** After any other failure, as during an upgrade, the page does without the answer. @param {{reason: string}} error @returns {undefined} */
+/** After any other failure, the page does without the answer. @param {{reason: string}} error @returns {undefined} */
 function throwIfPassing(error) {
   if (error.reason === 'offline' || UNDECIDED.has(error.reason)) throw error;
   return undefined;

@@ -19,8 +19,7 @@ export function readInvitation(code) {
  */
 
 /** All open invitations for one name or address. @param {import('./client.js').Client} client @returns {Promise<Invitation[]>} */
-export async function fetchInvitations({ connection, features }) {
-  if (!features.offers('named_invitations')) return [];
+export async function fetchInvitations({ connection }) {
   const pages = [await connection.ask('named_invitations')];
   while (pages.at(-1)?.next != null) pages.push(await connection.ask('named_invitations', { after: pages.at(-1)?.next }));
   return pages.flatMap(({ invitations }) => invitations);

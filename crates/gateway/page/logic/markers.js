@@ -233,17 +233,17 @@ export class Markers {
    */
   async #attempt(ends, action) {
     const client = this.#client;
-    const { actions, connection, features } = client;
+    const { actions, connection } = client;
     // A mark that is still in the outbox would follow the request, and undo it.
     const isBehindMark = actions.unanswered.some(({ request }) => request.service === 'mark_unread');
     const mustWait = connection.state !== 'online' || !this.hasAnswer;
     try {
-      if (features.hasActivity && (mustWait || isBehindMark || this.#stored.some((write) => !isTick(write)))) this.#putOff(ends);
+      if (mustWait || isBehindMark || this.#stored.some((write) => !isTick(write))) this.#putOff(ends);
       else await action(connection);
       // The signal may be lost.
       this.refresh();
     } catch (/** @type {any} */ error) {
-      if (features.hasActivity && (['offline', 'withdrawn'].includes(error.reason) || PASSING.has(error.reason))) this.#putOff(ends);
+      if (['offline', 'withdrawn'].includes(error.reason) || PASSING.has(error.reason)) this.#putOff(ends);
       else client.notice((t) => t.errorText(error));
     }
     client.changed();

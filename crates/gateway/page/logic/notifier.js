@@ -166,10 +166,10 @@ export class Notifier {
 
   /** A bot's long answer notifies once, although it is several messages. @param {ChatEvent} message @returns {Promise<void>} */
   async #show(message) {
-    const { store, features } = this.#client;
+    const { store } = this.#client;
     const subject = this.#subjectOf(message);
     const earlier = this.#lastOfBots.get(subject.route);
-    if (message.bot && features.offers('message_sources')) this.#lastOfBots.set(subject.route, message);
+    if (message.bot) this.#lastOfBots.set(subject.route, message);
     if (earlier && earlier.from === message.from && (await this.#areOneText(earlier, message))) return;
     const learning = this.#client.people.learn([message.from]);
     if (learning) await within(learning, NAME_PATIENCE);
@@ -243,11 +243,9 @@ export class Notifier {
     const conversation = this.#client.store.find(id);
     if (!conversation) return false;
     const counter = panel?.thread ? conversation.threads.get(panel.thread) : conversation;
-    // Before cluster version 3, a reply may notify in a thread that is not counted for the user. Then only a marker shows that it was read.
-    const isOpenThread = !this.#client.features.hasActivity && !!panel?.thread && !!counter && counter.read < counter.last;
     // A reply that was also sent to the conversation may be counted there.
     const isUnread = (!!counter && mayCount(counter, index)) || conversation.newest.some((message) => message.index === index);
-    return (counter?.read ?? 0) >= index || (conversation.counted >= index && !isUnread && !isOpenThread);
+    return (counter?.read ?? 0) >= index || (conversation.counted >= index && !isUnread);
   }
 }
 

@@ -137,7 +137,7 @@ export class PagedList extends Collection {
 
   /** @param {{before?: number, unread?: boolean}} keys @returns {Promise<ChatEvent | undefined>} */
   async fetchPage(keys) {
-    return this.client.features.hasActivity ? this.fetch(this.#service, { ...keys, limit: PAGE }) : { event: this.#service, messages: [] };
+    return this.fetch(this.#service, { ...keys, limit: PAGE });
   }
 
   /** @returns {Promise<void>} */

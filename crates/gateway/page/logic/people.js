@@ -15,7 +15,7 @@ import { throttle } from './throttle.js';
  *   second_factor?: boolean, unclaimed?: boolean, ambiguous?: boolean, asOf?: number}} Person
  */
 /** @typedef {{text?: string, until?: string}} Status */
-/** @typedef {{people: Person[], index: number, isOrdered: boolean}} Fetched */
+/** @typedef {{people: Person[], index: number}} Fetched */
 /** The names that a search has found, the best first, and the number of all results. @typedef {{users: string[], total: number}} Found */
 /** Who wrote a message. @typedef {{from: string, bot?: boolean}} Author */
 /**
@@ -74,8 +74,6 @@ export class People {
   #adopted = 0;
   /** The index that the list reflects. @type {number | undefined} */
   #index;
-  /** Whether the list is surely in the order of the chat, which `people_changes` does not keep. */
-  #isOrdered = false;
   /** Set while the list is partial. @type {PartialPeople | undefined} */
   #partial;
   /** Whether a screen needs the whole list, however long it is. */
@@ -84,17 +82,14 @@ export class People {
   #searches = new Searches((keys) => this.#search(keys), () => this.#chat.changed());
   #chat;
   #fetched;
-  #offers;
   #user;
 
   /**
    * @param {Chat} chat @param {(gone: string[], missing?: string[]) => void} fetched is called when a list has arrived, with the names
    *   that it has lost, and those that a partial list has asked for in vain
-   * @param {Person[]} [saved]
-   * @param {(service: string) => boolean} [offers] whether the chat has a service @param {string} [user] whose list it is
+   * @param {Person[]} [saved] @param {string} [user] whose list it is
    */
-  constructor(chat, fetched, saved = [], offers = () => false, user = '') {
-    this.#offers = offers;
+  constructor(chat, fetched, saved = [], user = '') {
     this.#user = user;
     this.#chat = chat;
     this.#fetched = fetched;
@@ -310,7 +305,10 @@ export class People {
       if (!this.#partial || this.#needsAll) {
         if (!(await this.#fetchWhole())) return;
       }
-      if (this.#partial) await this.#fetchPart(this.#partial);
+      if (this.#partial) {
+        await this.#partial.refresh();
+        this.#fetched([]);
+      }
     } catch {
       setTimeout(() => this.refresh(), RETRY);
       return;
@@ -329,23 +327,10 @@ export class People {
       return true;
     }
     [this.#adopted, this.#index] = [number, fetched.index];
-    this.#isOrdered = fetched.isOrdered;
     this.#partial?.forgetIndex();
     this.#partial = undefined;
     this.#replace(fetched.people);
     return true;
-  }
-
-  /** @param {PartialPeople} partial @returns {Promise<void>} */
-  async #fetchPart(partial) {
-    try {
-      await partial.refresh();
-    } catch (/** @type {any} */ failure) {
-      // The chat was restored to a version that only has the whole list.
-      if (['unknown_service', 'upgrade_unfinished'].includes(failure.reason)) this.#needsAll = true;
-      throw failure;
-    }
-    this.#fetched([]);
   }
 
   /** @param {number} since @returns {Promise<void>} */
@@ -394,9 +379,7 @@ export class People {
    */
   #read() {
     const isGuest = this.get(this.#user)?.guest;
-    if (!this.#index || !(isLong(this.size) || isGuest)) return this.#list();
-    if (this.#isOrdered && this.#offers('people_updates')) return this.#update();
-    return !isGuest && this.#offers('people_changes') ? this.#updateDuringUpgrade() : this.#list();
+    return this.#index && (isLong(this.size) || isGuest) ? this.#update() : this.#list();
   }
 
   /** @returns {Promise<Fetched | undefined>} */
@@ -414,17 +397,7 @@ export class People {
     const { admin, guest } = known.get(this.#user) ?? {};
     // Another role sees other people, and other things about them.
     if (stale || admin !== me?.admin || guest !== me?.guest) return this.#list();
-    return { people: [...known.values()], index, isOrdered: true };
-  }
-
-  /** @returns {Promise<Fetched | undefined>} */
-  async #updateDuringUpgrade() {
-    const [{ ask }, known] = [this.#chat, new Map(this.#people)];
-    const { people, index, deletions, stale } = await ask('people_changes', { since: this.#index });
-    if (stale) return this.#list();
-    for (const person of people) known.set(keyOf(person.user), person);
-    const left = deletions && new Set((await ask('users')).users);
-    return { people: [...known.values()].filter(({ user }) => !left || left.has(user)), index, isOrdered: false };
+    return { people: [...known.values()], index };
   }
 
   /** @returns {Promise<Fetched | undefined>} */
@@ -434,10 +407,9 @@ export class People {
       const page = await ask('people', { after });
       people.push(...page.people);
       index ??= page.index;
-      // On a first visit, the first page may arrive before the chat has listed its services.
       const isTooLong = page.next != null || isLong(people.length);
-      if (isTooLong && this.#offers('find_people') && !this.#needsAll && !isLong(this.#people.size)) return undefined;
-      if (page.next == null) return { people, index, isOrdered: true };
+      if (isTooLong && !this.#needsAll && !isLong(this.#people.size)) return undefined;
+      if (page.next == null) return { people, index };
       after = page.next;
     }
   }

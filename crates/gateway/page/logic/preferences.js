@@ -56,12 +56,10 @@ export class Preferences {
   }
 
   /** @param {ChatEvent} event @returns {void} */
-  hear({ event, services }) {
+  hear({ event }) {
     if (event === 'offline' || event === 'lost') this.isCurrent = false;
     const isFirstContact = event === 'connected' && !this.#client.connection.isReturning;
     if (event === 'caught_up' || isFirstContact || event === 'restored' || event === 'preferences_changed') this.refresh();
-    // A gateway answers without the newer keys until it has heard the cluster's version.
-    if (event === 'features' && services?.includes('full_preferences') && !this.#known.default_level) this.#refresh();
   }
 
   /** Fetches the preferences soon. @returns {void} */
@@ -92,7 +90,7 @@ export class Preferences {
 
   /** Whether the user can change a conversation's default, so that choosing the same level differs from following it. @param {Conversation} conversation @returns {boolean} */
   canChangeDefault(conversation) {
-    return isRoom(conversation) && this.#client.features.offers('notify_default');
+    return isRoom(conversation);
   }
 
   /** @returns {boolean} */
@@ -122,15 +120,14 @@ export class Preferences {
    * @param {Conversation} conversation @param {ChatEvent} message @returns {boolean}
    */
   calls(conversation, { index, from, text, mentions, mentions_all, reply_to, also_to_channel }) {
-    const { user, features, handles } = this.#client;
+    const { user, handles } = this.#client;
     const level = this.levelOf(conversation);
     if (level === 'none' || this.isPaused) return false;
     // The user has chosen a reminder's time, so working hours do not silence it.
     if (from === user) return isReminder(conversation, user, mentions);
     if (this.isOffHours) return false;
     if (handles.callsUser(mentions) || this.#isCountedMention(reply_to ? conversation.threads.get(reply_to) : conversation, index, text)) return true;
-    // Before cluster version 3, the level makes nobody follow a thread.
-    if ((!reply_to || also_to_channel || !features.hasActivity) && (level === 'all' || mentions_all)) return true;
+    if ((!reply_to || also_to_channel) && (level === 'all' || mentions_all)) return true;
     // A private conversation counts all replies, even if only its mentions notify.
     if (level === 'mentions' && !isRoom(conversation)) return false;
     // The servidor counts replies only in the threads that the user follows.
@@ -204,7 +201,7 @@ export class Preferences {
   async #fetch() {
     const client = this.#client;
     try {
-      const answer = await client.connection.ask(client.features.offers('full_preferences') ? 'full_preferences' : 'preferences');
+      const answer = await client.connection.ask('full_preferences');
       const { conversations = [], paused = false, paused_until, working_hours, off_hours, hours_change_at, default_level, keywords } = answer;
       this.#known = { conversations, paused, paused_until, working_hours, off_hours, hours_change_at, default_level, keywords };
     } catch {

@@ -6,17 +6,16 @@ const PAUSE = 500;
 const RETRY = 10_000;
 
 /**
- * Returns a function that runs `fetch` soon, if the chat offers the service. It does nothing until the chat has listed its services, so the
- * reads of the first screen go first.
- * @param {import('./client.js').Client} client @param {string} service @param {() => Promise<void>} fetch @returns {() => void}
+ * Returns a function that runs `fetch` soon. It does nothing until the chat has listed its services, so the reads of the first screen go first.
+ * @param {import('./client.js').Client} client @param {() => Promise<void>} fetch @returns {() => void}
  */
-export function refresher(client, service, fetch) {
+export function refresher(client, fetch) {
   /** @type {() => void} */
   const run = throttle(async () => {
     await fetch().catch(({ reason }) => PASSING.has(reason) && setTimeout(run, RETRY));
     client.changed();
   }, PAUSE);
   return () => {
-    if (client.features.hasAnswer && client.features.offers(service)) run();
+    if (client.features.hasAnswer) run();
   };
 }

@@ -76,10 +76,10 @@ export class SavedMessages {
 
   /** @returns {Promise<void>} */
   async #fetch() {
-    const { connection, features, markers } = this.#client;
+    const { connection, markers } = this.#client;
     const isFirstPage = this.#isOutdated;
     // The first counts would outdate the answer at once.
-    if (!markers.hasAnswer || !features.hasActivity || !(isFirstPage || this.#wanted.size)) return;
+    if (!markers.hasAnswer || !(isFirstPage || this.#wanted.size)) return;
     const newest = Math.max(0, ...this.#wanted);
     this.#isOutdated = false;
     this.#wanted.clear();

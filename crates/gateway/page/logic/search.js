@@ -31,8 +31,6 @@ export class Search {
   query = '';
   /** The user's choice. @type {Order} */
   order = 'date';
-  /** Whether the hits are sorted by relevance, which they cannot be until an upgrade is finished. */
-  isByRelevance = false;
   /** In the chat's order, which is not that of their indexes. Near hits come last. @type {Hit[]} */
   hits = [];
   /** Whether the ranking ran out of time, and has left out older messages. */
@@ -78,8 +76,8 @@ export class Search {
   }
 
   /** @returns {boolean} */
-  get canRank() {
-    return !this.#isExact && this.#client.features.offers('ranked_search');
+  get isByRelevance() {
+    return this.order === 'relevance';
   }
 
   /** Whether the list by relevance is as long as it can be, so that worse hits may be missing. @returns {boolean} */
@@ -99,9 +97,9 @@ export class Search {
     else this.#client.changed();
   }
 
-  /** Repeats the search if the order is a new one, or has only now become possible. @param {Order} order */
+  /** Repeats the search if the order is a new one. @param {Order} order */
   sortBy(order) {
-    if (order === this.order && this.isByRelevance === (order === 'relevance' && this.canRank)) return;
+    if (order === this.order) return;
     this.order = order;
     this.start(this.query);
   }
@@ -118,7 +116,6 @@ export class Search {
     this.#next = this.#top = this.#request = this.#ranked = undefined;
     this.#rounds = 0;
     this.#isStale = this.isCutShort = false;
-    this.isByRelevance = this.order === 'relevance' && this.canRank;
   }
 
   /** Fetches the next hits. @returns {Promise<void>} */
@@ -158,7 +155,7 @@ export class Search {
 
   /** Fetches or replaces the hits that come from a ranking, if it is their turn. @param {object} request @returns {Promise<void>} */
   async #rank(request) {
-    const wantsNear = this.canRank && !this.hasMore && !this.unknown.length;
+    const wantsNear = !this.#isExact && !this.hasMore && !this.unknown.length;
     if (!this.isByRelevance && !wantsNear) return;
     // A ranking is expensive, so only the last of several quick searches asks for the next one.
     await this.#ranking;

@@ -2,12 +2,12 @@
 
 /** They change nothing. The last ones are answered by the gateway itself. */
 export const READS = new Set([
-  'about', 'activity', 'admission_rules', 'apps', 'audit', 'audit_trail', 'bot_status', 'calls', 'changed_lists', 'cluster', 'commands',
-  'custom_emoji', 'departure', 'devices', 'directory', 'doubles', 'features', 'file', 'find_channels', 'find_people', 'full_preferences', 'handles',
-  'history', 'ids', 'interaction_state', 'invitations', 'local_time', 'login_rules', 'lookup', 'mail_status', 'message_at', 'message_controls',
-  'message_sources', 'messages', 'named_invitations', 'notices', 'own_mail', 'people', 'people_changes', 'people_updates', 'preferences', 'previews',
-  'push', 'ranked_search', 'read_tokens', 'receipt', 'refused_logins', 'repliers', 'retention_policy', 'review', 'saved', 'scheduled', 'search',
-  'second_factor', 'sidebar', 'storage', 'suspensions', 'team', 'threads', 'tokens', 'users', 'views',
+  'about', 'activity', 'admission_rules', 'apps', 'audit_trail', 'bot_status', 'calls', 'changed_lists', 'cluster', 'commands', 'custom_emoji',
+  'departure', 'devices', 'directory', 'doubles', 'features', 'file', 'find_channels', 'find_people', 'full_preferences', 'handles', 'history', 'ids',
+  'interaction_state', 'invitations', 'local_time', 'login_rules', 'lookup', 'mail_status', 'message_at', 'message_sources', 'messages',
+  'named_invitations', 'notices', 'own_mail', 'people', 'people_updates', 'push', 'ranked_search', 'read_tokens', 'receipt', 'refused_logins',
+  'retention_policy', 'review', 'saved', 'scheduled', 'search', 'second_factor', 'sidebar', 'storage', 'suspensions', 'team', 'threads', 'tokens',
+  'users', 'views',
   'deadline', 'link_preview', 'preview', 'slack_manifest',
 ]);
 

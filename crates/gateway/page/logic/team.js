@@ -11,7 +11,7 @@ export class Team {
   areCopiesOff = false;
   /** Whether the chat had an administrator at the last fetch. */
   hasAdmin = true;
-  /** Whether the chat has answered. It does not while an upgrade is unfinished. */
+  /** Whether the chat has answered. */
   hasAnswer = false;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #timer;
@@ -57,7 +57,6 @@ export class Team {
 
   /** @returns {Promise<void>} */
   async #fetch() {
-    if (!this.client.features.offers('team')) return;
     const { name, picture, device_copies_off, has_admin } = await this.client.connection.ask('team');
     this.name = name;
     this.picture = picture;

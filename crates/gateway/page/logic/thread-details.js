@@ -21,7 +21,7 @@ export function withThreadDetails(rows, client, { entries, thread, roots }) {
     if (thread) return { ...row, isInThread: true };
     const { id, index, reply_to, last_reply } = row.entry;
     const root = reply_to ? (roots?.entries ?? entries).find((other) => other.index === reply_to) : undefined;
-    const repliers = client.lateDetails.of(row.entry).repliers?.join('\n') ?? last_reply?.user;
+    const repliers = row.entry.repliers?.join('\n') ?? last_reply?.user;
     return { ...row, root, repliers, hasDraft: index !== store.panel?.thread && drafts.has(draftOf(id, index)) };
   });
 }

@@ -218,18 +218,18 @@ export class Visit {
 
   /** @param {Entry[]} entries */
   #see(entries) {
-    const { markers, features } = this.#client;
+    const { markers } = this.#client;
     const [conversation, progress, { isHeld }] = [this.#conversation, this.#progress, this];
     for (const entry of entries) if (this.#reminders.delete(entry.index) && !isHeld) markers.markOne(entry);
     if (!conversation.joined || this.#mark === undefined || markers.isMarking) return;
     const { seen, marked } = progress.counter;
     const readable = entries.filter(({ index }) => !isHeld || index > marked);
     // These go first, so that the marker need not stop at them.
-    const apart = features.hasActivity ? readable.filter((entry) => this.#isLate(entry) || this.#isShared(entry)) : [];
+    const apart = readable.filter((entry) => this.#isLate(entry) || this.#isShared(entry));
     for (const entry of apart) markers.clear(entry);
     for (const entry of readable) if (progress.isUnread(entry) && !entry.also_to_channel) seen.add(entry.index);
     const hasMoved = !isHeld && progress.advance(this.#feed, this.#skipped);
-    const calls = features.hasActivity ? readable.filter((entry) => this.#isCallOutOfOrder(entry)) : [];
+    const calls = readable.filter((entry) => this.#isCallOutOfOrder(entry));
     for (const entry of calls) markers.clear(entry);
     if (!hasMoved && !apart.length && !calls.length) return;
     this.#notePlace();

@@ -502,8 +502,6 @@ export default {
   upgrade: {
     title: 'The upgrade is not finished',
     rollBack: 'The chat works, but new features are off. You can still roll back to the release just before this one without losing a message. Only a backup leads back to an older one.',
-    required: 'The web app works only once the person who runs the chat has finished its upgrade. Your messages and drafts are safe.',
-    waiting: 'Once it is finished, this page continues by itself.',
     finish: 'To finish, run',
     chart: ', or on Kubernetes set the chart value',
     final: 'After that you cannot roll back.',

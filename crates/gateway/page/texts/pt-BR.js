@@ -563,8 +563,6 @@ export default {
   upgrade: {
     title: 'A atualização não foi concluída',
     rollBack: 'O chat funciona, mas as novidades estão desligadas. Ainda dá para voltar à versão imediatamente anterior sem perder nenhuma mensagem. Para uma mais antiga, só com um backup.',
-    required: 'O aplicativo web só funciona depois que quem opera o chat concluir a atualização. Suas mensagens e seus rascunhos estão guardados.',
-    waiting: 'Quando ela for concluída, esta página continua sozinha.',
     finish: 'Para concluir, execute',
     chart: ' ou, no Kubernetes, defina no chart o valor',
     final: 'Depois disso não dá mais para voltar.',

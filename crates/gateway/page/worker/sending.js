@@ -77,7 +77,7 @@ async function send(ask, request, attempts, refusalNotice) {
     await ask(request.service, request);
   } catch (/** @type {any} */ error) {
     const { reason, description } = error;
-    if (!reason || UNDECIDED.has(reason) || reason === 'upgrade_unfinished') throw error;
+    if (!reason || UNDECIDED.has(reason)) throw error;
     // The page sends a marker instead of a mark whose message is gone.
     if (request.service === 'mark_read') return;
     await note(attempts, request.request_id, { sent, failure: { reason, description } });

@@ -21,9 +21,9 @@ export class AllHandles extends Review {
   }
 
   update() {
-    const { handles, features, directory, people } = this.client;
+    const { handles, directory, people } = this.client;
     const names = new Map(directory.channels?.map((listing) => [listing.channel, nameOf(listing)]));
-    const items = (features.offers('free_handle') ? handles.all : []).map(({ handle, channel, by }) => {
+    const items = handles.all.map(({ handle, channel, by }) => {
       const place = channel ? `#${isolate(names.get(channel) ?? channel)}` : texts.hidden;
       return { handle, detail: by ? `${place} · ${texts.setBy(people.inSentence(by))}` : place };
     });

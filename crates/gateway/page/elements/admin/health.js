@@ -2,7 +2,6 @@
 import { h, icon } from '../../dom.js';
 import { section } from '../../parts/forms.js';
 import { t } from '../../settings.js';
-import { howToFinish } from '../upgrade.js';
 import { View } from '../view.js';
 import { clusterPicture } from './health-picture.js';
 import { durationText, secondText, problemSentence, withCommands } from './health-words.js';
@@ -80,7 +79,10 @@ function sentenceList(problems, className, label) {
   return problems.length > 0 && h('ul', { class: className, 'aria-label': label }, problems.map(item));
 }
 
-const upgradeHint = () => h('section', { class: 'card upgrade' }, h('h2', null, t.upgrade.title), h('p', null, t.upgrade.rollBack), howToFinish());
+const upgradeHint = () => h('section', { class: 'card upgrade' },
+  h('h2', null, t.upgrade.title),
+  h('p', null, t.upgrade.rollBack),
+  h('p', null, t.upgrade.finish, ' ', h('code', null, 'papo upgrade finish'), t.upgrade.chart, ' ', h('code', null, 'upgrade.finish=true'), '. ', t.upgrade.final));
 
 /** @param {import('../../logic/health.js').Election[]} all newest first */
 function elections(all) {

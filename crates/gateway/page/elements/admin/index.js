@@ -39,14 +39,11 @@ class Administration extends View {
   }
 
   render() {
-    const { features } = this.client;
-    const offered = SECTIONS.filter(({ needs, isOff }) => (!needs || features.offers(needs)) && !isOff?.());
+    const offered = SECTIONS.filter(({ isOff }) => !isOff?.());
     const named = offered.find((section) => addressOf(section) === this.#address);
-    // Until the services are known, the address may name a section that is yet to be offered.
-    const isKnown = features.offers('people');
-    const chosen = named ?? (isKnown && !narrow.matches ? offered[0] : undefined);
-    if (narrow.matches) return [chosen ? this.#pane(chosen) : this.#list(offered)];
-    return [this.#list(offered, chosen), chosen ? this.#pane(chosen) : h('p', { class: 'welcome', role: 'status' }, t.loading)];
+    if (narrow.matches) return [named ? this.#pane(named) : this.#list(offered)];
+    const chosen = named ?? offered[0];
+    return [this.#list(offered, chosen), this.#pane(chosen)];
   }
 
   /** @param {Section[]} sections @param {Section} [chosen] @returns {HTMLElement} */

@@ -22,7 +22,6 @@ import { teamSection } from './team.js';
  * @property {string} title
  * @property {Parameters<typeof import('../../dom.js').icon>[0]} symbol
  * @property {(client: Client) => HTMLElement} create  The content, without a header.
- * @property {string} [needs]  A service without which the section is not offered.
  * @property {() => boolean} [isOff]  Whether the operator has left the feature out.
  * @property {string} [formerly]  An address of earlier releases that leads here.
  * @property {(client: Client) => import('../../dom.js').Child} [mark]  Shows in the list that something waits.
@@ -44,15 +43,15 @@ export function waitingLogins({ accountNews }) {
 
 /** @type {Section[]} */
 export const SECTIONS = [
-  { path: 'equipe', title: titles.team, symbol: 'team', create: teamSection, needs: 'team' },
+  { path: 'equipe', title: titles.team, symbol: 'team', create: teamSection },
   { path: 'pessoas', title: titles.people, symbol: 'people', create: peopleSection, mark: waitingLogins },
   { path: 'convites', title: titles.invitations, symbol: 'personAdd', create: invitationsSection, formerly: INVITATIONS },
-  { path: 'email', title: t.mail.title, symbol: 'mail', create: mailSection, needs: 'mail_status' },
+  { path: 'email', title: t.mail.title, symbol: 'mail', create: mailSection },
   { path: 'canais', title: titles.channels, symbol: 'hash', create: channelsSection },
-  { path: 'chamadas', title: t.calls.section, symbol: 'handset', create: callsSection, needs: 'calls', isOff: () => !callService.settings },
-  { path: 'programas', title: titles.programs, symbol: 'bot', create: programsSection, needs: 'tokens' },
+  { path: 'chamadas', title: t.calls.section, symbol: 'handset', create: callsSection, isOff: () => !callService.settings },
+  { path: 'programas', title: titles.programs, symbol: 'bot', create: programsSection },
   { path: 'seguranca', title: titles.security, symbol: 'key', create: securitySection },
-  { path: 'armazenamento', title: titles.storage, symbol: 'disk', create: storageSection, needs: 'storage' },
-  { path: 'auditoria', title: t.audit.title, symbol: 'list', create: auditSection, needs: 'audit', formerly: AUDIT },
+  { path: 'armazenamento', title: titles.storage, symbol: 'disk', create: storageSection },
+  { path: 'auditoria', title: t.audit.title, symbol: 'list', create: auditSection, formerly: AUDIT },
   { path: 'saude', title: titles.health, symbol: 'pulse', create: healthSection, formerly: CLUSTER, mark: problems },
 ];

@@ -58,10 +58,10 @@ class SecuritySection extends View {
     const { client } = this;
     return [
       client.features.offers('admission') && keep('admission', section({ title: texts.registration }, admissionRules(client))),
-      client.features.offers('password_rules') && keep('passwords', section({ title: texts.passwords }, passwordRules(client, () => !!this.#provider))),
-      client.features.offers('require_second_factor') && keep('factor', factorPart(client)),
+      keep('passwords', section({ title: texts.passwords }, passwordRules(client, () => !!this.#provider))),
+      keep('factor', factorPart(client)),
       section({ title: t.sso.title }, h('p', null, this.#provider ? texts.signOn(this.#provider) : texts.noSignOn)),
-      client.features.offers('device_copies') && keep('devices', devicesPart(client)),
+      keep('devices', devicesPart(client)),
     ];
   }
 }

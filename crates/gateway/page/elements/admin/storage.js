@@ -54,7 +54,7 @@ class StorageSection extends View {
     const use = answerOf(client, 'storage', (answer) => drawUse(client, answer));
     return [
       client.retention.hasAnswer && retentionPart(client),
-      client.features.offers('custom_emoji') && emojiPart(client),
+      emojiPart(client),
       keep('files', section({ title: texts.files }, use)),
     ];
   }

@@ -11,12 +11,9 @@ import { View } from '../view.js';
 class TeamSettings extends View {
   render() {
     const { client } = this;
-    const { team, features } = client;
+    const { team } = client;
     const texts = t.setup.team;
-    if (!team.hasAnswer) {
-      const isUpgrading = features.offers('people') && !features.offers('team');
-      return [h('p', { class: 'hint', role: 'status' }, isUpgrading ? texts.afterUpgrade : t.loading)];
-    }
+    if (!team.hasAnswer) return [h('p', { class: 'hint', role: 'status' }, t.loading)];
     const subject = {
       name: () => team.name ?? 'Papo',
       picture: () => team.picture,

@@ -8,7 +8,7 @@ import { View } from '../view.js';
 import { drawRelay } from './variables.js';
 
 /**
- * What the gateway finds in a manifest. A gateway of release 0.4.0 finds no settings.
+ * What the gateway finds in a manifest.
  * @typedef {{name?: string, commands: import('./commands.js').Command[], settings?: import('../../logic/bots/apps.js').Settings,
  *   wants_addresses?: boolean, relay?: string, lacks: {kind: string, name: string}[]}} Manifest
  */
@@ -34,16 +34,14 @@ export class ManifestField extends View {
   render() {
     const manifest = this.#manifest;
     const { lacks = [], relay, wants_addresses } = manifest ?? {};
-    const hasSettings = this.client.features.offers('bot_settings');
     const oninput = (/** @type {Event} */ { target }) => (this.#reading = this.#read(/** @type {HTMLTextAreaElement} */ (target).value));
     return [section({ title: texts.title, hint: texts.hint, level: 'h3' },
       h('textarea', { name: 'manifest', rows: 3, spellcheck: false, autocomplete: 'off', autocapitalize: 'none', 'aria-label': texts.title, oninput }),
       h('p', { class: 'error', role: 'alert' }, this.#problem),
       h('div', { class: 'lacks', role: 'status' },
-        manifest && h('p', null, texts.found(summarize(manifest)), ' ', lacks.length ? texts.lacks : hasSettings && texts.whole),
+        manifest && h('p', null, texts.found(summarize(manifest)), ' ', lacks.length ? texts.lacks : texts.whole),
         lacks.length > 0 && h('ul', null, drawLacks(lacks)),
-        manifest && !hasSettings && h('p', null, texts.onlyCommands),
-        wants_addresses && hasSettings && h('p', null, texts.wantsAddresses)),
+        wants_addresses && h('p', null, texts.wantsAddresses)),
       relay && keep(relay, drawRelay(relay)),
       this.adopt && manifest && keep(`adopt ${this.#readings}`, this.#drawAdoption()))];
   }

@@ -27,8 +27,7 @@ class BotTokens extends SecretsView {
   render() {
     const { client, bot } = this;
     const remove = button([icon('trash'), texts.delete], () => client.attempt(this.#delete()), 'danger quiet', { name: 'delete' });
-    const hint = client.features.offers('command') ? t.bots.tokensHint : undefined;
-    return [section({ title: t.bots.tokens, hint, level: 'h3' }, ...this.drawTokens(bot)), h('div', { class: 'buttons' }, remove)];
+    return [section({ title: t.bots.tokens, hint: t.bots.tokensHint, level: 'h3' }, ...this.drawTokens(bot)), h('div', { class: 'buttons' }, remove)];
   }
 
   /** @returns {Promise<void>} */
@@ -59,30 +58,24 @@ export class BotScreen {
     this.#settings = new BotSettings(client, bot);
     this.#settingsView = Object.assign(new BotSettingsView(this.#settings, this.#commands), shared);
     this.#tokens = Object.assign(new BotTokens(), shared, { deleted: () => this.dialog.close() });
-    const hasCommands = client.features.offers('command');
     if (!bot) this.#offerCreation();
-    else if (hasCommands) {
+    else {
       this.#sections.append(this.#manifest, this.#channels, this.#commands, this.#settingsView);
       this.#manage(bot);
-    } else this.#sections.append(this.#tokens);
+    }
     /** @type {HTMLDialogElement} */
-    this.dialog = openDialog({ title: bot ? client.people.label(bot) : t.bots.setUp, kind: hasCommands ? 'large' : undefined }, this.#sections);
+    this.dialog = openDialog({ title: bot ? client.people.label(bot) : t.bots.setUp, kind: 'large' }, this.#sections);
   }
 
   /** Adds what only a bot that exists has. @param {string} bot */
   #manage(bot) {
     this.#manifest.changed = () => {};
     this.#manifest.adopt = async ({ commands, settings }) => {
-      await this.#replaceSettings(settings);
+      await this.#settings.replace(settings);
       return this.#commands.add(commands);
     };
     this.#sections.prepend(Object.assign(new BotStatus(), { client: this.#client, bot, className: 'section' }));
     this.#sections.append(Object.assign(this.#tokens, { bot }));
-  }
-
-  /** @param {import('../../logic/bots/apps.js').Settings | undefined} settings @returns {Promise<void>} */
-  async #replaceSettings(settings) {
-    if (this.#client.features.offers('bot_settings')) await this.#settings.replace(settings);
   }
 
   #offerCreation() {
@@ -92,7 +85,7 @@ export class BotScreen {
     this.#manifest.changed = (manifest) => {
       if (!name.value || name.value === proposed) name.value = proposed = manifest?.name ?? '';
       this.#commands.propose(manifest?.commands ?? []);
-      this.#replaceSettings(manifest?.settings);
+      this.#settings.replace(manifest?.settings);
     };
     const submit = async () => {
       const manifest = await this.#manifest.settle();

@@ -34,7 +34,6 @@ export class BotSettingsView extends View {
   }
 
   render() {
-    if (!this.client.features.offers('bot_settings')) return [h('p', { class: 'hint' }, texts.afterUpgrade)];
     if (!this.client.apps.hasAnswer) return [h('p', { class: 'hint' }, t.loading)];
     return [this.#drawShortcuts(), this.#drawEvents(), this.#drawFeatures(), this.#drawAssistant()];
   }

@@ -32,7 +32,6 @@ async function recipient(destination, command) {
 /** @type {import('../sending.js').Action} */
 export async function remind(destination, command) {
   const { client } = destination;
-  if (!client.features.offers('schedule')) throw complaint(t.errorText({ reason: 'upgrade_unfinished' }));
   if (/^list(ar?)?$/i.test(command.rest)) {
     openScheduled(client);
     return true;

@@ -14,7 +14,7 @@ const texts = t.handles;
 
 /** @param {Client} client @param {Conversation} channel @returns {HTMLElement | false} */
 export function handleSection(client, channel) {
-  if (!client.features.offers('handle') || !client.may(channel, 'handle')) return false;
+  if (!client.may(channel, 'handle')) return false;
   const handle = client.handles.of(channel);
   const label = handle ? texts.change : texts.set;
   const action = button(label, () => editHandle(client, channel), '', { name: 'edit-handle', 'aria-label': `${label}: ${texts.title}` });

@@ -24,7 +24,7 @@ export function drawCard({ address, title, description }, close) {
 /** @param {Client} client @param {Entry} entry @returns {PreviewDetails} */
 export function previewOf(client, entry) {
   const isLeaving = entry.changes?.some(({ request }) => request.service === 'remove_preview' || request.service === 'edit');
-  const preview = isLeaving ? undefined : client.lateDetails.of(entry).preview;
+  const preview = isLeaving ? undefined : entry.preview;
   return { preview, mayRemovePreview: !!preview && client.may(client.store.get(entry.id), 'delete', entry) };
 }
 

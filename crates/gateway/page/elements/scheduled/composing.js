@@ -48,10 +48,8 @@ export class Scheduling {
   /** @param {Destination} destination @param {boolean} hasMessage whether the field has a new message */
   update(destination, hasMessage) {
     const { client, conversation, thread } = destination;
-    const isOffered = client.features.offers('schedule');
-    this.button.toggleAttribute('hidden', !isOffered);
     this.button.toggleAttribute('disabled', !hasMessage);
-    if (isOffered && hasMessage) this.#fetchHours(destination);
+    if (hasMessage) this.#fetchHours(destination);
     const waiting = client.scheduled.waitingIn(conversation, thread);
     const unconfirmed = client.writes(conversation).filter(({ request }) => request.service === 'schedule' && request.reply_to === thread);
     redraw(this.notes,

@@ -23,7 +23,7 @@ export class Apps {
   /** @param {import('../client.js').Client} client */
   constructor(client) {
     this.#client = client;
-    this.refresh = refresher(client, 'apps', () => this.fetch());
+    this.refresh = refresher(client, () => this.fetch());
   }
 
   /** @returns {boolean} */

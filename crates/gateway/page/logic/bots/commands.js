@@ -23,8 +23,7 @@ export class BotCommands {
 
   /** Fetches the list. It fails without a connection. @returns {Promise<BotCommand[]>} */
   async fetch() {
-    const { connection, features } = this.#client;
-    if (features.hasAnswer && !features.offers('commands')) return [];
+    const { connection } = this.#client;
     const number = ++this.#fetches;
     const { commands, built_in } = await connection.askOnce('commands', {});
     if (number > this.#adopted) [this.all, this.builtIn, this.#adopted] = [commands, built_in, number];

@@ -52,6 +52,5 @@ export function controlsOf(client, entry) {
     setTimeout(() => client.changed(), old.until - Date.now());
     return old.details;
   }
-  const details = client.lateDetails.of(entry);
-  return details.controls || details.layout?.length ? details : undefined;
+  return entry.controls || entry.layout?.length ? entry : undefined;
 }

@@ -24,6 +24,6 @@ export function watcher(client, fetch, isNeeded) {
   }, SPACING);
   return () => {
     round = 0;
-    if (client.features.offers('views')) run();
+    run();
   };
 }

@@ -33,7 +33,7 @@ export class Calls {
   /** @param {import('../client.js').Client} client */
   constructor(client) {
     this.#client = client;
-    this.#refresh = refresher(client, 'calls', () => this.#fetch());
+    this.#refresh = refresher(client, () => this.#fetch());
   }
 
   refresh() {

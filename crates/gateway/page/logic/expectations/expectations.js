@@ -50,7 +50,6 @@ export class Expectations {
     }
     // The dialog tells the user, who may then go on.
     if (!write && PLACE_CHANGES.includes(reason)) this.hold(false);
-    if (write && reason === 'upgrade_unfinished') this.#client.features.refresh();
   }
 
   /** What the page shows under a conversation's name now. @param {Conversation} conversation @returns {Expectation} */
@@ -84,8 +83,7 @@ export class Expectations {
 
   /** Returns the keys of a request that is sent at once, with what the user saw. @param {string} service @param {Record<string, any>} [given] @returns {object} */
   complete(service, { expect, ...keys } = {}) {
-    const { features, store } = this.#client;
-    if (!features.hasChecks) return keys;
+    const { store } = this.#client;
     if (!CHECKED.has(service)) return { ...keys, ...expecting(expect ?? {}) };
     const id = store.idOf(keys);
     const place = id ? this.ofPlace(store.get(id), keys) : {};

@@ -14,13 +14,13 @@ const MOST_NAMES = 200;
 const ORIGIN = 'origin:';
 
 /** The keys of `ids` that ask about some conversations. @param {Conversation[]} conversations @returns {{channels: string[], users: string[]}} */
-export const namesOf = (conversations) => ({
+const namesOf = (conversations) => ({
   channels: conversations.filter(({ isChannel }) => isChannel).map(({ name }) => name),
   users: conversations.filter(({ isChannel }) => !isChannel).map(({ name }) => name),
 });
 
 /** Reads the answer to `ids`. @param {ChatEvent} answer @param {import('../store.js').Store} store @returns {Map<Conversation | undefined, Identity>} */
-export function identitiesIn({ ids }, store) {
+function identitiesIn({ ids }, store) {
   const identities = new Map();
   for (const { user, id } of ids.users) identities.set(store.find(`@${user}`), { id });
   for (const found of ids.channels) identities.set(store.find(`#${found.channel}`), { id: found.id, private: found.private });
@@ -36,7 +36,7 @@ export class Identities {
   /** @param {import('../client.js').Client} client */
   constructor(client) {
     this.#client = client;
-    this.refresh = refresher(client, 'ids', () => this.#fetch());
+    this.refresh = refresher(client, () => this.#fetch());
   }
 
   /** @param {ChatEvent} event */

@@ -30,12 +30,12 @@ export class Handles {
   constructor(client) {
     this.#client = client;
     this.#own = client.drawer.get('handles') ?? [];
-    this.refresh = refresher(client, 'handles', () => this.#fetch());
+    this.refresh = refresher(client, () => this.#fetch());
   }
 
   /** Whether `callsUser` may give another answer in a moment. @returns {boolean} */
   get isUnsure() {
-    return this.#isOutdated && this.#client.features.offers('handles');
+    return this.#isOutdated && this.#client.features.isKnown;
   }
 
   /** Whether one of a message's mentions is the user's name, or a handle of theirs. @param {string[]} [mentions] @returns {boolean} */

@@ -14,7 +14,7 @@ export class OwnMail {
   /** @param {import('../client.js').Client} client */
   constructor(client) {
     this.#client = client;
-    this.refresh = refresher(client, 'own_mail', () => this.#fetch());
+    this.refresh = refresher(client, () => this.#fetch());
   }
 
   /** @param {import('../connection.js').ChatEvent} event */

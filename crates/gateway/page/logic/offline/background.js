@@ -77,8 +77,8 @@ export class BackgroundSending {
 
   /** @returns {Batch['writes']} the writes up to the first that needs a page */
   #handOver() {
-    const { actions, connection, features, store } = this.#client;
-    if (!this.#sender || !actions.unanswered.length || !features.hasChecks) return [];
+    const { actions, connection, store } = this.#client;
+    if (!this.#sender || !actions.unanswered.length) return [];
     connection.syncOutbox();
     const { unanswered } = actions;
     const end = unanswered.findIndex((write, n) => !isPlain(write) || unanswered.slice(0, n).some((earlier) => dependsOn(write, earlier)));

@@ -316,12 +316,11 @@ export class DeviceCopy {
     this.#erase(conversation);
   }
 
-  /** A chat that has not finished its upgrade has no switch, and may still return to a page that would never erase the copy. */
   #followPolicy() {
     const { features, team } = this.#client;
-    const hasSwitch = features.offers('device_copies');
-    if (!features.hasAnswer || (hasSwitch && !team.hasAnswer)) return;
-    const isOn = hasSwitch && !team.areCopiesOff;
+    // The chat's row holds the list of services, so nothing is written without it.
+    if (!features.hasAnswer || !team.hasAnswer) return;
+    const isOn = !team.areCopiesOff;
     if (!isOn && this.#isOn !== false) this.#eraseAll();
     this.#isOn = isOn;
   }

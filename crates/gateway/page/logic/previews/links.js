@@ -5,9 +5,6 @@ import { splitAtAddresses } from '../tree.js';
 /** The address of a message has a card of its own. @param {string} [href] @returns {boolean} */
 const isSite = (href = '') => /^https?:\/\//i.test(href) && !href.includes('#/m/');
 
-/** @param {import('../entry.js').TextNode[]} [nodes] @returns {boolean} */
-export const hasLink = (nodes = []) => nodes.some((node) => typeof node !== 'string' && (isSite(node.href) || hasLink(node.children)));
-
 /** The first link of a text, as it is written. @param {string} text @returns {string | undefined} */
 export const firstLinkIn = (text) => splitAtAddresses(withoutCode(text)).flatMap((part) => (typeof part !== 'string' && isSite(part.href) ? part.text : []))[0];
 

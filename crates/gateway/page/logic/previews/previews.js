@@ -19,8 +19,8 @@ export class LinkPreviews {
 
   /** Asks the gateway about a link that is not sent. @param {string} link @returns {Promise<LinkPreview | undefined>} */
   async ofDraft(link) {
-    const { connection, features } = this.#client;
-    if (this.#isOff || !features.offers('previews')) return undefined;
+    const { connection } = this.#client;
+    if (this.#isOff) return undefined;
     const answer = await connection.askOnce('link_preview', { text: link }).catch(() => undefined);
     this.#isOff = answer?.enabled === false;
     return answer?.preview;

@@ -19,7 +19,7 @@ export class ScheduledMessages {
   /** @param {import('../client.js').Client} client */
   constructor(client) {
     this.#client = client;
-    this.refresh = refresher(client, 'scheduled', () => this.#fetch());
+    this.refresh = refresher(client, () => this.#fetch());
   }
 
   /** The messages that the chat has not sent, and will not send. @returns {Scheduled[]} */

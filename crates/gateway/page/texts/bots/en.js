@@ -64,7 +64,6 @@ export default {
   },
   settings: {
     title: 'Settings',
-    afterUpgrade: 'Subscriptions, shortcuts, Home and assistants can be set once the upgrade of the chat is finished.',
     events: 'Events',
     chooseEvents: 'Send only the chosen events',
     chooseEventsHint: 'Otherwise the bot gets all messages, mentions, reactions and joins in its conversations.',
@@ -113,7 +112,6 @@ export default {
     partlyAdopted: 'The manifest is applied, except for the commands that are named below.',
     lacks: 'Papo ignores these parts of it:',
     whole: 'Papo ignores nothing in it.',
-    onlyCommands: 'Until the upgrade of the chat is finished, only its commands are taken. Paste it again then.',
     wantsAddresses: 'The app asks for e-mail addresses. It gets them only if an administrator allows that under Options.',
     kinds: {
       event: 'Some events',

@@ -69,7 +69,6 @@ export default {
   },
   settings: {
     title: 'Configurações',
-    afterUpgrade: 'Eventos, atalhos, aba Início e assistentes podem ser configurados quando a atualização do chat terminar.',
     events: 'Eventos',
     chooseEvents: 'Enviar só os eventos escolhidos',
     chooseEventsHint: 'Senão, o bot recebe todas as mensagens, menções, reações e entradas nas conversas dele.',
@@ -118,7 +117,6 @@ export default {
     partlyAdopted: 'O manifesto foi aplicado, menos os comandos indicados abaixo.',
     lacks: 'O Papo ignora estas partes dele:',
     whole: 'O Papo não ignora nada dele.',
-    onlyCommands: 'Até a atualização do chat terminar, só os comandos são aproveitados. Cole-o de novo depois.',
     wantsAddresses: 'O app pede endereços de e-mail. Ele só os recebe se um administrador permitir, em Opções.',
     kinds: {
       event: 'Alguns eventos',

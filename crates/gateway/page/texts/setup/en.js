@@ -30,7 +30,6 @@ export default {
     needsName: 'Give the team a name.',
     saved: 'Saved.',
     picture: 'Picture',
-    afterUpgrade: 'The team can get a name and a picture once the upgrade is finished.',
     channel: 'First channel',
     channelHint: 'Everybody who comes starts there.',
     next: 'Continue',

@@ -31,7 +31,6 @@ export default {
     needsName: 'Dê um nome à equipe.',
     saved: 'Salvo.',
     picture: 'Imagem',
-    afterUpgrade: 'A equipe pode ter nome e imagem quando a atualização for concluída.',
     channel: 'Primeiro canal',
     channelHint: 'Quem chegar começa por ele.',
     next: 'Continuar',

@@ -29,7 +29,6 @@ export default {
 
   newcomer: {
     added: (name) => `${name} was added, and notified of your message.`,
-    onlyAdded: (name) => `${name} was added, but not notified. Mention them again.`,
     joined: (name) => `${name} joined after your message, and was not notified.`,
     notify: (name) => `Notify ${name}`,
     notified: (name) => `${name} was notified of your message.`,

@@ -30,7 +30,6 @@ export default {
 
   newcomer: {
     added: (/** @type {string} */ name) => `${name} entrou no canal, e recebeu a notificação da sua mensagem.`,
-    onlyAdded: (/** @type {string} */ name) => `${name} entrou no canal, mas não recebeu notificação. Mencione essa pessoa de novo.`,
     joined: (/** @type {string} */ name) => `${name} entrou depois da sua mensagem, e não recebeu notificação.`,
     notify: (/** @type {string} */ name) => `Avisar ${name}`,
     notified: (/** @type {string} */ name) => `${name} recebeu a notificação da sua mensagem.`,
