@@ -46,6 +46,31 @@ test('moments are understood in both languages', () => {
   }
 });
 
+test('“this” with the name of today means what “today” means', () => {
+  const friday = new Date(2027, 2, 12, 10);
+  const moments = {
+    '03-12 19:00': ['today at 7', 'this friday at 7', 'at 7 this Friday', 'on this Friday at 7', 'esta sexta às 7', 'nesta sexta-feira às 7', 'nessa sexta às 7'],
+    '03-12 11:00': ['this friday at 11', 'friday at 11', 'na sexta às 11'],
+    '03-19 07:00': ['friday at 7', 'next friday at 7', 'this friday at 7am'],
+  };
+  for (const [moment, texts] of Object.entries(moments)) for (const text of texts) assert.equal(shown(momentOf(text, friday, 'en-US')), moment, text);
+});
+
+test('a comma or a point before three digits groups thousands, in both languages', () => {
+  const delays = {
+    60_000: ['in 1,000 minutes', 'in 1.000 minutes', 'em 1.000 minutos', 'daqui a 1,000 min', 'in 1000m'],
+    60_030: ['in 1,000.5 minutes', 'em 1.000,5 minutos', 'in 1,000 minutes and 30 seconds'],
+    1_000_000: ['in 1,000,000 seconds', 'em 1.000.000 segundos'],
+    450: ['in 0.125 hours', 'em 0,125 horas', 'in 7.50 minutes'],
+  };
+  for (const [seconds, texts] of Object.entries(delays)) {
+    for (const text of texts) assert.equal((momentOf(text, NOW, 'en') - NOW) / 1000, Number(seconds), text);
+  }
+  assert.equal(shown(endOf('por 1.000 minutos', NOW, 'pt-BR')), '03-11 02:40');
+  assert.equal(shown(reminderIn('to stretch in 1,000 minutes', NOW, 'en').at), '03-11 02:40');
+  for (const text of ['in 1,00,000 minutes', 'in 1,000,5 minutes']) assert.equal(momentOf(text, NOW, 'en'), undefined, text);
+});
+
 test('a pause or a status lasts for a while, or until a moment', () => {
   const ends = {
     '03-10 10:30': ['30m', 'for 30 minutes', 'half an hour', 'por meia hora'],

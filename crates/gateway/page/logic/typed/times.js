@@ -32,15 +32,18 @@ const anyOf = (words) => Object.values(words).join('|');
 /** @param {string} pattern @returns {RegExp} */
 const whole = (pattern) => new RegExp(`^(?:${pattern})$`);
 /** @param {Words} words @param {string} word @returns {number} what the word stands for, or its digits, or NaN */
-const numberOf = (words, word) => Number(Object.entries(words).find(([, pattern]) => whole(pattern).test(word))?.[0] ?? word.replace(',', '.'));
+const numberOf = (words, word) => Number(Object.entries(words).find(([, pattern]) => whole(pattern).test(word))?.[0] ?? word);
 
-const AMOUNT = new RegExp(String.raw`(?:(\d{1,6}(?:[.,]\d+)?) ?|(${anyOf(NUMBERS)}) )(${anyOf(UNITS)})(?![a-z])(?:(?: and | e | )(?=.))?`, 'gy');
+/** "1,000.5" or "1.000,5". Nobody gives a time to three decimal places, so either sign groups thousands in either language. */
+const GROUPED = String.raw`[1-9]\d{0,2}(?:(?:,\d{3})+(?:\.\d+)?|(?:\.\d{3})+(?:,\d+)?)`;
+const AMOUNT = new RegExp(String.raw`(?:(${GROUPED}|\d{1,6}(?:[.,]\d+)?) ?|(${anyOf(NUMBERS)}) )(${anyOf(UNITS)})(?![a-z])(?:(?: and | e | )(?=.))?`, 'gy');
 const FROM_NOW = /^(?:in|em|daqui a|daqui|dentro de) (.+)$/;
 const CLOCK = /^(at |as? )?(\d\d?)(?:[:.h]([0-5]\d))? ?(h|horas?)? ?(?:o['’]clock ?)?(.*)$/;
 const BEFORE_NOON = /^(a\.?m|in the morning|morning|da manha)$/;
 const AFTER_NOON = /^(p\.?m|(in the )?(afternoon|evening)|(at )?night|da tarde|da noite)$/;
 const PART_OF_DAY = whole(`(at |in the |this |ao? |de |pela |esta |o )?(${anyOf(HOURS)})`);
-const WEEKDAY = whole(`(?:(?:next|this|proxim[ao]|n?est[ae]) )?(${anyOf(WEEKDAYS)})(?:[- ]feira)?(?: que vem)?`);
+const THIS = 'this|n?es[st][ae]';
+const WEEKDAY = whole(`(?:(?:next|proxim[ao]|${THIS}) )?(${anyOf(WEEKDAYS)})(?:[- ]feira)?(?: que vem)?`);
 const DAY_OF_MONTH = String.raw`(?<day>\d\d?)(?:st|nd|rd|th|º)?`;
 const YEAR = String.raw`(?:(?: de | |/)(?<year>\d{4}))?`;
 const DATES = [
@@ -69,12 +72,18 @@ export const hintsAtTime = (text) => TIME_HINT.test(plain(text));
 /** Whether a text has words such as "every Monday". @param {string} text @returns {boolean} */
 export const repeats = (text) => REPETITION.test(plain(text));
 
+/** @param {string} digits with the signs of either language @returns {number} */
+function amountOf(digits) {
+  const ungrouped = whole(GROUPED).test(digits) ? digits.replaceAll(digits.replace(/\d/g, '')[0], '') : digits;
+  return Number(ungrouped.replace(',', '.'));
+}
+
 /** Reads "30m", "1h30" or "two hours and 5 minutes". @param {string} text @returns {number | undefined} */
 function secondsOf(text) {
   const words = plain(text).replace(/(\dh\d\d)$/, '$1m').replace(/(hours?|horas?) (and a half|e meia)$/, 'h 30m');
   const amounts = [...words.matchAll(AMOUNT)];
   if (amounts.map(([amount]) => amount).join('') !== words) return undefined;
-  const seconds = amounts.reduce((sum, [, digits, word, unit]) => sum + numberOf(NUMBERS, digits ?? word) * numberOf(UNITS, unit), 0);
+  const seconds = amounts.reduce((sum, [, digits, word, unit]) => sum + (digits ? amountOf(digits) : numberOf(NUMBERS, word)) * numberOf(UNITS, unit), 0);
   return Math.round(seconds) || undefined;
 }
 
@@ -123,8 +132,9 @@ function combine(dayWords, times, now, locale) {
   if (!times) return undefined;
   const days = dayWords ? [dayOf(dayWords, now, locale)] : [now, daysAfter(now, 1)];
   const moments = days.flatMap((day) => (day ? times.map((minutes) => timeOn(day, minutes)) : []));
-  const thisWeekday = whole(`(?:(?:on|this|n[ao]|n?est[ae]) )?(?:${WEEKDAYS[now.getDay()]})(?:[- ]feira)?`);
-  if (thisWeekday.test(dayWords)) moments.unshift(timeOn(now, times[0]));
+  const today = whole(`(?:(?:on|n[ao]) )?(?:(${THIS}) )?(?:${WEEKDAYS[now.getDay()]})(?:[- ]feira)?`).exec(dayWords);
+  // On a Friday at 10:00, "this Friday at 7" is in the evening, while "Friday at 7" is a week ahead.
+  if (today) moments.unshift(...(today[1] ? times : times.slice(0, 1)).map((minutes) => timeOn(now, minutes)));
   return moments.find((moment) => moment > now) ?? moments[0];
 }
 
