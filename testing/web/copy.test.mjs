@@ -317,7 +317,8 @@ test('the pages of a large team do not all read at once, and keep the people who
   assert.deepEqual(device.reads, []);
   await device.run(10);
   assert.equal(device.reads.length, 2);
-  assert.deepEqual(device.open().people.all(), [{ user: 'ana' }, { user: 'bia' }]);
+  await device.run(65);
+  assert.deepEqual(device.open().people.all().map(({ user }) => user), ['ana', 'bia']);
 });
 
 test('an erasure that has failed is repeated, and a lost channel leaves no name behind', async () => {

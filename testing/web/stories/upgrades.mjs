@@ -1,4 +1,3 @@
-import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import * as chat from '../chat.mjs';
 import { inspect } from '../inspect.mjs';

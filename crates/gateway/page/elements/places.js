@@ -58,7 +58,7 @@ export class PlaceRows extends View {
 export class BottomBar extends View {
   render() {
     const places = placesOf(this.client);
-    /** @type {(Place | false)[]} */
+    /** @type {Place[]} */
     const tabs = [
       { href: '#/', title: t.frame.home, symbol: 'home', count: 0 },
       places.private,
