@@ -48,6 +48,17 @@ test('a press names the buttons that were shown', async () => {
   assert.deepEqual(page.open('press')[0].expect, { revision: 90 });
 });
 
+test('an edit that release 0.4.0 left waiting fails if the text that it replaces has changed', async () => {
+  for (const [message, sent] of [['oi', 1], ['outro', 0]]) {
+    const shelf = new Shelf();
+    const request = { service: 'edit', request_id: 'a', channel: 'geral', target: 7, message: 'olá' };
+    shelf.setItem('papo:ana:outbox:a', JSON.stringify({ request, written: 1, link: '7-7', undo: { service: 'edit', target: 7, message: 'oi' } }));
+    const page = await Session.open(shelf);
+    await page.answer('lookup', { messages: [{ link: '7-7', message, edited: '2027-01-01T00:00:00Z' }] });
+    assert.deepEqual([page.open('edit').length, writesOf(page)[0].failure?.reason], [sent, sent ? undefined : 'text_changed']);
+  }
+});
+
 test('a private text that an earlier release left waiting expects the channel of its saved state', async () => {
   const shelf = new Shelf();
   const request = { service: 'publish', request_id: 'a', channel: 'geral', message: 'segredo' };

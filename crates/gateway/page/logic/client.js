@@ -30,6 +30,7 @@ import { LinkedMessages } from './linked.js';
 import { lifetimeOf, spreadFor, staggered } from './long-lists.js';
 import { OwnMail } from './mail/own-mail.js';
 import { Markers } from './markers.js';
+import { migrate } from './migration.js';
 import { memberCountOf, MOST_LISTED } from './members.js';
 import { BackgroundSending } from './offline/background.js';
 import { DeviceCopy } from './offline/copy.js';
@@ -106,6 +107,7 @@ export class Client extends EventTarget {
     this.user = user;
     this.#firstRole = { admin, guest };
     this.drawer = new Drawer(user, shelf);
+    migrate(this.drawer);
     /** What only this tab keeps. It survives a reload. */
     this.tabDrawer = new Drawer(user, tabShelf);
     const { positions, conversations, lastRecord, people, peopleIndex, hasManyPeople } = this.drawer.get('state') ?? {};

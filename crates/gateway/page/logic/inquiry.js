@@ -49,10 +49,8 @@ async function askWhetherSameMessage({ connection }, write) {
 }
 
 /** @param {{message: string | null, edited?: string}} found @param {Write} write @returns {boolean} */
-function hasOtherText({ message, edited }, { request, undo, fingerprint }) {
+function hasOtherText({ message, edited }, { request, fingerprint }) {
   if (!edited || message === null || message === request.message) return false;
-  // An edit knows the text that it replaces, also if a page of release 0.4.0 has made it.
-  if (undo?.service === 'edit') return message !== undo.message;
   return fingerprint !== undefined && fingerprint !== fingerprintOf(message);
 }
 
@@ -93,7 +91,7 @@ async function askWhetherArrived(client, write) {
 export async function fetchReceipt({ connection }, write) {
   for (;;) {
     const { after } = write;
-    const receipt = await connection.askOnce('receipt', { of: write.request.request_id, after: after ?? indexIn(write) ?? 0 });
+    const receipt = await connection.askOnce('receipt', { of: write.request.request_id, after });
     if (!receipt.next) return receipt;
     connection.syncOutbox();
     if (!connection.outbox.holds(write)) return receipt;

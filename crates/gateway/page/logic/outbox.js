@@ -8,7 +8,7 @@ import { isSameAction, matterOf, undoOf } from './undoing.js';
  * @typedef {object} Details
  * @property {string[]} [uploads]  The keys of a message's files.
  * @property {string} [link]  Leads to the message that it is about, or to which it replies. Unlike an index, it outlasts a restore.
- * @property {number} [fingerprint]  Of the text that it depends on.
+ * @property {number} [fingerprint]  Of the text that an edit replaces, if its request names no revision.
  * @property {string} [follows]  The chat's time of the last message that the page had in the conversation.
  * @property {number} [thread]  The thread that it follows, or in which it marks something as read or unread.
  * @property {import('./undoing.js').Action} [undo]  Brings back the state before it, where that does not follow from the request.

@@ -104,8 +104,7 @@ export class Store {
     this.#nameOf = nameOf;
     for (const [id, kept] of Object.entries(saved)) {
       const known = Object.fromEntries(KEPT.filter((key) => key in kept).map((key) => [key, kept[key]]));
-      // Release 2ec15c8 saved no `last`. Without `progress`, `read` is the only marker.
-      loadProgress(Object.assign(this.get(id), { last: kept.heard ?? 0, reached: kept.progress ? 0 : kept.read ?? 0 }, known), kept.progress);
+      loadProgress(Object.assign(this.get(id), known), kept.progress);
       loadCounts(this.get(id), kept.counts);
     }
   }
@@ -399,8 +398,8 @@ export class Store {
   }
 }
 
-/** Release 0.2.0 saved one conversation for all deleted accounts, which cannot be read. @param {Conversation} conversation */
-export const isListed = ({ isChannel, name, joined, last, ending }) => (isChannel ? joined : last > 0 && !ending && name !== DELETED);
+/** @param {Conversation} conversation */
+export const isListed = ({ isChannel, joined, last, ending }) => (isChannel ? joined : last > 0 && !ending);
 
 /** Applies what an event changes about a channel. @param {Conversation} conversation @param {ChatEvent} event */
 function change(conversation, { service, from, user = from, subject, title, bot }) {

@@ -35,10 +35,10 @@ export function fingerprintOf(text) {
 
 /**
  * The details of an action that depends on the text which an entry shows.
- * @param {import('../entry.js').Entry} entry @returns {{link?: string, revision?: number, fingerprint: number}}
+ * @param {import('../entry.js').Entry} entry @returns {{link?: string, revision?: number}}
  */
-export function textSeenIn({ link, text, asOf, changes = [] }) {
+export function textSeenIn({ link, asOf, changes = [] }) {
   // An edit of the user hides the stored text, which may have changed beneath it.
   const edit = changes.findLast((write) => write.request.service === 'edit' && !isOvertaken(write));
-  return { link, revision: edit?.index ?? edit?.request.expect?.revision ?? asOf, fingerprint: fingerprintOf(text) };
+  return { link, revision: edit?.index ?? edit?.request.expect?.revision ?? asOf };
 }

@@ -1,4 +1,3 @@
-import { isMessage } from '../pending.js';
 import { expecting, PLACE_CHANGES } from './expectation.js';
 
 /** @typedef {import('../store.js').Conversation} Conversation */
@@ -24,7 +23,6 @@ export class Expectations {
   constructor(client, peopleIndex) {
     this.#client = client;
     this.#savedIndex = peopleIndex;
-    this.#adoptEarlierWrites();
   }
 
   /** The index that the list of people reflects. @returns {number | undefined} */
@@ -107,16 +105,5 @@ export class Expectations {
     const seen = names.map((name) => all.find(({ user }) => user.toLowerCase() === name.toLowerCase()));
     // A partial list may have got an account that is newer than its index.
     return index && seen.every(Boolean) ? Math.max(index, ...seen.map((person) => person?.asOf ?? 0)) : undefined;
-  }
-
-  /** A page of release 0.4.0 noted nothing with a private text, but the state that it saved shows which conversation it had. */
-  #adoptEarlierWrites() {
-    const { actions, connection } = this.#client;
-    for (const write of connection.outbox.writes) {
-      const hasText = isMessage(write) || write.request.service === 'schedule';
-      if (!hasText || write.request.expect || write.failure) continue;
-      const { identity, isChannel, isPrivate, heard, last } = actions.conversationOf(write);
-      if (isPrivate || !isChannel) connection.outbox.expect(write, identity ?? { private: !!isPrivate, as_of: Math.max(heard, last) });
-    }
   }
 }
