@@ -1,4 +1,3 @@
-import { isMessage } from '../pending.js';
 import { expecting, PLACE_CHANGES } from './expectation.js';
 
 /** @typedef {import('../store.js').Conversation} Conversation */
@@ -24,7 +23,6 @@ export class Expectations {
   constructor(client, peopleIndex) {
     this.#client = client;
     this.#savedIndex = peopleIndex;
-    this.#adoptEarlierWrites();
   }
 
   /** The index that the list of people reflects. @returns {number | undefined} */
@@ -50,7 +48,6 @@ export class Expectations {
     }
     // The dialog tells the user, who may then go on.
     if (!write && PLACE_CHANGES.includes(reason)) this.hold(false);
-    if (write && reason === 'upgrade_unfinished') this.#client.features.refresh();
   }
 
   /** What the page shows under a conversation's name now. @param {Conversation} conversation @returns {Expectation} */
@@ -84,8 +81,7 @@ export class Expectations {
 
   /** Returns the keys of a request that is sent at once, with what the user saw. @param {string} service @param {Record<string, any>} [given] @returns {object} */
   complete(service, { expect, ...keys } = {}) {
-    const { features, store } = this.#client;
-    if (!features.hasChecks) return keys;
+    const { store } = this.#client;
     if (!CHECKED.has(service)) return { ...keys, ...expecting(expect ?? {}) };
     const id = store.idOf(keys);
     const place = id ? this.ofPlace(store.get(id), keys) : {};
@@ -109,16 +105,5 @@ export class Expectations {
     const seen = names.map((name) => all.find(({ user }) => user.toLowerCase() === name.toLowerCase()));
     // A partial list may have got an account that is newer than its index.
     return index && seen.every(Boolean) ? Math.max(index, ...seen.map((person) => person?.asOf ?? 0)) : undefined;
-  }
-
-  /** A page of release 0.4.0 noted nothing with a private text, but the state that it saved shows which conversation it had. */
-  #adoptEarlierWrites() {
-    const { actions, connection } = this.#client;
-    for (const write of connection.outbox.writes) {
-      const hasText = isMessage(write) || write.request.service === 'schedule';
-      if (!hasText || write.request.expect || write.failure) continue;
-      const { identity, isChannel, isPrivate, heard, last } = actions.conversationOf(write);
-      if (isPrivate || !isChannel) connection.outbox.expect(write, identity ?? { private: !!isPrivate, as_of: Math.max(heard, last) });
-    }
   }
 }
