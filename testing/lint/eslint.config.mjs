@@ -12,7 +12,7 @@ export default [
     rules: {
       'no-restricted-syntax': ['error', {
         selector: String.raw`TemplateElement[value.raw=/\n(\s|\x2F[\x2F*])/]`,
-        message: 'The build would drop the indentation, empty lines and comments in this text (crates/gateway/build/minify.rs).',
+        message: 'The build would drop the indentation, empty lines and comments in this text (crates/web-app/build/minify.rs).',
       }],
     },
   },

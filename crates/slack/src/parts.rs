@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeSet, HashMap};
 
+use papo_core::chat::Layout;
 use papo_core::chat::operation::SetControls;
-use papo_core::chat::{Control, Layout};
 use papo_markup::OMISSION;
 use papo_wire::limits::MESSAGE_BYTES;
 use serde_json::{Map, Value, json};
@@ -116,14 +116,6 @@ impl LongMessage {
         write.layout = Some(Layout::default().to_json().into());
         write.blocks = Some(whole.only_metadata().to_json(first_ts).into());
         (write, false)
-    }
-
-    /// The same for a chat that cannot store layouts yet.
-    pub fn beside_without_layout(&self, part: &Part) -> SetControls {
-        let mut write = part.controls();
-        let source = Some(self.source.to_json(None)).filter(|json| json.len() <= Control::MAX_BYTES);
-        write.blocks = source.filter(|_| write.controls.is_some()).map(Into::into);
-        write
     }
 }
 

@@ -44,8 +44,8 @@ impl Changes {
     /// `read_for` returns the read that has asked for a message.
     pub(super) fn of<'a>(record: &Record, read_for: impl Fn(Index) -> Option<&'a Read>) -> Self {
         // Without its text, a later record has edited or deleted it.
-        let posted =
-            posted_message(record).filter(|message| message.message.is_some()).map(PresentMessage::posted);
+        let posted = posted_message(record).filter(|message| message.message.is_some());
+        let posted = posted.map(|message| PresentMessage { repliers: Some(Vec::new()), ..message });
         let mut changes = Self { changed: posted.into_iter().collect(), ..Self::default() };
         for index in record.changed_messages() {
             let Some(read) = read_for(index) else {

@@ -19,7 +19,6 @@ use tokio::time::{Instant, timeout};
 use super::changes::Read;
 use super::people::People;
 use super::position::wall_time;
-use super::version::FULL_MESSAGES;
 use super::{Changes, Upcoming};
 use crate::memory::figures::MOST_KEPT;
 
@@ -106,20 +105,14 @@ impl Lookups {
         let lookups = self.clone();
         let session = session.to_owned();
         let reading = async move {
-            let read = timeout(PATIENCE, lookups.read_all(&session, targets, seen)).await.ok()??;
+            let read = timeout(PATIENCE, lookups.read(&session, targets, seen)).await.ok()??;
             Some(Arc::new(Read { is_shared: true, ..read }))
         };
         reading.boxed().shared()
     }
 
     /// Reads any number of messages with one session, as they are at `seen` or later. Returns `None` if a request fails.
-    pub(super) async fn read(&self, session: &str, wanted: Vec<Index>, seen: Index) -> Option<Read> {
-        // Pages ask for the version regularly, but a gateway may serve only bots.
-        self.people.has_version(FULL_MESSAGES, Some(session)).await.ok()?;
-        self.read_all(session, wanted, seen).await
-    }
-
-    async fn read_all(&self, session: &str, mut wanted: Vec<Index>, seen: Index) -> Option<Read> {
+    pub(super) async fn read(&self, session: &str, mut wanted: Vec<Index>, seen: Index) -> Option<Read> {
         let mut read = self.read_part(session, &mut wanted, seen).await?;
         while !wanted.is_empty() {
             let part = self.read_part(session, &mut wanted, read.index).await?.reply;
@@ -132,19 +125,11 @@ impl Lookups {
     /// Takes from `wanted` what fits into one reply.
     async fn read_part(&self, session: &str, wanted: &mut Vec<Index>, seen: Index) -> Option<Read> {
         let targets = wanted.split_off(wanted.len().saturating_sub(Lookup::MAX_TARGETS));
-        let lookup = Lookup::of(targets);
-        let body = if self.people.version.is_at_least(FULL_MESSAGES) {
-            Body::read(Lookup::from(lookup))
-        } else {
-            Body::read(lookup)
-        };
+        let body = Body::read(Lookup::of(targets));
         let reply =
             self.people.call(Request { session: Some(session.to_owned()), seen, ..Request::new(body) }).await;
-        let mut found = match reply.answer {
-            Ok(Answer::Read(QueryReply::Lookup(found))) => *found,
-            Ok(Answer::Read(QueryReply::Lookup(found))) => (*found).into(),
-            _ => return None,
-        };
+        let Ok(Answer::Read(QueryReply::Lookup(found))) = reply.answer else { return None };
+        let mut found = *found;
         wanted.append(&mut found.rest);
         Some(Read { reply: found, index: reply.index, time: reply.time, is_shared: false })
     }

@@ -21,7 +21,7 @@ mod lookups;
 mod pace;
 pub mod people;
 pub(crate) mod position;
-pub(crate) mod version;
+mod version;
 
 use self::arrivals::Arrivals;
 pub(crate) use self::arrivals::Turn;

@@ -47,7 +47,7 @@ pub struct People {
     web: WebThread,
     present: Backlogs,
     connected: Gauge,
-    pub(crate) version: KnownVersion,
+    version: KnownVersion,
 }
 
 /// The session of one connection.
@@ -115,17 +115,9 @@ impl People {
 
     /// Sends a request with its own credentials, without a login. It is retried through an election, and takes effect once.
     pub fn call(&self, request: Request) -> impl Future<Output = Reply> + use<> {
-        self.call_with_extras(request, RequestExtras::default())
-    }
-
-    pub(crate) fn call_with_extras(
-        &self,
-        request: Request,
-        extras: RequestExtras,
-    ) -> impl Future<Output = Reply> + use<> {
         let (service, web, (sender, reply)) = (request.service(), self.web.clone(), oneshot::channel());
         let version = self.version.clone();
-        self.client.call_with_extras(request, extras, CALL, move |reply| {
+        self.client.call(request, CALL, move |reply| {
             match &reply.answer {
                 Ok(answer) => version.note_answer(answer),
                 Err(failure) => version.note_failure(failure),

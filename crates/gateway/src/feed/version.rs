@@ -6,13 +6,6 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use papo_client::query::QueryReply;
 use papo_client::{Answer, Failure, Reason};
 
-/// The cluster version from which reads return full messages.
-pub(crate) const FULL_MESSAGES: u32 = 5;
-/// The cluster version from which `full_presence` makes up for lost signals.
-pub(crate) const FULL_PRESENCE: u32 = 5;
-/// The cluster version from which every servidor honours the extras of a request.
-pub(crate) const REQUEST_EXTRAS: u32 = 5;
-
 /// The version in the latest answer that had it, or 0. Clones share it.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct KnownVersion(Arc<AtomicU32>);

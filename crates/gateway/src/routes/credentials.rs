@@ -52,7 +52,7 @@ pub(super) fn as_bearer(token: Option<&str>) -> Result<&str, Refused> {
 
 /// Checks that the bearer is valid, and that it is the author's if there is one. The reply has the chat's index and time.
 pub(super) async fn prove(people: &People, bearer: &str, author: Option<Name>) -> Result<Reply, Refused> {
-    // An empty page of one's private messages: servidores of every release demand a session for that.
+    // An empty page of one's private messages: servidores demand a session for that.
     let body = Body::history(Conversation::Inbox, PageRange::new(None, Some(1)), 1);
     succeeded(people.call(Request { author, session: Some(bearer.to_owned()), ..Request::new(body) }).await)
 }

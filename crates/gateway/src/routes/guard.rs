@@ -2,6 +2,7 @@
 //! its clients expect. It also adds security headers.
 
 use std::net::SocketAddr;
+use std::sync::LazyLock;
 use std::time::Duration;
 
 use axum::extract::{ConnectInfo, Request, State};
@@ -11,6 +12,7 @@ use axum::middleware::Next;
 use axum::response::{IntoResponse, Redirect, Response};
 use papo_client::{Reason, Refusal};
 use papo_transport::Home;
+use papo_web_app::SCRIPT_HASHES;
 use tokio::time::timeout;
 
 use super::language::Language;
@@ -24,23 +26,25 @@ use crate::admission::visit::{Visit, Visitor};
 use crate::memory::Charge;
 
 /// The page may only load its own files, and other sites may not embed it. The hashes are those of the scripts in `index.html`.
-const POLICY: &str = concat!(
-    "default-src 'none'; script-src 'self' ",
-    env!("PAGE_SCRIPT_HASHES"),
-    "; style-src 'self'; img-src 'self' data: blob:; media-src 'self' blob:; \
-     connect-src 'self'; manifest-src 'self'; worker-src 'self'; base-uri 'none'; \
-     form-action 'self'; frame-ancestors 'none'; require-trusted-types-for 'script'"
-);
+static POLICY: LazyLock<String> = LazyLock::new(|| {
+    format!(
+        "default-src 'none'; script-src 'self' {SCRIPT_HASHES}; style-src 'self'; img-src 'self' data: blob:; media-src 'self' blob:; \
+         connect-src 'self'; manifest-src 'self'; worker-src 'self'; base-uri 'none'; \
+         form-action 'self'; frame-ancestors 'none'; require-trusted-types-for 'script'"
+    )
+});
 
 /// The headers of every response that does not set them itself.
-const HEADERS: [(HeaderName, &str); 5] = [
-    (header::CONTENT_SECURITY_POLICY, POLICY),
-    (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
-    (header::REFERRER_POLICY, "no-referrer"),
-    (HeaderName::from_static("cross-origin-opener-policy"), "same-origin"),
-    // A shared cache would give one person's cookie to the next.
-    (header::CACHE_CONTROL, "no-store"),
-];
+fn default_headers() -> [(HeaderName, &'static str); 5] {
+    [
+        (header::CONTENT_SECURITY_POLICY, POLICY.as_str()),
+        (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
+        (header::REFERRER_POLICY, "no-referrer"),
+        (HeaderName::from_static("cross-origin-opener-policy"), "same-origin"),
+        // A shared cache would give one person's cookie to the next.
+        (header::CACHE_CONTROL, "no-store"),
+    ]
+}
 
 /// Browsers use only HTTPS for this host, for 180 days.
 const HSTS: HeaderValue = HeaderValue::from_static("max-age=15552000");
@@ -115,7 +119,7 @@ pub(super) async fn check(
     if let Some(source) = event_source {
         response = source.keep_trying(response).await;
     }
-    for (name, value) in HEADERS {
+    for (name, value) in default_headers() {
         response.headers_mut().entry(name).or_insert(HeaderValue::from_static(value));
     }
     if pins_https {

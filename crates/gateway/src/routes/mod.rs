@@ -17,7 +17,6 @@
 mod api;
 mod call;
 mod credentials;
-mod full_reads;
 mod guard;
 mod hooks;
 mod language;
@@ -34,6 +33,7 @@ mod scim;
 mod slack;
 mod status;
 mod user_agent;
+mod validation;
 
 use std::sync::Arc;
 

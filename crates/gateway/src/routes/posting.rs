@@ -4,7 +4,7 @@
 //! session, between the same two steps of a [`Posting`].
 
 use papo_client::operation::SetControls;
-use papo_client::{Expectation, Failure, Operation, Reason, RequestExtras, Service};
+use papo_client::{Expectation, Failure, Operation, RequestExtras, Service};
 use papo_core::chat::{ChatStart, Writing};
 use papo_core::log::Index;
 use papo_wire::json::Bounds;
@@ -94,10 +94,12 @@ impl Posting {
         if link.is_none() && additions.controls.is_none() && additions.chat.is_none() && !starts_call {
             return None;
         }
-        let mut extras = RequestExtras::default();
-        extras.no_preview = additions.no_preview && link.is_some();
-        extras.chat = additions.chat;
-        extras.call = starts_call;
+        let extras = RequestExtras {
+            no_preview: additions.no_preview && link.is_some(),
+            chat: additions.chat,
+            call: starts_call,
+            ..RequestExtras::default()
+        };
         let wanted = link.filter(|_| !additions.no_preview);
         let preview = wanted.and_then(|link| Pending::start(web, bearer, link, edited));
         let controls = additions.controls.map(|Controls { operation, request_id }| Request {
@@ -107,15 +109,8 @@ impl Posting {
         Some(Box::new(Self { edited, extras, preview, controls }))
     }
 
-    pub(super) const fn starts_call(&self) -> bool {
-        self.extras.call
-    }
-
-    /// Waits until the write may be sent, and returns the keys to send with it.
-    pub(super) async fn before_sending(&mut self) -> RequestExtras {
-        if let Some(preview) = &mut self.preview {
-            preview.before_sending().await;
-        }
+    /// The keys to send with the write.
+    pub(super) const fn extras(&self) -> RequestExtras {
         self.extras
     }
 
@@ -130,16 +125,6 @@ impl Posting {
             controls.revision = Some(index);
         }
         Some(web.people.call(request))
-    }
-}
-
-/// Refuses a write with an expectation while an earlier servidor may take it, because that would skip the check.
-/// The same goes for the start of a call, which it would post as a plain message.
-pub(super) async fn require_checks(web: &Web, bearer: &str, service: Service) -> Result<(), Failure> {
-    if web.people.has_version(Expectation::SINCE_VERSION, Some(bearer)).await? {
-        Ok(())
-    } else {
-        Err(Failure::new(service, Reason::UpgradeUnfinished))
     }
 }
 
@@ -159,18 +144,11 @@ pub(super) async fn send(
 ) -> Result<Sent, Refused> {
     let writing = additions.writing;
     let expect = additions.expect.take();
-    if expect.is_some() || additions.starts_call(request.service()) {
-        Box::pin(require_checks(web, bearer, request.service())).await?;
-    }
-    let mut posting =
+    let posting =
         request.body.operation().and_then(|operation| Posting::start(web, bearer, operation, additions));
-    let mut extras = match &mut posting {
-        Some(posting) => posting.before_sending().await,
-        None => RequestExtras::default(),
-    };
-    extras.expect = expect.map(|expect| *expect);
-    extras.writing = writing;
-    let reply = calls::call(&web.people, request, extras, bearer).await?;
+    let of_posting = posting.as_deref().map(Posting::extras).unwrap_or_default();
+    let extras = RequestExtras { expect: expect.map(|expect| *expect), writing, ..of_posting };
+    let reply = calls::call(&web.people, Request { extras, ..request }, bearer).await?;
     let controls_failure = match posting.and_then(|posting| posting.stored(web, reply.index)) {
         Some(controls) => controls.await.answer.err(),
         None => None,

@@ -2,7 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use papo_core::chat::operation::{OperationHandler, SetBotSettings, SetCommand, Shortcut, ShortcutKind};
+use papo_core::chat::operation::{
+    BotSettingsFields, OperationHandler, SetBotSettings, SetCommand, Shortcut, ShortcutKind,
+};
 use papo_core::chat::{Prompt, SUBSCRIPTIONS};
 use papo_core::log::NameRef;
 use serde::Serialize;
@@ -31,6 +33,20 @@ pub struct Settings {
 }
 
 impl Settings {
+    /// The write that gives them to a bot.
+    pub fn for_bot(&self, bot: NameRef) -> SetBotSettings {
+        SetBotSettings(Box::new(BotSettingsFields {
+            bot,
+            events: self.events.clone().map(Vec::from_iter),
+            shortcuts: self.shortcuts.clone(),
+            home: self.home,
+            assistant: self.assistant,
+            description: (!self.description.is_empty()).then(|| self.description.as_str().into()),
+            prompts: self.prompts.clone(),
+            escaped_commands: self.escaped_commands.iter().cloned().collect(),
+        }))
+    }
+
     /// Whatever the chat would refuse is added to `lacks` instead.
     pub(super) fn of(manifest: &Value, lacks: &mut Vec<Lack>) -> Self {
         let features = &manifest["features"];

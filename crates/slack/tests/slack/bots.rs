@@ -17,15 +17,14 @@ fn stored_blocks(arguments: &Map<String, Value>) -> Option<String> {
     let mut identified = arguments.clone();
     papo_slack::layout::identify(&mut identified);
     let message = LongMessage::read(&identified, &IdNames::default())?;
-    message.beside_without_layout(&message.parts[0]).source().map(str::to_owned)
+    message.beside(&message.parts[0], None).0.source().map(str::to_owned)
 }
 
 /// Also checks that a servidor takes the result, and that a press can name each control.
 fn interactive(payload: &Value) -> Option<Interactive> {
-    let arguments = arguments(payload);
-    let found = Interactive::from_arguments(&arguments)?;
+    let found = Interactive::from_arguments(&arguments(payload))?;
     let request = json!({
-        "session": "s", "target": 1, "controls": json!(found.controls).to_string(), "caption": found.caption, "blocks": stored_blocks(&arguments),
+        "session": "s", "target": 1, "controls": json!(found.controls).to_string(), "caption": found.caption,
     });
     papo_wire::json::request(Service::parse("controls").unwrap(), request.as_object().unwrap()).unwrap();
     let ids: BTreeSet<_> = found.controls.iter().map(|it| (&it.block_id, &it.action_id)).collect();
@@ -127,7 +126,7 @@ fn what_does_not_fit_keeps_its_mark() {
     let found = interactive(&row(&vec![button("a"); 101])).unwrap();
     assert_eq!((found.controls.len(), &*found.caption, found.is_cut), (100, "[button: a]", true));
     let heavy = row(&vec![json!({ "type": "button", "value": "\"".repeat(2000) }); 6]);
-    assert_eq!((interactive(&heavy).unwrap().controls.len(), stored_blocks(&arguments(&heavy))), (5, None));
+    assert_eq!(interactive(&heavy).unwrap().controls.len(), 5);
     for count in [100, 101] {
         let menu = json!({ "type": "static_select", "options": vec![button("a"); count] });
         let found = interactive(&row(&[menu])).unwrap();

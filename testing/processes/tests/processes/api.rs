@@ -262,15 +262,3 @@ fn too_many_unsent_uploads_ask_for_no_retry() {
         assert_eq!((answer.refusal(), answer.header("retry-after")), ((409, "too_many_uploads"), None));
     }
 }
-
-#[test]
-fn no_link_for_guests_is_made_while_the_cluster_knows_no_guests() {
-    let chat = crate::release_6275897::RELEASE.start();
-    let gateway = Gateway::start(&chat.cluster, "gateway", &[]);
-    let (session, link) = (gateway.session("recém-chegada"), json!({ "guest_of": ["geral"] }));
-    let answer = until("the chat answers", PATIENCE, || {
-        Some(gateway.call_with(&session, "invitation_link", &[], &link))
-            .filter(|it| it.refusal().1 != "unavailable")
-    });
-    assert_eq!(answer.refusal(), (503, "upgrade_unfinished"));
-}

@@ -67,12 +67,9 @@ fn a_thread_is_honoured_or_warned_of_but_never_refused() {
     let strict = json!({ "channel": "geral", "message": "oi", "reply_to": gone });
     assert_eq!(ana.gateway.call(&ana.bearer, "publish", &strict).refusal(), (404, "no_such_message"));
 
-    // What an earlier release has stored of the request that follows.
+    // The first attempt has gone on without its thread.
     let before = ana.say(json!({ "request_id": "old" }), &[]);
-    assert_eq!(
-        ana.say(json!({ "request_id": "old", "color": "good", "thread": root }), &["color", "thread"]),
-        before
-    );
+    assert_eq!(ana.say(json!({ "request_id": "old", "thread": root }), &["thread"]), before);
 }
 
 #[test]
@@ -194,18 +191,4 @@ fn answers_and_events_have_the_address_of_a_message() {
     // The file pushes the messages out of the servidor's memory.
     ana.gateway.upload(&ana.bearer, "grande", &vec![7; 5 << 20]).ok();
     assert_eq!(send(), links);
-}
-
-#[test]
-fn an_unfinished_upgrade_refuses_no_key_that_the_release_ignored() {
-    let chat = crate::release_6275897::RELEASE.start();
-    let gateway = Gateway::start(&chat.cluster, "gateway", &[]);
-    let eva = Program { bearer: gateway.session("recém-chegada"), gateway };
-    let root = eva.say(json!({}), &[])["index"].take();
-    let reply =
-        eva.say(json!({ "thread": root, "also_to_channel": true, "color": "good" }), &["also_to_channel"]);
-    eva.call("edit", &json!({ "target": reply["index"], "message": "novo", "color": "" }), &["color"]);
-    let page = eva.call("messages", &json!({ "channel": "geral", "thread": root }), &[]);
-    assert_eq!(["message", "color"].map(|key| &page["messages"][0][key]), ["novo", "#2eb886"]);
-    eva.call("search", &json!({ "query": "oi", "order": "relevance" }), &["order"]);
 }

@@ -399,39 +399,30 @@ fn abandoned_uploads_expire() {
 }
 
 #[test]
-fn older_clients_and_pages_see_a_name_and_a_link() {
+fn plain_clients_see_a_name_and_a_link() {
     let cluster = cluster_with(&["--page-url=https://chat.example"]);
     let gateway = Gateway::start(&cluster, "gateway", &[]);
     let (ana, cookie) = (gateway.session("ana"), gateway.register("bia"));
     gateway.call(&ana, "channel", &json!({ "channel": "geral" })).ok();
     gateway.call(&ana, "join", &json!({ "channel": "geral" })).ok();
     let mut events = gateway.events(&ana, None).expect("it opens");
-    let understands = json!({ "understands": { "operations": ["publish", "upload"] } });
-    let (mut old, mut new) = (gateway.open(&cookie, &Value::Null), gateway.resume(&cookie, &understands));
-    for page in [&mut old, &mut new] {
-        page.say(&json!({ "service": "join", "channel": "geral" }));
-        page.event("answer");
-    }
+    let mut page = gateway.open(&cookie, &Value::Null);
+    page.say(&json!({ "service": "join", "channel": "geral" }));
+    page.event("answer");
     let file = id(gateway.upload(&ana, "mapa.gif", PICTURE));
     gateway.call(&ana, "publish", &json!({ "channel": "geral", "message": "veja", "files": [file] })).ok();
 
     let url = format!("https://chat.example/api/v1/files/{file}");
     let files = json!([{ "id": file, "name": "mapa.gif", "size": PICTURE.len(), "type": "image/gif", "width": 2, "height": 1, "url": url }]);
-    let (shown, streamed) = (new.event("message"), events.event("message"));
+    let (shown, streamed) = (page.event("message"), events.event("message"));
     assert_eq!([&shown["text"], &shown["files"]], [&json!("veja"), &files]);
     assert_eq!([&streamed["caption"], &streamed["files"]], [&json!("veja"), &files]);
 
-    let live = old.event("message");
     let last = json!({ "service": "history", "channel": "geral", "limit": 1 });
-    old.say(&last);
     let plain = PlainClient::new(cluster.port("broker-1")).settle("history", &last).data;
-    for text in
-        [&live["text"], &old.event("history")["messages"][0]["text"], &plain["messages"][0]["message"]]
-    {
-        let text = text.as_str().expect("a text");
-        assert!(
-            text.starts_with("veja\n") && text.contains("mapa.gif") && text.matches(&url).count() == 1,
-            "{text}"
-        );
-    }
+    let text = plain["messages"][0]["message"].as_str().expect("a text");
+    assert!(
+        text.starts_with("veja\n") && text.contains("mapa.gif") && text.matches(&url).count() == 1,
+        "{text}"
+    );
 }

@@ -138,7 +138,7 @@ fn a_page_gets_only_the_operations_that_it_understands() {
         let next = std::iter::from_fn(|| page.read()).find(|event| event["from"] == "ana");
         assert_eq!(next.expect("the connection is open")["text"], text);
     }
-    assert_eq!(silent.event("happened")["service"], "subject", "it is of version 1");
+    assert_eq!(silent.event("happened")["service"], "subject", "it has named no operations");
 
     for (after, expected) in [(None, ["dois", "três"]), (Some(0), ["um", "dois"])] {
         page.say(&json!({ "service": "history", "channel": "geral", "after": after, "limit": 2 }));
@@ -150,7 +150,7 @@ fn a_page_gets_only_the_operations_that_it_understands() {
     }
 }
 
-/// Opens a page that understands all that cluster version 2 adds.
+/// Opens a page that understands trees, edits, reactions and some signals.
 fn open_new_page(gateway: &Gateway, cookie: &str) -> Browser {
     let understands = json!({
         "operations": ["publish", "message", "delete", "edit", "react"],
@@ -187,7 +187,7 @@ fn type_until_heard(typist: &mut Browser, typing: &Value, listener: &mut Browser
 }
 
 #[test]
-fn new_pages_get_trees_and_old_pages_see_replies_as_messages() {
+fn only_pages_that_understand_them_get_trees_and_signals() {
     let cluster = Cluster::start();
     let gateway = Gateway::start(&cluster, "gateway-1", &[]);
     let cookies = ["ana", "Bia"].map(|user| gateway.register(user));
@@ -196,7 +196,7 @@ fn new_pages_get_trees_and_old_pages_see_replies_as_messages() {
     for page in [&mut ana, &mut bia] {
         assert_eq!(write(page, &json!({ "service": "join", "channel": "GERAL" }))["channel"], "geral");
     }
-    let mut old = gateway.open(&cookies[1], &Value::Null);
+    let mut old = gateway.resume(&cookies[1], &json!({ "understands": { "operations": ["publish"] } }));
     old.event("caught_up");
     let paragraph = |children: Value| json!([{ "type": "paragraph", "children": children }]);
 

@@ -104,9 +104,6 @@ impl LogReader {
             return Some((Vec::new(), upto));
         }
         self.seen = self.seen.max(upto);
-        if self.account == Account::Unknown && !self.chat_has_commands().await? {
-            return Some((Vec::new(), upto));
-        }
         let page = match self.ask_for_bot(since).await {
             Err(failure) if failure.reason == Refusal::NotABot.into() => {
                 self.account = Account::Person;
@@ -121,14 +118,6 @@ impl LogReader {
         let complete = upto.min(page.reply.upto);
         let items = page.into_items().map(|item| (item.event.index, Item::Bot(item)));
         Some((items.collect(), complete))
-    }
-
-    /// A bot cannot begin to listen before the upgrade that brings commands is finished.
-    async fn chat_has_commands(&self) -> Option<bool> {
-        match self.call(Body::Features).await.answer {
-            Err(failure) if failure.reason.is_worth_a_retry() => None,
-            answer => Some(matches!(answer, Ok(Answer::Features(features)) if features.offers("bot_events"))),
-        }
     }
 
     async fn ask_for_bot(&self, since: Index) -> Result<Page, Failure> {

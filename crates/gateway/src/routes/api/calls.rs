@@ -27,7 +27,7 @@ use crate::routes::language::Language;
 use crate::routes::login::second_factor;
 use crate::routes::posting::Additions;
 use crate::routes::refused::Refused;
-use crate::routes::{Web, full_reads, user_agent};
+use crate::routes::{Web, user_agent};
 
 const IDEMPOTENCY_KEY: &str = "idempotency-key";
 pub(in crate::routes) const LOGIN: &str = "login";
@@ -44,23 +44,14 @@ pub(in crate::routes) fn offered(name: &str) -> Option<Service> {
     OFFERED.get(name).copied()
 }
 
-/// The service that has the new keys of a released one, and answers in its place once the chat offers it.
-pub(super) fn successor(service: Service) -> Option<Service> {
-    match service.as_str() {
+/// The service that answers a request. Over HTTP, `audit` has the defaults of `audit_trail`.
+fn answering(service: Service, keys: &Map<String, Value>) -> Service {
+    let other = match service.as_str() {
         "audit" => offered("audit_trail"),
-        _ => full_reads::successor(service),
-    }
-}
-
-/// The same for one request, whose keys may lead to another read.
-fn successor_for(service: Service, keys: &Map<String, Value>) -> Option<Service> {
-    if search_order::is_ranked(service, keys) { offered(search_order::RANKED) } else { successor(service) }
-}
-
-async fn chat_offers(people: &People, service: &str, bearer: &str) -> Result<bool, Refused> {
-    let request = Request { session: Some(bearer.to_owned()), ..Request::new(Body::Features) };
-    let answer = succeeded(people.call(request).await)?.answer;
-    Ok(matches!(answer, Ok(Answer::Features(features)) if features.offers(service)))
+        _ if search_order::is_ranked(service, keys) => offered(search_order::RANKED),
+        _ => None,
+    };
+    other.unwrap_or(service)
 }
 
 pub(super) async fn answer(
@@ -91,20 +82,7 @@ pub(super) async fn answer(
         web.limits.admit_call(visitor.home, bearer)?;
         let data = data?;
         let extras = session_extras(headers, &data);
-        let mut attempt = match successor_for(service, &data) {
-            None => Attempt::new(service, data, bearer)?,
-            Some(successor) => {
-                // Parsed again, because the keys may be far larger than the body, and the question can wait for seconds.
-                drop(data);
-                let is_offered =
-                    Box::pin(web.people.has_version(successor.since_version(), Some(bearer))).await?;
-                Attempt::new(
-                    if is_offered { successor } else { service },
-                    self::data(headers, body)?,
-                    bearer,
-                )?
-            }
-        };
+        let mut attempt = Attempt::new(answering(service, &data), data, bearer)?;
         let request = &attempt.request;
         warnings::refuse_unknown(head, body, request)?;
         // Hashing a password costs as much as a login, and a code can be guessed like one.
@@ -114,7 +92,7 @@ pub(super) async fn answer(
         let concerns_sessions =
             |operation: &Operation| operation.facts().gives_a_session || operation.ends_tokens();
         let sent = if request.body.operation().is_some_and(concerns_sessions) {
-            Box::pin(call(&web.people, request.clone(), extras, bearer)).await
+            Box::pin(call(&web.people, Request { extras, ..request.clone() }, bearer)).await
         } else {
             attempt.send(web, bearer, &Additions::read(body)).await
         };
@@ -168,12 +146,9 @@ pub(in crate::routes) async fn read(
     keys: &Map<String, Value>,
 ) -> Result<(Service, Value), Refused> {
     let bearer = bearer(&head.headers)?;
-    let service = match successor_for(service, keys) {
-        Some(successor) if people.has_version(successor.since_version(), Some(bearer)).await? => successor,
-        _ => service,
-    };
+    let service = answering(service, keys);
     let request = request(service, keys.clone(), bearer)?;
-    let mut answer = json::reply(&call(people, request.clone(), RequestExtras::default(), bearer).await?);
+    let mut answer = json::reply(&call(people, request.clone(), bearer).await?);
     warnings::add(&mut answer, head, keys, Some(&request));
     Ok((service, answer))
 }
@@ -262,7 +237,7 @@ pub(super) fn checked_request(
     bearer: &str,
 ) -> Result<(Request, Option<Expectation>), Refused> {
     data.insert("session".to_owned(), bearer.into());
-    let (request, extras) = decoding(|| json::request_with_extras(service, &data))??;
+    let request = decoding(|| json::request(service, &data))??;
     if request.body.needs_trust() {
         return Err(Failure::new(service, Refusal::Denied.into()).into());
     }
@@ -273,7 +248,9 @@ pub(super) fn checked_request(
     // Servidores treat a request without `register` as if registration were closed, and then administrators may not invite.
     let register = !matches!(request.body, Body::Write(Operation::Login(_) | Operation::SetPassword(_)));
     let invitation = request.invitation.filter(|_| takes_link(service));
-    Ok((Request { password, invitation, register, new, ..request }, extras.expect))
+    // The gateway decides the extras itself. Without `asked_as`, a read goes under the name for which 0.5.0 too answers with all keys.
+    let (expect, extras) = (request.extras.expect, RequestExtras::default());
+    Ok((Request { password, invitation, register, new, extras, ..request }, expect))
 }
 
 /// Whether somebody with a session gives this service the code of a link.
@@ -295,7 +272,7 @@ async fn log_in(
     data: Map<String, Value>,
     extras: RequestExtras,
 ) -> Result<(Request, Reply), Refused> {
-    let mut request = decoding(|| json::request(service, &data))??;
+    let mut request = Request { extras, ..decoding(|| json::request(service, &data))?? };
     if request.register && request.invitation.is_none() && !web.registration.is_open(&web.people).await? {
         if data.get("register") == Some(&Value::Bool(true)) {
             return Err(Failure::new(service, Reason::InvitationRequired).into());
@@ -304,17 +281,16 @@ async fn log_in(
     }
     // The parsed keys may be far larger than the body, and a login can wait for seconds.
     drop(data);
-    succeeded(web.people.call_with_extras(request.clone(), extras).await).map(|reply| (request, reply))
+    succeeded(web.people.call(request.clone()).await).map(|reply| (request, reply))
 }
 
 pub(in crate::routes) async fn call(
     people: &People,
     request: Request,
-    extras: RequestExtras,
     bearer: &str,
 ) -> Result<Reply, Refused> {
     let (names_author, conversation) = (request.author.is_some(), sending::conversation(&request));
-    match call_proven(people, request, extras, bearer).await {
+    match call_proven(people, request, bearer).await {
         // Servidores do not tell an invalid session from that of somebody else.
         Err(refused) if names_author && refused.failure.reason == Reason::InvalidSession => {
             prove(people, bearer, None).await?;
@@ -339,12 +315,7 @@ pub(in crate::routes) async fn call(
 }
 
 /// Sends a request. The bearer is checked separately only where a servidor might not demand it.
-async fn call_proven(
-    people: &People,
-    mut request: Request,
-    extras: RequestExtras,
-    bearer: &str,
-) -> Result<Reply, Refused> {
+async fn call_proven(people: &People, mut request: Request, bearer: &str) -> Result<Reply, Refused> {
     let reply = match &request.body {
         Body::Write(Operation::Login(_) | Operation::SetPassword(_)) => {
             prove_before_setup(people, bearer, &request).await?;
@@ -352,22 +323,13 @@ async fn call_proven(
             if request.new.is_some() && request.author.is_none() {
                 request.author = owner(people, bearer).await?;
             }
-            people.call_with_extras(request, extras).await
+            people.call(request).await
         }
         Body::Features | Body::Write(Operation::EnableSecondFactor(_)) => {
             prove_before_setup(people, bearer, &request).await?;
-            people.call_with_extras(request, extras).await
+            people.call(request).await
         }
-        Body::Write(Operation::CreateInvitationLink(link))
-            if link.guest_of.is_some() || link.guest_until.is_some() =>
-        {
-            // Older servidores ignore these keys, and would make a link for full members.
-            if !chat_offers(people, "guest", bearer).await? {
-                return Err(Failure::new(request.service(), Reason::UpgradeUnfinished).into());
-            }
-            people.call_with_extras(request, extras).await
-        }
-        Body::Write(_) | Body::Invitation { .. } => people.call_with_extras(request, extras).await,
+        Body::Write(_) | Body::Invitation { .. } => people.call(request).await,
         // Servidores check its session themselves, and no other proof could be had without a majority.
         Body::Read(Query::ClusterHealth(_)) => people.call(request).await,
         // Without keys, servidores cannot tell a gateway from an operator's tool.

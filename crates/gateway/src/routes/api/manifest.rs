@@ -3,9 +3,12 @@
 use axum::Json;
 use axum::http::request::Parts;
 use axum::response::{IntoResponse, Response};
-use papo_client::{Reason, Refusal, RequestExtras};
+use papo_client::operation::{CreateBot, SetCommand};
+use papo_client::{Operation, Reason, Refusal};
 use papo_core::log::Index;
 use papo_slack::manifest::Manifest;
+use papo_wire::FieldError;
+use papo_wire::request::Request;
 use serde_json::{Value, json};
 
 use super::{calls, warnings};
@@ -15,6 +18,7 @@ use crate::routes::Web;
 use crate::routes::credentials::{bearer, prove};
 use crate::routes::language::Language;
 use crate::routes::refused::Refused;
+use crate::routes::validation::{invalid, validate};
 
 pub(in crate::routes) const NAME: &str = "slack_manifest";
 pub(super) const APPLY: &str = "apply_manifest";
@@ -42,12 +46,18 @@ pub(super) async fn answer(
     answer["status"] = "OK".into();
     answer["index"] = index.into();
     if name == APPLY {
-        let bot = keys.remove("bot").filter(|bot| !bot.is_null()).unwrap_or_else(|| json!(manifest.name));
+        let bot = match keys.remove("bot") {
+            Some(Value::String(name)) => name,
+            None | Some(Value::Null) => {
+                manifest.name.clone().ok_or_else(|| invalid(FieldError::Missing("bot".to_owned())))?
+            }
+            Some(_) => return Err(invalid(FieldError::Type("bot".to_owned()))),
+        };
         let mut setup = Setup { web, bearer, bot, index };
         answer["created"] = setup.give_settings(&manifest).await?.into();
         answer["refused"] = setup.give_commands(&manifest, Language::of(&head.headers)).await?.into();
         answer["index"] = setup.index.into();
-        answer["bot"] = setup.bot;
+        answer["bot"] = setup.bot.into();
     }
     warnings::add(&mut answer, head, &keys, None);
     Ok(Json(answer).into_response())
@@ -57,7 +67,7 @@ pub(super) async fn answer(
 struct Setup<'a> {
     web: &'a Web,
     bearer: &'a str,
-    bot: Value,
+    bot: String,
     /// The index of the last write.
     index: Index,
 }
@@ -65,10 +75,11 @@ struct Setup<'a> {
 impl Setup<'_> {
     /// Returns whether the bot had to be created.
     async fn give_settings(&mut self, manifest: &Manifest) -> Result<bool, Refused> {
-        match self.write("bot_settings", json!(manifest.settings)).await {
+        let settings = Operation::from(manifest.settings.for_bot(self.bot.as_str().into()));
+        match self.write(settings.clone()).await {
             Err(refused) if refused.failure.reason == Refusal::NoSuchUser.into() => {
-                self.write("bot", json!({ "name": self.bot })).await?;
-                self.write("bot_settings", json!(manifest.settings)).await?;
+                self.write(CreateBot { name: self.bot.as_str().into() }.into()).await?;
+                self.write(settings).await?;
                 Ok(true)
             }
             result => result.map(|()| false),
@@ -83,7 +94,9 @@ impl Setup<'_> {
     ) -> Result<Vec<Value>, Refused> {
         let mut refusals = Vec::new();
         for command in &manifest.commands {
-            let Err(refused) = self.write("command", json!(command)).await else { continue };
+            let description = Some(command.description.as_str().into());
+            let operation = SetCommand::new(self.bot.as_str().into(), &command.name, description);
+            let Err(refused) = self.write(operation.into()).await else { continue };
             let failure = &refused.failure;
             if !matches!(
                 failure.reason,
@@ -100,14 +113,10 @@ impl Setup<'_> {
         Ok(refusals)
     }
 
-    async fn write(&mut self, service: &str, keys: Value) -> Result<(), Refused> {
-        let service = calls::offered(service).ok_or_else(Refused::unknown_service)?;
-        let mut keys = keys.as_object().cloned().unwrap_or_default();
-        keys.insert("bot".to_owned(), self.bot.clone());
-        let mut request = calls::request(service, keys, self.bearer)?;
-        request.seen = self.index;
-        self.index =
-            calls::call(&self.web.people, request, RequestExtras::default(), self.bearer).await?.index;
+    async fn write(&mut self, operation: Operation) -> Result<(), Refused> {
+        let session = Some(self.bearer.to_owned());
+        let request = validate(&Request { session, seen: self.index, ..Request::new(operation.into()) })?;
+        self.index = calls::call(&self.web.people, request, self.bearer).await?.index;
         Ok(())
     }
 }

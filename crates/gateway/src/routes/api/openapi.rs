@@ -10,7 +10,7 @@ use papo_wire::limits::REQUEST_BYTES;
 use papo_wire::schema;
 use serde_json::{Map, Value, json};
 
-use super::calls::{LOGIN, OFFERED, successor, takes_present_password};
+use super::calls::{LOGIN, OFFERED, takes_present_password};
 use super::files::{self, PART_BYTES};
 use super::{PREFIX, call_room, event_schemas, link_preview, mail, manifest, search_order};
 use crate::routes::posting;
@@ -142,17 +142,12 @@ fn document() -> Value {
 }
 
 fn call(service: Service) -> Value {
-    let newest = successor(service).unwrap_or(service);
-    let mut request = request(newest);
-    // A successor is described by how it differs.
-    if newest != service {
-        request["description"] = schema::request(service)["description"].take();
-    }
+    let mut request = request(service);
     if service.is_write() && ![LOGIN, "password"].contains(&service.as_str()) {
         request["properties"][Expectation::KEY] = reference("schemas", "Expectation");
     }
     let description = request["description"].as_str().unwrap_or_default();
-    let mut reply = schema::read_reply(newest).map_or_else(|| reference("schemas", "Done"), with_warnings);
+    let mut reply = schema::read_reply(service).map_or_else(|| reference("schemas", "Done"), with_warnings);
     if search_order::SERVICES.contains(&service.as_str()) {
         // A ranking has further keys, which are optional here.
         let ranking = Service::parse(search_order::RANKED).and_then(schema::read_reply).unwrap_or_default();

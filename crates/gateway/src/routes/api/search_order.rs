@@ -15,7 +15,7 @@ pub(in crate::routes) const RANKED: &str = "ranked_search";
 pub(super) fn is_ranked(service: Service, keys: &Map<String, Value>) -> bool {
     SERVICES.contains(&service.as_str())
         && keys.get(KEY).is_some_and(|order| order == RELEVANCE)
-        // A ranking has one page, so `before` continues a search by time, such as one that began before an upgrade was finished.
+        // A ranking has one page, so `before` continues a search by time.
         && keys.get("before").is_none_or(Value::is_null)
 }
 

@@ -1,9 +1,8 @@
 //! What the API adds to sending and editing a message: the key `thread`, and the message's address.
 //!
-//! Earlier releases ignored `thread`, `also_to_channel`, the names of colours and the colour of an edit. So where the chat cannot
-//! honour one of them, the request goes on without it.
+//! Earlier releases ignored `thread`. So where the chat cannot honour it, the request goes on without it.
 
-use papo_client::operation::{ColorChange, ConversationRef, Extensions};
+use papo_client::operation::{ConversationRef, Extensions};
 use papo_client::{Answer, Expectation, Operation, PageRange, Reason, Record, Refusal, Service};
 use papo_core::log::Index;
 use papo_wire::reply::Reply;
@@ -23,20 +22,16 @@ pub(super) struct Attempt {
     expect: Option<Box<Expectation>>,
     /// Whether its `reply_to` was given as `thread`.
     has_thread: bool,
-    /// Whether its colour was written otherwise than as `#rrggbb`.
-    has_named_color: bool,
 }
 
 impl Attempt {
     pub(super) fn new(service: Service, mut data: Map<String, Value>, bearer: &str) -> Result<Self, Refused> {
-        let color = data.get("color").and_then(Value::as_str);
-        let has_named_color = color.is_some_and(|color| color.len() != 7 || !color.starts_with('#'));
         let is_message = matches!(service.as_str(), "publish" | "message");
         let thread = data.get("thread").and_then(Value::as_f64).filter(|it| *it >= 1.0 && it.fract() == 0.0);
         let thread = thread.filter(|_| is_message && data.get("reply_to").is_none_or(Value::is_null));
         data.extend(thread.map(|thread| ("reply_to".to_owned(), (thread as Index).into())));
         let (request, expect) = calls::checked_request(service, data, bearer)?;
-        Ok(Self { request, expect: expect.map(Box::new), has_thread: thread.is_some(), has_named_color })
+        Ok(Self { request, expect: expect.map(Box::new), has_thread: thread.is_some() })
     }
 
     pub(super) async fn send(
@@ -46,17 +41,6 @@ impl Attempt {
         additions: &Additions,
     ) -> Result<Reply, Refused> {
         let people = &web.people;
-        // Servidores would drop the colour too, but without a word.
-        if let Body::Write(Operation::EditMessage(edit)) = &mut self.request.body
-            && edit.color != ColorChange::Keep
-        {
-            let features = Request { seen: self.request.seen, ..proven(Body::Features, bearer) };
-            match people.call(features).await.answer {
-                Ok(Answer::Features(it)) if it.cluster_version < 3 => edit.color = ColorChange::Keep,
-                Err(failure) if failure.reason.is_worth_a_retry() => return Err(failure.into()),
-                _ => {}
-            }
-        }
         let is_checked = self.expect.is_some() || additions.starts_call(self.request.service());
         loop {
             let additions = Additions { expect: self.expect.clone(), ..additions.clone() };
@@ -87,15 +71,12 @@ impl Attempt {
     fn give_way(&mut self, reason: Reason) -> bool {
         const NO_THREAD: Reason = Reason::Refused(Refusal::NoSuchMessage);
         let Body::Write(operation) = &mut self.request.body else { return false };
-        let Some(Extensions { reply_to, also_to_channel, color, .. }) = operation.extensions_mut() else {
+        let Some(Extensions { reply_to, also_to_channel, .. }) = operation.extensions_mut() else {
             return false;
         };
-        // An id looks reused if its first attempt came before an upgrade.
         match reason {
-            Reason::UpgradeUnfinished | Reason::IdReused if *also_to_channel => *also_to_channel = false,
-            NO_THREAD | Reason::UpgradeUnfinished | Reason::IdReused
-                if self.has_thread && reply_to.is_some() =>
-            {
+            // An id looks reused if its first attempt went on without the thread.
+            NO_THREAD | Reason::IdReused if self.has_thread && reply_to.is_some() => {
                 (*reply_to, *also_to_channel) = (None, false);
             }
             // The thread was deleted while the reply was on its way, so the log remembers that refusal under this id.
@@ -104,7 +85,6 @@ impl Attempt {
                 self.request.request_id = id.map(|id| blake3::hash(id.as_bytes()).to_string());
                 self.has_thread = false;
             }
-            Reason::IdReused if self.has_named_color && color.is_some() => *color = None,
             _ => return false,
         }
         true
@@ -120,7 +100,7 @@ pub(super) fn conversation(request: &Request) -> Option<Conversation> {
     })
 }
 
-/// Reads a message from `history`, which servidores of every release have, and which keeps deleted messages.
+/// Reads a message from `history`, which keeps deleted messages.
 pub(super) async fn stored(people: &People, bearer: &str, of: Conversation, index: Index) -> Option<Record> {
     let body = Body::history(of, PageRange::Before(index + 1), 1);
     match people.call(Request { seen: index, ..proven(body, bearer) }).await.answer {

@@ -49,7 +49,6 @@ enum Cause {
     NoThread,
     NoColor,
     NoOrder,
-    NoRanking,
 }
 
 /// Adds `warnings` to an answer, if there are any. `taken` is the request that the chat got, if the service has one.
@@ -149,8 +148,7 @@ fn cause(key: &str, given: &Map<String, Value>, request: &Request, sent: &Value)
         (search_order::KEY, _) if service == search_order::RANKED && value == search_order::RELEVANCE => None,
         (search_order::KEY, _) if search_order::SERVICES.contains(&service) => match value.as_str() {
             Some(search_order::NEWEST) => None,
-            Some(search_order::RELEVANCE) if is_given("before") => Some(Cause::Overridden("before")),
-            Some(search_order::RELEVANCE) => Some(Cause::NoRanking),
+            Some(search_order::RELEVANCE) => Some(Cause::Overridden("before")),
             _ => Some(Cause::NoOrder),
         },
         ("admin", _) if service == "invitation" => None,
@@ -186,9 +184,13 @@ fn is_empty(value: &Value) -> bool {
 fn sentence(key: &str, cause: &Cause, language: Language) -> String {
     let key = shortened(key);
     let why = match cause {
-        Cause::Unknown => language.pick("this service takes no such key", "este serviço não aceita esse campo"),
+        Cause::Unknown => {
+            language.pick("this service takes no such key", "este serviço não aceita esse campo")
+        }
         Cause::InAddress => language.pick("it is not read from the address", "ele não é lido do endereço"),
-        Cause::Unusable => language.pick("its value cannot be used here", "o valor dele não pode ser usado aqui"),
+        Cause::Unusable => {
+            language.pick("its value cannot be used here", "o valor dele não pode ser usado aqui")
+        }
         Cause::Overridden(other) => {
             &language.pick(format!("`{other}` counts instead"), format!("`{other}` vale no lugar dele"))
         }
@@ -199,15 +201,11 @@ fn sentence(key: &str, cause: &Cause, language: Language) -> String {
             "it is not the index of a message that can be answered in this conversation",
             "não é o índice de uma mensagem que possa ser respondida nesta conversa",
         ),
-        Cause::NoOrder => language.pick("it must be `relevance` or `newest`", "ele deve ser `relevance` ou `newest`"),
-        Cause::NoRanking => language.pick(
-            "until the chat's upgrade is finished, a search needs every word and gives the newest first",
-            "até ser concluída a atualização do chat, a busca exige todas as palavras e começa pelas mensagens mais novas",
-        ),
-        Cause::NoColor => language.pick(
-            "a colour is #rrggbb or a name such as good, and an edit changes it only once the chat's upgrade is finished",
-            "uma cor é #rrggbb ou um nome como good, e uma edição só a muda depois de concluída a atualização do chat",
-        ),
+        Cause::NoOrder => {
+            language.pick("it must be `relevance` or `newest`", "ele deve ser `relevance` ou `newest`")
+        }
+        Cause::NoColor => language
+            .pick("a colour is #rrggbb or a name such as good", "uma cor é #rrggbb ou um nome como good"),
     };
     language.pick(format!("`{key}` was ignored: {why}."), format!("O campo `{key}` foi ignorado: {why}."))
 }

@@ -9,7 +9,6 @@ use axum::extract::{Path, State};
 use axum::http::{HeaderMap, Uri};
 use axum::response::{IntoResponse, Response};
 use papo_wire::json;
-use papo_wire::request::RequestExtras;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use qrcode::QrCode;
 use qrcode::render::svg;
@@ -62,8 +61,7 @@ async fn answer(
         calls::offered(name).filter(|_| SERVICES.contains(&name)).ok_or_else(Refused::unknown_service)?;
     let session = sessions::proof(web, &Cookies::read(headers)).await.map_err(|refused| refused.0)?.token;
     let request = calls::request(service, calls::data(headers, body)?, &session)?;
-    let mut reply =
-        json::reply(&calls::call(&web.people, request, RequestExtras::default(), &session).await?);
+    let mut reply = json::reply(&calls::call(&web.people, request, &session).await?);
     add_host(&mut reply, &Visit::new(web.exposure, headers, uri).root());
     if let Some(code) = reply["uri"].as_str().and_then(|uri| QrCode::new(uri).ok()) {
         reply["qr"] = code.render::<svg::Color<'_>>().module_dimensions(1, 1).build().into();

@@ -6,12 +6,14 @@ use axum::extract::{Query, State};
 use axum::http::{HeaderMap, StatusCode};
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
-use papo_client::operation::{Logout, OperationReply};
+use papo_client::operation::{self, Logout, OperationReply, SetPassword};
 use papo_client::query::{LoginRules, QueryReply};
 use papo_client::{
     Answer, Ask, Failure, Reason, Refusal, RequestId, RequestOutcome, Saved, Secret, Service, json,
 };
-use papo_core::chat::{DeviceLabel, PAGE_LOGIN, SessionClaims, check_new_password};
+use papo_core::chat::{DeviceLabel, SessionClaims, check_new_password};
+use papo_core::log::NameKind;
+use papo_wire::check;
 use papo_wire::limits::REQUEST_ID_BYTES;
 use papo_wire::request::{Body, Request, RequestExtras};
 use serde::Deserialize;
@@ -20,11 +22,10 @@ use tokio::time::timeout;
 
 use super::cookie::{Cookies, OwnCookies, Proof};
 use super::greeting;
-use crate::admission::body::decoding;
 use crate::admission::visit::Visitor;
 use crate::feed::people::Person;
-use crate::feed::version::REQUEST_EXTRAS;
 use crate::routes::credentials::add_ended_tokens;
+use crate::routes::validation::{invalid, validate};
 use crate::routes::{Web, user_agent};
 
 /// How long a browser without a cookie waits for the chat's id and rules. It can show the login form without them.
@@ -129,12 +130,18 @@ pub(super) async fn begin(
     let cookies = Cookies::read(&headers);
     // Checked first, because an invitation that resets a password ends that session.
     let is_older_valid = resume(&web, cookies.of_older_gateway(), cookies.device).await?.is_some();
-    let id = page_id(&web, &request_id).await?;
+    let id = page_id(&request_id);
     let done = if code.is_some() {
-        let keys = json!({
-            "user": user, "password": password, "invitation": invitation, "register": register, "code": code, "request_id": id.as_str(),
-        });
-        call(&web, "login", keys, from_page(cookies.device)).await?
+        let request = Request {
+            password: Some(password),
+            invitation,
+            register,
+            code,
+            request_id: Some(id.to_string()),
+            extras: from_page(cookies.device),
+            ..Request::new(Body::Write(operation::Login::default().into()))
+        };
+        call(&web, &user, request).await?
     } else {
         let ask =
             Ask::Login { user: user.clone(), saved: None, password: Some(password), invitation, register };
@@ -159,13 +166,15 @@ pub(super) async fn change(
     let current = current.ok_or_else(|| Refused::by("password", Reason::PasswordRequired))?;
     check_new_password(&user, password.reveal()).map_err(|why| Refused::by("password", why.into()))?;
     check_password(&web, &user, &current, user_agent::extras(&headers)).await?;
-    let id = page_id(&web, RequestId::random().as_str()).await?;
-    let keys = json!({
-        "user": user, "session": token, "password": current, "new": password, "code": code, "request_id": id.as_str(),
-    });
-    let mut extras = from_page(cookies.device);
-    extras.keep_tokens = keep_tokens;
-    let done = call(&web, "password", keys, extras).await?;
+    let request = Request {
+        session: Some(token),
+        password: Some(current),
+        new: Some(password),
+        code,
+        extras: RequestExtras { keep_tokens, ..from_page(cookies.device) },
+        ..Request::new(Body::Write(SetPassword::default().into()))
+    };
+    let done = call(&web, &user, request).await?;
     let proof = Proof { user, token: done.session.clone().unwrap_or_default() };
     Ok(welcome(&web, visitor, &own, &proof, &done, registration(&web).await))
 }
@@ -193,21 +202,15 @@ async fn check_password(
     }
 }
 
-/// The id of a request for a page's session. The browser's id is hashed, since it may leave no room for the prefix.
-async fn page_id(web: &Web, id: &str) -> Result<RequestId, Refused> {
-    // Servidores of 0.4.0 ignore `from_page`, and know such a request only by this prefix.
-    let prefix =
-        if web.people.has_version(REQUEST_EXTRAS, None).await.map_err(Refused)? { "" } else { PAGE_LOGIN };
-    let mut id = format!("{prefix}{}", blake3::hash(id.as_bytes()));
+/// The id of a request for a page's session. The browser's id is hashed, since it may be any text.
+fn page_id(id: &str) -> RequestId {
+    let mut id = blake3::hash(id.as_bytes()).to_string();
     id.truncate(REQUEST_ID_BYTES);
-    Ok(RequestId::from(id.as_str()))
+    RequestId::from(id.as_str())
 }
 
 fn from_page(device: DeviceLabel) -> RequestExtras {
-    let mut extras = RequestExtras::default();
-    extras.from_page = true;
-    extras.device = device;
-    extras
+    RequestExtras { from_page: true, device, ..RequestExtras::default() }
 }
 
 /// Ends the session.
@@ -223,8 +226,7 @@ pub(super) async fn end(
     let (own, resumed) = enter(&web, &cookies).await?;
     if let Some(Resumed { mut person, .. }) = resumed {
         let logout = Logout { all: all.is_some(), session_id: 0 };
-        let mut extras = RequestExtras::default();
-        extras.keep_tokens = keep_tokens.is_some();
+        let extras = RequestExtras { keep_tokens: keep_tokens.is_some(), ..RequestExtras::default() };
         match settle(&mut person, RequestId::random(), logout.into(), extras).await {
             Err(Refused(why)) if why.reason != Reason::InvalidSession => return Err(Refused(why)),
             // The session has ended, now or just before.
@@ -264,8 +266,7 @@ async fn enter(web: &Web, cookies: &Cookies) -> Result<(OwnCookies, Option<Resum
 async fn resume(web: &Web, proof: Option<&Proof>, device: DeviceLabel) -> Result<Option<Resumed>, Refused> {
     let Some(mut proof) = proof.cloned() else { return Ok(None) };
     let mut person = web.people.join(false);
-    let id = page_id(web, RequestId::random().as_str()).await?;
-    match settle(&mut person, id, proof.ask(Saved::default()), from_page(device)).await {
+    match settle(&mut person, RequestId::random(), proof.ask(Saved::default()), from_page(device)).await {
         Ok(done) => {
             proof.token = done.session.clone().unwrap_or(proof.token);
             Ok(Some(Resumed { person, proof, done }))
@@ -286,7 +287,7 @@ async fn chat_id(web: &Web) -> Result<String, Refused> {
     }
 }
 
-/// This only arranges the login form, so a chat that is too old or too slow to answer counts as having passwords.
+/// This only arranges the login form, so a chat that is too slow to answer counts as having passwords.
 async fn are_passwords_off(web: &Web) -> bool {
     let request = Request::new(Body::Read(LoginRules::default().into()));
     let answer = timeout(GLANCE, web.people.call(request)).await.map(|reply| reply.answer);
@@ -316,16 +317,12 @@ impl Proof {
 }
 
 /// Sends a write that an [`Ask`] cannot express.
-async fn call(
-    web: &Web,
-    service: &str,
-    keys: Value,
-    extras: RequestExtras,
-) -> Result<OperationReply, Refused> {
-    let (service, keys) = Service::parse(service).zip(keys.as_object()).expect("a service and its keys");
-    let decoded = decoding(|| papo_wire::json::request(service, keys)).map_err(Refused)?;
-    let request = decoded.map_err(|bad| Refused(Failure::from(&bad)))?;
-    match web.people.call_with_extras(request, extras).await.answer.map_err(Refused)? {
+async fn call(web: &Web, user: &str, request: Request) -> Result<OperationReply, Refused> {
+    let request = check::takes(NameKind::User, user)
+        .map_err(invalid)
+        .and_then(|author| validate(&Request { author: Some(author), ..request }))
+        .map_err(|refused| Refused(refused.failure))?;
+    match web.people.call(request).await.answer.map_err(Refused)? {
         Answer::Done(_, done) => Ok(done),
         _ => Err(Refused::unavailable()),
     }

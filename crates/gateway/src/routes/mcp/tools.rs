@@ -120,6 +120,10 @@ fn input_schema(service: Service, paging: Paging) -> JsonObject {
     if let Some(Value::Object(keys)) = schema.get_mut("properties") {
         // An assistant has no writes of its own to wait for.
         keys.remove("seen");
+        if let Paging::Whole(_) = paging {
+            // The gateway divides the whole list into pages.
+            keys.remove("limit");
+        }
         keys.values_mut().for_each(simplify);
     }
     schema

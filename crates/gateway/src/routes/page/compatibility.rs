@@ -3,18 +3,16 @@
 use std::collections::HashMap;
 
 use papo_client::query::{History, Limit, PAGE_ITEMS, Query};
-use papo_client::{
-    Answer, Answered, Ask, Event, HistoryPage, Record, RequestId, RequestOutcome, Service, json,
-};
+use papo_client::{Answer, Answered, Ask, Event, HistoryPage, Record, RequestId, RequestOutcome, json};
 use serde::Deserialize;
 
-/// What a page understands. Pages of release 2ec15c8 announce nothing, and get what cluster version 1 has.
+/// What a page understands.
 #[derive(Debug, Default, Deserialize)]
 #[serde(default)]
 pub(super) struct Understands {
-    /// All operations that it can show.
+    /// All operations that it can show. Without this list, it gets every record.
     operations: Option<Names>,
-    /// The events that it knows besides those of version 1.
+    /// The signals that it knows, and whether it takes `tree` and `changed`.
     events: Names,
 }
 
@@ -37,17 +35,9 @@ impl Names {
 
 impl Understands {
     fn record(&self, record: &Record) -> bool {
-        let service = Service::from(&record.operation);
-        match &self.operations {
-            // It needs no rule for an operation on a message.
-            _ if record.changed_messages().next().is_some() && self.changes() => true,
-            Some(names) => names.has(service.as_str()),
-            None => service.since_version() == 1,
-        }
-    }
-
-    pub(super) fn files(&self) -> bool {
-        self.operations.as_ref().is_some_and(|names| names.has("upload"))
+        // It needs no rule for an operation on a message.
+        let is_change = self.changes() && record.changed_messages().next().is_some();
+        is_change || self.operations.as_ref().is_none_or(|names| names.has(record.operation.wire_name()))
     }
 
     /// Whether it takes whole messages and unread counts from the gateway.
@@ -63,8 +53,7 @@ impl Understands {
 /// What to do with an event.
 pub(super) enum Filtered {
     Send(Event),
-    /// Send these instead, if any.
-    Replace(Vec<Event>),
+    Skip,
     /// Read more history before the page is answered.
     Ask(RequestId, Ask),
 }
@@ -96,14 +85,8 @@ impl Filter {
     pub(super) fn filter(&mut self, event: Event) -> Filtered {
         // No wildcard: whoever adds an event decides here what older pages get.
         match event {
-            Event::Message(shown) if !self.understands.record(&shown.record) => Filtered::Replace(Vec::new()),
-            Event::Signal(signal) if !self.understands.event(json::signal_name(&signal)) => {
-                Filtered::Replace(Vec::new())
-            }
-            // After these two, older pages forget what they have beyond the index.
-            Event::Restored { upto } if !self.understands.event("restored") => {
-                Filtered::Replace(vec![Event::Lost, Event::CaughtUp { upto, missed: 0 }])
-            }
+            Event::Message(shown) if !self.understands.record(&shown.record) => Filtered::Skip,
+            Event::Signal(signal) if !self.understands.event(json::signal_name(&signal)) => Filtered::Skip,
             Event::Answered(answered) => self.answer(answered),
             Event::Connected
             | Event::Lost
@@ -120,7 +103,7 @@ impl Filter {
         }
     }
 
-    /// Removes unknown records from history, and reads on to replace them. A page continues from the oldest record that it has, so after
+    /// Removes unknown records from history, and reads on to replace them. A page continues from the last record that it has, so after
     /// an empty answer it would ask the same for ever.
     fn answer(&mut self, mut answered: Answered) -> Filtered {
         let reading = self.reading.remove(&answered.request);

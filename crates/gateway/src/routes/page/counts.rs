@@ -167,8 +167,8 @@ impl Counts {
 
     /// Applies what a heartbeat repeats. A marker whose signal has arrived changes nothing.
     pub(super) fn make_up_for_signals(&mut self, reply: &Online) {
-        self.markers_since = reply.next;
-        if matches!(self.state, State::Known(_)) && self.index < reply.stale_before {
+        self.markers_since = reply.next.unwrap_or_default();
+        if matches!(self.state, State::Known(_)) && Some(self.index) < reply.stale_before {
             self.recheck.get_or_insert_with(|| Instant::now() + self.stagger);
         }
         // While the log stands still, each heartbeat has the same markers, and some markers cost a read.
@@ -472,7 +472,10 @@ mod tests {
                 "handles": list, "lists": {"handles": {"tag": "07", "reply": format!(r#"{{"handles": {list}}}"#)}},
                 "cluster_version": 5, "supported_version": 5,
             });
-            let reply = QueryReply::read(service, keys).expect("its keys").expect("a reply");
+            let reply = match service {
+                "handles" => QueryReply::ListHandles(serde_json::from_value(keys).expect("its keys")),
+                _ => QueryReply::ChangedLists(serde_json::from_value(keys).expect("its keys")),
+            };
             let handles = Event::Answered(Answered {
                 request: RequestId::random(),
                 service: Service::parse(service).expect("it exists"),
@@ -482,7 +485,7 @@ mod tests {
             });
             let keys =
                 serde_json::json!({"channel": "cofre", "message": "@designers", "mentions": ["designers"]});
-            let message = Operation::read("publish", keys).expect("its keys").expect("an operation");
+            let message = Operation::SendToChannel(serde_json::from_value(keys).expect("its keys"));
             assert_eq!(reads_again(&[handles], &[happened(ANSWERED_AT + 1, message)]), is_joined);
         }
     }

@@ -1,4 +1,4 @@
-//! The page's files, which the build script has joined, compressed and embedded in the program.
+//! The page's files, from [`papo_web_app`].
 
 use std::io::Write;
 
@@ -9,11 +9,9 @@ use axum::http::{HeaderMap, HeaderName, StatusCode, Uri, Version};
 use axum::response::{IntoResponse, Response};
 use flate2::Compression;
 use flate2::write::GzEncoder;
+use papo_web_app::{FILES, VERSION};
 
 use crate::routes::call::LIBRARY_PATH;
-
-/// Sorted by path.
-static FILES: &[File] = include!(concat!(env!("OUT_DIR"), "/page.rs"));
 
 const INDEX: &str = "index.html";
 /// The folder of the files that are named by their content. A version in the query would not do: a gateway of an earlier release would
@@ -24,13 +22,7 @@ const NOT_FOUND: &str = "Esta página não existe. Se um proxy serve o Papo sob 
                          There is no such page. If a proxy serves Papo under a path, it must strip that path (docs/operating/proxies.md).\n";
 
 /// A response that never changes while the program runs.
-pub(in crate::routes) struct File {
-    path: &'static str,
-    media_type: &'static str,
-    hash: &'static str,
-    plain: &'static [u8],
-    gzip: &'static [u8],
-}
+pub(in crate::routes) struct File(papo_web_app::File);
 
 impl File {
     /// Compresses content that the build does not have, and keeps it until the program ends.
@@ -43,27 +35,27 @@ impl File {
         let mut gzip = GzEncoder::new(Vec::new(), Compression::default());
         let gzip =
             gzip.write_all(&plain).and_then(|()| gzip.finish()).expect("writing to memory cannot fail");
-        Self { path, media_type, hash, plain: plain.leak(), gzip: gzip.leak() }
+        Self(papo_web_app::File { path, media_type, hash, plain: plain.leak(), gzip: gzip.leak() })
     }
 
     /// Answers with the content, unless the browser has it.
     pub(in crate::routes) fn respond(&self, headers: &HeaderMap) -> Response {
-        let is_compressed = self.gzip.len() < self.plain.len() && accepts_gzip(headers);
+        let is_compressed = self.0.gzip.len() < self.0.plain.len() && accepts_gzip(headers);
         // A strong tag would promise the same bytes in both encodings.
-        let tag = format!("{}\"{}\"", if is_compressed { "W/" } else { "" }, self.hash);
+        let tag = format!("{}\"{}\"", if is_compressed { "W/" } else { "" }, self.0.hash);
         let about = [(CACHE_CONTROL, self.caching()), (VARY, "accept-encoding"), (ETAG, &tag)];
-        if is_known(headers, self.hash) {
+        if is_known(headers, self.0.hash) {
             return (StatusCode::NOT_MODIFIED, about).into_response();
         }
         let encoding = is_compressed.then_some([(CONTENT_ENCODING, "gzip")]);
-        let body = if is_compressed { self.gzip } else { self.plain };
-        (about, [(CONTENT_TYPE, self.media_type)], encoding, body).into_response()
+        let body = if is_compressed { self.0.gzip } else { self.0.plain };
+        (about, [(CONTENT_TYPE, self.0.media_type)], encoding, body).into_response()
     }
 
     fn caching(&self) -> &'static str {
-        if self.path.starts_with(ASSETS) || self.path == LIBRARY_PATH {
+        if self.0.path.starts_with(ASSETS) || self.0.path == LIBRARY_PATH {
             "public, max-age=31536000, immutable"
-        } else if self.media_type.starts_with("image/") || self.path.ends_with(".webmanifest") {
+        } else if self.0.media_type.starts_with("image/") || self.0.path.ends_with(".webmanifest") {
             // Installed apps remember these addresses, and an icon of last week breaks nothing.
             "public, max-age=604800"
         } else {
@@ -75,7 +67,7 @@ impl File {
 
 /// Tells open pages which version they would get by reloading: a hash of all files.
 pub(super) async fn version(http: Version) -> Response {
-    ([(CACHE_CONTROL, "no-store")], close(http), env!("PAGE_VERSION")).into_response()
+    ([(CACHE_CONTROL, "no-store")], close(http), VERSION).into_response()
 }
 
 /// Serves the file at the request's path.
@@ -83,7 +75,7 @@ pub(super) async fn serve(uri: Uri, http: Version, headers: HeaderMap) -> Respon
     let path = uri.path().trim_start_matches('/');
     let path = if path.is_empty() { INDEX } else { path };
     match FILES.binary_search_by_key(&path, |file| file.path) {
-        Ok(found) => FILES[found].respond(&headers),
+        Ok(found) => File(FILES[found]).respond(&headers),
         // A gateway of another release may have the asset. The guard forbids caching this answer.
         Err(_) => (StatusCode::NOT_FOUND, close(http).filter(|_| path.starts_with(ASSETS)), NOT_FOUND)
             .into_response(),
@@ -128,7 +120,7 @@ mod tests {
 
     #[test]
     fn a_tag_is_recognized_after_a_proxy_has_changed_it() {
-        let file = File { path: "a", media_type: "text/plain", hash: "ab12", plain: b"", gzip: b"" };
+        let file = File::keep("a", "text/plain", "ab12", Vec::new());
         let status = |tags| file.respond(&headers(&format!("if-none-match: {tags}"))).status();
         for tags in [r#""ab12""#, r#"W/"ab12""#, r#""ab12-gzip""#, r#""cd34", W/"ab12""#, "*"] {
             assert_eq!(status(tags), StatusCode::NOT_MODIFIED, "{tags}");

@@ -2,10 +2,6 @@
 //!
 //! `socket` holds the connection. `relay` decides what the page gets of the [feed](crate::feed), and `rendering` encodes that.
 
-// Cargo runs no tests of a build script.
-#[cfg(test)]
-#[path = "../../../build/bundle.rs"]
-mod bundle;
 mod compatibility;
 mod counts;
 mod deadline;
@@ -13,11 +9,7 @@ mod emoji;
 mod fan_out;
 pub(super) mod files;
 mod highlight;
-mod links;
 mod manifest;
-#[cfg(test)]
-#[path = "../../../build/minify.rs"]
-mod minify;
 mod presence;
 mod relay;
 mod rendering;

@@ -3,7 +3,7 @@
 use std::hash::{BuildHasher, RandomState};
 
 use papo_client::query::{self, Online, Query, QueryReply};
-use papo_client::{Answer, Answered, Ask, RequestId, RequestOutcome, Service};
+use papo_client::{Answer, Answered, Ask, RequestId, RequestOutcome};
 
 /// The presence of one page.
 #[derive(Default)]
@@ -39,7 +39,7 @@ impl Presence {
         let query: query::Presence = if has_room {
             serde_json::from_str(latest).ok()?
         } else {
-            query::Presence { users: Some(Vec::new()) }
+            query::Presence { users: Some(Vec::new()), since: None }
         };
         let ask = Ask::Read(query.into());
         let id = RequestId::random();
@@ -47,14 +47,13 @@ impl Presence {
         Some((id, ask))
     }
 
-    /// Turns the answer to a repetition that was sent as `full_presence` into that of `presence`, and returns the rest of it.
+    /// Leaves only who is online in the answer to a repetition, and returns the rest of it.
     pub(super) fn take_heartbeat(&self, answered: &mut Answered) -> Option<Online> {
         self.repetition.as_ref().filter(|(id, _)| *id == answered.request)?;
         let RequestOutcome::Stored(Answer::Read(reply)) = &mut answered.outcome else { return None };
         let QueryReply::Presence(heartbeat) = reply else { return None };
         let mut rest = std::mem::take(&mut **heartbeat);
-        *reply = QueryReply::Presence(Box::new(Online { online: std::mem::take(&mut rest.online) }));
-        answered.service = Service::of_query(&query::Presence::default().into());
+        heartbeat.online = std::mem::take(&mut rest.online);
         Some(rest)
     }
 
@@ -80,12 +79,15 @@ mod tests {
     use super::*;
 
     fn ask(user: &str) -> Ask {
-        Ask::Read(query::Presence { users: Some(vec![user.into()]) }.into())
+        Ask::Read(query::Presence { users: Some(vec![user.into()]), since: None }.into())
     }
 
     fn answer(request: RequestId, online: &[&str]) -> Answered {
         let online = online.iter().map(|user| (*user).to_owned()).collect();
-        let outcome = RequestOutcome::Stored(Answer::Read(QueryReply::Presence(Box::new(Online { online }))));
+        let outcome = RequestOutcome::Stored(Answer::Read(QueryReply::Presence(Box::new(Online {
+            online,
+            ..Online::default()
+        }))));
         Answered { request, service: ask("").service(), seen: 0, index: 1, outcome }
     }
 

@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use papo_client::query::{Presence, Query};
+use papo_client::query::Query;
 use papo_client::{Ask, Event, Operation, RequestId};
 use tokio::time::Instant;
 use tungstenite::Utf8Bytes;
@@ -13,7 +13,6 @@ use super::presence::Presence;
 use super::rendering::{Rendering, Style};
 use super::shortening::Shortening;
 use crate::feed::Found;
-use crate::routes::full_reads;
 
 /// The bytes that a session keeps for each channel that it follows, if half of them have had a message lately.
 const CHANNEL: usize = 180;
@@ -38,11 +37,7 @@ impl Relay {
     pub(super) fn new(understands: Understands, rendering: Rendering, others: u32) -> Self {
         let has_changes = understands.changes();
         Self {
-            style: Style {
-                has_trees: understands.event("tree"),
-                has_files: understands.files(),
-                has_changes,
-            },
+            style: Style { has_trees: understands.event("tree"), has_changes },
             counts: has_changes.then(|| Counts::new(others)),
             presence: Presence::default(),
             shortening: understands.event("tree").then(Shortening::default),
@@ -99,18 +94,11 @@ impl Relay {
     }
 
     /// Returns the request that keeps the page's user online, if the page has made one.
-    pub(super) fn repeat_presence(
-        &mut self,
-        has_room: bool,
-        has_full_presence: bool,
-    ) -> Option<(RequestId, Ask)> {
-        let (id, ask) = self.presence.repeat(has_room)?;
-        let ask = match (ask, &self.counts) {
-            (Ask::Read(Query::Presence(presence)), Some(counts)) if has_full_presence => {
-                Ask::Read(Presence::new(presence, counts.markers_since()).into())
-            }
-            (ask, _) => ask,
-        };
+    pub(super) fn repeat_presence(&mut self, has_room: bool) -> Option<(RequestId, Ask)> {
+        let (id, mut ask) = self.presence.repeat(has_room)?;
+        if let Ask::Read(Query::Presence(presence)) = &mut ask {
+            presence.since = self.counts.as_ref().map(Counts::markers_since);
+        }
         Some((id, ask))
     }
 
@@ -127,15 +115,13 @@ impl Relay {
                 {
                     counts.make_up_for_signals(&reply);
                 }
-                // The page has asked under the released name.
-                answered.service = full_reads::predecessor(answered.service).unwrap_or(answered.service);
             }
             Event::Following { .. } => self.channels += 1,
             Event::Unfollowed { .. } => self.channels = self.channels.saturating_sub(1),
             _ => {}
         }
         if matches!(&event, Event::Answered(answered) if !self.presence.answered(answered)) {
-            return Filtered::Replace(Vec::new());
+            return Filtered::Skip;
         }
         let mut filtered = self.filter.filter(event);
         if let (Some(shortening), Filtered::Send(Event::Answered(answered))) =
@@ -146,13 +132,8 @@ impl Relay {
         filtered
     }
 
-    /// Returns an event as JSON text for this page.
-    pub(super) fn text(&self, event: &Event) -> Utf8Bytes {
-        self.text_with(event, &Found::default())
-    }
-
-    /// The same with the messages that it has changed.
-    pub(super) fn text_with(&self, event: &Event, found: &Found) -> Utf8Bytes {
+    /// Returns an event as JSON text for this page, with the messages that it has changed.
+    pub(super) fn text(&self, event: &Event, found: &Found) -> Utf8Bytes {
         self.rendering.text(event, found, self.style)
     }
 }

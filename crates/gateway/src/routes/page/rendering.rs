@@ -8,7 +8,7 @@ use papo_client::{Answer, Answered, Event, Record, RequestOutcome, json};
 use serde::Serialize;
 use tungstenite::Utf8Bytes;
 
-use super::{links, tree};
+use super::tree;
 use crate::feed::Found;
 use crate::memory::figures::CACHED;
 
@@ -16,7 +16,6 @@ use crate::memory::figures::CACHED;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Style {
     pub(super) has_trees: bool,
-    pub(super) has_files: bool,
     pub(super) has_changes: bool,
 }
 
@@ -68,9 +67,6 @@ fn render(event: &Event, found: &Found, style: Style) -> Utf8Bytes {
         keys.retain(|key, _| !["text", "message", "files", "blocks", "layout"].contains(&key.as_str()));
         found.changes(&shown.record).add_to(&mut object);
     }
-    if !style.has_files {
-        links::replace_files(&mut object);
-    }
     if style.has_trees {
         return tree::with_trees(&object).into();
     }
@@ -87,7 +83,6 @@ fn long_list(event: &Event) -> Option<String> {
         Answer::Read(QueryReply::Directory(channels)) => encode(answered, channels),
         Answer::Read(QueryReply::FindPeople(people)) => encode(answered, people),
         Answer::Read(QueryReply::FindChannels(channels)) => encode(answered, channels),
-        Answer::Read(QueryReply::ShortAbout(channel)) => encode(answered, channel),
         Answer::Read(QueryReply::Unread(counts)) => encode(answered, counts),
         Answer::About(channel) => encode(answered, channel),
         Answer::Features(features) => encode(answered, features),
@@ -122,7 +117,7 @@ mod tests {
 
     use super::*;
 
-    const TREES: Style = Style { has_trees: true, has_files: true, has_changes: false };
+    const TREES: Style = Style { has_trees: true, has_changes: false };
 
     fn message(index: u64, text: &str) -> Event {
         let record = Record {
@@ -148,7 +143,7 @@ mod tests {
             ("directory", Answer::Read(QueryReply::Directory(Box::new(channels)))),
             ("unread", Answer::Read(QueryReply::Unread(Box::new(counts)))),
             ("about", Answer::About(Box::default())),
-            ("features", Answer::Features(Features::default())),
+            ("features", Answer::Features(Features::at(5))),
         ];
         for (name, answer) in answers {
             let service = Service::parse(name).expect("it exists");

@@ -1,26 +1,15 @@
-//! Shortens the answers to `about` and `directory` for a page that sets a `limit`.
-//!
-//! A page cannot choose the newer reads itself, because it asks for these two before it knows the cluster's version.
+//! Shortens the answer to `directory` for a page that sets a `limit`.
 
-use papo_client::query::{FindChannels, Limit, Query, ShortAbout};
+use papo_client::Ask;
+use papo_client::query::{FindChannels, Limit, Query};
 use papo_wire::json::Bounds;
 
 const LIMIT: &str = "limit";
 
-/// Returns the read that honours the limit in the page's request, or the query itself.
-pub(super) fn with_limit(query: Query, request: &str) -> Query {
-    let limit = || {
-        let keys = Bounds { keys: Some(&[LIMIT]), ..Bounds::REQUEST }.parse(request.as_bytes()).ok()?;
-        keys[LIMIT].as_u64().map(|limit| Limit::from(Some(limit)))
-    };
-    match query {
-        Query::About(about) => match limit() {
-            Some(limit) => ShortAbout::new(about, limit).into(),
-            None => about.into(),
-        },
-        Query::Directory(all) => {
-            limit().map_or_else(|| all.into(), |limit| FindChannels::first(limit).into())
-        }
-        other => other,
-    }
+/// Returns the read that honours the limit in the page's request, if that needs another one.
+pub(super) fn with_limit(ask: &Ask, request: &str) -> Option<Ask> {
+    let Ask::Read(Query::Directory(_)) = ask else { return None };
+    let keys = Bounds { keys: Some(&[LIMIT]), ..Bounds::REQUEST }.parse(request.as_bytes()).ok()?;
+    let limit = Limit::from(Some(keys[LIMIT].as_u64()?));
+    Some(Ask::Read(FindChannels::first(limit).into()))
 }

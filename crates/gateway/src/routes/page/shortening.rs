@@ -4,9 +4,7 @@
 
 use std::collections::HashMap;
 
-use papo_client::query::{
-    ListPage, LookupReply, MessagePage, Messages, PresentMessage, Query, QueryReply, SearchPage,
-};
+use papo_client::query::{ListPage, LookupReply, MessagePage, PresentMessage, Query, QueryReply, SearchPage};
 use papo_client::{Answer, Answered, Ask, HistoryPage, Operation, Record, RequestId, RequestOutcome};
 use papo_core::chat::Layout;
 use papo_core::log::Index;
@@ -30,9 +28,7 @@ impl Shortening {
     /// Notes a request of the page.
     pub(super) fn asked(&mut self, id: &RequestId, ask: &Ask) {
         let (around, after) = match ask {
-            Ask::Read(Query::Messages(query) | Query::Messages(Messages { 0: query, .. })) => {
-                (query.around, query.after)
-            }
+            Ask::Read(Query::Messages(query)) => (query.around, query.after),
             Ask::Read(Query::History(query)) => (None, query.after),
             _ => return,
         };
@@ -58,17 +54,12 @@ impl Shortening {
 fn shorten_reply(reply: &mut QueryReply, start: Start) {
     match reply {
         QueryReply::Messages(page) => shorten_messages(page, start),
-        QueryReply::Messages(page) => shorten_messages(page, start),
-        QueryReply::Search(page) => shorten_search(page),
         QueryReply::Search(page) => shorten_search(page),
         // A ranking has no next page, so it loses its worst hits.
         QueryReply::RankedSearch(ranking) => {
             let hits = &mut ranking.page.messages;
-            truncate(hits, |hit| hit.message.texts());
-            ranking.near.retain(|index| hits.iter().any(|hit| hit.message.index() == *index));
-        }
-        QueryReply::Activity(page) | QueryReply::Threads(page) | QueryReply::SavedMessages(page) => {
-            shorten_list(page);
+            truncate(hits, |hit| texts_of(&hit.message));
+            ranking.near.retain(|index| hits.iter().any(|hit| hit.message.index == *index));
         }
         QueryReply::Activity(page) | QueryReply::Threads(page) | QueryReply::SavedMessages(page) => {
             shorten_list(page);
@@ -79,51 +70,50 @@ fn shorten_reply(reply: &mut QueryReply, start: Start) {
             }
         }
         QueryReply::Lookup(reply) => shorten_lookup(reply),
-        QueryReply::Lookup(reply) => shorten_lookup(reply),
         _ => {}
     }
 }
 
-fn shorten_search(page: &mut SearchPage<impl Message>) {
-    if let Some(last) = truncate(&mut page.messages, |hit| hit.message.texts()) {
-        page.next = Some(last.message.index());
+fn shorten_search(page: &mut SearchPage) {
+    if let Some(last) = truncate(&mut page.messages, |hit| texts_of(&hit.message)) {
+        page.next = Some(last.message.index);
         page.more = true;
     }
 }
 
-fn shorten_list(page: &mut ListPage<impl Message>) {
-    if let Some(last) = truncate(&mut page.messages, |listed| listed.message.texts()) {
+fn shorten_list(page: &mut ListPage) {
+    if let Some(last) = truncate(&mut page.messages, |listed| texts_of(&listed.message)) {
         page.next = Some(last.at);
         page.more = true;
     }
 }
 
-fn shorten_lookup(reply: &mut LookupReply<impl Message>) {
-    let kept = fitting(reply.messages.iter().map(|found| found.message.texts()));
+fn shorten_lookup(reply: &mut LookupReply) {
+    let kept = fitting(reply.messages.iter().map(|found| texts_of(&found.message)));
     let rest = reply.messages.split_off(kept);
-    reply.rest.splice(..0, rest.iter().map(|found| found.message.index()));
+    reply.rest.splice(..0, rest.iter().map(|found| found.message.index));
 }
 
-fn shorten_messages(page: &mut MessagePage<impl Message>, start: Start) {
+fn shorten_messages(page: &mut MessagePage, start: Start) {
     let start = page.found.map_or(start, Start::Around);
     let count = page.messages.len();
     let nearest = match start {
         Start::Newest => count,
         Start::Oldest => 0,
-        Start::Around(index) => page.messages.partition_point(|message| message.index() < index),
+        Start::Around(index) => page.messages.partition_point(|message| message.index < index),
     };
     let mut kept: Vec<usize> = (0..count).collect();
     kept.sort_by_key(|place| place.abs_diff(nearest));
-    kept.truncate(fitting(kept.iter().map(|place| page.messages[*place].texts())));
+    kept.truncate(fitting(kept.iter().map(|place| texts_of(&page.messages[*place]))));
     let (Some(&first), Some(&last)) = (kept.iter().min(), kept.iter().max()) else { return };
     // Events beyond the last message belong to the next page.
     if last + 1 < count {
-        page.events.retain(|event| event.index < page.messages[last].index());
+        page.events.retain(|event| event.index < page.messages[last].index);
         page.messages.truncate(last + 1);
         page.newer = true;
     }
     if first > 0 {
-        page.events.retain(|event| event.index > page.messages[first].index());
+        page.events.retain(|event| event.index > page.messages[first].index);
         page.messages.drain(..first);
         page.older = true;
     }
@@ -162,28 +152,10 @@ fn fitting<'a>(texts: impl Iterator<Item = Texts<'a>> + Clone) -> usize {
 /// The text of a message, its caption and the texts of its layout, each of which gets a tree.
 type Texts<'a> = Vec<&'a str>;
 
-/// A message in either of its forms.
-trait Message: AsRef<PresentMessage> {
-    fn texts(&self) -> Texts<'_>;
-
-    fn index(&self) -> Index {
-        self.as_ref().index
-    }
-}
-
-impl Message for PresentMessage {
-    fn texts(&self) -> Texts<'_> {
-        vec![self.message.as_deref().unwrap_or_default()]
-    }
-}
-
-impl Message for PresentMessage {
-    fn texts(&self) -> Texts<'_> {
-        let own =
-            [&self.present.message, &self.details.caption].map(|text| text.as_deref().unwrap_or_default());
-        let in_layout = self.details.layout.iter().flat_map(Layout::texts);
-        own.into_iter().chain(in_layout.map(|text| text.markdown.as_str())).collect()
-    }
+fn texts_of(message: &PresentMessage) -> Texts<'_> {
+    let own = [&message.message, &message.caption].map(|text| text.as_deref().unwrap_or_default());
+    let in_layout = message.layout.iter().flat_map(Layout::texts);
+    own.into_iter().chain(in_layout.map(|text| text.markdown.as_str())).collect()
 }
 
 fn text_in(record: &Record) -> Option<&str> {

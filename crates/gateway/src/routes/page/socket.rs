@@ -30,7 +30,7 @@ use futures::FutureExt;
 use hyper::upgrade::Upgraded;
 use hyper_util::rt::TokioIo;
 use papo_client::query::Unread;
-use papo_client::{Answered, Ask, Event, Expectation, RequestExtras, RequestId, RequestOutcome, Saved, json};
+use papo_client::{Ask, Event, RequestExtras, RequestId, RequestOutcome, Saved, json};
 use papo_service::Bucket;
 use papo_wire::json::Bounds;
 use papo_wire::limits::NAME_BYTES;
@@ -50,17 +50,16 @@ use crate::admission::meter::Meter;
 use crate::admission::visit::Visitor;
 use crate::admission::websocket::WebSocket;
 use crate::feed::people::Person;
-use crate::feed::version::{FULL_MESSAGES, FULL_PRESENCE};
 use crate::feed::{Focus, Found, Lookahead, Turn, Upcoming};
 use crate::memory::figures::{COPIES, UNSENT, USUAL_STATE};
 use crate::memory::{Admitted, Held, Lease};
+use crate::routes::Web;
 use crate::routes::login::cookie::{Cookies, Proof};
 use crate::routes::login::sessions;
 use crate::routes::opening::Opening;
-use crate::routes::posting::{self, Additions, Posting};
+use crate::routes::posting::{Additions, Posting};
 use crate::routes::previews::drafts;
 use crate::routes::previews::page::PagePreviews;
-use crate::routes::{Web, full_reads};
 
 /// How long a page may take to send `resume`.
 const FIRST_WORD: Duration = Duration::from_secs(10);
@@ -330,10 +329,10 @@ impl Page {
                     self.relay.note_large_chat();
                     continue;
                 }
-                Taken::Write(write) => match Box::pin(self.forward(web, bearer, *write)).await {
-                    Ok(()) => continue,
-                    Err(refusal) => refusal,
-                },
+                Taken::Posted(id, posting) => {
+                    self.previews.await_write(id, posting);
+                    continue;
+                }
                 Taken::Draft(keys) => match self.previews.ask(web, bearer, &keys) {
                     Some(event) => event,
                     None => continue,
@@ -345,29 +344,6 @@ impl Page {
             };
             self.unsent.push(answer.into());
         }
-    }
-
-    /// Fails with the event that refuses the write.
-    async fn forward(&mut self, web: &Web, bearer: &str, write: Write) -> Result<(), String> {
-        let Write { id, ask, bytes, posting, expect } = write;
-        let service = ask.service();
-        if (expect.is_some() || posting.as_deref().is_some_and(Posting::starts_call))
-            && let Err(failure) = posting::require_checks(web, bearer, service).await
-        {
-            let outcome = RequestOutcome::Failed(failure);
-            return Err(
-                json::answer(&Answered { request: id, service, seen: 0, index: 0, outcome }).to_string()
-            );
-        }
-        self.person.backlog.await_answer(id.clone(), bytes, None);
-        let mut extras = RequestExtras::default();
-        if let Some(mut posting) = posting {
-            extras = posting.before_sending().await;
-            self.previews.await_write(id.clone(), posting);
-        }
-        extras.expect = expect;
-        self.person.ask_with_extras(id, ask, extras);
-        Ok(())
     }
 
     fn hear(&mut self, web: &Web, next: Upcoming, admitted: &mut Admitted) -> Result<(), End> {
@@ -388,10 +364,8 @@ impl Page {
         }
         let may_grow = matches!(event, Event::CaughtUp { .. } | Event::Answered(_));
         match self.relay.filter(event, &found) {
-            Filtered::Send(event) => self.unsent.push(self.relay.text_with(&event, &found)),
-            Filtered::Replace(events) => {
-                self.unsent.extend(events.iter().map(|event| self.relay.text(event)));
-            }
+            Filtered::Send(event) => self.unsent.push(self.relay.text(&event, &found)),
+            Filtered::Skip => {}
             Filtered::Ask(id, ask) => self.person.ask(id, ask),
         }
         if may_grow { self.measure(admitted) } else { Ok(()) }
@@ -419,8 +393,7 @@ impl Page {
     fn tick(&mut self, web: &Web, admitted: &mut Admitted) -> Result<(), End> {
         self.next_tick = Instant::now() + TICK;
         let permit = web.memory.repetitions.try_take(1);
-        let has_full_presence = web.people.version.is_at_least(FULL_PRESENCE);
-        if let Some((id, ask)) = self.relay.repeat_presence(permit.is_some(), has_full_presence) {
+        if let Some((id, ask)) = self.relay.repeat_presence(permit.is_some()) {
             if permit.is_none() {
                 // Otherwise pages that tick together would do so for ever, and the same ones would find no room.
                 self.next_tick -= Duration::from_millis(RandomState::new().hash_one(&id) % 3000);
@@ -476,28 +449,19 @@ enum Taken {
     Answered(String),
     /// The keys of `slack_manifest`, whose parsing must wait for its turn.
     Manifest(Value),
-    Write(Box<Write>),
+    /// A forwarded message or edit, whose additions wait for its answer.
+    Posted(RequestId, Box<Posting>),
     /// The keys of `link_preview`.
     Draft(Value),
     /// The channel of `showing`.
     Showing(Option<Box<str>>),
 }
 
-/// A write with additions or an expectation, which has yet to be forwarded.
-struct Write {
-    id: RequestId,
-    ask: Ask,
-    /// What it takes in memory until it is answered.
-    bytes: usize,
-    posting: Option<Box<Posting>>,
-    expect: Option<Expectation>,
-}
-
 /// Sends a page's request to the chat, unless the gateway answers it.
 fn take(web: &Web, bearer: &str, person: &Person, relay: &mut Relay, text: &str) -> Taken {
-    let decoded = decoding(|| json::checked_ask(text).map_err(|mistake| mistake.to_string()));
+    let decoded = decoding(|| json::ask(text).map_err(|mistake| mistake.to_string()));
     match decoded.unwrap_or_else(|bug| Err(bug.to_string())) {
-        Ok((id, ask, expect)) => {
+        Ok((id, ask, extras)) => {
             if let Some(refusal) = deadline::refusal(&id, &ask, text) {
                 return Taken::Answered(refusal);
             }
@@ -509,17 +473,16 @@ fn take(web: &Web, bearer: &str, person: &Person, relay: &mut Relay, text: &str)
                 } else {
                     None
                 };
-                if posting.is_some() || expect.is_some() {
-                    return Taken::Write(Box::new(Write { id, ask, bytes, posting, expect }));
-                }
                 person.backlog.await_answer(id.clone(), bytes, None);
-                let ask = match ask {
-                    Ask::Read(query) if web.people.version.is_at_least(FULL_MESSAGES) => {
-                        Ask::Read(short_lists::with_limit(full_reads::upgrade(query), text))
-                    }
-                    other => other,
-                };
-                person.ask(id, ask);
+                if let Some(posting) = posting {
+                    let extras = RequestExtras { expect: extras.expect, ..posting.extras() };
+                    person.ask_with_extras(id.clone(), ask, extras);
+                    return Taken::Posted(id, posting);
+                }
+                match short_lists::with_limit(&ask, text) {
+                    Some(shorter) => person.ask(id, shorter),
+                    None => person.ask_with_extras(id, ask, extras),
+                }
             }
             Taken::Forwarded
         }

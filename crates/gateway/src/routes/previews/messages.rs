@@ -1,7 +1,5 @@
 //! Adds a preview in the background, after a message or an edit is stored.
 
-use std::time::Duration;
-
 use papo_client::Answer;
 use papo_client::operation::AddPreview;
 use papo_client::query::{ListPreviews, Lookup, QueryReply};
@@ -9,22 +7,14 @@ use papo_core::chat::HOOK_PREFIX;
 use papo_core::log::Index;
 use papo_wire::request::{Body, Request};
 use tokio::sync::oneshot;
-use tokio::time::timeout;
 
 use super::sites::without_preview;
 use super::{link_in, proven};
-use crate::feed::version::REQUEST_EXTRAS;
 use crate::routes::Web;
-
-/// At cluster version 4 the chat does not remember a declined preview, so an edit waits this long for a read of what it erases.
-/// If the edit overtakes that read, it gets no preview.
-const HEAD_START: Duration = Duration::from_secs(2);
 
 /// A preview that waits for its write. Dropping this cancels it.
 pub(in crate::routes) struct Pending {
     stored: oneshot::Sender<Index>,
-    /// For such an edit: closes once the message has been read.
-    reading: Option<oneshot::Receiver<()>>,
 }
 
 impl Pending {
@@ -38,29 +28,12 @@ impl Pending {
         let permit = web.sites.as_ref()?.admit().or_else(|| without_preview("too many links are waiting"))?;
         let (web, bearer) = (web.clone(), bearer.to_owned());
         let (stored, revision) = oneshot::channel();
-        let (has_read, reading) = oneshot::channel();
-        let to_read = edited.filter(|_| !web.people.version.is_at_least(REQUEST_EXTRAS));
         tokio::spawn(async move {
             let _permit = permit;
-            if let Some(target) = to_read
-                && !web.people.has_version(REQUEST_EXTRAS, Some(&bearer)).await.ok()?
-                && read(&web, &bearer, target, 0).await?.lacks_preview_of(&link)
-            {
-                // The author has declined or removed it, or the page had none.
-                return None;
-            }
-            drop(has_read);
             let revision = revision.await.ok()?;
             add(&web, &bearer, &link, edited.unwrap_or(revision), revision).await
         });
-        Some(Self { stored, reading: to_read.map(|_| reading) })
-    }
-
-    /// Waits until the write may be sent. A new message never waits.
-    pub(in crate::routes) async fn before_sending(&mut self) {
-        if let Some(reading) = self.reading.take() {
-            let _late = timeout(HEAD_START, reading).await;
-        }
+        Some(Self { stored })
     }
 
     /// Reports that the write has succeeded at this index.
@@ -87,9 +60,7 @@ impl Stored {
 
 async fn read(web: &Web, bearer: &str, target: Index, seen: Index) -> Option<Stored> {
     let call = |body| web.people.call(Request { seen, ..proven(body, bearer) });
-    let mut previews = ListPreviews::default();
-    previews.targets.push(target);
-    let previews = call(Body::read(previews));
+    let previews = call(Body::read(ListPreviews { targets: vec![target] }));
     let lookup = call(Body::read(Lookup::of(vec![target])));
     let is_settled = match previews.await.answer {
         Ok(Answer::Read(QueryReply::ListPreviews(list))) => {
@@ -104,23 +75,20 @@ async fn read(web: &Web, bearer: &str, target: Index, seen: Index) -> Option<Sto
     Some(Stored { author: message.user, id: message.link, link, is_settled })
 }
 
-/// A hook can neither read nor edit its message. Servidores of 0.4.0 take no preview from it.
-async fn of_hook(web: &Web, token: &str, link: &str) -> Option<Stored> {
-    if !web.people.has_version(REQUEST_EXTRAS, Some(token)).await.ok()? {
-        return without_preview("the upgrade is unfinished");
-    }
+/// A hook can neither read nor edit its message.
+fn of_hook(token: &str, link: &str) -> Stored {
     let hook = blake3::hash(token.as_bytes()).to_hex();
-    Some(Stored {
+    Stored {
         author: hook.to_string(),
         id: hook[..16].to_owned(),
         link: Some(link.to_owned()),
         is_settled: false,
-    })
+    }
 }
 
 async fn add(web: &Web, bearer: &str, link: &str, target: Index, revision: Index) -> Option<()> {
     let message = if bearer.starts_with(HOOK_PREFIX) {
-        of_hook(web, bearer, link).await?
+        of_hook(bearer, link)
     } else {
         // A repeated request succeeds even if the message has another text by now. The site of a declined link must not be contacted.
         read(web, bearer, target, revision).await.filter(|message| message.lacks_preview_of(link))?

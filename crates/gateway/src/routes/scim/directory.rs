@@ -2,18 +2,20 @@
 //!
 //! One request may take several writes. All are checked before the first is sent, and a repeated request does those that are missing.
 
-use papo_client::operation::DirectoryStatus;
-use papo_client::query::{AccountInfo, AccountPage, Accounts, DirectoryMatch, Limit, PAGE_ITEMS, QueryReply};
+use papo_client::operation::{
+    DeleteAccount, DirectoryStatus, Provision, SetDirectoryEntry, SetDirectoryStatus, SetEmail, SetTwin,
+};
+use papo_client::query::{
+    AccountInfo, AccountPage, Accounts, DirectoryMatch, Limit, MatchDirectory, PAGE_ITEMS, QueryReply,
+};
 use papo_client::{Answer, Failure, Reason, Refusal};
 use papo_core::log::NameKind;
 use papo_wire::names;
 use papo_wire::request::{Body, Request};
-use serde_json::json;
 
 use super::edit::Edit;
 use super::error::Error;
-use super::plan::{Plan, entry, write};
-use super::unfinished_upgrade;
+use super::plan::{Plan, checked, entry, text, write};
 use super::user::User;
 use crate::routes::Web;
 use crate::routes::credentials::succeeded;
@@ -53,7 +55,7 @@ impl<'a> Directory<'a> {
     }
 
     pub(super) async fn create(&self, mut user: User) -> Result<AccountInfo, Error> {
-        write("email", &json!({ "email": user.email }))?;
+        write(SetEmail { user: None, email: text(user.email.as_deref()) })?;
         user.active.get_or_insert(true);
         user.note_email();
         let found = self.identify(None, &user).await?;
@@ -89,7 +91,7 @@ impl<'a> Directory<'a> {
         self.tell(&account, DirectoryStatus::Deleted).await?;
         // Somebody may have claimed the account before it was deactivated.
         if found.disposable && self.identify(Some(&account), &User::of(&account)).await?.disposable {
-            self.send(write("forget", &json!({ "user": account.user }))?).await?;
+            self.send(write(DeleteAccount { user: Some(account.user.as_str().into()) })?).await?;
         }
         Ok(())
     }
@@ -174,35 +176,28 @@ impl<'a> Directory<'a> {
             .as_ref()
             .zip(user.external_id.as_ref())
             .map(|(provider, id)| provider.identity_of(id));
-        let keys = json!({
-            "person": account.map(|it| &it.user), "user_name": user.login, "external_id": user.external_id,
-            "email": user.email, "identity": identity,
-        });
-        match self.send(write("directory_match", &keys)?).await {
-            Ok(Answer::Read(QueryReply::MatchDirectory(found))) => Ok(*found),
-            Ok(_) => Err(failure(Reason::Unavailable)),
-            Err(error) if unfinished_upgrade::explains(&error) => {
-                unfinished_upgrade::identify(self, account, user).await
-            }
-            Err(error) => Err(error),
+        let query = MatchDirectory {
+            person: account.map(|it| it.user.as_str().into()),
+            user_name: user.login.clone(),
+            external_id: user.external_id.clone(),
+            email: user.email.clone(),
+            identity,
+        };
+        match self.send(checked(Body::read(query))?).await? {
+            Answer::Read(QueryReply::MatchDirectory(found)) => Ok(*found),
+            _ => Err(failure(Reason::Unavailable)),
         }
     }
 
     async fn tell(&self, account: &AccountInfo, status: DirectoryStatus) -> Result<(), Error> {
-        match self.send(write("directory_status", &json!({ "user": account.user, "state": status }))?).await {
-            Err(error) if unfinished_upgrade::explains(&error) => {
-                unfinished_upgrade::tell(self, account, status).await
-            }
-            answer => answer.map(drop),
-        }
+        self.send(write(SetDirectoryStatus::new(account.user.as_str().into(), status))?).await.map(drop)
     }
 
     /// An earlier release may have given the person's single sign-on a second account.
     async fn confirm_twin(&self, account: &AccountInfo, found: &DirectoryMatch) -> Result<(), Error> {
         let Some(twin) = &found.twin else { return Ok(()) };
-        self.send(write("twin", &json!({ "user": account.user, "other": twin, "same": true }))?)
-            .await
-            .map(drop)
+        let twins = SetTwin::new(account.user.as_str().into(), twin.as_str().into(), true);
+        self.send(write(twins)?).await.map(drop)
     }
 
     async fn require_free_login(&self, account: Option<&AccountInfo>, user: &User) -> Result<(), Error> {
@@ -239,7 +234,9 @@ impl<'a> Directory<'a> {
         let mut names: Vec<_> = plain.into_iter().chain(naming::numbered(stem, login)).collect();
         names.dedup();
         for name in names {
-            match self.send(write("provision", &entry(user, "name", &name.display))?).await {
+            let SetDirectoryEntry { user: name, user_name, external_id, attributes, .. } =
+                entry(user, &name.display);
+            match self.send(write(Provision { name, user_name, external_id, attributes })?).await {
                 Err(error) if error.reason() == Refusal::UserExists.into() => {}
                 other => return other.map(drop),
             }
@@ -273,7 +270,7 @@ impl<'a> Directory<'a> {
         Ok(self.read(Accounts { limit: Limit::new(1), ..query }).await?.accounts.pop())
     }
 
-    pub(super) async fn send(&self, request: Request) -> Result<Answer, Error> {
+    async fn send(&self, request: Request) -> Result<Answer, Error> {
         let request = Request { session: Some(self.bearer.to_owned()), ..request };
         Ok(succeeded(self.web.people.call(request).await)?.answer?)
     }

@@ -10,7 +10,6 @@ mod error;
 mod filter;
 mod plan;
 mod search;
-mod unfinished_upgrade;
 mod user;
 
 use axum::Extension;

@@ -1,14 +1,15 @@
 //! The writes that give an account a user's attributes. A value that the directory only repeats replaces nothing.
 
-use papo_client::Service;
+use papo_client::Operation;
+use papo_client::operation::{SetDirectoryEntry, SetDisplayName, SetEmail};
 use papo_client::query::AccountInfo;
-use papo_wire::json;
-use papo_wire::request::Request;
-use serde_json::{Value, json};
+use papo_core::log::Text;
+use papo_wire::request::{Body, Request};
+use serde_json::json;
 
 use super::error::Error;
 use super::user::User;
-use crate::admission::body::decoding;
+use crate::routes::validation::validate;
 
 /// The writes that change an account, apart from whether it is active.
 pub(super) struct Plan {
@@ -32,17 +33,28 @@ impl Plan {
         let is_silent = user.email.is_none() && !account.is_managed;
         let is_email_new = user.email != old.email && is_news && !is_silent;
         let address = is_email_new
-            .then(|| write("email", &json!({ "user": account.user, "email": user.email })))
+            .then(|| {
+                write(SetEmail {
+                    user: Some(account.user.as_str().into()),
+                    email: text(user.email.as_deref()),
+                })
+            })
             .transpose()?;
         // A name that the person has chosen stays until the directory has a new one.
         let (shown, before) = (user.display_name(), old.display_name());
         let is_chosen = !account.unclaimed && (!account.is_managed || account.display_name != before);
         if shown != account.display_name && (!is_chosen || shown.is_some() && shown != before) {
-            writes.push(write("display_name", &json!({ "user": account.user, "display_name": shown }))?);
+            writes.push(write(SetDisplayName {
+                user: account.user.as_str().into(),
+                display_name: text(shown.as_deref()),
+                display_key: None,
+            })?);
         }
         // The entry comes last, because a retry takes what it holds as done.
-        if entry(&user, "user", "") != entry(&old, "user", "") {
-            writes.push(write("directory_entry", &entry(&user, "user", &account.user))?);
+        if (&user.login, &user.external_id, json!(user.attributes))
+            != (&old.login, &old.external_id, json!(old.attributes))
+        {
+            writes.push(write(entry(&user, &account.user))?);
         }
         let result = AccountInfo {
             user_name: user.login.unwrap_or_default(),
@@ -55,17 +67,27 @@ impl Plan {
     }
 }
 
-/// The keys of a user's directory entry, with the account's name under `key`.
-pub(super) fn entry(user: &User, key: &str, name: &str) -> Value {
-    let attributes = json!(user.attributes).to_string();
-    json!({ key: name, "user_name": user.login, "external_id": user.external_id, "attributes": attributes })
+/// The user's directory entry, for the account with this name.
+pub(super) fn entry(user: &User, name: &str) -> SetDirectoryEntry {
+    SetDirectoryEntry {
+        user: name.into(),
+        user_name: text(user.login.as_deref()),
+        external_id: text(user.external_id.as_deref()),
+        attributes: Some(json!(user.attributes).to_string().into()),
+        unlisted: false,
+    }
+}
+
+pub(super) fn text(value: Option<&str>) -> Option<Text> {
+    value.map(Text::from)
+}
+
+pub(super) fn write(operation: impl Into<Operation>) -> Result<Request, Error> {
+    checked(Body::Write(operation.into()))
 }
 
 /// Returns a request that has passed the checks which a servidor makes on arrival.
-pub(super) fn write(service: &str, keys: &Value) -> Result<Request, Error> {
-    let mut keys = keys.as_object().cloned().unwrap_or_default();
-    // A request without an author must have one. The sender puts the bearer here.
-    keys.insert("session".to_owned(), "bearer".into());
-    let service = Service::parse(service).expect("the chat has this service");
-    Ok(decoding(|| json::request(service, &keys))??)
+pub(super) fn checked(body: Body) -> Result<Request, Error> {
+    // A request without an author must have a session. The sender puts the bearer here.
+    Ok(validate(&Request { session: Some("bearer".to_owned()), ..Request::new(body) })?)
 }

@@ -1,8 +1,9 @@
 //! `assistant.threads.*` and their successors `agents.sessions.*`: the status, the suggested prompts and the title of a thread.
 
 use papo_client::operation::SetThreadTitle;
-use papo_client::query::ShowStatus;
+use papo_client::query::{ShowPrompts, ShowStatus};
 use papo_client::{Failure, Refusal};
+use papo_core::log::Index;
 use papo_slack::one_line;
 use serde_json::{Value, json};
 
@@ -27,10 +28,9 @@ pub(super) async fn set_session_status(call: &Call<'_>) -> Result<Value, Error> 
 
 async fn show_status(call: &Call<'_>, text: &str) -> Result<Value, Error> {
     let place = place(call).await?;
-    let mut keys = place.keys();
-    keys["thread"] = root(call, &place).await?;
-    keys["text"] = one_line(text, ShowStatus::TEXT_CHARS).into();
-    call.ask("show_status", keys).await?;
+    let thread = root(call, &place).await?;
+    let text = one_line(text, ShowStatus::TEXT_CHARS);
+    call.ask(ShowStatus { channel: place.channel(), with: place.person(), thread, text }).await?;
     Ok(json!({}))
 }
 
@@ -39,13 +39,11 @@ pub(super) async fn set_prompts(call: &Call<'_>) -> Result<Value, Error> {
     if matches!(place.conversation(), Conversation::Channel(_)) {
         return Ok(left_out("prompts_left_out"));
     }
-    let mut keys = place.keys();
-    if call.arguments.get("thread_ts").is_some() {
-        keys["thread"] = root(call, &place).await?;
-    }
-    keys["title"] = call.arguments.get("title").into();
-    keys["prompts"] = json!(call.arguments.prompts.as_ref().ok_or_else(|| Error::bad_argument("prompts"))?);
-    call.ask("show_prompts", keys).await?;
+    let thread =
+        if call.arguments.get("thread_ts").is_some() { Some(root(call, &place).await?) } else { None };
+    let title = call.arguments.get("title").map(str::to_owned);
+    let prompts = call.arguments.prompts.clone().ok_or_else(|| Error::bad_argument("prompts"))?;
+    call.ask(ShowPrompts { with: place.person(), thread, title, prompts }).await?;
     Ok(json!({}))
 }
 
@@ -57,7 +55,7 @@ pub(super) async fn set_title(call: &Call<'_>) -> Result<Value, Error> {
     // Many apps pass the person's whole question.
     let title = call.arguments.get("title").map(|title| one_line(title, SetThreadTitle::TITLE_CHARS));
     let target = root(call, &place).await?;
-    call.write("thread_title", json!({ "target": target, "title": title }), 0).await?;
+    call.write(SetThreadTitle::new(target, title.map(Into::into)).into(), 0).await?;
     Ok(json!({}))
 }
 
@@ -71,10 +69,10 @@ fn left_out(warning: &str) -> Value {
 }
 
 /// The index of the first message of the thread in `thread_ts`.
-async fn root(call: &Call<'_>, place: &Place) -> Result<Value, Error> {
+async fn root(call: &Call<'_>, place: &Place) -> Result<Index, Error> {
     let missing =
         || Error::from(Failure::new(None, Refusal::NoSuchMessage.into())).named("invalid_thread_ts");
     let named = messages::find(call, place.conversation(), call.arguments.require("thread_ts")?).await?;
     let named = named.ok_or_else(missing)?;
-    Ok(named.get("reply_to").unwrap_or(&named["index"]).clone())
+    Ok(named.reply_to.unwrap_or(named.index))
 }

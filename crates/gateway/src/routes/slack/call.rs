@@ -6,18 +6,20 @@ use axum::body::Bytes;
 use axum::http::HeaderMap;
 use axum::http::header::{AUTHORIZATION, CONTENT_TYPE};
 use axum::http::request::Parts;
-use papo_client::query::{Descriptions, FoundIds};
-use papo_client::{Failure, Reason};
+use papo_client::operation::{Login, OperationReply};
+use papo_client::query::{About, Describe, Descriptions, FindIds, LastingIds};
+use papo_client::{ChannelInfo, Operation};
+use papo_core::log::{NameKind, NameRef};
 use papo_slack::IdNames;
 use papo_wire::limits::REQUEST_BYTES;
+use papo_wire::request::{Body, Request};
 use percent_encoding::percent_decode;
-use serde::de::DeserializeOwned;
-use serde_json::{Map, Value, json};
 
 use super::arguments::{Arguments, FORM, JSON, scalar};
 use super::error::Error;
 use super::mentions;
 use super::names::{Names, Place, in_requests};
+use super::replies::{Read, Written, unexpected};
 use crate::admission::body;
 use crate::admission::visit::{Visit, Visitor};
 use crate::routes::Web;
@@ -25,6 +27,7 @@ use crate::routes::api::{calls, files};
 use crate::routes::credentials::{after_slack_prefix, as_bearer, bearer, bearer_as_sent, prove};
 use crate::routes::posting::{self, Additions, Sent};
 use crate::routes::refused::Refused;
+use crate::routes::validation::validate;
 
 /// The sender of a request, or the bot of a socket.
 #[derive(Clone)]
@@ -144,15 +147,10 @@ impl<'a> Call<'a> {
         Place::find(self, self.arguments.require("channel")?).await
     }
 
-    /// Like [`Caller::ask`], under the sender's `Idempotency-Key`.
-    pub(super) async fn write(
-        &self,
-        service: &str,
-        mut data: Value,
-        variant: usize,
-    ) -> Result<Value, Refused> {
-        data["request_id"] = self.request_id(service, variant)?.into();
-        self.ask(service, data).await
+    /// Like [`Caller::submit`], under the sender's `Idempotency-Key`.
+    pub(super) async fn write(&self, operation: Operation, variant: usize) -> Result<Written, Refused> {
+        let request_id = self.request_id(operation.wire_name(), variant)?;
+        self.submit(operation, request_id).await
     }
 
     /// Each `variant` of a refused request needs an id of its own.
@@ -180,67 +178,66 @@ impl Caller {
         format!("{}{}", self.root, path.trim_start_matches('/'))
     }
 
-    /// Makes a request of Papo's API, without the keys that are null.
-    pub(super) async fn ask(&self, service: &str, data: Value) -> Result<Value, Refused> {
-        Ok(papo_wire::json::reply(&self.send(service, data, Additions::default()).await?.reply))
+    pub(super) async fn ask<Q: Read>(&self, query: Q) -> Result<Q::Reply, Refused> {
+        let sent = self.send(Body::read(query), None, Additions::default()).await?;
+        Q::reply_in(sent.reply.answer?).ok_or_else(unexpected)
     }
 
-    /// The same for a message or an edit.
+    /// Writes to the chat. Without a request id, it gets a random one.
+    pub(super) async fn submit(
+        &self,
+        operation: Operation,
+        request_id: Option<String>,
+    ) -> Result<Written, Refused> {
+        self.send(operation.into(), request_id, Additions::default()).await?.reply.try_into()
+    }
+
+    /// Makes any request. A message or an edit gets the additions.
     pub(super) async fn send(
         &self,
-        service: &str,
-        data: Value,
+        body: Body,
+        request_id: Option<String>,
         additions: Additions,
     ) -> Result<Sent, Refused> {
-        let service = calls::offered(service).ok_or_else(Refused::unknown_service)?;
-        let mut data = if let Value::Object(data) = data { data } else { Map::new() };
-        data.retain(|_, value| !value.is_null());
-        let request = calls::request(service, data, &self.token)?;
+        let register = !matches!(body, Body::Write(Operation::Login(_)));
+        let session = Some(self.token.clone());
+        let request = validate(&Request { session, request_id, register, ..Request::new(body) })?;
         match posting::send(&self.web, &self.token, request, additions).await {
             Ok(sent) => Ok(sent),
             Err(refused) => Err(files::name_limit(&self.web, &self.token, refused).await),
         }
     }
 
-    /// Like [`Caller::ask`], for a reply of a known type.
-    pub(super) async fn ask_for<T: DeserializeOwned>(
-        &self,
-        service: &str,
-        data: Value,
-    ) -> Result<T, Refused> {
-        serde_json::from_value(self.ask(service, data).await?)
-            .map_err(|_| Failure::new(None, Reason::Internal).into())
+    /// Describes a channel, with all its members.
+    pub(super) async fn about(&self, channel: impl Into<NameRef>) -> Result<ChannelInfo, Refused> {
+        self.ask(About { channel: channel.into(), limit: None }).await
     }
 
-    pub(super) async fn find_ids(&self, keys: Value) -> Result<FoundIds, Refused> {
-        self.ask_for("ids", keys).await
+    /// The ids of the team and of the token's account.
+    pub(super) async fn own_ids(&self) -> Result<LastingIds, Refused> {
+        Ok(self.ask(FindIds::default()).await?.ids)
     }
 
-    /// Whether the chat has this service. It lacks the newest ones until an upgrade is finished.
-    pub(super) async fn is_offered(&self, service: &str) -> Result<bool, Refused> {
-        let service = calls::offered(service).ok_or_else(Refused::unknown_service)?;
-        Ok(self.web.people.has_version(service.since_version(), Some(&self.token)).await?)
-    }
-
-    /// `key` is `users` or `channels`. Nothing is found until the upgrade from 0.4.0 is finished.
-    pub(super) async fn describe(&self, key: &str, names: &[String]) -> Result<Descriptions, Refused> {
+    pub(super) async fn describe(&self, kind: NameKind, names: &[String]) -> Result<Descriptions, Refused> {
         let mut all = Descriptions::default();
-        if self.is_offered("describe").await? {
-            for some in in_requests(names) {
-                let found: Descriptions = self.ask_for("describe", json!({ key: some })).await?;
-                all.people.extend(found.people);
-                all.channels.extend(found.channels);
-            }
+        for some in in_requests(names) {
+            let query = match kind {
+                NameKind::User => Describe { users: some, ..Describe::default() },
+                NameKind::Channel => Describe { channels: some, ..Describe::default() },
+            };
+            let found = self.ask(query).await?;
+            all.people.extend(found.people);
+            all.channels.extend(found.channels);
         }
         Ok(all)
     }
 
     pub(super) async fn own_name(&self) -> Result<String, Refused> {
-        Ok(self.log_in().await?["user"].as_str().unwrap_or_default().to_owned())
+        Ok(self.log_in().await?.user.unwrap_or_default())
     }
 
     /// Asks who the token belongs to. The coordinator answers that, so later reads see all that was confirmed at other gateways.
-    pub(super) async fn log_in(&self) -> Result<Value, Refused> {
-        self.ask(calls::LOGIN, json!({})).await
+    pub(super) async fn log_in(&self) -> Result<OperationReply, Refused> {
+        Ok(self.submit(Login::default().into(), None).await?.done)
     }
 }

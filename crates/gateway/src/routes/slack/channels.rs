@@ -1,6 +1,10 @@
 //! The methods of `conversations` that make or change a channel.
 
-use papo_client::{ChannelInfo, Reason, Refusal};
+use papo_client::operation::{
+    ArchiveChannel, Ban, CreateChannel, InviteToChannel, Join, Leave, RenameChannel, SetSubject,
+    UnarchiveChannel,
+};
+use papo_client::{Reason, Refusal};
 use serde_json::{Value, json};
 
 use super::call::Call;
@@ -27,12 +31,6 @@ async fn channel(call: &Call<'_>) -> Result<Place, Error> {
     }
 }
 
-fn keys_with(place: &Place, key: &str, value: impl Into<Value>) -> Value {
-    let mut keys = place.keys();
-    keys[key] = value.into();
-    keys
-}
-
 fn new_name<'a>(call: &'a Call<'_>) -> Result<&'a str, Error> {
     let name = call.arguments.require("name").map_err(|error| error.named("invalid_name_required"))?;
     Ok(name.trim_start_matches('#'))
@@ -42,17 +40,17 @@ fn new_name<'a>(call: &'a Call<'_>) -> Result<&'a str, Error> {
 pub(super) async fn create(call: &Call<'_>) -> Result<Value, Error> {
     let name = new_name(call)?;
     let is_private = call.arguments.is_set("is_private");
-    let created = call.write("channel", json!({ "channel": name, "private": is_private }), 0).await;
+    let created = call.write(CreateChannel { channel: name.into(), private: is_private }.into(), 0).await;
     created.map_err(Error::naming(Reason::BadRequest, "invalid_name"))?;
     if !is_private {
-        call.write("join", json!({ "channel": name }), 0).await?;
+        call.write(Join { channel: name.into() }.into(), 0).await?;
     }
     describe(call, &Place::find(call, &format!("#{name}")).await?).await
 }
 
 pub(super) async fn rename(call: &Call<'_>) -> Result<Value, Error> {
     let place = channel(call).await?;
-    let renamed = call.write("rename", keys_with(&place, "title", new_name(call)?), 0).await;
+    let renamed = call.write(RenameChannel::new(place.name(), new_name(call)?.into()).into(), 0).await;
     renamed.map_err(Error::naming(Reason::BadRequest, "invalid_name"))?;
     describe(call, &place).await
 }
@@ -65,34 +63,36 @@ pub(super) async fn set_subject(call: &Call<'_>, key: &str) -> Result<Value, Err
     }
     let subject = call.arguments.get(key).unwrap_or_default();
     let subject = papo_markup::with_emoji(&mentions::to_plain(call, subject, &place.id()).await?);
-    call.write("subject", keys_with(&place, "subject", Some(subject).filter(|text| !text.is_empty())), 0)
-        .await?;
+    let subject = (!subject.is_empty()).then(|| subject.into());
+    call.write(SetSubject { channel: place.name(), subject }.into(), 0).await?;
     describe(call, &place).await
 }
 
 pub(super) async fn archive(call: &Call<'_>) -> Result<Value, Error> {
-    if write_change(call, "archive", channel(call).await?.keys(), 0).await? {
+    let channel = channel(call).await?.name();
+    if write_change(call, ArchiveChannel { channel }.into(), 0).await? {
         return Ok(json!({}));
     }
     Err(Error::new("already_archived", "The channel is already archived.", "O canal já está arquivado."))
 }
 
 pub(super) async fn unarchive(call: &Call<'_>) -> Result<Value, Error> {
-    if write_change(call, "unarchive", channel(call).await?.keys(), 0).await? {
+    let channel = channel(call).await?.name();
+    if write_change(call, UnarchiveChannel { channel }.into(), 0).await? {
         return Ok(json!({}));
     }
     Err(Error::new("not_archived", "The channel is not archived.", "O canal não está arquivado."))
 }
 
 async fn is_member(call: &Call<'_>, place: &Place, user: &str) -> Result<bool, Error> {
-    let about: ChannelInfo = call.ask_for("about", place.keys()).await?;
+    let about = call.about(place.name()).await?;
     Ok(about.users.iter().any(|member| member == user))
 }
 
 pub(super) async fn join(call: &Call<'_>) -> Result<Value, Error> {
     let place = channel(call).await?;
     let is_repeat = call.has_slack_ids && is_member(call, &place, place.names.own()).await?;
-    call.write("join", place.keys(), 0).await?;
+    call.write(Join { channel: place.name() }.into(), 0).await?;
     let mut answer = describe(call, &place).await?;
     if is_repeat {
         answer["warning"] = "already_in_channel".into();
@@ -104,7 +104,7 @@ pub(super) async fn join(call: &Call<'_>) -> Result<Value, Error> {
 pub(super) async fn leave(call: &Call<'_>) -> Result<Value, Error> {
     let place = channel(call).await?;
     let was_member = is_member(call, &place, &call.own_name().await?).await?;
-    call.write("leave", place.keys(), 0)
+    call.write(Leave { channel: place.name() }.into(), 0)
         .await
         .map_err(Error::naming(Refusal::LastInChannel, "last_member"))?;
     Ok(if was_member { json!({}) } else { json!({ "not_in_channel": true }) })
@@ -129,7 +129,8 @@ pub(super) async fn invite(call: &Call<'_>) -> Result<Value, Error> {
     }
     let mut has_added = false;
     for (number, user) in users.into_iter().enumerate() {
-        has_added |= write_change(call, "invite", keys_with(&place, "user", user), number).await?;
+        let invitation = InviteToChannel { channel: place.name(), user: user.as_str().into() };
+        has_added |= write_change(call, invitation.into(), number).await?;
     }
     if has_added {
         return describe(call, &place).await;
@@ -155,7 +156,8 @@ pub(super) async fn kick(call: &Call<'_>) -> Result<Value, Error> {
             "Essa pessoa não está no canal.",
         ));
     }
-    let removed = call.write("remove", keys_with(&place, "user", person.user), 0).await;
+    let ban = Ban { user: person.user.as_str().into(), channel: Some(place.name()) };
+    let removed = call.write(ban.into(), 0).await;
     removed.map_err(Error::naming(Refusal::Denied, denial))?;
     Ok(json!({}))
 }

@@ -1,9 +1,8 @@
 //! `conversations.list`, `.info`, `.members`, `.open` and `.mark`, and `users.conversations`.
 
-use papo_client::ChannelInfo;
-use papo_client::query::{Authorship, ChannelDescription, ChannelDirectory, ChannelEntry, UnreadCounts};
+use papo_client::query::{Authorship, ChannelDescription, ChannelEntry, Directory, MarkRead, Unread};
 use papo_core::chat::operation::CreateGroup;
-use papo_core::log::Name;
+use papo_core::log::{Name, NameKind};
 use serde_json::{Value, json};
 
 use super::call::{Call, Caller};
@@ -52,7 +51,7 @@ pub(super) async fn of_user(call: &Call<'_>) -> Result<Value, Error> {
     let mut listed = Vec::new();
     for item in candidates {
         if let (Listed::Channel(entry), Some(other)) = (&item, &other) {
-            let about: ChannelInfo = call.ask_for("about", json!({ "channel": entry.channel })).await?;
+            let about = call.about(entry.channel.as_str()).await?;
             if !about.users.contains(other) {
                 continue;
             }
@@ -68,7 +67,7 @@ async fn all_wanted(call: &Call<'_>) -> Result<Vec<Listed>, Error> {
         return Err(Error::bad_argument("types").named("invalid_types"));
     }
     let is_wanted = |kind: &str| types.split(',').any(|wanted| wanted.trim() == kind);
-    let mut directory: ChannelDirectory = call.ask_for("directory", json!({})).await?;
+    let mut directory = call.ask(Directory {}).await?;
     directory.channels.retain(|channel| !channel.archived || !call.arguments.is_set("exclude_archived"));
     directory.channels.retain(|channel| match (channel.group, channel.private) {
         (true, _) => is_wanted("mpim"),
@@ -77,7 +76,7 @@ async fn all_wanted(call: &Call<'_>) -> Result<Vec<Listed>, Error> {
     });
     let mut all: Vec<_> = directory.channels.into_iter().map(Listed::Channel).collect();
     if is_wanted("im") {
-        let counts: UnreadCounts = call.ask_for("unread", json!({})).await?;
+        let counts = call.ask(Unread {}).await?;
         let partners = counts.conversations.into_iter().filter_map(|conversation| conversation.with);
         all.extend(partners.filter(|name| Name::id_in_handle(name).is_none()).map(Listed::Person));
     }
@@ -96,12 +95,12 @@ async fn show(caller: &Caller, mut names: Names, listed: &[Listed]) -> Result<Va
             Listed::Person(name) => users.push(name.clone()),
         }
     }
-    let described = caller.describe("channels", &channels).await?.channels;
+    let described = caller.describe(NameKind::Channel, &channels).await?.channels;
     let acts = described.iter().flat_map(|channel| [&channel.created, &channel.subject_set]);
     users.extend(acts.filter_map(|act| act.as_ref()?.by.clone()));
     channels.retain(|name| names.channel(name).is_none());
-    names.add(caller, "channels", channels).await?;
-    names.add(caller, "users", users).await?;
+    names.add(caller, NameKind::Channel, channels).await?;
+    names.add(caller, NameKind::User, users).await?;
     let shown = listed.iter().map(|item| match item {
         Listed::Channel(entry) => {
             channel(entry, described.iter().find(|more| more.channel == entry.channel), &names)
@@ -122,9 +121,8 @@ pub(super) async fn find(caller: &Caller, given: &str) -> Result<Value, Error> {
 
 pub(super) async fn mark(call: &Call<'_>) -> Result<Value, Error> {
     let place = call.place().await?;
-    let mut keys = place.keys();
-    keys["upto"] = messages::target(call, &place, call.arguments.require("ts")?).await?["index"].take();
-    call.ask("read", keys).await?;
+    let upto = messages::target(call, &place, call.arguments.require("ts")?).await?.index;
+    call.ask(MarkRead { channel: place.channel(), with: place.person(), thread: None, upto }).await?;
     Ok(json!({}))
 }
 
@@ -141,8 +139,9 @@ pub(super) async fn open(call: &Call<'_>) -> Result<Value, Error> {
         }
     }
     let name = if users.len() > 1 {
-        let group = call.write("group", json!({ "users": users }), 0).await?;
-        Conversation::Channel(group["channel"].as_str().unwrap_or_default()).to_string()
+        let users = users.iter().map(|user| user.as_str().into()).collect();
+        let group = call.write(CreateGroup::new(users).into(), 0).await?;
+        Conversation::Channel(&group.done.channel.unwrap_or_default()).to_string()
     } else {
         Conversation::Person(users.first().unwrap_or(&own)).to_string()
     };
@@ -152,12 +151,12 @@ pub(super) async fn open(call: &Call<'_>) -> Result<Value, Error> {
 pub(super) async fn members(call: &Call<'_>) -> Result<Value, Error> {
     let place = call.place().await?;
     let all = match place.conversation() {
-        Conversation::Channel(_) => call.ask_for::<ChannelInfo>("about", place.keys()).await?.users,
+        Conversation::Channel(name) => call.about(name).await?.users,
         Conversation::Person(name) => vec![call.own_name().await?, name.to_owned()],
     };
     let (members, next) = page(call, all)?;
     let mut names = place.names;
-    names.add(call, "users", members.clone()).await?;
+    names.add(call, NameKind::User, members.clone()).await?;
     let members: Vec<_> = members.iter().map(|name| names.user(name)).collect();
     Ok(with_cursor(json!({ "members": members }), next))
 }
@@ -167,7 +166,7 @@ pub(super) async fn describe(call: &Caller, place: &Place) -> Result<Value, Erro
         return Ok(json!({ "channel": private_conversation(name, &place.names) }));
     }
     let own = call.own_name().await?;
-    let about: ChannelInfo = call.ask_for("about", place.keys()).await?;
+    let about = call.about(place.name()).await?;
     let entry = ChannelEntry {
         joined: about.users.contains(&own),
         members: about.users.len() as u64,

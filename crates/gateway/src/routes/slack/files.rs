@@ -1,9 +1,10 @@
 //! `files.info`, `files.delete` and `emoji.list`.
 
-use papo_client::query::{EmojiPage, FileState};
-use papo_client::{ChannelInfo, Failure, Refusal};
+use papo_client::operation::{CancelUpload, DetachFile};
+use papo_client::query::{CustomEmoji, Describe, DescribeFile};
+use papo_client::{Failure, Refusal};
 use papo_core::chat::FileId;
-use papo_core::log::Index;
+use papo_core::log::{Index, NameKind};
 use serde_json::{Map, Value, json};
 
 use super::call::Call;
@@ -16,12 +17,12 @@ use super::{reading, shapes};
 async fn find(call: &Call<'_>) -> Result<(FileId, Option<Index>), Error> {
     let file = call.arguments.require("file")?.parse();
     let file: FileId = file.map_err(|_| Failure::new(None, Refusal::NoSuchFile.into()))?;
-    Ok((file, call.ask("describe", json!({ "file": file })).await?["target"].as_u64()))
+    Ok((file, call.ask(Describe { file: Some(file), ..Describe::default() }).await?.target))
 }
 
 pub(super) async fn info(call: &Call<'_>) -> Result<Value, Error> {
     let (id, message) = find(call).await?;
-    let state: FileState = call.ask_for("file", json!({ "file": id })).await?;
+    let state = call.ask(DescribeFile { file: id, backup: false }).await?;
     let mut file = shapes::file(&state.info, &call.root);
     file["shares"] = json!({});
     for list in ["channels", "groups", "ims"] {
@@ -29,19 +30,19 @@ pub(super) async fn info(call: &Call<'_>) -> Result<Value, Error> {
     }
     if let Some(found) = reading::look_up(call, message.as_slice()).await?.pop() {
         let mut place = Place::find(call, &reading::conversation_of(&found).to_string()).await?;
-        let message = &found.message.present;
-        place.names.add(call, "users", vec![message.user.clone()]).await?;
+        let message = &found.message;
+        place.names.add(call, NameKind::User, vec![message.user.clone()]).await?;
         let (list, visibility) = match place.conversation() {
             Conversation::Person(_) => ("ims", "private"),
-            Conversation::Channel(_) => {
-                let about: ChannelInfo = call.ask_for("about", place.keys()).await?;
+            Conversation::Channel(name) => {
+                let about = call.about(name).await?;
                 if about.private { ("groups", "private") } else { ("channels", "public") }
             }
         };
         let mut share =
             json!({ "ts": Timestamp::text_of_link(&message.link), "reply_count": message.replies });
         if let Some(root) = reading::look_up(call, message.reply_to.as_slice()).await?.pop() {
-            share["thread_ts"] = Timestamp::text_of_link(&root.message.present.link).into();
+            share["thread_ts"] = Timestamp::text_of_link(&root.message.link).into();
         }
         shapes::add_sender(&mut file, message, &place.names);
         file[list] = json!([place.id()]);
@@ -53,8 +54,11 @@ pub(super) async fn info(call: &Call<'_>) -> Result<Value, Error> {
 
 pub(super) async fn delete(call: &Call<'_>) -> Result<Value, Error> {
     let (file, message) = find(call).await?;
-    let service = if message.is_some() { "detach" } else { "cancel_upload" };
-    let deleted = call.write(service, json!({ "file": file, "target": message }), 0).await;
+    let operation = match message {
+        Some(target) => DetachFile::new(target, file).into(),
+        None => CancelUpload { file }.into(),
+    };
+    let deleted = call.write(operation, 0).await;
     deleted.map_err(Error::naming(Refusal::Denied, "cant_delete_file"))?;
     Ok(json!({}))
 }
@@ -63,7 +67,7 @@ pub(super) async fn emoji(call: &Call<'_>) -> Result<Value, Error> {
     let mut all = Map::new();
     let mut after = None;
     loop {
-        let page: EmojiPage = call.ask_for("custom_emoji", json!({ "after": after })).await?;
+        let page = call.ask(CustomEmoji { after }).await?;
         for emoji in page.emoji {
             all.entry(emoji.name).or_insert_with(|| shapes::file_address(emoji.file, &call.root).into());
         }

@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-use papo_client::query::{FoundMessage, MessagePage, PAGE_BYTES, PAGE_ITEMS, PeriodPage, PresentMessage};
+use papo_client::query::{Limit, MessagesByTime, PAGE_BYTES, PeriodPage};
 use papo_client::{Failure, Refusal};
 use papo_core::log::Index;
 use serde_json::{Value, json};
@@ -16,8 +16,6 @@ use super::{messages, reading, shapes};
 /// The messages of a page, unless the program names a limit.
 const HISTORY_PAGE: usize = 100;
 const REPLIES_PAGE: usize = 1000;
-
-const BY_TIME: &str = "messages_by_time";
 
 /// The newest of a page come first. With only `oldest`, the pages begin at that end.
 pub(super) async fn history(call: &Call<'_>) -> Result<Value, Error> {
@@ -38,10 +36,9 @@ pub(super) async fn replies(call: &Call<'_>) -> Result<Value, Error> {
     let period = period(call)?;
     let missing = || Error::from(Failure::new(None, Refusal::NoSuchMessage.into())).named("thread_not_found");
     let named = messages::find(call, place.conversation(), call.arguments.require("ts")?).await?;
-    let named = named.and_then(|message| message["index"].as_u64()).ok_or_else(missing)?;
-    let walk = Walk { call, place: &place, thread: Some(named), period, is_forwards: true };
-    let first = reading::look_up(call, &[named]).await?.pop().ok_or_else(missing)?.message;
-    let mut page = match first.present.replies {
+    let first = named.ok_or_else(missing)?;
+    let walk = Walk { call, place: &place, thread: Some(first.index), period, is_forwards: true };
+    let mut page = match first.replies {
         0 => PeriodPage::default(),
         _ => walk.read(call.arguments.limit(REPLIES_PAGE)?).await?,
     };
@@ -91,15 +88,10 @@ impl Walk<'_> {
             return Ok(all);
         }
         all.next = self.call.arguments.cursor()?;
-        let is_by_time = self.call.is_offered(BY_TIME).await?;
         let mut bytes = 0;
         loop {
             let lacking = limit - all.messages.len();
-            let page = if is_by_time {
-                self.by_time(all.next, lacking).await?
-            } else {
-                self.by_index(all.next, lacking).await?
-            };
+            let page = self.page(all.next, lacking).await?;
             bytes += serde_json::to_vec(&page.messages).map_or(0, |json| json.len());
             all.messages.extend(page.messages);
             all.next = page.next;
@@ -109,56 +101,17 @@ impl Walk<'_> {
         }
     }
 
-    async fn by_time(&self, after: Option<Index>, limit: usize) -> Result<PeriodPage, Error> {
-        let mut keys = self.place.keys();
-        keys["thread"] = self.thread.into();
-        keys["oldest"] = self.period.start().time().into();
-        keys["latest"] = self.period.end().time().into();
-        keys["forwards"] = self.is_forwards.into();
-        keys["after"] = after.into();
-        keys["limit"] = limit.into();
-        self.call
-            .ask_for(BY_TIME, keys)
-            .await
-            .map_err(Error::naming(Refusal::NoSuchMessage, "invalid_cursor"))
-    }
-
-    /// Until the upgrade from 0.4.0 is finished, the order of the log stands in for that of time.
-    async fn by_index(&self, after: Option<Index>, limit: usize) -> Result<PeriodPage, Error> {
-        let mut keys = self.place.keys();
-        keys["thread"] = self.thread.into();
-        keys["limit"] = PAGE_ITEMS.into();
-        let start = if after.is_some() { after } else { self.index_before_period().await? };
-        keys[if self.is_forwards { "after" } else { "before" }] = start.into();
-        let mut found: MessagePage = self.call.ask_for("messages", keys).await?;
-        if !self.is_forwards {
-            found.messages.reverse();
-        }
-        let time_of =
-            |message: &PresentMessage| Timestamp::of_link(&message.present.link).unwrap_or(Timestamp::MIN);
-        let goes_on =
-            |time| if self.is_forwards { time < *self.period.end() } else { time > *self.period.start() };
-        let mut page = PeriodPage::default();
-        let last = found.messages.last().filter(|last| found.more && goes_on(time_of(last)));
-        page.next = last.map(|last| last.present.index);
-        page.messages = found.messages;
-        page.messages.retain(|message| self.period.contains(&time_of(message)));
-        if page.messages.len() > limit {
-            page.messages.truncate(limit);
-            page.next = page.messages.last().map(|last| last.present.index);
-        }
-        Ok(page)
-    }
-
-    async fn index_before_period(&self) -> Result<Option<Index>, Error> {
-        let edge = if self.is_forwards { *self.period.start() } else { self.period.end().shifted(1) };
-        let Some(time) = edge.time().filter(|_| self.thread.is_none()) else { return Ok(self.thread) };
-        let mut keys = self.place.keys();
-        keys["at"] = time.into();
-        let at: FoundMessage = self.call.ask_for("message_at", keys).await?;
-        if self.is_forwards {
-            return Ok(at.found.map(|index| index - 1));
-        }
-        Ok(at.found.filter(|_| at.link.as_deref().and_then(Timestamp::of_link) >= Some(edge)))
+    async fn page(&self, after: Option<Index>, limit: usize) -> Result<PeriodPage, Error> {
+        let query = MessagesByTime {
+            channel: self.place.channel(),
+            with: self.place.person(),
+            thread: self.thread,
+            oldest: self.period.start().time(),
+            latest: self.period.end().time(),
+            forwards: self.is_forwards,
+            after,
+            limit: Limit::new(limit),
+        };
+        self.call.ask(query).await.map_err(Error::naming(Refusal::NoSuchMessage, "invalid_cursor"))
     }
 }

@@ -88,11 +88,6 @@ impl Timestamp {
         (fraction.len() <= 6).then(|| format!("{seconds}{fraction:0<6}").parse().ok().map(Self))?
     }
 
-    /// The time in the `link` of a message or of an answer.
-    pub(super) fn of(message: &Value) -> Option<Self> {
-        Self::of_link(message["link"].as_str()?)
-    }
-
     pub(super) fn of_link(link: &str) -> Option<Self> {
         u64::from_str_radix(link.split_once('-')?.1, 16).ok().map(Self)
     }

@@ -2,14 +2,13 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use papo_client::ChannelInfo;
 use papo_client::query::{ChannelId, PAGE_ITEMS};
-use serde_json::{Map, json};
+use serde_json::Map;
 
 use super::call::Caller;
 use super::error::Error;
 use super::ids::Conversation;
-use super::names::{Place, split_id};
+use super::names::{Place, by_ids, split_id};
 
 /// Slack hides the name of a private channel from each reader who is not in it, but a text here is the same for all.
 const HIDDEN_NAME: &str = "🔒";
@@ -29,7 +28,7 @@ pub(super) async fn names_of(
     if ids.is_empty() {
         return Ok(names);
     }
-    let found = caller.find_ids(json!({ "ids": ids })).await?.ids;
+    let found = caller.ask(by_ids(ids)).await?.ids;
     names.extend(found.users.into_iter().map(|user| (format!("U{}", user.id), user.user)));
     names.extend(found.handles.into_iter().map(|handle| (format!("S{}", handle.id), handle.user)));
     for channel in found.channels {
@@ -56,7 +55,7 @@ pub(super) async fn picks_of(
     if ids.is_empty() || !caller.has_slack_ids {
         return Ok(picks);
     }
-    let found = caller.find_ids(json!({ "ids": ids })).await?.ids;
+    let found = caller.ask(by_ids(ids)).await?.ids;
     for user in found.users {
         picks.extend(['U', 'D'].map(|letter| (format!("{letter}{}", user.id), format!("@{}", user.user))));
     }
@@ -73,7 +72,7 @@ async fn is_known_to(caller: &Caller, channel: &ChannelId, readers: Option<&str>
     match Place::find(caller, readers).await?.conversation() {
         Conversation::Channel(name) => Ok(name == channel.channel),
         Conversation::Person(name) => {
-            let about: ChannelInfo = caller.ask_for("about", json!({ "channel": channel.channel })).await?;
+            let about = caller.about(channel.channel.as_str()).await?;
             Ok(about.users.iter().any(|member| member == name))
         }
     }

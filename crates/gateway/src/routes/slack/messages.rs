@@ -1,6 +1,8 @@
 //! `chat.postMessage`, `chat.update`, `chat.delete` and `chat.getPermalink`.
 
+use papo_client::query::{Lookup, PresentMessage};
 use papo_client::{Failure, Reason, Refusal};
+use papo_core::chat::FileId;
 use papo_markup::OMISSION;
 use papo_slack::{LongMessage, PayloadError};
 use papo_wire::names;
@@ -10,8 +12,8 @@ use super::call::Call;
 use super::error::Error;
 use super::ids::{Conversation, Timestamp};
 use super::names::Place;
-use super::parts::{ATTEMPTS, Purpose, StoredParts, Writer, index_of, is};
-use super::{shapes, sources, uploads};
+use super::parts::{ATTEMPTS, Destination, Purpose, StoredParts, Writer, is};
+use super::{reading, shapes, uploads};
 use crate::admission::body;
 use crate::routes::api::files::WholeText;
 use crate::routes::refused::Refused;
@@ -22,69 +24,64 @@ pub(super) async fn post(call: &Call<'_>) -> Result<Value, Error> {
     send(call, &place, &[]).await
 }
 
-/// The keys that say where the call's message goes.
+/// Where the call's message goes.
 pub(super) async fn destination(
     call: &Call<'_>,
     place: &Place,
     writer: &mut Writer<'_>,
-) -> Result<Value, Refused> {
-    let mut keys = match place.conversation() {
-        Conversation::Channel(name) => json!({ "channel": name }),
-        Conversation::Person(name) => json!({ "dst": name }),
+) -> Result<Destination, Refused> {
+    let mut to = Destination {
+        channel: place.channel(),
+        dst: place.person(),
+        also_to_channel: call.arguments.is_set("reply_broadcast"),
+        ..Destination::default()
     };
-    keys["also_to_channel"] = call.arguments.is_set("reply_broadcast").into();
     if let Some(ts) = call.arguments.get("thread_ts") {
         if let Some(root) = find(call, place.conversation(), ts).await? {
-            keys["reply_to"] = root["index"].clone();
+            to.reply_to = Some(root.index);
         } else {
             writer.warn("thread_not_found");
             writer.attempt += 1;
         }
     }
-    Ok(keys)
+    Ok(to)
 }
 
 /// Sends the call's message with these files, or else with those that it links. A message is worth more than its place in a thread
 /// or a linked file, so it goes without what the chat refuses, and the answer warns of that.
-pub(super) async fn send(call: &Call<'_>, place: &Place, files: &[String]) -> Result<Value, Error> {
-    let mut writer = Writer::new(call, Purpose::Post).await?;
-    let mut keys = destination(call, place, &mut writer).await?;
-    let mut attached: Vec<String> = files.to_vec();
-    if files.is_empty() {
-        attached.extend(uploads::linked(call).await?.iter().map(ToString::to_string));
-    }
+pub(super) async fn send(call: &Call<'_>, place: &Place, files: &[FileId]) -> Result<Value, Error> {
+    let mut writer = Writer::new(call, Purpose::Post);
+    let mut to = destination(call, place, &mut writer).await?;
+    to.files = if files.is_empty() { uploads::linked(call).await? } else { files.to_vec() };
     let whole_text = store_whole_text(call).await?;
-    keys["files"] = attached.into();
     let sent = loop {
-        let refused = match writer.post(keys.clone(), 0, None).await {
+        let refused = match writer.post(&to, 0, None).await {
             Ok(sent) => break sent,
             Err(refused) => refused,
         };
-        let lesser = match refused.failure.reason {
-            Reason::Refused(Refusal::NoSuchMessage) => Some(("reply_to", Value::Null, "thread_not_found")),
-            Reason::Refused(Refusal::NoSuchFile) if files.is_empty() => {
-                Some(("files", json!([]), "files_not_attached"))
-            }
-            Reason::UpgradeUnfinished => Some(("also_to_channel", Value::Null, "reply_not_broadcast")),
-            _ => None,
-        };
-        let Some((key, value, warning)) = lesser.filter(|(key, value, _)| keys[*key] != *value) else {
+        if is(&refused, Refusal::NoSuchMessage) && to.reply_to.is_some() {
+            to.reply_to = None;
+            writer.warn("thread_not_found");
+        } else if is(&refused, Refusal::NoSuchFile) && files.is_empty() && !to.files.is_empty() {
+            to.files.clear();
+            writer.warn("files_not_attached");
+        } else {
             whole_text.iter().for_each(|upload| upload.give_up(&refused));
             return Err(refused.into());
-        };
-        keys[key] = value;
-        writer.warn(warning);
+        }
         writer.attempt += 1;
     };
-    keys["files"].take();
-    writer.first = Some((index_of(&sent), ts_of(&sent)));
+    to.files.clear();
+    // It is empty if the chat has confirmed a message, but could not tell its link. Tools then post again instead of replying or updating.
+    let ts = sent.done.link.as_deref().map(Timestamp::text_of_link).unwrap_or_default();
+    writer.first = Some((sent.index, ts.clone()));
     writer.whole_text = whole_text.map(|upload| upload.file);
-    if let Err(error) = writer.post_from(&keys, 1, index_of(&sent)).await.map_err(Error::from) {
+    if let Err(error) = writer.post_from(&to, 1, sent.index).await.map_err(Error::from) {
         // Other words would say that nothing was stored.
         return Err(if error.may_pass() { error.named("fatal_error") } else { error });
     }
-    let mut answer = describe(call, place, &ts_of(&sent));
-    if !keys["reply_to"].is_null() {
+    let mut answer = describe(call, place, &ts);
+    if to.reply_to.is_some() {
         answer["message"]["thread_ts"] = call.arguments.get("thread_ts").into();
     }
     Ok(writer.with_warnings(answer))
@@ -124,13 +121,13 @@ pub(super) async fn update_at(call: &Call<'_>, place: &Place, ts: &str, kept: Ke
     }
     require_whole(call)?;
     let target = target(call, place, ts).await?;
-    let mut stored = StoredParts::read(call, index_of(&target)).await?;
+    let mut stored = StoredParts::read(call, target.index).await?;
     let completed = complete(call, &stored, kept).await?;
     let call = completed.as_ref().unwrap_or(call);
     let message = call.arguments.message.as_ref().ok_or(PayloadError::NoText)?;
-    let mut writer = Writer::new(call, Purpose::Update).await?;
+    let mut writer = Writer::new(call, Purpose::Update);
     // Apps post the rest themselves when Slack refuses an update.
-    if message.is_cut || message.parts.len() > 1 && !writer.has_layouts {
+    if message.is_cut {
         return Err(too_long());
     }
     // An edit would leave the file with the replaced text.
@@ -149,7 +146,7 @@ pub(super) async fn update_at(call: &Call<'_>, place: &Place, ts: &str, kept: Ke
         if !is_overtaken || writer.attempt == ATTEMPTS {
             return Err(Error::naming(Refusal::Denied, "cant_update_message")(refused));
         }
-        stored = StoredParts::read(call, index_of(&target)).await?;
+        stored = StoredParts::read(call, target.index).await?;
     }
     let mut answer = describe(call, place, &Timestamp::text_of_link(&stored.first().message.link));
     if answer["message"]["text"] == OMISSION {
@@ -160,11 +157,7 @@ pub(super) async fn update_at(call: &Call<'_>, place: &Place, ts: &str, kept: Ke
 }
 
 pub(super) fn too_long() -> Error {
-    Error::new(
-        "msg_too_long",
-        "The text may have 128 KiB, or 8 KiB while an upgrade is unfinished.",
-        "O texto pode ter 128 KiB, ou 8 KiB enquanto uma atualização não termina.",
-    )
+    Error::new("msg_too_long", "The text may have 128 KiB.", "O texto pode ter 128 KiB.")
 }
 
 /// Returns the call with what it keeps of the stored message, unless that is nothing.
@@ -177,7 +170,7 @@ async fn complete<'a>(call: &Call<'a>, stored: &StoredParts, kept: Kept) -> Resu
     };
     // Where no source was stored, the text includes the old attachments.
     let first = &stored.first().message;
-    let is_own_text = first.bot && first.color.is_none() && sources::are_stored(call).await?;
+    let is_own_text = first.bot && first.color.is_none();
     let shown = (kept == Kept::Everything && is_own_text).then(|| stored.text());
     let completed = body::parse_in_turn(&call.web.memory, move || {
         let mut arguments = serde_json::from_slice(&content).ok()?;
@@ -195,16 +188,15 @@ pub(super) async fn delete(call: &Call<'_>) -> Result<Value, Error> {
 
 pub(super) async fn delete_at(call: &Call<'_>, place: &Place, ts: &str) -> Result<Value, Error> {
     let target = target(call, place, ts).await?;
-    let stored = StoredParts::read(call, index_of(&target)).await?;
+    let stored = StoredParts::read(call, target.index).await?;
     stored.delete_from(call, 0).await.map_err(Error::naming(Refusal::Denied, "cant_delete_message"))?;
-    Ok(json!({ "channel": place.id(), "ts": ts_of(&target) }))
+    Ok(json!({ "channel": place.id(), "ts": Timestamp::text_of_link(&target.link) }))
 }
 
 pub(super) async fn permalink(call: &Call<'_>) -> Result<Value, Error> {
     let place = call.place().await?;
     let target = target(call, &place, call.arguments.require("message_ts")?).await?;
-    let link = target["link"].as_str().unwrap_or_default();
-    Ok(json!({ "channel": place.id(), "permalink": call.address(&format!("#/m/{link}")) }))
+    Ok(json!({ "channel": place.id(), "permalink": reading::permalink(call, &target) }))
 }
 
 /// The answer to a call whose message has this `ts`.
@@ -222,12 +214,7 @@ pub(super) fn describe(call: &Call<'_>, place: &Place, ts: &str) -> Value {
     answer
 }
 
-/// It is empty if the chat has confirmed a message, but could not tell its link. Tools then post again instead of replying or updating.
-fn ts_of(message: &Value) -> String {
-    Timestamp::of(message).map(|ts| ts.to_string()).unwrap_or_default()
-}
-
-pub(super) async fn target(call: &Call<'_>, place: &Place, ts: &str) -> Result<Value, Error> {
+pub(super) async fn target(call: &Call<'_>, place: &Place, ts: &str) -> Result<PresentMessage, Error> {
     let found = find(call, place.conversation(), ts).await?;
     Ok(found.ok_or_else(|| Failure::new(None, Refusal::NoSuchMessage.into()))?)
 }
@@ -236,7 +223,7 @@ pub(super) async fn find(
     call: &Call<'_>,
     conversation: Conversation<'_>,
     ts: &str,
-) -> Result<Option<Value>, Refused> {
+) -> Result<Option<PresentMessage>, Refused> {
     let Some(ts) = Timestamp::parse(ts) else { return Ok(None) };
     if let Some(found) = look_up(call, conversation, ts).await? {
         return Ok(Some(found));
@@ -244,8 +231,8 @@ pub(super) async fn find(
     // The servidor may have been behind, or the channel may have been renamed.
     call.log_in().await?;
     let Conversation::Channel(name) = conversation else { return look_up(call, conversation, ts).await };
-    let about = call.ask("about", json!({ "channel": name })).await?;
-    look_up(call, Conversation::Channel(about["channel"].as_str().unwrap_or(name)), ts).await
+    let about = call.about(name).await?;
+    look_up(call, Conversation::Channel(&about.channel), ts).await
 }
 
 /// Finds nothing if two messages share the time, rather than change the wrong one.
@@ -253,14 +240,15 @@ async fn look_up(
     call: &Call<'_>,
     conversation: Conversation<'_>,
     ts: Timestamp,
-) -> Result<Option<Value>, Refused> {
-    let (key, name) = match conversation {
-        Conversation::Channel(name) => ("channel", names::key(name)),
-        Conversation::Person(name) => ("with", names::key(name)),
-    };
-    let reply = call.ask("lookup", json!({ "links": [ts.link()] })).await?;
-    let mut found = reply["messages"].as_array().into_iter().flatten().filter(|message| {
-        Timestamp::of(message) == Some(ts) && message[key].as_str().is_some_and(|it| names::key(it) == name)
+) -> Result<Option<PresentMessage>, Refused> {
+    let reply = call.ask(Lookup { links: vec![ts.link()], ..Lookup::default() }).await?;
+    let mut found = reply.messages.into_iter().filter(|found| {
+        let (wanted, actual) = match conversation {
+            Conversation::Channel(name) => (name, &found.channel),
+            Conversation::Person(name) => (name, &found.with),
+        };
+        Timestamp::of_link(&found.message.link) == Some(ts)
+            && actual.as_deref().is_some_and(|actual| names::key(actual) == names::key(wanted))
     });
-    Ok(found.next().filter(|_| found.next().is_none()).cloned())
+    Ok(found.next().filter(|_| found.next().is_none()).map(|found| found.message))
 }

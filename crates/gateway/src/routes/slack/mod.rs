@@ -18,6 +18,7 @@ mod names;
 mod parts;
 mod reactions;
 mod reading;
+mod replies;
 mod responses;
 mod scheduled;
 mod search;

@@ -1,9 +1,9 @@
 //! The ids by which a program knows people and conversations: Slack's shapes if its token has a prefix, and otherwise names.
 
-use papo_client::query::{ChannelId, FoundIds, LastingIds, PAGE_ITEMS, Person};
+use papo_client::query::{ChannelId, FindIds, FoundIds, LastingIds, PAGE_ITEMS, Person};
 use papo_client::{Failure, Refusal};
+use papo_core::log::{NameKind, NameRef};
 use papo_wire::names;
-use serde_json::{Value, json};
 
 use super::call::Caller;
 use super::error::Error;
@@ -30,11 +30,11 @@ pub(super) struct Names {
 }
 
 impl Names {
-    /// Asks for more ids, if the program needs them. `key` is `users` or `channels`.
+    /// Asks for more ids, if the program needs them.
     pub(super) async fn add(
         &mut self,
         caller: &Caller,
-        key: &str,
+        kind: NameKind,
         mut wanted: Vec<String>,
     ) -> Result<(), Refused> {
         if !self.has_slack_ids {
@@ -43,7 +43,7 @@ impl Names {
         wanted.sort_unstable();
         wanted.dedup();
         for some in in_requests(&wanted) {
-            let found = caller.find_ids(json!({ key: some })).await?.ids;
+            let found = caller.ask(by_names(kind, some)).await?.ids;
             self.known.team = found.team;
             self.known.users.extend(found.users);
             self.known.handles.extend(found.handles);
@@ -120,12 +120,12 @@ impl Place {
         if !caller.has_slack_ids {
             return Ok(Self { plain: given.to_owned(), names: Names::default() });
         }
-        let (is_channel, keys) = match (split_id(given), Conversation::parse(given)) {
-            (Some((letter, id)), _) => (letter == 'C', json!({ "ids": [id] })),
-            (None, Conversation::Channel(name)) => (true, json!({ "channels": [name] })),
-            (None, Conversation::Person(name)) => (false, json!({ "users": [name] })),
+        let (is_channel, query) = match (split_id(given), Conversation::parse(given)) {
+            (Some((letter, id)), _) => (letter == 'C', by_ids([id])),
+            (None, Conversation::Channel(name)) => (true, by_names(NameKind::Channel, vec![name.into()])),
+            (None, Conversation::Person(name)) => (false, by_names(NameKind::User, vec![name.into()])),
         };
-        let known = caller.find_ids(keys).await?.ids;
+        let known = caller.ask(query).await?.ids;
         let conversation = if is_channel {
             known.channels.first().map(|found| Conversation::Channel(&found.channel))
         } else {
@@ -144,12 +144,31 @@ impl Place {
         self.names.conversation(self.conversation())
     }
 
-    /// The key by which reads name it.
-    pub(super) fn keys(&self) -> Value {
-        match self.conversation() {
-            Conversation::Channel(name) => json!({ "channel": name }),
-            Conversation::Person(name) => json!({ "with": name }),
-        }
+    /// The name of its channel, or of the other person.
+    pub(super) fn name(&self) -> NameRef {
+        let (Conversation::Channel(name) | Conversation::Person(name)) = self.conversation();
+        name.into()
+    }
+
+    /// The key `channel` of a request about it.
+    pub(super) fn channel(&self) -> Option<NameRef> {
+        matches!(self.conversation(), Conversation::Channel(_)).then(|| self.name())
+    }
+
+    /// The key `with` or `dst` of a request about it.
+    pub(super) fn person(&self) -> Option<NameRef> {
+        matches!(self.conversation(), Conversation::Person(_)).then(|| self.name())
+    }
+}
+
+pub(super) fn by_ids<'a>(ids: impl IntoIterator<Item = &'a str>) -> FindIds {
+    FindIds { ids: ids.into_iter().map(str::to_owned).collect(), ..FindIds::default() }
+}
+
+fn by_names(kind: NameKind, names: Vec<NameRef>) -> FindIds {
+    match kind {
+        NameKind::User => FindIds { users: names, ..FindIds::default() },
+        NameKind::Channel => FindIds { channels: names, ..FindIds::default() },
     }
 }
 
@@ -170,27 +189,33 @@ pub(super) async fn find_people(caller: &Caller, users: &[String]) -> Result<(Ve
     let mut people = Vec::new();
     let mut names = caller.names();
     for some in in_requests(users) {
-        let found = caller.find_ids(json!({ "users": some })).await?;
-        people.extend(found.people.into_iter().filter(|person| some.contains(&&person.user)));
+        let found = caller.ask(by_names(NameKind::User, some.clone())).await?;
+        people.extend(
+            found.people.into_iter().filter(|person| some.iter().any(|name| name.display() == person.user)),
+        );
         names.known.users.extend(found.ids.users);
     }
     Ok((people, names))
 }
 
 /// Divides the valid names among requests. Each gets half of what it may name, because names can be long.
-pub(super) fn in_requests(wanted: &[String]) -> Vec<Vec<&String>> {
-    let valid: Vec<_> = wanted.iter().filter(|name| names::refer(name).is_ok()).collect();
+pub(super) fn in_requests(wanted: &[String]) -> Vec<Vec<NameRef>> {
+    let valid: Vec<_> = wanted
+        .iter()
+        .filter(|name| names::refer(name).is_ok())
+        .map(|name| NameRef::from(name.as_str()))
+        .collect();
     valid.chunks(PAGE_ITEMS / 2).map(<[_]>::to_vec).collect()
 }
 
 /// Returns the account that a program has named, by its id or its name.
 pub(super) async fn find_person(caller: &Caller, given: &str) -> Result<(Person, Names), Error> {
     let has_slack_ids = caller.has_slack_ids;
-    let keys = match split_id(given).filter(|_| has_slack_ids) {
-        Some((_, id)) => json!({ "ids": [id] }),
-        None => json!({ "users": [without_at(given)] }),
+    let query = match split_id(given).filter(|_| has_slack_ids) {
+        Some((_, id)) => by_ids([id]),
+        None => by_names(NameKind::User, vec![without_at(given).into()]),
     };
-    let FoundIds { ids: known, people, .. } = caller.find_ids(keys).await?;
+    let FoundIds { ids: known, people, .. } = caller.ask(query).await?;
     let name = account_in(&known, given, has_slack_ids);
     let person = people.into_iter().find(|person| name == Some(&person.user));
     let missing = || Error::from(Failure::new(None, Refusal::NoSuchUser.into())).named("user_not_found");

@@ -2,18 +2,20 @@
 
 use std::collections::HashMap;
 
-use papo_client::operation::SetControls;
-use papo_client::query::{LookedUp, LookupReply};
-use papo_client::{Expectation, Failure, Reason, Refusal};
+use papo_client::operation::{
+    Color, ColorChange, DeleteMessage, EditMessage, Extensions, SendMessage, SendToChannel, SetControls,
+};
+use papo_client::query::{LookedUp, Lookup};
+use papo_client::{Expectation, Failure, Operation, Reason, Refusal};
 use papo_core::chat::FileId;
-use papo_core::log::Index;
+use papo_core::log::{Index, NameRef};
 use papo_markup::OMISSION;
 use papo_slack::{BadMetadata, LongMessage, Part, Source};
 use serde_json::{Value, json};
 
 use super::call::{Call, Caller};
-use super::error::Error;
 use super::ids::Timestamp;
+use super::replies::Written;
 use super::sources;
 use crate::routes::posting::{Additions, Controls};
 use crate::routes::refused::Refused;
@@ -38,7 +40,7 @@ impl StoredParts {
         }
         let mut parts = Vec::new();
         while !targets.is_empty() {
-            let reply: LookupReply = caller.ask_for("lookup", json!({ "targets": targets })).await?;
+            let reply = caller.ask(Lookup::of(targets)).await?;
             parts.extend(reply.messages);
             targets = reply.rest;
         }
@@ -65,7 +67,7 @@ impl StoredParts {
     /// Deletes the parts from this position on. The last goes first, so that a retry finds the rest.
     pub(super) async fn delete_from(&self, call: &Call<'_>, position: usize) -> Result<(), Refused> {
         for (number, part) in self.parts.iter().enumerate().skip(position).rev() {
-            match call.write("delete", json!({ "target": part.message.index }), number).await {
+            match call.write(DeleteMessage::new(part.message.index).into(), number).await {
                 Err(refused) if number == 0 || !is(&refused, Refusal::NoSuchMessage) => return Err(refused),
                 _ => {}
             }
@@ -76,6 +78,16 @@ impl StoredParts {
 
 pub(super) fn is(refused: &Refused, refusal: Refusal) -> bool {
     refused.failure.reason == refusal.into()
+}
+
+/// Where a message goes, and with which files. It has either a `channel` or a `dst`.
+#[derive(Default)]
+pub(super) struct Destination {
+    pub(super) channel: Option<NameRef>,
+    pub(super) dst: Option<NameRef>,
+    pub(super) reply_to: Option<Index>,
+    pub(super) also_to_channel: bool,
+    pub(super) files: Vec<FileId>,
 }
 
 /// Why a message is written.
@@ -89,8 +101,6 @@ pub(super) enum Purpose {
 pub(super) struct Writer<'a> {
     call: &'a Call<'a>,
     purpose: Purpose,
-    /// Whether the chat stores layouts, and which messages are parts of one text.
-    pub(super) has_layouts: bool,
     /// The index and the `ts` of the first part, once it is stored.
     pub(super) first: Option<(Index, String)>,
     /// The file that has all of a text that is too long. It goes with the last part.
@@ -101,17 +111,9 @@ pub(super) struct Writer<'a> {
 }
 
 impl<'a> Writer<'a> {
-    pub(super) async fn new(call: &'a Call<'a>, purpose: Purpose) -> Result<Self, Error> {
-        let has_layouts = sources::are_stored(call).await?;
-        let mut writer = Self {
-            call,
-            purpose,
-            has_layouts,
-            first: None,
-            whole_text: None,
-            attempt: 0,
-            warnings: Vec::new(),
-        };
+    pub(super) fn new(call: &'a Call<'a>, purpose: Purpose) -> Self {
+        let mut writer =
+            Self { call, purpose, first: None, whole_text: None, attempt: 0, warnings: Vec::new() };
         match call.arguments.bad_metadata.filter(|_| call.has_slack_ids) {
             Some(BadMetadata::TooLarge) => writer.warn("metadata_too_large"),
             Some(BadMetadata::Format) => writer.warn("invalid_metadata_format"),
@@ -121,7 +123,7 @@ impl<'a> Writer<'a> {
         if writer.message().is_some_and(|message| message.is_cut) {
             writer.warn("message_truncated");
         }
-        Ok(writer)
+        writer
     }
 
     const fn message(&self) -> Option<&'a LongMessage> {
@@ -132,8 +134,8 @@ impl<'a> Writer<'a> {
         self.message().map_or(&[], |message| &message.parts)
     }
 
-    pub(super) fn color(&self) -> Option<&'a str> {
-        self.message()?.color.as_deref()
+    pub(super) fn color(&self) -> Option<Color> {
+        self.message()?.color.as_deref()?.parse().ok()
     }
 
     pub(super) fn warn(&mut self, warning: &'static str) {
@@ -164,12 +166,8 @@ impl<'a> Writer<'a> {
         if !self.call.has_slack_ids && !part.has_elements() {
             return None;
         }
-        let first = self.first.as_ref().filter(|_| number > 0 && self.has_layouts);
-        let (mut write, is_whole) = if self.has_layouts {
-            message.beside(part, first.map(|(_, ts)| ts.as_str()))
-        } else {
-            (message.beside_without_layout(part), true)
-        };
+        let first = self.first.as_ref().filter(|_| number > 0);
+        let (mut write, is_whole) = message.beside(part, first.map(|(_, ts)| ts.as_str()));
         write.continues = first.map(|(index, _)| *index);
         let is_cut = part.interactive.as_ref().is_some_and(|interactive| interactive.is_cut);
         if part.has_failed_layout || is_cut && write.parsed_layout().is_none() {
@@ -181,19 +179,28 @@ impl<'a> Writer<'a> {
         (write.controls.is_some() || write.layout.is_some()).then_some(write)
     }
 
-    /// Posts a part where `keys` say. `after` is the part before it.
+    /// Posts a part. `after` is the part before it.
     pub(super) async fn post(
         &mut self,
-        mut keys: Value,
+        to: &Destination,
         number: usize,
         after: Option<Index>,
-    ) -> Result<Value, Refused> {
-        let service = if keys["channel"].is_null() { "message" } else { "publish" };
-        keys["message"] = self.parts().get(number).map(|part| part.text.as_str()).into();
-        keys["color"] = self.color().into();
-        if let Some(file) = self.whole_text.filter(|_| number + 1 == self.parts().len()) {
-            keys["files"] = json!([file.to_string()]);
-        }
+    ) -> Result<Written, Refused> {
+        let message = self.parts().get(number).map_or("", |part| &part.text).into();
+        let whole_text = self.whole_text.filter(|_| number + 1 == self.parts().len());
+        let files = whole_text.map_or_else(|| to.files.clone(), |file| vec![file]);
+        let extensions = Extensions {
+            reply_to: to.reply_to,
+            also_to_channel: to.also_to_channel,
+            color: self.color(),
+            files: files.into_iter().map(Into::into).collect(),
+            ..Extensions::default()
+        };
+        let operation = match (to.channel.clone(), to.dst.clone()) {
+            (Some(channel), _) => SendToChannel { channel, message, extensions }.into(),
+            (None, Some(dst)) => SendMessage { dst, message, extensions }.into(),
+            (None, None) => return Err(Failure::new(None, Refusal::NoSuchChannel.into()).into()),
+        };
         let mut additions = Additions {
             no_preview: number > 0 || !self.call.arguments.unfurls_links,
             ..Additions::default()
@@ -201,21 +208,21 @@ impl<'a> Writer<'a> {
         additions.writing.after = after;
         let mut beside = self.beside(number);
         // A backup has no extras, so it learns from this write that the parts belong together.
-        if let Some((first, _)) = self.first.as_ref().filter(|_| self.has_layouts) {
+        if let Some((first, _)) = &self.first {
             beside.get_or_insert_with(|| SetControls::new(0, &[])).continues = Some(*first);
         }
-        self.send(service, keys, number, beside, additions).await
+        self.send(operation, number, beside, additions).await
     }
 
     /// Posts the parts from this position on, after the message `last`.
     pub(super) async fn post_from(
         &mut self,
-        keys: &Value,
+        to: &Destination,
         position: usize,
         mut last: Index,
     ) -> Result<(), Refused> {
         for number in position..self.parts().len() {
-            last = index_of(&self.post(keys.clone(), number, Some(last)).await?);
+            last = self.post(to, number, Some(last)).await?.index;
         }
         Ok(())
     }
@@ -228,9 +235,15 @@ impl<'a> Writer<'a> {
         for number in 0..count.min(stored.parts.len()) {
             self.edit(stored, number).await?;
         }
-        let keys = json!({ "channel": channel, "dst": with, "reply_to": first.reply_to, "also_to_channel": first.also_to_channel });
+        let to = Destination {
+            channel: channel.as_deref().map(Into::into),
+            dst: with.as_deref().map(Into::into),
+            reply_to: first.reply_to,
+            also_to_channel: first.also_to_channel,
+            files: Vec::new(),
+        };
         let last = stored.parts.last().map_or(first.index, |part| part.message.index);
-        self.post_from(&keys, stored.parts.len(), last).await?;
+        self.post_from(&to, stored.parts.len(), last).await?;
         stored.delete_from(self.call, count.max(1)).await
     }
 
@@ -242,10 +255,13 @@ impl<'a> Writer<'a> {
             ([only], Some(old)) if only.text == OMISSION => old.clone(),
             (parts, _) => parts[number].text.clone(),
         };
-        // An empty colour removes the bar, and none keeps it.
-        let color = self.color().or_else(|| arguments.has_attachments.then_some(""));
-        let old_color = old.color.map(|color| color.to_string()).unwrap_or_default();
-        let is_same = old.message.as_ref() == Some(&text) && color.is_none_or(|color| color == old_color);
+        // Attachments without a colour remove the bar.
+        let color = match self.color() {
+            None if !arguments.has_attachments => ColorChange::Keep,
+            color => ColorChange::To(color),
+        };
+        let is_same = old.message.as_ref() == Some(&text)
+            && [ColorChange::Keep, ColorChange::To(old.color)].contains(&color);
         // Slack's updates have no `unfurl_links`, so a bot that has declined previews in its post does not repeat that.
         let mut additions =
             Additions { no_preview: number > 0 || !arguments.is_set("unfurl_links"), ..Additions::default() };
@@ -263,19 +279,18 @@ impl<'a> Writer<'a> {
             || has_new_controls
             || !additions.no_preview
             || is_last && self.purpose == Purpose::Stream;
-        let mut expectation = Expectation::default();
-        expectation.revision = Some(*revision);
+        let expectation = Expectation { revision: Some(*revision), ..Expectation::default() };
         if let Some(mut write) = beside.clone().filter(|_| !needs_edit && old.bot) {
             write.target = old.index;
-            additions.expect = self.has_layouts.then(|| Box::new(expectation));
-            return self.call.send("controls", json!(write), additions).await.map(drop);
+            additions.expect = Some(Box::new(expectation));
+            return self.call.send(Operation::from(write).into(), None, additions).await.map(drop);
         }
         if self.purpose == Purpose::Stream {
             additions.expect = Some(Box::new(expectation));
             additions.writing.is_streamed = true;
         }
-        let keys = json!({ "target": old.index, "message": text, "color": color });
-        self.send("edit", keys, number, beside, additions).await.map(drop)
+        let edit = EditMessage { color, ..EditMessage::new(old.index, text.into()) };
+        self.send(edit.into(), number, beside, additions).await.map(drop)
     }
 
     /// The request id of a write for one part.
@@ -286,24 +301,24 @@ impl<'a> Writer<'a> {
 
     async fn send(
         &mut self,
-        service: &str,
-        mut keys: Value,
+        operation: Operation,
         number: usize,
         beside: Option<SetControls>,
         mut additions: Additions,
-    ) -> Result<Value, Refused> {
-        keys["request_id"] = self.request_id(service, number)?.into();
+    ) -> Result<Written, Refused> {
+        let is_edit = matches!(operation, Operation::EditMessage(_));
+        let text_id = self.request_id(operation.wire_name(), number)?;
         // The retry of an update edits a part that its first attempt has posted.
-        let name = if number > 0 && service == "edit" { "new controls" } else { "controls" };
+        let name = if number > 0 && is_edit { "new controls" } else { "controls" };
         let request_id = self.request_id(name, number)?;
         let has_layout = beside.as_ref().is_some_and(|write| write.layout.is_some());
         additions.writing.layout_follows = has_layout;
         additions.controls = beside.map(|operation| Controls { operation, request_id });
-        let sent = self.call.send(service, keys, additions).await?;
+        let sent = self.call.send(operation.into(), text_id, additions).await?;
         if let Some(refused) = sent.controls_failure.map(Refused::from) {
             // The old layout would stay, and an update can be repeated. After a post, Slack's clients would post the message again.
             let is_overtaken = is(&refused, Refusal::NoSuchMessage);
-            if service == "edit" && has_layout && !is_overtaken && !is(&refused, Refusal::NotABot) {
+            if is_edit && has_layout && !is_overtaken && !is(&refused, Refusal::NotABot) {
                 return Err(refused);
             }
             let has_elements = self.parts()[number].has_elements();
@@ -311,10 +326,6 @@ impl<'a> Writer<'a> {
                 self.warn_of_loss(has_elements);
             }
         }
-        Ok(papo_wire::json::reply(&sent.reply))
+        sent.reply.try_into()
     }
-}
-
-pub(super) fn index_of(message: &Value) -> Index {
-    message["index"].as_u64().unwrap_or_default()
 }

@@ -1,6 +1,8 @@
 //! `reactions.add` and `reactions.remove`.
 
-use papo_client::{Reason, RequestId};
+use papo_client::operation::React;
+use papo_client::query::Receipt;
+use papo_client::{Operation, Reason, RequestId};
 use serde_json::{Value, json};
 
 use super::call::Call;
@@ -12,8 +14,8 @@ pub(super) async fn react(call: &Call<'_>, remove: bool) -> Result<Value, Error>
     let name = format!(":{}:", call.arguments.require("name")?.trim_matches(':'));
     let emoji = papo_slack::emoji::find(&name).filter(|_| call.has_slack_ids).unwrap_or(&name);
     let target = messages::target(call, &call.place().await?, call.arguments.require("timestamp")?).await?;
-    let react = json!({ "target": target["index"], "emoji": emoji, "remove": remove });
-    let written = write_change(call, "react", react, usize::from(remove)).await;
+    let react = React::new(target.index, emoji, remove);
+    let written = write_change(call, react.into(), usize::from(remove)).await;
     if written.map_err(Error::naming(Reason::BadRequest, "invalid_name"))? {
         Ok(json!({}))
     } else if remove {
@@ -31,17 +33,16 @@ pub(super) async fn react(call: &Call<'_>, remove: bool) -> Result<Value, Error>
 /// of two simultaneous calls succeeds, and a retry gets the answer of its first attempt.
 pub(super) async fn write_change(
     call: &Call<'_>,
-    service: &str,
-    mut data: Value,
+    operation: Operation,
     variant: usize,
 ) -> Result<bool, Refused> {
-    let id = call.request_id(service, variant)?.unwrap_or_else(|| RequestId::random().to_string());
-    data["request_id"] = id.as_str().into();
-    let written = call.ask(service, data).await?;
+    let id =
+        call.request_id(operation.wire_name(), variant)?.unwrap_or_else(|| RequestId::random().to_string());
+    let written = call.submit(operation, Some(id.clone())).await?;
     if !call.has_slack_ids {
         return Ok(true);
     }
     // The write is stored, so a failed read must not make its sender repeat it.
-    let receipt = call.ask("receipt", json!({ "of": id, "after": written["index"] })).await;
-    Ok(!receipt.is_ok_and(|receipt| receipt["unchanged"] == true))
+    let receipt = call.ask(Receipt { of: id, after: written.index }).await;
+    Ok(!receipt.is_ok_and(|receipt| receipt.unchanged))
 }

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use papo_client::query::{LookedUp, Lookup, LookupReply, PAGE_ITEMS, PresentMessage};
-use papo_core::log::Index;
+use papo_client::query::{LookedUp, Lookup, PAGE_ITEMS, PresentMessage};
+use papo_core::log::{Index, NameKind};
 use serde_json::{Value, json};
 
 use super::call::{Call, Caller};
@@ -16,12 +16,11 @@ pub(super) type Found = LookedUp;
 
 /// Returns those of the messages that are still shown, in the same order.
 pub(super) async fn look_up(caller: &Caller, indices: &[Index]) -> Result<Vec<Found>, Refused> {
-    let service = if caller.is_offered("full_lookup").await? { "full_lookup" } else { "lookup" };
     let mut all = Vec::new();
     for some in indices.chunks(Lookup::MAX_TARGETS) {
         let mut targets = some.to_vec();
         while !targets.is_empty() {
-            let found: LookupReply = caller.ask_for(service, json!({ "targets": targets })).await?;
+            let found = caller.ask(Lookup::of(targets)).await?;
             all.extend(found.messages);
             targets = found.rest;
         }
@@ -45,7 +44,7 @@ pub(super) async fn show_in(
     messages: &[PresentMessage],
 ) -> Result<Vec<Value>, Refused> {
     let mut all = show(call, &mut place.names.clone(), messages).await?;
-    for (shown, _) in all.iter_mut().zip(messages).filter(|(_, message)| message.present.pinned) {
+    for (shown, _) in all.iter_mut().zip(messages).filter(|(_, message)| message.pinned) {
         shown["pinned_to"] = json!([place.id()]);
     }
     Ok(all)
@@ -56,30 +55,33 @@ pub(super) async fn show(
     names: &mut Names,
     messages: &[PresentMessage],
 ) -> Result<Vec<Value>, Refused> {
-    let present = || messages.iter().map(|message| &message.present);
-    let mut roots: BTreeMap<_, _> = present().map(|message| (message.index, message)).collect();
+    let mut roots: BTreeMap<_, _> = messages.iter().map(|message| (message.index, message)).collect();
     // Slack names a thread by the time of its root, which may be on another page.
-    let mut missing: Vec<_> =
-        present().filter_map(|message| message.reply_to).filter(|root| !roots.contains_key(root)).collect();
+    let mut missing: Vec<_> = messages
+        .iter()
+        .filter_map(|message| message.reply_to)
+        .filter(|root| !roots.contains_key(root))
+        .collect();
     missing.dedup();
     let fetched = look_up(call, &missing).await?;
-    roots.extend(fetched.iter().map(|root| (root.message.present.index, &root.message.present)));
+    roots.extend(fetched.iter().map(|root| (root.message.index, &root.message)));
 
     let mut users: Vec<_> = roots.values().copied().flat_map(shapes::users_in).collect();
-    users.extend(messages.iter().flat_map(|message| message.details.repliers.clone().unwrap_or_default()));
-    names.add(call, "users", users).await?;
-    let channels = present().flat_map(shapes::channels_in).take(PAGE_ITEMS).collect();
-    names.add(call, "channels", channels).await?;
-    let of_bots: Vec<_> = present().filter(|message| message.bot).map(|message| message.index).collect();
+    users.extend(messages.iter().flat_map(|message| message.repliers.clone().unwrap_or_default()));
+    names.add(call, NameKind::User, users).await?;
+    let channels = messages.iter().flat_map(shapes::channels_in).take(PAGE_ITEMS).collect();
+    names.add(call, NameKind::Channel, channels).await?;
+    let of_bots: Vec<_> =
+        messages.iter().filter(|message| message.bot).map(|message| message.index).collect();
     let sent = sources::of(call, of_bots).await?;
 
-    let shown = messages.iter().map(|PresentMessage { present: message, details, .. }| {
+    let shown = messages.iter().map(|message| {
         let root = message.reply_to.and_then(|root| roots.get(&root));
         let mut shown = shapes::message(message, root.map(|root| root.link.as_str()), names, &call.root);
         if let Some(root) = root {
             shown["parent_user_id"] = names.user(&root.user).into();
         }
-        if let Some(repliers) = details.repliers.as_ref().filter(|_| message.replies > 0) {
+        if let Some(repliers) = message.repliers.as_ref().filter(|_| message.replies > 0) {
             shown["reply_users"] = repliers.iter().map(|user| names.user(user)).collect();
             shown["reply_users_count"] = repliers.len().into();
         }

@@ -6,6 +6,8 @@ use axum::body::Bytes;
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, StatusCode};
 use papo_client::Refusal;
+use papo_client::operation::Acknowledge;
+use papo_client::query::ShowEphemeral;
 use papo_core::chat::{ANSWER_TIME, InteractionKind};
 use papo_core::log::Index;
 use papo_slack::PayloadError;
@@ -110,9 +112,14 @@ impl ResponseTicket {
     }
 
     /// All answers to one interaction share a request id, so only the first is logged.
-    async fn acknowledge(&self, caller: &Caller) -> Result<Value, Refused> {
+    async fn acknowledge(&self, caller: &Caller) -> Result<(), Refused> {
         let request_id = format!("acknowledge-{}-{}", self.interaction, self.original);
-        caller.ask("acknowledge", json!({ "interaction": self.interaction, "request_id": request_id })).await
+        caller.submit(Acknowledge::new(self.interaction).into(), Some(request_id)).await.map(drop)
+    }
+
+    /// An empty ephemeral answer, which removes the one with this id.
+    fn ephemeral(&self, id: u64) -> ShowEphemeral {
+        ShowEphemeral { interaction: Some(self.interaction), id: Some(id), ..ShowEphemeral::default() }
     }
 
     fn replaces(&self, answer: &Arguments) -> bool {
@@ -149,8 +156,7 @@ impl ResponseTicket {
             }
             messages::delete_at(&call, &place, ts).await?;
         } else if deletes || replaces && is_public {
-            call.ask("show_ephemeral", json!({ "interaction": self.interaction, "id": self.original }))
-                .await?;
+            call.ask(self.ephemeral(self.original)).await?;
         }
         if call.arguments.message.is_none() {
             return if deletes { Ok(()) } else { Err(PayloadError::NoText.into()) };
@@ -159,7 +165,7 @@ impl ResponseTicket {
             return Ok(());
         }
         let id = if replaces { self.original } else { new_id };
-        Ok(show(&call, json!({ "interaction": self.interaction, "id": id })).await?)
+        Ok(show(&call, self.ephemeral(id)).await?)
     }
 
     /// Returns false if the bot may not post there. The person who asked should get the answer all the same.
@@ -194,7 +200,7 @@ pub(super) async fn serve(web: &Web, visitor: Visitor, head: &Parts, body: Bytes
         })
         .await?;
         messages::require_whole(&call)?;
-        let answer = Writer::new(&call, Purpose::Post).await?.with_warnings(json!({}));
+        let answer = Writer::new(&call, Purpose::Post).with_warnings(json!({}));
         ticket.respond(call, Timestamp::now().micros()).await.map(|()| answer)
     };
     answered.await.map_err(|error| error.with_status(StatusCode::BAD_REQUEST))
@@ -206,34 +212,39 @@ pub(super) async fn post_ephemeral(call: &Call<'_>) -> Result<Value, Error> {
     let place = call.place().await?;
     let (person, _) = find_person(call, call.arguments.require("user")?).await?;
     let ts = Timestamp::now();
-    let mut keys = json!({ "to": person.user, "id": ts.micros(), "channel": place.keys()["channel"] });
+    let mut keys = ShowEphemeral {
+        to: Some(person.user.as_str().into()),
+        id: Some(ts.micros()),
+        channel: place.channel(),
+        ..ShowEphemeral::default()
+    };
     if let Some(thread_ts) = call.arguments.get("thread_ts")
         && let Some(message) = messages::find(call, place.conversation(), thread_ts).await?
     {
-        keys["thread"] = message.get("reply_to").unwrap_or(&message["index"]).clone();
+        keys.thread = Some(message.reply_to.unwrap_or(message.index));
     }
     show(call, keys).await.map_err(Error::naming(Refusal::NoSuchRecipient, "user_not_in_channel"))?;
-    Ok(Writer::new(call, Purpose::Post).await?.with_warnings(json!({ "message_ts": ts.to_string() })))
+    Ok(Writer::new(call, Purpose::Post).with_warnings(json!({ "message_ts": ts.to_string() })))
 }
 
 /// Shows the call's message where `keys` say.
-async fn show(call: &Call<'_>, keys: Value) -> Result<(), Refused> {
-    let first = keys["id"].as_u64().unwrap_or_default();
+async fn show(call: &Call<'_>, keys: ShowEphemeral) -> Result<(), Refused> {
+    let first = keys.id.unwrap_or_default();
     let parts = call.arguments.message.as_ref().map_or(&[][..], |message| &message.parts);
     for (number, part) in (0..).zip(parts) {
         let mut keys = keys.clone();
-        keys["id"] = first.wrapping_add(number).into();
-        keys["continues"] = (number > 0).then_some(first).into();
-        keys["message"] = part.text.as_str().into();
+        keys.id = Some(first.wrapping_add(number));
+        keys.continues = (number > 0).then_some(first);
+        keys.message = Some(part.text.clone());
         if let Some(interactive) = &part.interactive {
-            keys["message"] = interactive.caption.as_str().into();
-            keys["controls"] = json!(interactive.controls).to_string().into();
+            keys.message = Some(interactive.caption.clone());
+            keys.controls = Some(json!(interactive.controls).to_string());
         }
-        if !part.layout.is_empty() && sources::are_stored(call).await? {
-            keys["layout"] = part.layout.to_json().into();
-            keys["source"] = part.has_elements().then(|| part.source.to_json(None)).into();
+        if !part.layout.is_empty() {
+            keys.layout = Some(part.layout.to_json());
+            keys.source = part.has_elements().then(|| part.source.to_json(None));
         }
-        call.ask("show_ephemeral", keys).await?;
+        call.ask(keys).await?;
     }
     Ok(())
 }

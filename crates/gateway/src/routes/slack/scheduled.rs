@@ -2,7 +2,8 @@
 
 use std::time::Duration;
 
-use papo_client::query::{PAGE_ITEMS, ScheduledMessage, ScheduledPage};
+use papo_client::operation::{ScheduleFields, ScheduleMessage, ScheduledAdditions, Unschedule};
+use papo_client::query::{FindIds, Limit, ListScheduled, PAGE_ITEMS, ScheduledMessage};
 use papo_client::{Failure, Refusal};
 use papo_core::log::Index;
 use papo_slack::PayloadError;
@@ -13,7 +14,7 @@ use super::call::Call;
 use super::error::Error;
 use super::ids::{Conversation, Timestamp};
 use super::names::Names;
-use super::parts::{Purpose, Writer, index_of};
+use super::parts::{Destination, Purpose, Writer};
 use super::{messages, shapes};
 
 /// How far ahead Slack schedules.
@@ -33,22 +34,18 @@ pub(super) async fn schedule(call: &Call<'_>) -> Result<Value, Error> {
             "`post_at` é em segundos desde 1970, e pode estar até 120 dias à frente.",
         ));
     }
-    let mut writer = Writer::new(call, Purpose::Post).await?;
-    let mut keys = messages::destination(call, &place, &mut writer).await?;
+    let mut writer = Writer::new(call, Purpose::Post);
+    let to = messages::destination(call, &place, &mut writer).await?;
     let now = Timestamp::now();
     let is_imminent = at.micros().abs_diff(now.micros()) < LEAD_MICROS.unsigned_abs();
     let at = if is_imminent && writer.parts().len() > 1 { now.shifted(LEAD_MICROS) } else { at };
-    keys["at"] = at.time().into();
-    if writer.parts().len() > 1 && !writer.has_layouts {
-        return Err(messages::too_long());
-    }
-    let first = schedule_part(call, &mut writer, keys.clone(), 0).await?;
+    let first = schedule_part(call, &mut writer, &to, at, 0).await?;
     writer.first = Some((first, String::new()));
     for number in 1..writer.parts().len() {
-        if let Err(error) = schedule_part(call, &mut writer, keys.clone(), number).await {
+        if let Err(error) = schedule_part(call, &mut writer, &to, at, number).await {
             // A retry under the same key adds what is missing. Otherwise half a text would be sent.
             if !error.may_pass() || writer.request_id("schedule", 0)?.is_none() {
-                call.ask("unschedule", json!({ "target": first })).await?;
+                call.submit(Unschedule::new(first).into(), None).await?;
             }
             return Err(error);
         }
@@ -66,19 +63,24 @@ pub(super) async fn schedule(call: &Call<'_>) -> Result<Value, Error> {
 async fn schedule_part(
     call: &Call<'_>,
     writer: &mut Writer<'_>,
-    mut keys: Value,
+    to: &Destination,
+    at: Timestamp,
     number: usize,
 ) -> Result<Index, Error> {
     let controls = writer.beside(number);
-    if writer.has_layouts {
-        let first = writer.first.as_ref().map(|(index, _)| index);
-        keys["additions"] = json!({ "continues": first, "color": writer.color(), "controls": controls });
-    } else if controls.is_some() {
-        writer.warn_of_loss(true);
-    }
-    keys["message"] = writer.parts()[number].text.as_str().into();
-    keys["request_id"] = writer.request_id("schedule", number)?.into();
-    Ok(index_of(&call.ask("schedule", keys).await?))
+    let continues = writer.first.as_ref().map(|(index, _)| *index);
+    let fields = ScheduleFields {
+        channel: to.channel.clone(),
+        dst: to.dst.clone(),
+        message: Some(writer.parts()[number].text.as_str().into()),
+        at: at.time(),
+        reply_to: to.reply_to,
+        also_to_channel: to.also_to_channel,
+        additions: Some(ScheduledAdditions { continues, color: writer.color(), controls }),
+        ..ScheduleFields::default()
+    };
+    let request_id = writer.request_id("schedule", number)?;
+    Ok(call.submit(ScheduleMessage(Box::new(fields)).into(), request_id).await?.index)
 }
 
 /// A restore gives the index to another message, so the id has the time too.
@@ -101,12 +103,12 @@ pub(super) async fn delete(call: &Call<'_>) -> Result<Value, Error> {
     let id = call.arguments.require("scheduled_message_id")?;
     let target = index_in(id).unwrap_or_default();
     let withdrawn = async {
-        let page: ScheduledPage =
-            call.ask_for("scheduled", json!({ "after": target.saturating_sub(1), "limit": 1 })).await?;
+        let page =
+            call.ask(ListScheduled { after: Some(target.saturating_sub(1)), limit: Limit::new(1) }).await?;
         if !page.messages.iter().any(|message| id_of(message.index, Timestamp::of_time(&message.at)) == id) {
             return Err(Failure::new(None, Refusal::NotScheduled.into()).into());
         }
-        call.write("unschedule", json!({ "target": target }), 0).await
+        call.write(Unschedule::new(target).into(), 0).await
     };
     call.log_in().await?;
     withdrawn.await.map_err(Error::naming(Refusal::NotScheduled, "invalid_scheduled_message_id"))?;
@@ -131,17 +133,16 @@ pub(super) async fn list(call: &Call<'_>) -> Result<Value, Error> {
     let mut found = Vec::new();
     call.log_in().await?;
     while found.len() < limit {
-        let page: ScheduledPage =
-            call.ask_for("scheduled", json!({ "after": after, "limit": limit - found.len() })).await?;
+        let page = call.ask(ListScheduled { after, limit: Limit::new(limit - found.len()) }).await?;
         found.extend(page.messages.into_iter().filter(is_wanted));
         after = page.next;
         if after.is_none() {
             break;
         }
     }
-    let channels: Vec<_> = found.iter().filter_map(|message| message.channel.as_ref()).collect();
-    let users: Vec<_> = found.iter().filter_map(|message| message.dst.as_ref()).collect();
-    let known = call.find_ids(json!({ "channels": channels, "users": users })).await?.ids;
+    let channels = found.iter().filter_map(|message| message.channel.as_deref()).map(Into::into).collect();
+    let users = found.iter().filter_map(|message| message.dst.as_deref()).map(Into::into).collect();
+    let known = call.ask(FindIds { users, channels, ids: Vec::new() }).await?.ids;
     let names = Names { known, ..call.names() };
     let listed: Vec<_> = found.iter().map(|message| describe(message, &names)).collect();
     Ok(shapes::with_cursor(json!({ "scheduled_messages": listed }), after))

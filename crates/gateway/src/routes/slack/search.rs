@@ -1,7 +1,7 @@
 //! `search.messages`.
 
-use papo_client::query::SearchPage;
-use papo_core::log::Index;
+use papo_client::query::Search;
+use papo_core::log::{Index, NameKind};
 use serde_json::{Value, json};
 
 use super::call::Call;
@@ -12,7 +12,7 @@ use super::{reading, shapes};
 
 /// Slack numbers its pages and tells the total, so each call counts the hits anew, with at most this many requests.
 const MAX_REQUESTS: usize = 20;
-const HITS_PER_REQUEST: usize = 50;
+const HITS_PER_REQUEST: u64 = 50;
 /// The most ids of a query that are translated.
 const MAX_IDS: usize = 10;
 
@@ -84,8 +84,9 @@ async fn find(call: &Call<'_>, query: &str) -> Result<(Vec<Index>, Option<&'stat
     let mut hits = Vec::new();
     let mut before = None;
     for _ in 0..MAX_REQUESTS {
-        let keys = json!({ "query": query, "before": before, "limit": HITS_PER_REQUEST });
-        let page: SearchPage = call.ask_for("search", keys).await?;
+        let search =
+            Search { query: query.to_owned(), before, limit: Some(HITS_PER_REQUEST), utc_offset: None };
+        let page = call.ask(search).await?;
         hits.extend(page.messages.iter().map(|hit| hit.message.index));
         before = page.next;
         if !page.more {
@@ -99,16 +100,16 @@ async fn show(call: &Call<'_>, hits: &[Index]) -> Result<Vec<Value>, Error> {
     let found = reading::look_up(call, hits).await?;
     // A plain token needs no ids, but they come with the present names and the kinds of the channels.
     let mut names = Names { has_slack_ids: true, ..Names::default() };
-    names.add(call, "channels", found.iter().filter_map(|hit| hit.channel.clone()).collect()).await?;
+    names.add(call, NameKind::Channel, found.iter().filter_map(|hit| hit.channel.clone()).collect()).await?;
     names.has_slack_ids = call.has_slack_ids;
-    names.add(call, "users", found.iter().filter_map(|hit| hit.with.clone()).collect()).await?;
+    names.add(call, NameKind::User, found.iter().filter_map(|hit| hit.with.clone()).collect()).await?;
     let messages: Vec<_> = found.iter().map(|hit| hit.message.clone()).collect();
     let mut matches = reading::show(call, &mut names, &messages).await?;
     for (shown, hit) in matches.iter_mut().zip(&found) {
         let channel = hit.channel.as_ref().and_then(|name| names.channel(name));
         let partner = hit.with.as_ref().map(|name| names.user(name));
-        shown["username"] = hit.message.present.user.as_str().into();
-        shown["permalink"] = reading::permalink(call, &hit.message.present).into();
+        shown["username"] = hit.message.user.as_str().into();
+        shown["permalink"] = reading::permalink(call, &hit.message).into();
         shown["channel"] = json!({
             "id": names.conversation(reading::conversation_of(hit)),
             "name": channel.map(|channel| &channel.title).or(partner.as_ref()),

@@ -2,19 +2,14 @@
 
 use std::collections::HashMap;
 
-use papo_client::query::{Lookup, MessageSource, SourceList};
-use papo_core::log::{Index, MessageExtras};
+use papo_client::query::{Lookup, MessageSource, MessageSources};
+use papo_core::log::Index;
 use papo_slack::Source;
 use serde_json::{Value, json};
 
 use super::call::Caller;
 use super::ids::Timestamp;
 use crate::routes::refused::Refused;
-
-/// Whether the chat stores layouts, and which messages are the parts of one text.
-pub(super) async fn are_stored(caller: &Caller) -> Result<bool, Refused> {
-    Ok(caller.web.people.has_version(MessageExtras::SINCE_VERSION, Some(&caller.token)).await?)
-}
 
 /// The sources of those of the messages that have one. A plain token gets none.
 pub(super) async fn of(caller: &Caller, messages: Vec<Index>) -> Result<HashMap<Index, String>, Refused> {
@@ -25,9 +20,9 @@ pub(super) async fn of(caller: &Caller, messages: Vec<Index>) -> Result<HashMap<
 /// The coordinator answers this, so later reads see all that was confirmed at other gateways.
 pub(super) async fn read(caller: &Caller, mut messages: Vec<Index>) -> Result<Vec<MessageSource>, Refused> {
     let mut found = Vec::new();
-    while !messages.is_empty() && are_stored(caller).await? {
+    while !messages.is_empty() {
         let targets = messages.split_off(messages.len().saturating_sub(Lookup::MAX_TARGETS));
-        let list: SourceList = caller.ask_for("message_sources", json!({ "targets": targets })).await?;
+        let list = caller.ask(MessageSources { targets }).await?;
         found.extend(list.messages);
         messages.extend(list.rest);
     }

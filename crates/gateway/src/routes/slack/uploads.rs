@@ -2,6 +2,8 @@
 
 use std::time::SystemTime;
 
+use papo_client::operation::StartUpload;
+use papo_client::query::DescribeFile;
 use papo_client::{Failure, Reason, Refusal};
 use papo_core::chat::FileId;
 use serde_json::{Value, json};
@@ -9,6 +11,7 @@ use serde_json::{Value, json};
 use super::call::Call;
 use super::error::Error;
 use super::names::Place;
+use super::replies::unexpected;
 use super::{messages, shapes};
 use crate::routes::api::files::{TICKETS, Ticket};
 use crate::routes::refused::Refused;
@@ -16,9 +19,8 @@ use crate::routes::refused::Refused;
 pub(super) async fn start(call: &Call<'_>) -> Result<Value, Error> {
     let name = call.arguments.require("filename")?;
     let size: u64 = call.arguments.require("length")?.parse().map_err(|_| Error::bad_argument("length"))?;
-    let started = call.write("upload", json!({ "name": name, "size": size }), 0).await?;
-    let file = started["file"].as_str().and_then(|id| id.parse().ok());
-    let file = file.ok_or_else(|| Failure::new(None, Reason::Internal))?;
+    let started = call.write(StartUpload::new(name, Some(size)).into(), 0).await?;
+    let file = started.done.file.ok_or_else(unexpected)?;
     let ticket = Ticket { bearer: call.token.clone(), file };
     let sealed = call.web.transfers.ticket_key.seal(&ticket, SystemTime::now());
     Ok(json!({ "file_id": file, "upload_url": call.address(&format!("{TICKETS}{sealed}")) }))
@@ -37,14 +39,15 @@ pub(super) async fn complete(call: &Call<'_>) -> Result<Value, Error> {
             "Um arquivo pertence a uma mensagem, então `channels` só pode ter um canal. Envie-o uma vez para cada um.",
         ));
     }
+    let mut ids = Vec::new();
     let mut files = Vec::new();
     for id in &arguments.files {
-        files.push(
-            describe(call, id.parse().map_err(|_| Failure::new(None, Refusal::NoSuchFile.into()))?).await?,
-        );
+        let id = id.parse().map_err(|_| Failure::new(None, Refusal::NoSuchFile.into()))?;
+        files.push(describe(call, id).await?);
+        ids.push(id);
     }
     let mut answer = match ["channel_id", "channels", "channel"].iter().find_map(|key| arguments.get(key)) {
-        Some(channel) => messages::send(call, &Place::find(call, channel).await?, &arguments.files).await?,
+        Some(channel) => messages::send(call, &Place::find(call, channel).await?, &ids).await?,
         None => json!({}),
     };
     answer["files"] = files.into();
@@ -65,10 +68,9 @@ pub(super) async fn linked(call: &Call<'_>) -> Result<Vec<FileId>, Refused> {
 }
 
 async fn describe(call: &Call<'_>, id: FileId) -> Result<Value, Refused> {
-    let file = call.ask("file", json!({ "file": id })).await?;
-    if file["complete"] != true {
+    let file = call.ask(DescribeFile { file: id, backup: false }).await?;
+    if !file.complete {
         return Err(Failure::new(None, Refusal::IncompleteFile.into()).into());
     }
-    let file = serde_json::from_value(file).map_err(|_| Failure::new(None, Reason::Internal))?;
-    Ok(shapes::file(&file, &call.root))
+    Ok(shapes::file(&file.info, &call.root))
 }

@@ -1,7 +1,7 @@
 //! `usergroups.list` and `usergroups.users.list`. A user group is a handle, and its users are the members of the handle's channel.
 
-use papo_client::ChannelInfo;
-use papo_client::query::{HandleInfo, HandleList};
+use papo_client::query::{HandleInfo, ListHandles};
+use papo_core::log::NameKind;
 use serde_json::{Value, json};
 
 use super::call::Call;
@@ -10,15 +10,17 @@ use super::ids::Conversation;
 use super::names::{Names, find_people};
 
 async fn handles(call: &Call<'_>) -> Result<(Vec<HandleInfo>, Names), Error> {
-    let handles = call.ask_for::<HandleList>("handles", json!({})).await?.handles;
+    let handles = call.ask(ListHandles {}).await?.handles;
     let mut names = call.names();
-    names.add(call, "users", handles.iter().map(|handle| handle.handle.clone()).collect()).await?;
+    names.add(call, NameKind::User, handles.iter().map(|handle| handle.handle.clone()).collect()).await?;
     Ok((handles, names))
 }
 
 pub(super) async fn list(call: &Call<'_>) -> Result<Value, Error> {
     let (handles, mut names) = handles(call).await?;
-    names.add(call, "channels", handles.iter().filter_map(|handle| handle.channel.clone()).collect()).await?;
+    names
+        .add(call, NameKind::Channel, handles.iter().filter_map(|handle| handle.channel.clone()).collect())
+        .await?;
     let mut groups = Vec::new();
     for HandleInfo { handle, channel, .. } in &handles {
         let id = channel.as_ref().map(|name| names.conversation(Conversation::Channel(name)));
@@ -66,7 +68,7 @@ pub(super) async fn users(call: &Call<'_>) -> Result<Value, Error> {
 }
 
 async fn active_members(call: &Call<'_>, channel: &str) -> Result<Vec<String>, Error> {
-    let about: ChannelInfo = call.ask_for("about", json!({ "channel": channel })).await?;
+    let about = call.about(channel).await?;
     let (people, names) = find_people(call, &about.users).await?;
     // Slack's groups have no bots, and a bot must join a private channel to read its members.
     let active = people.iter().filter(|person| !person.removed && !person.bot);

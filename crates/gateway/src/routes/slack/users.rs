@@ -1,8 +1,8 @@
 //! `auth.test`, `team.info`, `bots.info`, and the methods of `users`.
 
 use jiff::tz::TimeZone;
-use papo_client::query::{Descriptions, Online, PeoplePage, Person, PersonDescription};
-use papo_core::log::Name;
+use papo_client::query::{Describe, ListApps, People, Person, PersonDescription, Presence, Team};
+use papo_core::log::{Name, NameKind};
 use serde_json::{Value, json};
 
 use super::call::{Call, Caller};
@@ -24,13 +24,13 @@ const LOCALE: &str = "en-US";
 
 pub(super) async fn test_auth(call: &Call<'_>) -> Result<Value, Error> {
     let login = call.log_in().await?;
-    let user = login["user"].as_str().unwrap_or_default();
+    let user = login.user.as_deref().unwrap_or_default();
     let mut names = call.names();
-    names.add(call, "users", vec![user.to_owned()]).await?;
+    names.add(call, NameKind::User, vec![user.to_owned()]).await?;
     let mut answer = json!({
         "url": call.root,
         "team": "Papo",
-        "team_id": login["cluster"],
+        "team_id": login.cluster,
         "user": user,
         "user_id": names.user(user),
         "bot_id": names.bot(user),
@@ -45,8 +45,8 @@ pub(super) async fn test_auth(call: &Call<'_>) -> Result<Value, Error> {
 
 pub(super) async fn team(call: &Call<'_>) -> Result<Value, Error> {
     let id = test_auth(call).await?["team_id"].take();
-    let team = call.ask("team", json!({})).await?;
-    let name = team["name"].as_str().unwrap_or("Papo");
+    let team = call.ask(Team {}).await?;
+    let name = team.name.as_deref().unwrap_or("Papo");
     Ok(
         json!({ "team": { "id": id, "name": name, "url": call.root, "domain": DOMAIN, "email_domain": "", "icon": {} } }),
     )
@@ -87,15 +87,13 @@ pub(super) async fn profile(call: &Call<'_>) -> Result<Value, Error> {
 }
 
 pub(super) async fn by_address(call: &Call<'_>) -> Result<Value, Error> {
-    let found: Descriptions =
-        call.ask_for("describe", json!({ "email": call.arguments.require("email")? })).await?;
+    let email = Some(call.arguments.require("email")?.to_owned());
+    let found = call.ask(Describe { email, ..Describe::default() }).await?;
     if let Some(person) = found.people.first() {
         return Ok(json!({ "user": find(call, &format!("@{}", person.user)).await? }));
     }
     let (own, _) = find_person(call, &format!("@{}", call.own_name().await?)).await?;
-    if own.admin
-        || own.bot && call.ask("apps", json!({ "bot": own.user })).await?["apps"][0]["addresses"] == true
-    {
+    if own.admin || own.bot && may_see_addresses(call, &own.user).await? {
         return Err(Error::new("users_not_found", "Nobody has this address.", "Ninguém tem este endereço."));
     }
     Err(Error::new(
@@ -105,9 +103,14 @@ pub(super) async fn by_address(call: &Call<'_>) -> Result<Value, Error> {
     ))
 }
 
+async fn may_see_addresses(call: &Call<'_>, bot: &str) -> Result<bool, Error> {
+    let apps = call.ask(ListApps { bot: Some(bot.into()) }).await?.apps;
+    Ok(apps.first().is_some_and(|app| app.addresses))
+}
+
 pub(super) async fn presence(call: &Call<'_>) -> Result<Value, Error> {
     let (person, _) = find_person(call, &named_or_own(call).await?).await?;
-    let found: Online = call.ask_for("presence", json!({ "users": [person.user] })).await?;
+    let found = call.ask(Presence { users: Some(vec![person.user.as_str().into()]), since: None }).await?;
     let is_online = !found.online.is_empty();
     Ok(json!({ "presence": if is_online { "active" } else { "away" }, "online": is_online }))
 }
@@ -118,7 +121,7 @@ pub(super) async fn set_presence(call: &Call<'_>) -> Result<Value, Error> {
         let portuguese = "`presence` deve ser `auto`. No Papo, ninguém pode escolher aparecer ausente.";
         return Err(Error::new("invalid_presence", english, portuguese));
     }
-    call.ask("presence", json!({ "users": [] })).await?;
+    call.ask(Presence { users: Some(Vec::new()), since: None }).await?;
     Ok(json!({}))
 }
 
@@ -131,10 +134,10 @@ pub(super) async fn list(call: &Call<'_>) -> Result<Value, Error> {
     let limit = call.arguments.limit(PAGE)?;
     let mut members = Vec::new();
     while let Some((after, skipped)) = next.filter(|_| members.len() < limit) {
-        let page: PeoplePage = call.ask_for("people", json!({ "after": after })).await?;
+        let page = call.ask(People { after: Some(after) }).await?;
         let people: Vec<_> = page.people.iter().skip(skipped).take(limit - members.len()).cloned().collect();
         let mut names = call.names();
-        names.add(call, "users", people.iter().map(|person| person.user.clone()).collect()).await?;
+        names.add(call, NameKind::User, people.iter().map(|person| person.user.clone()).collect()).await?;
         members.extend(show(call, &people, &names).await?.into_iter().map(|user| with_locale(call, user)));
         next = match skipped.saturating_add(people.len()) {
             returned if returned < page.people.len() => Some((after, returned)),
@@ -165,7 +168,7 @@ pub(super) async fn bot(call: &Call<'_>) -> Result<Value, Error> {
 
 async fn show(caller: &Caller, people: &[Person], names: &Names) -> Result<Vec<Value>, Error> {
     let users: Vec<_> = people.iter().map(|person| person.user.clone()).collect();
-    let described = caller.describe("users", &users).await?.people;
+    let described = caller.describe(NameKind::User, &users).await?.people;
     let shown = people.iter().map(|person| {
         user(person, described.iter().find(|more| more.user == person.user), names, &caller.root)
     });

@@ -123,9 +123,8 @@ impl Reader {
         let QueryReply::Tokens(mut list) = self.read(Tokens { channel: None }).await? else {
             return Err(unexpected());
         };
-        let local_time = json!(self.read_if_offered(LocalTime::of(person.user.as_str().into())).await?);
-        let preferences = self.read_if_offered(Preferences::default()).await?.unwrap_or(preferences);
-        let mail = self.read_if_offered(DescribeOwnMail::default()).await?;
+        let local_time = json!(self.read(LocalTime::of(person.user.as_str().into())).await?);
+        let mail = self.read(DescribeOwnMail::default()).await?;
         directory.channels.retain(|channel| channel.joined);
         list.tokens.retain(|token| token.user == person.user);
         Ok(json!({
@@ -139,21 +138,12 @@ impl Reader {
         }))
     }
 
-    /// Returns `None` while the upgrade that brings this read is unfinished. Nobody has such data then.
-    async fn read_if_offered(&self, query: impl Into<Query>) -> Result<Option<QueryReply>, Refused> {
-        match self.read(query).await {
-            Err(Refused { failure, .. })
-                if matches!(failure.reason, Reason::UpgradeUnfinished | Reason::UnknownService) =>
-            {
-                Ok(None)
-            }
-            reply => reply.map(Some),
-        }
-    }
-
     async fn write_scheduled(&self, zip: &mut ZipStream, files: &mut Files) -> io::Result<()> {
         let mut query = ListScheduled::default();
-        while let Some(QueryReply::ListScheduled(page)) = self.read_if_offered(query.clone()).await? {
+        loop {
+            let QueryReply::ListScheduled(page) = self.read(query.clone()).await? else {
+                return Err(unexpected().into());
+            };
             if query.after.is_none() && (page.next.is_some() || !page.messages.is_empty()) {
                 zip.begin("scheduled.jsonl", None)?;
             }
@@ -162,10 +152,9 @@ impl Reader {
             }
             query.after = page.next;
             if query.after.is_none() {
-                break;
+                return Ok(());
             }
         }
-        Ok(())
     }
 
     async fn write_saved(&self, zip: &mut ZipStream) -> io::Result<()> {

@@ -10,23 +10,22 @@ use axum::extract::Query;
 use axum::http::Version;
 use axum::http::header::CONTENT_TYPE;
 use axum::response::{IntoResponse, Response};
-use papo_client::operation::CancelUpload;
+use papo_client::operation::{CancelUpload, StartUpload};
 use papo_client::query::FileState;
-use papo_client::{Answer, Refusal, Service};
+use papo_client::{Answer, Refusal};
 use papo_core::chat::{CHUNK_BYTES, FileId};
-use papo_wire::json;
 use papo_wire::request::{self, Request};
-use serde_json::{Map, json};
+use papo_wire::{FieldError, json};
 
 use super::caller::{Caller, unexpected};
 use super::pipeline::{Pipeline, Progress};
 use super::source::{Source, Span};
 use super::{Transfer, form, refusals};
-use crate::admission::body::decoding;
 use crate::routes::api::calls::idempotency_key;
 use crate::routes::api::warnings;
 use crate::routes::language::Language;
 use crate::routes::refused::Refused;
+use crate::routes::validation::{invalid, validate};
 
 /// The largest part. It passes the default limits of reverse proxies.
 pub(in crate::routes::api) const PART_BYTES: u64 = 512 * 1024;
@@ -131,17 +130,14 @@ impl Transfer<'_> {
         }
         let query = self.query();
         let name = query.get("name").filter(|name| !name.is_empty()).ok_or_else(refusals::no_name)?;
-        let keys = [
-            ("session", json!(self.caller.bearer())),
-            ("name", json!(name)),
-            ("size", json!(size)),
-            ("thumbnail", json!(query.get("thumbnail"))),
-            ("request_id", json!(idempotency_key(&self.head.headers)?)),
-        ];
-        let given = keys.into_iter().filter(|(_, value)| !value.is_null());
-        let data: Map<_, _> = given.map(|(key, value)| (key.to_owned(), value)).collect();
-        let service = Service::parse("upload").ok_or_else(unexpected)?;
-        Ok(decoding(|| json::request(service, &data))??)
+        let thumbnail = query.get("thumbnail").map(|id| id.parse()).transpose();
+        let thumbnail = thumbnail.map_err(|_| invalid(FieldError::Range("thumbnail".to_owned())))?;
+        let upload = StartUpload { thumbnail, ..StartUpload::new(name, size) };
+        validate(&Request {
+            session: Some(self.caller.bearer().to_owned()),
+            request_id: idempotency_key(&self.head.headers)?,
+            ..Request::new(request::Body::Write(upload.into()))
+        })
     }
 
     /// Stores a body. Returns how far the file is then, and where the body has ended.

@@ -2,9 +2,7 @@
 
 use std::time::Duration;
 
-use papo_client::operation::{
-    Logout, OperationReply, SetProfile, SingleSignOn, SsoClaims, SsoDismiss, SsoEmail,
-};
+use papo_client::operation::{Logout, OperationReply, SetProfile, SingleSignOn, SsoClaims, SsoDismiss};
 use papo_client::{Answer, Operation, Reason, Refusal, Secret};
 use papo_core::log::Name;
 use papo_wire::request::{Body, Request, RequestExtras};
@@ -73,25 +71,7 @@ impl Admitted {
         claims.0.verified = self.email.is_some();
         claims.0.user_name = self.user_name.as_deref().map(Into::into);
         claims.0.display_name = self.display_name.as_deref().map(Into::into);
-        match write(web, claims.into(), name, None, None).await {
-            Err(why) if [Reason::UpgradeUnfinished, Reason::UnknownService].contains(&why.reason) => {
-                self.tell_address(web, provider).await
-            }
-            answer => answer.map(drop).map_err(|why| explain(&why)),
-        }
-    }
-
-    /// Before cluster version 4, the chat takes only a verified address.
-    async fn tell_address(&self, web: &Web, provider: &Provider) -> Result<(), Failure> {
-        let Some(email) = self.email.as_deref() else { return Ok(()) };
-        let identity = provider.identity_of(&self.subject);
-        let harmless = [Reason::UpgradeUnfinished, Reason::BadRequest];
-        match write(web, SsoEmail { identity, email: Some(email.into()) }.into(), any_name(), None, None)
-            .await
-        {
-            Err(why) if !harmless.contains(&why.reason) => Err(explain(&why)),
-            _ => Ok(()),
-        }
+        write(web, claims.into(), name, None, None).await.map(drop).map_err(|why| explain(&why))
     }
 
     /// Gives the address to an account that has just got its identity. If that fails, the next login does it.
@@ -111,8 +91,9 @@ pub(super) async fn enter(
     // A login that went on after a failure here would make a second account, for good.
     person.introduce(web, provider, identity.user_names().next()).await?;
     for name in identity.user_names() {
-        let login = Request { author: Some(name), ..Request::new(Body::Write(person.login(provider))) };
-        let done = match send(web, login, extras).await {
+        let login =
+            Request { author: Some(name), extras, ..Request::new(Body::Write(person.login(provider))) };
+        let done = match send(web, login).await {
             Err(why) if why.reason == TAKEN => continue,
             other => other.map_err(|why| explain(&why))?,
         };
@@ -188,9 +169,6 @@ pub(super) fn explain(why: &papo_client::Failure) -> Failure {
         Reason::Refused(Refusal::LoginSuspended) => {
             Cause::LoginSuspended.because("a recovery has suspended this login: see `papo review`")
         }
-        Reason::UpgradeUnfinished => {
-            Cause::UpgradeUnfinished.because("the upgrade is unfinished: see `papo upgrade`")
-        }
         Reason::InvalidSession => {
             Cause::SessionEnded.because("the session has ended while its account was being connected")
         }
@@ -216,15 +194,11 @@ async fn write(
 ) -> Result<OperationReply, papo_client::Failure> {
     let request =
         Request { author, code, session: session.map(str::to_owned), ..Request::new(Body::Write(operation)) };
-    send(web, request, RequestExtras::default()).await
+    send(web, request).await
 }
 
-async fn send(
-    web: &Web,
-    request: Request,
-    extras: RequestExtras,
-) -> Result<OperationReply, papo_client::Failure> {
-    match web.people.call_with_extras(request, extras).await.answer? {
+async fn send(web: &Web, request: Request) -> Result<OperationReply, papo_client::Failure> {
+    match web.people.call(request).await.answer? {
         Answer::Done(_, done) => Ok(done),
         _ => Err(papo_client::Failure::new(None, Reason::Unavailable)),
     }

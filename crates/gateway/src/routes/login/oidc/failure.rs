@@ -28,7 +28,6 @@ pub(super) enum Cause {
     AddressUnverified,
     AskAdministrator,
     LoginSuspended,
-    UpgradeUnfinished,
     Unavailable,
     SessionEnded,
     AlreadyConnected,

@@ -91,7 +91,6 @@ impl Translation<'_> {
             Kind::ChannelDeleted => json!({ "channel": channel, "actor_id": actor, "date_deleted": time }),
             Kind::ChannelLost => json!({ "channel": channel, "actor_id": actor }),
             Kind::EmojiChanged => self.emoji(),
-            // The core's list is open to other crates.
             _ => return None,
         })
     }

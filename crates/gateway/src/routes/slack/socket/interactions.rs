@@ -89,8 +89,6 @@ impl Translation<'_> {
             Kind::Suggest => (INTERACTIVE, usage.suggestion(), Awaited::Suggestions(event.index)),
             Kind::Shortcut => (INTERACTIVE, usage.shortcut(&url), Awaited::Nothing(ticket)),
             Kind::OpenHome => (EVENT, self.callback(usage.opening()), Awaited::Nothing(ticket)),
-            // The core's list is open to other crates.
-            _ => return None,
         })
     }
 

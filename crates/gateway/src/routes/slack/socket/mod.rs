@@ -19,6 +19,8 @@ use axum::response::Response;
 use hyper::upgrade::OnUpgrade;
 use hyper_util::rt::TokioIo;
 use papo_client::Refusal;
+use papo_client::operation::Listen;
+use papo_client::query::LeaseSocket;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use tungstenite::handshake::server::create_response_with_body;
@@ -55,16 +57,15 @@ struct Ticket {
 }
 
 pub(super) async fn open(call: &Call<'_>) -> Result<Value, Error> {
-    let lease = call.ask("bot_socket", json!({ "socket": 0, "release": true })).await;
-    if lease.map_err(Error::naming(Refusal::NotABot, "not_allowed_token_type"))?["position"].is_null() {
-        call.ask("listen", json!({ "keep_position": true })).await?;
+    let lease = call.ask(LeaseSocket::new(0, true)).await;
+    if lease.map_err(Error::naming(Refusal::NotABot, "not_allowed_token_type"))?.position.is_none() {
+        call.submit(Listen::new(true).into(), None).await?;
     }
     let ticket = Ticket {
         token: call.token.clone(),
         has_slack_ids: call.has_slack_ids,
         root: call.root.clone(),
-        // The relay claims each command with `answer`, so it must wait until the chat has that.
-        explicit_ack: call.arguments.is_set("explicit_ack") && call.is_offered("answer").await?,
+        explicit_ack: call.arguments.is_set("explicit_ack"),
     };
     let sealed = call.web.transfers.ticket_key.seal_for(METHOD, &ticket, SystemTime::now() + TICKET_LIFETIME);
     Ok(json!({ "url": call.address(&format!("api/{METHOD}?ticket={sealed}")).replacen("http", "ws", 1) }))
@@ -91,11 +92,8 @@ pub(super) async fn connect(web: &Web, visitor: Visitor, head: &Parts) -> Result
     };
     web.limits.admit_call(visitor.home, &token)?;
     let caller = Caller { web: Arc::clone(web), token, has_slack_ids, root };
-    let own = caller
-        .find_ids(json!({}))
-        .await
-        .map_err(|it| Error::from(it).with_status(StatusCode::UNAUTHORIZED))?;
-    let names = Names { has_slack_ids, known: own.ids };
+    let known = caller.own_ids().await.map_err(|it| Error::from(it).with_status(StatusCode::UNAUTHORIZED))?;
+    let names = Names { has_slack_ids, known };
     let place = web.limits.admit_stream(names.own())?;
     let (admitted, lease) = web.memory.admit_stream(visitor.home).ok_or_else(|| {
         web.problems.report(Problem::GatewayFull, &head.headers);

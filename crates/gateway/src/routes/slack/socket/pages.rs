@@ -5,10 +5,9 @@ use std::time::Duration;
 
 use futures::StreamExt;
 use futures::stream::{self, BoxStream};
-use papo_client::query::{BotEvent, BotEventKind, BotEventPage, LastingIds, PAGE_ITEMS};
+use papo_client::query::{BotEvent, BotEventKind, BotEvents, LastingIds, PAGE_ITEMS};
 use papo_core::clock::{WallTime, timestamp};
-use papo_core::log::Index;
-use serde_json::json;
+use papo_core::log::{Index, NameKind};
 use tokio::sync::watch;
 use tokio::time::timeout;
 
@@ -58,12 +57,12 @@ impl Context {
         let linked = events.iter().filter_map(|event| event.about.as_ref()).flat_map(shapes::channels_in);
         let linked = linked.take(PAGE_ITEMS).collect();
         // Without its id, a channel in a text stays `#name`, which is no reason to hold back the event.
-        let _unlinked = names.add(caller, "channels", linked).await;
+        let _unlinked = names.add(caller, NameKind::Channel, linked).await;
         let marked =
             events.iter().filter(|event| event.named.is_some() || event.service == BotEventKind::Subject);
         let words =
             marked.filter_map(|event| event.text.as_deref()).flat_map(typed::possible_names).collect();
-        let _unmarked = names.add(caller, "users", words).await;
+        let _unmarked = names.add(caller, NameKind::User, words).await;
         let mut directory = Directory::default();
         for event in events {
             directory.add(caller, event, &names).await.ok()?;
@@ -75,8 +74,7 @@ impl Context {
 /// Returns `None` if the chat does not answer.
 pub(super) async fn read_again(caller: Caller, mut keys: Vec<EventKey>) -> Option<Repeated> {
     let again: Vec<_> = keys.iter().map(|(index, _)| *index).collect();
-    let page: BotEventPage =
-        caller.ask_for("bot_events", json!({ "since": 0, "again": again })).await.ok()?;
+    let page = caller.ask(BotEvents { again, ..BotEvents::default() }).await.ok()?;
     keys.retain(|(index, _)| *index <= page.upto);
     let context = Context::fetch(&caller, page.events.iter().collect(), page.ids, page.subscribed).await?;
     Some(Repeated { keys, events: page.events, context })

@@ -7,6 +7,7 @@ use std::time::Duration;
 use axum::body::Bytes;
 use axum::http::HeaderMap;
 use papo_client::Refusal;
+use papo_client::operation::JoinStream;
 use papo_client::query::{StreamProgress, StreamState, SyncStream};
 use papo_core::log::Index;
 use serde_json::{Value, json};
@@ -88,7 +89,7 @@ impl Journal {
     ) -> Result<Arc<Self>, Error> {
         wait_until_open(|| state_of(caller, target)).await?;
         let writer = u64::from_le_bytes(random());
-        caller.ask("join_stream", json!({ "target": target, "writer": writer })).await?;
+        caller.submit(JoinStream { target, writer }.into(), None).await?;
         Ok(Self::keep(caller, channel, ts, target, writer, String::new()))
     }
 
@@ -114,8 +115,7 @@ impl Journal {
     }
 
     pub(super) async fn append(&self, line: String) -> Result<(), Error> {
-        let mut request = SyncStream::default();
-        request.piece = line;
+        let request = SyncStream { piece: line, ..SyncStream::default() };
         wait_until_open(|| async { Ok(self.sync(request.clone()).await?.state) }).await
     }
 
@@ -134,8 +134,7 @@ impl Journal {
 
     /// If this fails, the stream ends for its pause.
     async fn close(&self) {
-        let mut request = SyncStream::default();
-        request.close = true;
+        let request = SyncStream { close: true, ..SyncStream::default() };
         let _unconfirmed = self.sync(request).await;
     }
 
@@ -148,7 +147,7 @@ impl Journal {
         if text.contains(&request.piece) {
             request.piece.clear();
         }
-        let mut progress: StreamProgress = self.caller.ask_for("sync_stream", json!(request)).await?;
+        let mut progress = self.caller.ask(request.clone()).await?;
         let mut sent_from = None;
         while progress.state == StreamState::Gathering
             && sent_from < Some(progress.length)
@@ -160,8 +159,8 @@ impl Journal {
             refill.wants_turn = false;
             refill.copy_from = progress.length;
             missing[..missing.floor_char_boundary(PIECE_BYTES)].clone_into(&mut refill.copy);
-            self.caller.ask("sync_stream", json!(refill)).await?;
-            progress = self.caller.ask_for("sync_stream", json!(request)).await?;
+            self.caller.ask(refill).await?;
+            progress = self.caller.ask(request.clone()).await?;
         }
         text.push_str(&progress.news);
         Ok(progress)
@@ -191,9 +190,7 @@ impl Journal {
 
     async fn take_turn(&self) -> Result<StreamProgress, Error> {
         let mut written = self.written.lock().await;
-        let mut request = SyncStream::default();
-        request.written = *written;
-        request.wants_turn = true;
+        let request = SyncStream { written: *written, wants_turn: true, ..SyncStream::default() };
         let progress = self.sync(request).await?;
         if progress.has_turn {
             Box::pin(self.write(&mut written)).await?;
@@ -216,7 +213,7 @@ impl Journal {
                 Some(self.channel.clone())
             })
             .await?;
-            let mut writer = Writer::new(&call, Purpose::Stream).await?;
+            let mut writer = Writer::new(&call, Purpose::Stream);
             match writer.rewrite(&stored).await {
                 Err(refused) if is(&refused, Refusal::TextChanged) && attempt < ATTEMPTS => attempt += 1,
                 Err(refused) => return Err(refused.into()),
@@ -249,7 +246,7 @@ pub(super) async fn arguments(
 }
 
 async fn state_of(caller: &Caller, target: Index) -> Result<StreamState, Error> {
-    Ok(caller.ask_for::<StreamProgress>("sync_stream", json!({ "target": target })).await?.state)
+    Ok(caller.ask(SyncStream { target, ..SyncStream::default() }).await?.state)
 }
 
 async fn wait_until_open<F: Future<Output = Result<StreamState, Error>>>(

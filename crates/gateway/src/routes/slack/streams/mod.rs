@@ -8,6 +8,7 @@ mod journal;
 use std::sync::Arc;
 use std::time::Duration;
 
+use papo_client::query::SyncStream;
 use papo_wire::limits::REQUEST_BYTES;
 use serde_json::{Value, json};
 use tokio::time::sleep;
@@ -17,7 +18,7 @@ pub(in crate::routes) use self::journal::Journals;
 use super::call::Call;
 use super::error::Error;
 use super::messages;
-use super::parts::{Purpose, Writer, index_of};
+use super::parts::{Purpose, Writer};
 use crate::admission::body;
 use crate::random::random;
 
@@ -31,13 +32,13 @@ const LAST_LINE: u64 = 0;
 pub(super) async fn start(call: &Call<'_>) -> Result<Value, Error> {
     let place = call.place().await?;
     let line = line_of(call, line_id(call)?).await?;
-    // This refuses people, and an unfinished upgrade, before anything is posted.
-    call.ask("sync_stream", json!({})).await?;
+    // This refuses people before anything is posted.
+    call.ask(SyncStream::default()).await?;
     let channel = call.arguments.require("channel")?;
     let arguments = journal::arguments(call, line.clone(), call.arguments.get("thread_ts")).await?;
     let answer = messages::send(&call.with_arguments(arguments).await?, &place, &[]).await?;
     let ts = answer["ts"].as_str().unwrap_or_default();
-    let target = index_of(&messages::target(call, &place, ts).await?);
+    let target = messages::target(call, &place, ts).await?.index;
     Journal::begin(call, channel, ts, target, line).await?;
     Ok(answer)
 }
@@ -56,7 +57,7 @@ pub(super) async fn stop(call: &Call<'_>) -> Result<Value, Error> {
     let journal = journal_of(call).await?;
     journal.append(line).await?;
     let answer = journal.finish(&call.place().await?).await?;
-    Ok(Writer::new(call, Purpose::Stream).await?.with_warnings(answer))
+    Ok(Writer::new(call, Purpose::Stream).with_warnings(answer))
 }
 
 async fn journal_of(call: &Call<'_>) -> Result<Arc<Journal>, Error> {
@@ -65,7 +66,7 @@ async fn journal_of(call: &Call<'_>) -> Result<Arc<Journal>, Error> {
     if let Some(journal) = call.web.journals.find(&call.token, ts) {
         return Ok(journal);
     }
-    let target = index_of(&messages::target(call, &call.place().await?, ts).await?);
+    let target = messages::target(call, &call.place().await?, ts).await?.index;
     Journal::join(call, channel, ts, target).await
 }
 

@@ -4,13 +4,16 @@
 
 use std::collections::BTreeMap;
 
+use papo_client::Operation;
+use papo_client::operation::{Acknowledge, AnswerInteraction, ShowViewFields, ViewAction};
 use papo_core::chat::Control;
 use papo_core::log::Index;
 use serde::Deserialize;
+use serde_json::json;
 use serde_json::value::RawValue;
-use serde_json::{Value, json};
 
 use super::content::{BOUNDS, Content, INVALID};
+use super::show_view;
 use crate::admission::body::parse_in_turn;
 use crate::routes::slack::call::Caller;
 use crate::routes::slack::error::Error;
@@ -43,33 +46,38 @@ async fn respond(caller: &Caller, interaction: Index, person: &str, payload: &st
     let response =
         if payload.starts_with('{') { serde_json::from_str(payload) } else { Ok(Response::default()) };
     let response = response.map_err(|_| Error::bad_argument("payload"))?;
-    let (service, mut keys) = match response.action.as_deref().unwrap_or_default() {
-        "" => ("acknowledge", json!({})),
-        "clear" => ("answer", json!({ "clear": true })),
+    let answer = AnswerInteraction { interaction, ..AnswerInteraction::default() };
+    let operation = match response.action.as_deref().unwrap_or_default() {
+        "" => Acknowledge::new(interaction).into(),
+        "clear" => AnswerInteraction { clear: true, ..answer }.into(),
         "errors" => {
             let mut errors = response.errors.unwrap_or_default();
             errors.retain(|_, sentence| sentence.is_some());
-            ("answer", json!({ "errors": json!(errors).to_string() }))
+            AnswerInteraction { errors: Some(json!(errors).to_string().into()), ..answer }.into()
         }
         action @ ("update" | "push") => {
+            let action = if action == "push" { ViewAction::Push } else { ViewAction::Update };
             match Content::read(caller, response.view.map_or("", RawValue::get), false, person, None).await? {
-                Ok(content) => {
-                    ("show_view", content.request(json!({ "action": action, "acknowledge": true })))
-                }
+                Ok(content) => show_view(content.at(acknowledging(interaction, action))),
                 Err(fault) => return keep_open(caller, interaction, fault.problem()).await,
             }
         }
         _ => return Err(Error::bad_argument("response_action")),
     };
-    keys["interaction"] = interaction.into();
-    write(caller, service, keys).await
+    write(caller, operation).await
+}
+
+fn acknowledging(interaction: Index, action: ViewAction) -> ShowViewFields {
+    ShowViewFields { action, acknowledge: true, interaction: Some(interaction), ..ShowViewFields::default() }
 }
 
 /// Ends a submission whose answer cannot be shown, and tells the person why.
 async fn keep_open(caller: &Caller, interaction: Index, problem: &str) -> Result<(), Error> {
-    let keys =
-        json!({ "action": "update", "acknowledge": true, "interaction": interaction, "problem": problem });
-    write(caller, "show_view", keys).await
+    let keys = ShowViewFields {
+        problem: Some(problem.to_owned()),
+        ..acknowledging(interaction, ViewAction::Update)
+    };
+    write(caller, show_view(keys)).await
 }
 
 pub(in crate::routes::slack) async fn suggestions(
@@ -83,10 +91,12 @@ pub(in crate::routes::slack) async fn suggestions(
         json!(options).to_string()
     };
     let options = parse_in_turn(&caller.web.memory, convert).await?;
-    persist(|| write(caller, "answer", json!({ "interaction": interaction, "options": options }))).await
+    let answer =
+        AnswerInteraction { interaction, options: Some(options.into()), ..AnswerInteraction::default() };
+    persist(|| write(caller, answer.clone().into())).await
 }
 
-async fn write(caller: &Caller, service: &str, keys: Value) -> Result<(), Error> {
-    caller.ask(service, keys).await?;
+async fn write(caller: &Caller, operation: Operation) -> Result<(), Error> {
+    caller.submit(operation, None).await?;
     Ok(())
 }

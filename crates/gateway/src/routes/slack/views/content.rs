@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use papo_core::chat::operation::ShowView;
+use papo_core::chat::operation::{ShowView, ShowViewFields};
 use papo_slack::layout::{self, LayoutError};
 use papo_wire::json::Bounds;
-use serde_json::{Map, Value, json};
+use serde_json::{Map, Value};
 
 use crate::admission::body::parse_in_turn;
 use crate::routes::slack::call::Caller;
@@ -49,7 +49,8 @@ pub(super) enum Fault {
 }
 
 pub(super) struct Content {
-    keys: Map<String, Value>,
+    /// The keys that say what the view shows.
+    fields: ShowViewFields,
     /// The view with the ids that were filled in.
     pub(super) source: String,
 }
@@ -87,35 +88,43 @@ impl Content {
         papo_slack::replace_ids(&mut view, &|id| names.get(id).cloned());
         let blocks = layout::convert(&view, &|id| picks.get(id).cloned())?;
         let view = Value::Object(view);
-        let mut keys = Map::new();
+        let mut fields = ShowViewFields::default();
         if view["type"] == "modal" {
-            for (key, is_required) in [("title", true), ("submit", blocks.has_inputs()), ("close", false)] {
+            let label = |key, is_required| {
                 let label = layout::plain(&view[key], LABEL_CHARS);
                 if is_required && label.is_empty() {
                     return Err(Fault::Invalid(key, "a `plain_text` object"));
                 }
-                keys.insert(key.to_owned(), label.into());
-            }
-            keys.extend(
-                ["notify_on_close", "clear_on_close"].map(|key| (key.to_owned(), json!(view[key] == true))),
-            );
+                Ok(Some(label.into()))
+            };
+            fields.title = label("title", true)?;
+            fields.submit = label("submit", blocks.has_inputs())?;
+            fields.close = label("close", false)?;
+            fields.notify_on_close = view["notify_on_close"] == true;
+            fields.clear_on_close = view["clear_on_close"] == true;
         }
         let blocks = blocks.to_json();
         if blocks.len().max(source.len()) > ShowView::MAX_BYTES {
             return Err(Fault::TooLarge);
         }
-        keys.insert("layout".to_owned(), blocks.into());
-        keys.insert("external_id".to_owned(), view["external_id"].as_str().map(str::trim).into());
-        Ok(Self { keys, source })
+        fields.layout = Some(blocks.into());
+        fields.external_id = view["external_id"].as_str().map(|id| id.trim().into());
+        Ok(Self { fields, source })
     }
 
     /// Adds the content to the keys that say where it goes.
-    pub(super) fn request(&self, mut request: Value) -> Value {
-        for (key, value) in &self.keys {
-            request[key] = value.clone();
+    pub(super) fn at(&self, place: ShowViewFields) -> ShowViewFields {
+        ShowViewFields {
+            action: place.action,
+            interaction: place.interaction,
+            interaction_time: place.interaction_time,
+            acknowledge: place.acknowledge,
+            view: place.view,
+            revision: place.revision,
+            to: place.to,
+            source: Some(self.source.as_str().into()),
+            ..self.fields.clone()
         }
-        request["source"] = self.source.as_str().into();
-        request
     }
 }
 
@@ -171,7 +180,6 @@ impl From<LayoutError> for Fault {
         match error {
             LayoutError::Unsupported(name) => Self::Unsupported(name),
             LayoutError::Invalid(rule) => Self::Invalid("blocks", rule),
-            _ => Self::Invalid("blocks", "valid Block Kit"),
         }
     }
 }

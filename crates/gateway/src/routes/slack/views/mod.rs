@@ -7,10 +7,11 @@ pub(super) mod shape;
 use std::time::Duration;
 
 use axum::body::Bytes;
-use papo_client::query::{ViewInfo, ViewList};
-use papo_client::{Failure, Reason, Refusal};
+use papo_client::query::{ListViews, ShowEphemeral, ViewInfo};
+use papo_client::{Failure, Operation, Reason, Refusal};
 use papo_core::chat::ANSWER_TIME;
-use papo_core::chat::operation::{OperationHandler, ShowView, ViewAction};
+use papo_core::chat::operation::{ShowView, ShowViewFields, ViewAction};
+use papo_core::clock::timestamp;
 use papo_core::log::Index;
 use serde::Deserialize;
 use serde_json::value::RawValue;
@@ -22,7 +23,7 @@ use super::call::{Call, Caller};
 use super::error::Error;
 use super::ids::Timestamp;
 use super::names::{Names, find_person};
-use super::parts::index_of;
+use super::replies::Written;
 use super::responses::persist;
 use crate::routes::refused::Refused;
 
@@ -41,39 +42,39 @@ pub(super) async fn show(call: &Call<'_>, action: ViewAction, body: &Bytes) -> R
         Ok(body) => body.view.get(),
         Err(_) => call.arguments.require("view")?,
     };
-    if !call.web.people.has_version(ShowView::default().since_version(), Some(&call.token)).await? {
-        let english = "This chat has no forms until its upgrade is finished.";
-        let portuguese = "Este chat não tem formulários enquanto a atualização não terminar.";
-        return Err(refuse_method(call, english, portuguese).await);
-    }
     let revision = expected_revision(call)?;
     let mut updated = None;
     let (mut keys, is_home, reader) = match action {
         ViewAction::Update => {
             let view = updated.insert(find_updated(call).await?);
-            (json!({ "view": view.view, "revision": revision }), view.home, format!("@{}", view.user))
+            (
+                ShowViewFields { view: Some(view.view), revision, ..ShowViewFields::default() },
+                view.home,
+                format!("@{}", view.user),
+            )
         }
         ViewAction::Publish => {
             let (person, _) = find_person(call, call.arguments.require("user_id")?).await?;
-            (json!({ "to": person.user, "revision": revision }), true, format!("@{}", person.user))
+            let to = Some(person.user.as_str().into());
+            (ShowViewFields { to, revision, ..ShowViewFields::default() }, true, format!("@{}", person.user))
         }
         _ => {
             let (keys, person) = trigger(call)?;
             (keys, false, person)
         }
     };
-    keys["action"] = json!(action);
+    keys.action = action;
     let is_by_external_id = updated.is_some() && call.arguments.get("view_id").is_none();
     let inherited_id = call.arguments.get("external_id").filter(|_| is_by_external_id);
     let content = match Content::read(call, json, is_home, &reader, inherited_id).await? {
         Ok(content) => content,
         Err(fault) => return Err(refuse(call, keys, fault).await),
     };
-    let names = Names { known: call.find_ids(json!({})).await?.ids, ..call.names() };
-    let written = call.write("show_view", content.request(keys.clone()), 0).await.map_err(in_slacks_words)?;
+    let names = Names { known: call.own_ids().await?, ..call.names() };
+    let written = call.write(show_view(content.at(keys.clone())), 0).await.map_err(in_slacks_words)?;
     let shown = match action {
-        ViewAction::Publish => json!({ "with": keys["to"] }),
-        _ => json!({ "view": written["index"] }),
+        ViewAction::Publish => ListViews { with: keys.to, ..ListViews::default() },
+        _ => ListViews { view: Some(written.index), ..ListViews::default() },
     };
     let mut view = match updated {
         Some(view) => view,
@@ -81,29 +82,31 @@ pub(super) async fn show(call: &Call<'_>, action: ViewAction, body: &Bytes) -> R
         None => persist(|| find(call, shown.clone())).await?.unwrap_or_else(|| closed_view(&written)),
     };
     // The hash of a later update would let the bot overwrite that unseen.
-    view.revision = written["index"].as_u64().unwrap_or(view.revision);
+    view.revision = written.index;
     let source = serde_json::from_str(&content.source).unwrap_or_default();
     Ok(json!({ "view": shape::view(&view, source, &names) }))
 }
 
-/// What its write tells of a view that was closed before it could be read.
-fn closed_view(written: &Value) -> ViewInfo {
-    let mut view = ViewInfo::default();
-    view.view = index_of(written);
-    view.root = view.view;
-    view.opened = written["timestamp"].as_str().unwrap_or_default().into();
-    view
+fn show_view(fields: ShowViewFields) -> Operation {
+    let mut operation = ShowView::default();
+    *operation = fields;
+    operation.into()
 }
 
-/// Refuses `dialog.open`.
+/// What its write tells of a view that was closed before it could be read.
+fn closed_view(written: &Written) -> ViewInfo {
+    ViewInfo {
+        view: written.index,
+        root: written.index,
+        opened: timestamp::format(written.time),
+        ..ViewInfo::default()
+    }
+}
+
+/// Refuses `dialog.open`, and tells the person. A trigger begins with its index.
 pub(super) async fn refuse_dialog(call: &Call<'_>) -> Error {
     let english = "Papo has no forms of Slack's older kind, the dialogs.";
     let portuguese = "O Papo não tem formulários do tipo antigo do Slack, os diálogos.";
-    refuse_method(call, english, portuguese).await
-}
-
-/// Tells the person in a way that works during an upgrade. The triggers of every release begin with their index.
-async fn refuse_method(call: &Call<'_>, english: &'static str, portuguese: &'static str) -> Error {
     let interaction =
         call.arguments.get("trigger_id").and_then(|id| id.split('.').next()?.parse::<Index>().ok());
     if interaction.is_some() {
@@ -111,7 +114,7 @@ async fn refuse_method(call: &Call<'_>, english: &'static str, portuguese: &'sta
             "Este bot quis abrir um formulário. {portuguese}\nThis bot wanted to open a form. {english}"
         );
         let _unseen =
-            call.ask("show_ephemeral", json!({ "interaction": interaction, "message": message })).await;
+            call.ask(ShowEphemeral { interaction, message: Some(message), ..ShowEphemeral::default() }).await;
     }
     Error::new(
         if call.has_slack_ids { "modals_not_supported" } else { "unknown_method" },
@@ -121,14 +124,14 @@ async fn refuse_method(call: &Call<'_>, english: &'static str, portuguese: &'sta
 }
 
 /// Tells the person too, who would otherwise wait for a form that never comes.
-async fn refuse(caller: &Caller, mut keys: Value, fault: Fault) -> Error {
-    keys["problem"] = fault.problem().into();
-    let _untold = caller.ask("show_view", keys).await;
+async fn refuse(caller: &Caller, mut keys: ShowViewFields, fault: Fault) -> Error {
+    keys.problem = Some(fault.problem().to_owned());
+    let _untold = caller.submit(show_view(keys), None).await;
     fault.into()
 }
 
 /// Returns the keys by which the chat knows the argument `trigger_id`, and the id of its person.
-fn trigger(call: &Call<'_>) -> Result<(Value, String), Error> {
+fn trigger(call: &Call<'_>) -> Result<(ShowViewFields, String), Error> {
     let given = call.arguments.require("trigger_id")?;
     let (index, ts, person) =
         shape::parse_trigger(given).ok_or_else(|| refusal(Refusal::NoSuchInteraction))?;
@@ -136,7 +139,12 @@ fn trigger(call: &Call<'_>) -> Result<(Value, String), Error> {
     if ts.seconds() + ANSWER_TIME.as_secs() < Timestamp::now().seconds() {
         return Err(refusal(Refusal::TriggerExpired));
     }
-    Ok((json!({ "interaction": index, "interaction_time": ts.micros() }), person.to_owned()))
+    let keys = ShowViewFields {
+        interaction: Some(index),
+        interaction_time: Some(ts.micros()),
+        ..ShowViewFields::default()
+    };
+    Ok((keys, person.to_owned()))
 }
 
 fn expected_revision(call: &Call<'_>) -> Result<Option<Index>, Error> {
@@ -149,12 +157,16 @@ fn expected_revision(call: &Call<'_>) -> Result<Option<Index>, Error> {
 async fn find_updated(call: &Call<'_>) -> Result<ViewInfo, Error> {
     let missing = || refusal(Refusal::NoSuchView);
     let id = call.arguments.get("view_id");
-    let keys = match (id, call.arguments.get("external_id")) {
-        (Some(id), _) => json!({ "view": shape::index_in(id).ok_or_else(missing)? }),
-        (None, Some(external_id)) => json!({ "external_id": external_id }),
+    let query = match (id, call.arguments.get("external_id")) {
+        (Some(id), _) => {
+            ListViews { view: Some(shape::index_in(id).ok_or_else(missing)?), ..ListViews::default() }
+        }
+        (None, Some(external_id)) => {
+            ListViews { external_id: Some(external_id.to_owned()), ..ListViews::default() }
+        }
         (None, None) => return Err(Error::bad_argument("view_id")),
     };
-    let mut found = find(call, keys.clone()).await?;
+    let mut found = find(call, query.clone()).await?;
     for _ in 0..WAITS {
         let may_be_early = match &found {
             Some(view) => view.waiting && view.submission > Some(view.revision),
@@ -165,13 +177,13 @@ async fn find_updated(call: &Call<'_>) -> Result<ViewInfo, Error> {
             break;
         }
         sleep(WAIT).await;
-        found = find(call, keys.clone()).await?;
+        found = find(call, query.clone()).await?;
     }
     found.filter(|view| id.is_none_or(|id| id == shape::id(view, view.view))).ok_or_else(missing)
 }
 
-async fn find(caller: &Caller, keys: Value) -> Result<Option<ViewInfo>, Refused> {
-    Ok(caller.ask_for::<ViewList>("views", keys).await?.views.pop())
+async fn find(caller: &Caller, query: ListViews) -> Result<Option<ViewInfo>, Refused> {
+    Ok(caller.ask(query).await?.views.pop())
 }
 
 fn refusal(refusal: Refusal) -> Error {

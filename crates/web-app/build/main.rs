@@ -1,4 +1,4 @@
-//! Prepares the page for `src/routes/page/files.rs`: joins its scripts and its styles, names both by their content, and compresses every file.
+//! Prepares the page for `src/lib.rs`: joins its scripts and its styles, names both by their content, and compresses every file.
 
 mod bundle;
 mod minify;
@@ -15,6 +15,9 @@ use flate2::write::GzEncoder;
 use sha2::{Digest, Sha256};
 
 use self::minify::minify;
+
+/// The folder of the sources, relative to this crate.
+const PAGE: &str = "../gateway/page";
 
 /// The style sheets, in the order in which they apply.
 const STYLES: [&str; 25] = [
@@ -52,15 +55,15 @@ const WORKER: &str = "worker.js";
 type Files = BTreeMap<String, Vec<u8>>;
 
 fn main() {
-    println!("cargo::rerun-if-changed=page");
+    println!("cargo::rerun-if-changed={PAGE}");
     if let Err(error) = build() {
-        println!("cargo::error=cannot build crates/gateway/page: {error}");
+        println!("cargo::error=cannot build {PAGE}: {error}");
     }
 }
 
 fn build() -> Result<(), Box<dyn Error>> {
     let mut files = Files::new();
-    read_folder(Path::new("page"), "", &mut files)?;
+    read_folder(Path::new(PAGE), "", &mut files)?;
     let text = |path: &str| {
         let bytes = files.get(path).ok_or_else(|| format!("{path} does not exist"))?;
         str::from_utf8(bytes).map_err(|error| format!("{path}: {error}"))

@@ -1,0 +1,35 @@
+//! The web app's files, which the build script has joined and compressed.
+//!
+//! Everything is a `static`. A `const` would be copied into the gateway's code, which a changed script would then have to compile again.
+
+// Cargo runs no tests of a build script.
+#[cfg(test)]
+#[path = "../build/bundle.rs"]
+mod bundle;
+#[cfg(test)]
+#[path = "../build/minify.rs"]
+mod minify;
+
+/// All files, sorted by path.
+pub static FILES: &[File] = include!(concat!(env!("OUT_DIR"), "/page.rs"));
+
+/// A hash of all files.
+pub static VERSION: &str = env!("PAGE_VERSION");
+
+/// The sources by which a content security policy allows the scripts inside `index.html`.
+pub static SCRIPT_HASHES: &str = env!("PAGE_SCRIPT_HASHES");
+
+/// A file as browsers get it.
+#[derive(Clone, Copy, Debug)]
+pub struct File {
+    /// Its path, without a leading slash.
+    pub path: &'static str,
+    /// Its `Content-Type`.
+    pub media_type: &'static str,
+    /// A hash of its content.
+    pub hash: &'static str,
+    /// Its content.
+    pub plain: &'static [u8],
+    /// Its content, compressed.
+    pub gzip: &'static [u8],
+}
