@@ -29,9 +29,6 @@ use crate::{Archive, ChunkRef, Damage, Error, Fault, PARALLEL, in_parallel, rand
 /// How many entries are read before the chunks among them.
 const BATCH: usize = 1024;
 
-/// The first cluster version whose servidores all start on a disk that lacks a chunk.
-const LOST_FILES_VERSION: u32 = 5;
-
 /// What to restore.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Plan {
@@ -371,7 +368,7 @@ impl<'a> Replay<'a> {
         self.report.damage.extend(self.lost.values().filter_map(|(.., damage)| damage.clone()));
         let can_stay = |file: &FileId| {
             let is_complete = chat.file_progress(*file).is_some_and(|(_, is_complete)| is_complete);
-            is_complete && !self.erased_files.contains(file) && chat.cluster_version() >= LOST_FILES_VERSION
+            is_complete && !self.erased_files.contains(file)
         };
         Ok(files.into_iter().filter(|file| !can_stay(file)).collect())
     }

@@ -2,7 +2,7 @@
 
 use papo_wire::names;
 
-use crate::command::{Command, LEVELS, NEVER, OLDER, Takes, command, is_blank, offered, quoted, split_word};
+use crate::command::{self, Command, LEVELS, NEVER, OLDER, Takes, command, is_blank, quoted, split_word};
 use crate::known::KnownNames;
 use crate::language::Both;
 use crate::{emoji, paths};
@@ -26,7 +26,7 @@ pub(crate) fn complete(line: &str, known: &KnownNames, open: bool) -> (usize, Ve
     match (fields.and_then(<[_]>::last), last.chars().next()) {
         (_, Some(':')) if is_text => return in_last(shortcodes(last)),
         (_, Some('@')) if is_text => return in_last(mentions(last, known)),
-        _ if !line.contains(is_blank) => return (0, commands(line, known, open)),
+        _ if !line.contains(is_blank) => return (0, commands(line, open)),
         (Some((_, Takes::Files)), Some('@')) => return in_last(signed(last, '@', known.users.iter())),
         (Some((_, Takes::Files)), Some('#')) => return in_last(signed(last, '#', channels)),
         (Some((_, Takes::Files | Takes::Path)), _) => {
@@ -64,7 +64,7 @@ pub(crate) fn complete(line: &str, known: &KnownNames, open: bool) -> (usize, Ve
         Some(Takes::Invitation) => fitting(begun, known.invitations.iter().map(String::as_str)),
         Some(Takes::Bot) => signed(begun, '@', users.filter(|user| known.bots.is_bot(user))),
         Some(Takes::Token) => fitting(begun, known.tokens.iter().map(String::as_str)),
-        Some(Takes::Command) => fitting(begun, offered(&known.features).map(Command::name)),
+        Some(Takes::Command) => fitting(begun, command::all().map(Command::name)),
         _ => Vec::new(),
     };
     (start, fits)
@@ -81,7 +81,7 @@ fn shortcodes(begun: &str) -> Vec<String> {
 }
 
 fn mentions(begun: &str, known: &KnownNames) -> Vec<String> {
-    let crowds = CROWDS.into_iter().filter(|_| known.features.offers("people")).map(|crowd| crowd.said());
+    let crowds = CROWDS.map(|crowd| crowd.said());
     let all = known.users.iter().chain(crowds).map(|user| format!("@{user} "));
     let fits: Vec<_> = all.filter(|mention| names::key(mention).starts_with(&names::key(begun))).collect();
     if fits.is_empty() { displayed(begun, known).map(|user| format!("@{user} ")).collect() } else { fits }
@@ -128,10 +128,9 @@ fn history<'a>(line: &str, start: usize, names: impl Iterator<Item = &'a str>) -
 }
 
 /// The commands that begin with `line`. In a channel they get a slash.
-fn commands(line: &str, known: &KnownNames, open: bool) -> Vec<String> {
+fn commands(line: &str, open: bool) -> Vec<String> {
     let begun = line.trim_start_matches('/').to_lowercase();
-    let mut fits: Vec<_> =
-        offered(&known.features).filter(|command| command.name().starts_with(&begun)).collect();
+    let mut fits: Vec<_> = command::all().filter(|command| command.name().starts_with(&begun)).collect();
     fits.sort_unstable_by_key(|command| command.name());
     let needs_slash = open || line.starts_with('/') || fits.iter().any(|command| command.needs_slash());
     let slash = if needs_slash { "/" } else { "" };
@@ -155,7 +154,8 @@ mod tests {
 
     #[test]
     fn the_first_word_is_completed_to_a_command() {
-        assert_eq!(complete("ca"), (0, vec!["canais ".to_owned(), "canal ".to_owned()]));
+        assert_eq!(complete("canai"), (0, vec!["canais ".to_owned()]));
+        assert_eq!(complete("canal").1, ["/canal ", "/canal-opcional ", "/canal-padrao "]);
         assert_eq!(complete("/his"), (0, vec!["/historico ".to_owned()]));
     }
 

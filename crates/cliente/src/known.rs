@@ -7,7 +7,6 @@ mod titles;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use papo_client::Features;
 use papo_wire::names;
 
 pub(crate) use self::bots::Bots;
@@ -22,7 +21,7 @@ pub(crate) struct Names {
     by_key: BTreeMap<String, String>,
 }
 
-/// The known users, channels, messages and services.
+/// The known users, channels and messages.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct KnownNames {
     pub(crate) users: Names,
@@ -36,7 +35,6 @@ pub(crate) struct KnownNames {
     pub(crate) tokens: Vec<String>,
     pub(crate) titles: Titles,
     pub(crate) seen: Seen,
-    pub(crate) features: Features,
 }
 
 impl Names {

@@ -6,6 +6,8 @@
 //!
 //! A message is printed before it is saved as shown. So after a crash it may be shown again, but it is never skipped.
 
+mod old_files;
+
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, Write};
 use std::os::unix::fs::{DirBuilderExt, OpenOptionsExt};
@@ -117,7 +119,7 @@ impl StateDir {
             .open(path.with_extension("lock"))?;
         let lock = flock(&lock, FlockOperation::NonBlockingLockExclusive).is_ok().then_some(lock);
         if lock.is_some() {
-            papo_legacy::terminal::adopt(&path, user, replace)?;
+            old_files::adopt(&path, user)?;
         }
         let state = match fs::read(&path) {
             Err(error) if error.kind() == io::ErrorKind::NotFound => UserState::default(),

@@ -137,9 +137,6 @@ impl Drill<'_> {
                 "--allow-majority-loss, since {servidores} of {all} servidores are lost at once"
             )));
         }
-        if self.view().answering().any(|status| status.cluster_version < Fixtures::SINCE_VERSION) {
-            return Err(Stop::Needs("a finished upgrade: see `papo upgrade`".to_owned()));
-        }
         let Some(settings) = self.settings.clone() else { return Err(Stop::Rehearsed(will.to_string())) };
         print_line(stdout(), format_args!("{}: {will} (seed {})", self.fault.name, self.options.seed()));
         if let Some(folder) = settings.ledger.as_ref().and_then(|file| file.parent()) {

@@ -39,7 +39,7 @@ pub struct Options {
     #[arg(long)]
     pub allow_message_loss: bool,
     /// The maximum that `disk-full` may write, in MiB
-    #[arg(long, value_name = "MIB", default_value_t = 1024, value_parser = papo_legacy::flags::mebibytes)]
+    #[arg(long, value_name = "MIB", default_value_t = 1024)]
     pub max_fill: u64,
     /// Command that switches a node off; {node} is replaced by its name
     #[arg(long, value_name = "COMMAND")]
@@ -47,8 +47,6 @@ pub struct Options {
     /// Command that switches it on again
     #[arg(long, value_name = "COMMAND")]
     pub node_on: Option<String>,
-    #[command(flatten)]
-    pub old: papo_legacy::flags::OldDrillFlags,
 }
 
 impl Options {

@@ -148,40 +148,20 @@ pub(crate) fn take_all(
 ) -> Result<Vec<String>, Failure> {
     let purpose = if inspection.is_backup() { Purpose::Backup } else { Purpose::OldSystem };
     let mut here = Here::read(chat, purpose)?;
-    let version = cluster_version(chat)?;
-    // Since then it can restore backups, and takes series of records.
-    let is_upgraded = version >= 2;
-    if !is_upgraded && !scope.channel.is_empty() {
-        return Err(Failure::failed("Nothing was imported: --channel needs `papo upgrade finish` first"));
-    }
     let comeback = Comeback::plan(chat, source, inspection, &here, &scope.channel)?;
-    let mut sender = Sender::new(here.last, is_upgraded);
+    let mut sender = Sender::new(here.last);
     if inspection.is_backup() {
         let mut restore = Restore::plan(source, inspection, &mut here, &mut sender, &comeback)?;
-        // Stopping halfway would leave guests as members, and passwords without their second factor.
-        if is_upgraded && restore.required_version() > version {
+        // Stopping halfway could leave the chat more open than its original.
+        if restore.required_version() > cluster_version(chat)? {
             return Err(Failure::failed(
                 "the backup has records that this chat cannot store before its upgrade is finished. \
                  Nothing was imported: run `papo upgrade finish` first",
             ));
         }
-        if restore.pending().is_none() || is_upgraded {
-            let pieces = if scope.no_files { None } else { inspection.pieces(source)? };
-            restore.run(chat, tallies, pieces, scope)?;
-            return Ok(restore.notes());
-        }
-        if restore.pending() == Some(true) {
-            return Err(Failure::failed(
-                "the backup has accounts or private data, which this chat cannot protect before its upgrade is finished. \
-                 Nothing was imported: run `papo upgrade finish` first, or import into a new install",
-            ));
-        }
-        if inspection.has_files() && !scope.no_files {
-            return Err(Failure::failed(
-                "the backup has files, which this chat cannot store before its upgrade is finished. \
-                 Nothing was imported: run `papo upgrade finish` first, or add --no-files",
-            ));
-        }
+        let pieces = if scope.no_files { None } else { inspection.pieces(source)? };
+        restore.run(chat, tallies, pieces, scope)?;
+        return Ok(restore.notes());
     }
     old_system::import(chat, source, inspection, here, sender, tallies)
 }

@@ -35,8 +35,6 @@ pub(crate) enum Omission {
     NoComeback,
     #[strum(to_string = "it concerns the sessions or the erased data of another system")]
     Foreign,
-    #[strum(to_string = "it needs `papo upgrade finish`, and then another import")]
-    NeedsUpgrade,
 }
 
 impl Omission {
@@ -49,11 +47,7 @@ impl Omission {
             | Self::DeletedChannel
             | Self::NothingToEnd
             | Self::NeedsKey => true,
-            Self::ForeignHistory
-            | Self::NotChosen
-            | Self::NoComeback
-            | Self::Foreign
-            | Self::NeedsUpgrade => false,
+            Self::ForeignHistory | Self::NotChosen | Self::NoComeback | Self::Foreign => false,
         }
     }
 }

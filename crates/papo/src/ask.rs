@@ -14,7 +14,7 @@ use papo_core::log::Index;
 use papo_import::Chat;
 use papo_service::{Failure, LocalChat};
 use papo_transport::{HostPort, Kind, Net, SocketId, SocketOptions, ZmqContext, ZmqNet};
-use papo_wire::reply::{Answer, Reply, StatusDetails};
+use papo_wire::reply::{Answer, Reply};
 use papo_wire::request::Request;
 use papo_wire::series;
 
@@ -74,8 +74,6 @@ pub(crate) struct Client {
     /// A hint for the error message when nothing answers.
     hint: &'static str,
     has_keys: bool,
-    /// Those of the last reply, if that was a status.
-    details: Option<StatusDetails>,
 }
 
 /// What else may be wrong when nothing answers: strangers get no answer.
@@ -101,7 +99,6 @@ impl Client {
             limit,
             hint: hint(context),
             has_keys: context.has_keys(),
-            details: None,
         })
     }
 
@@ -115,11 +112,6 @@ impl Client {
         ask_together(slice::from_mut(self), slice::from_ref(request)).remove(0)
     }
 
-    /// The details that came with the last reply, for which an [`Answer`] has no room.
-    pub(crate) fn into_details(self) -> Option<StatusDetails> {
-        self.details
-    }
-
     /// The reply to what was sent, or `None` if nothing has come until then.
     fn await_reply(&mut self, until: Instant) -> Result<Option<Reply>, Failure> {
         let Some(answer) = self.receive(until) else { return Ok(None) };
@@ -127,8 +119,6 @@ impl Client {
         if reply.answer.as_ref().is_err_and(|refused| refused.is_key_required()) {
             return Err(self.failed(&KEY_REQUIRED));
         }
-        let is_status = matches!(reply.answer, Ok(Answer::Status(_)));
-        self.details = is_status.then(|| StatusDetails::of_reply(&answer)).flatten();
         Ok(Some(reply))
     }
 

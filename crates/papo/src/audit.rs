@@ -7,9 +7,7 @@ use std::process::ExitCode;
 
 use clap::builder::PossibleValuesParser;
 use jiff::tz::TimeZone;
-use papo_core::chat::query::{
-    self, AuditEvent, AuditSource, AuditTrail, ExportDetails, Limit, QueryReply, TrailEvent,
-};
+use papo_core::chat::query::{self, AuditEvent, AuditSource, ExportDetails, Limit, QueryReply};
 use papo_core::chat::{AuditAction, Refusal};
 use papo_core::log::{Index, NameRef};
 use papo_service::{Boot, Failure, Settings, columns, print_line};
@@ -64,8 +62,7 @@ pub(crate) struct Audit {
 impl Settings for Audit {}
 
 fn actions() -> impl Iterator<Item = &'static str> {
-    let released = AuditAction::ALL.iter().map(|it| it.as_str());
-    released.chain(AuditAction::ALL.iter().map(|it| it.as_str()))
+    AuditAction::ALL.iter().map(|it| it.as_str())
 }
 
 /// Reads a filter as a name, or as the number of something deleted.
@@ -80,17 +77,12 @@ pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
             boot.settings;
         let [since, until] =
             typed_time::period(since, until, time_zone.as_ref())?.map(|time| time.map(timestamp::format));
-        let mut query = AuditTrail::new(query::Audit { action, since, until, ..query::Audit::default() });
-        (query.audit.actor, query.actor_number) = name_or_number(by.as_deref());
-        (query.audit.person, query.person_number) = name_or_number(user.as_deref());
-        (query.audit.channel, query.channel_number) = name_or_number(channel.as_deref());
+        let mut query = query::Audit { action, since, until, ..query::Audit::default() };
+        (query.actor, query.actor_number) = name_or_number(by.as_deref());
+        (query.person, query.person_number) = name_or_number(user.as_deref());
+        (query.channel, query.channel_number) = name_or_number(channel.as_deref());
         let mut operator = Operator::new(&boot.context, servidores)?;
-        if !is_released(&query) {
-            operator.require("audit_trail")?;
-        }
-        let asks_released = !operator.offers("audit_trail")?;
-        let ask =
-            |page: AuditTrail| if asks_released { operator.read(page.audit) } else { operator.read(page) };
+        let ask = |page| operator.read(page);
         let events = newest(query, limit.map_or(usize::MAX, NonZeroUsize::get), ask)?;
         let text = if json { format!("{:#}", json!({ "events": events })) } else { table(&events) };
         print_line(stdout(), text.trim_end());
@@ -98,36 +90,19 @@ pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
     })
 }
 
-/// Whether `audit` can answer it, which is all that a chat has before its upgrade is finished.
-fn is_released(query: &AuditTrail) -> bool {
-    let has_number = query.actor_number.or(query.person_number).or(query.channel_number).is_some();
-    !has_number && query.audit.action.as_ref().is_none_or(|it| it.parse::<AuditAction>().is_ok())
-}
-
-fn unnumbered(event: AuditEvent) -> TrailEvent {
-    let mut wrapped = TrailEvent::default();
-    wrapped.event = event;
-    wrapped
-}
-
 fn newest(
-    mut query: AuditTrail,
+    mut query: query::Audit,
     most: usize,
-    mut ask: impl FnMut(AuditTrail) -> Result<Result<QueryReply, Refusal>, Failure>,
-) -> Result<Vec<TrailEvent>, Failure> {
+    mut ask: impl FnMut(query::Audit) -> Result<Result<QueryReply, Refusal>, Failure>,
+) -> Result<Vec<AuditEvent>, Failure> {
     let mut events = Vec::new();
     while events.len() < most {
-        query.audit.limit = Limit::new(most - events.len());
-        match (ask(query.clone())?, &mut query.audit.channel) {
-            (Ok(QueryReply::AuditTrail(page)), _) => {
+        query.limit = Limit::new(most - events.len());
+        match (ask(query.clone())?, &mut query.channel) {
+            (Ok(QueryReply::Audit(page)), _) => {
                 events.extend(page.events);
                 let Some(next) = page.next else { break };
-                query.audit.before = Some(next);
-            }
-            (Ok(QueryReply::Audit(page)), _) => {
-                events.extend(page.events.into_iter().map(unnumbered));
-                let Some(next) = page.next else { break };
-                query.audit.before = Some(next);
+                query.before = Some(next);
             }
             (Ok(_), _) => return Err(unexpected()),
             // People type the `#` that is shown before every channel, but a name may also begin with one.
@@ -136,8 +111,7 @@ fn newest(
                 *channel = channel.display().strip_prefix('#').ok_or_else(unknown)?.into();
             }
             (Err(refusal), _) => {
-                let names: Vec<_> =
-                    query.audit.actor.iter().chain(&query.audit.person).map(NameRef::display).collect();
+                let names: Vec<_> = query.actor.iter().chain(&query.person).map(NameRef::display).collect();
                 return Err(Failure::failed(about_account(&names.join(" or "), refusal)));
             }
         }
@@ -153,43 +127,41 @@ fn export_details(export: &ExportDetails) -> String {
     details.join(", ")
 }
 
-fn table(events: &[TrailEvent]) -> String {
+fn table(events: &[AuditEvent]) -> String {
     let deleted = |number: Option<Index>| number.map(|number| format!("{DELETED}{number}"));
-    let row =
-        |TrailEvent {
-             event, by_number, user_number, channel_number, other, place, email, export, ..
-         }: &TrailEvent| {
-            let actor = deleted(*by_number).or_else(|| event.by.clone());
-            let user = deleted(*user_number).or_else(|| event.user.clone());
-            // The number is that of the first deleted channel.
-            let mut numbered = deleted(*channel_number);
-            // No name has a colon, so nobody can pass for an operator.
-            let by = match event.source {
-                AuditSource::Person => actor.as_deref().unwrap_or_default(),
-                AuditSource::Operator => ":operator",
-                AuditSource::Provider => ":provider",
-                AuditSource::Chat => ":chat",
-            };
-            let channel = |name: &String| {
-                let shown = if name.is_empty() { numbered.take() } else { Some(name.clone()) };
-                shown.map_or_else(|| "a deleted channel".to_owned(), |it| format!("#{it}"))
-            };
-            let details = [
-                other.as_ref().map(|other| format!("and {other}")),
-                email.clone(),
-                export.as_ref().map(export_details),
-                place.as_deref().map(crate::status::place_name),
-                event.days.map(|days| if days == 0 { "off".to_owned() } else { format!("{days} day(s)") }),
-                event.until.as_ref().map(|until| format!("until {until}")),
-                event.id.map(|id| format!("id {id}")),
-                event.server.clone(),
-                event.version.map(|version| format!("version {version}")),
-            ];
-            let details: Vec<_> =
-                event.channels.iter().map(channel).chain(details.into_iter().flatten()).collect();
-            [&event.timestamp, by, &event.action, user.as_deref().unwrap_or("-"), &details.join(", ")]
-                .map(str::to_owned)
+    let row = |event: &AuditEvent| {
+        let AuditEvent { by_number, user_number, channel_number, other, place, email, export, .. } = event;
+        let actor = deleted(*by_number).or_else(|| event.by.clone());
+        let user = deleted(*user_number).or_else(|| event.user.clone());
+        // The number is that of the first deleted channel.
+        let mut numbered = deleted(*channel_number);
+        // No name has a colon, so nobody can pass for an operator.
+        let by = match event.source {
+            AuditSource::Person => actor.as_deref().unwrap_or_default(),
+            AuditSource::Operator => ":operator",
+            AuditSource::Provider => ":provider",
+            AuditSource::Chat => ":chat",
         };
+        let channel = |name: &String| {
+            let shown = if name.is_empty() { numbered.take() } else { Some(name.clone()) };
+            shown.map_or_else(|| "a deleted channel".to_owned(), |it| format!("#{it}"))
+        };
+        let details = [
+            other.as_ref().map(|other| format!("and {other}")),
+            email.clone(),
+            export.as_ref().map(export_details),
+            place.as_deref().map(crate::status::place_name),
+            event.days.map(|days| if days == 0 { "off".to_owned() } else { format!("{days} day(s)") }),
+            event.until.as_ref().map(|until| format!("until {until}")),
+            event.id.map(|id| format!("id {id}")),
+            event.server.clone(),
+            event.version.map(|version| format!("version {version}")),
+        ];
+        let details: Vec<_> =
+            event.channels.iter().map(channel).chain(details.into_iter().flatten()).collect();
+        [&event.timestamp, by, &event.action, user.as_deref().unwrap_or("-"), &details.join(", ")]
+            .map(str::to_owned)
+    };
     let head = ["TIME", "BY", "ACTION", "USER", "DETAILS"].map(str::to_owned);
     columns([head].into_iter().chain(events.iter().map(row)))
 }
@@ -202,7 +174,7 @@ mod tests {
 
     #[test]
     fn an_empty_page_is_not_the_end() {
-        let ask = |AuditTrail { audit: query, .. }| {
+        let ask = |query: query::Audit| {
             let (found, next) = match query.before {
                 None => (2, Some(9)),
                 Some(9) => (0, Some(4)),
@@ -211,7 +183,7 @@ mod tests {
             let events = vec![AuditEvent::default(); query.limit.get().min(found)];
             Ok(Ok(QueryReply::Audit(Box::new(AuditPage { events, next }))))
         };
-        let count = |most| newest(AuditTrail::default(), most, ask).expect("all pages come").len();
+        let count = |most| newest(query::Audit::default(), most, ask).expect("all pages come").len();
         assert_eq!([1, 3, usize::MAX].map(count), [1, 3, 4]);
     }
 }

@@ -36,7 +36,6 @@ pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
 fn accept(boot: Boot<ClockSettings>) -> Result<(), Failure> {
     let ClockSettings { action: Action::Accept, servidores } = boot.settings;
     let mut operator = Operator::new(&boot.context, servidores)?;
-    operator.require(AcceptClock::WIRE_NAME)?;
     operator.write(AcceptClock::default().into(), |_| None)?;
     println!("The chat goes by the servidores' clocks now, and nothing waits for them.");
     Ok(())

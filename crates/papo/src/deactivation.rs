@@ -78,9 +78,6 @@ pub(crate) fn reactivate(arguments: Vec<OsString>) -> ExitCode {
 
 /// Says what becomes of each other active account that may be the same person's.
 fn twins(operator: &mut Operator, name: &str) -> Result<Vec<String>, Failure> {
-    if !operator.offers("doubles")? {
-        return Ok(Vec::new());
-    }
     let pairs = doubles::read(operator, Some(name))?.doubles;
     if pairs.is_empty() {
         return Ok(Vec::new());

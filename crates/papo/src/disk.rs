@@ -65,7 +65,7 @@ pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
         }
         Action::Renew(Change { of: Data { data }, consent }) => {
             consent.ask_at_terminal("This disk will have no vote until a majority has taken it back, which the others must form alone.\nRenew it?")?;
-            papo_legacy::disk::convert(&data, boot.context.previous_secret().as_deref())?;
+            papo_migrate::disk::convert(&data, boot.context.previous_secret().as_deref())?;
             renew(&data)
         }
     })

@@ -10,7 +10,6 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use papo_core::chat::{FileId, LostFile};
-use papo_core::mending::SINCE_VERSION;
 use papo_service::stage::Stage;
 use papo_service::{Boot, Failure, Settings, print_line};
 use papo_transport::{HostPort, ZmqContext};
@@ -22,7 +21,6 @@ use crate::ask::Client;
 use crate::consent::Consent;
 use crate::members::Work;
 use crate::operator::{PATIENCE, Servidores};
-use crate::upgrade::FINISH;
 
 /// The time between two questions to a servidor.
 const PAUSE: Duration = Duration::from_millis(250);
@@ -108,9 +106,6 @@ fn files(boot: Boot<Files>) -> Result<(), Failure> {
         print_line(stdout(), if json { serde_json::to_string_pretty(&summary)? } else { summary.render() });
         return summary.problems.first().map_or(Ok(()), |first| Err(Failure::failed(first.clone())));
     };
-    if membership.cluster_version < SINCE_VERSION.into() {
-        return Err(Failure::failed(format!("this works once the upgrade is finished: run `{FINISH}`")));
-    }
     let files = if all { summary.lost.iter().map(|file| file.id).collect() } else { files };
     let how_many = summary::count(files.len() as u64, "lost file");
     if !files.is_empty() {

@@ -127,8 +127,7 @@ fn move_in(boot: &Boot<ImportSettings>, export: Export) -> Result<(), Failure> {
     let job = Job::new(export, moving, boot.settings.brokers.local.ports().web(), *check, scope.no_files)?;
     let first_answer = if *check { PATIENCE.min(*timeout) } else { *timeout };
     match connect(boot, first_answer).and_then(|mut chat| cluster_version(&mut chat)) {
-        Ok(3..) => job.run(Ok(&mut connect(boot, *timeout)?)),
-        Ok(_) => Err(Failure::failed("Nothing was imported: this needs `papo upgrade finish` first")),
+        Ok(_) => job.run(Ok(&mut connect(boot, *timeout)?)),
         Err(why) if *check => job.run(Err(why)),
         Err(why) => Err(why),
     }

@@ -62,8 +62,6 @@ pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
 }
 
 fn revoke(operator: &mut Operator, id: u64) -> Result<String, Failure> {
-    // The operation is older, but took no operator's request.
-    operator.require("named_invitations")?;
     operator.write(RevokeInvitation { id }.into(), |refusal| {
         (refusal == Refusal::NoSuchInvitation)
             .then(|| "there is no such invitation; `papo invitations` lists those that work".to_owned())

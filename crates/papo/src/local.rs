@@ -206,7 +206,7 @@ fn local(boot: Boot<Local>) -> Result<(), Failure> {
     system.check(!settings.no_client)?;
     let disks: Vec<_> = (1..=found).map(|number| home.path().join(servidor_name(number))).collect();
     disks::refuse_emptied(&disks)?;
-    papo_legacy::disk::convert_all(home.path(), &disks)?;
+    papo_migrate::disk::convert_all(home.path(), &disks)?;
 
     let screen = Screen::new(!settings.no_client);
     let mut supervisor = Supervisor::start(&home, system.services(), settings.grace)?;
@@ -244,7 +244,6 @@ fn local(boot: Boot<Local>) -> Result<(), Failure> {
 fn save_markers(context: &ZmqContext, broker: SocketAddr) {
     let reply = Client::new(context, &[broker.into()], MARKERS_LIMIT)
         .and_then(|mut client| client.ask(&Request::new(Body::read(SaveMarkersNow {}))));
-    // A chat whose upgrade is unfinished has no markers, and refuses.
     if let Err(failure) = reply {
         tracing::debug!("read markers were not saved: {failure}");
     }

@@ -66,13 +66,6 @@ fn end_sessions(operator: &mut Operator, name: &str) -> Result<(), Failure> {
     })?;
     print_line(stdout(), format_args!("All sessions, tokens and pushes of {name} have ended."));
     print_line(stderr(), "A password still works. If a thief may know it, reset it with `papo invite NAME`.");
-    if !operator.offers("review")? {
-        print_line(
-            stderr(),
-            "No address or login was suspended. Run this again after `papo upgrade finish`.",
-        );
-        return Ok(());
-    }
     let page = review::read_page(operator, name, 0)?;
     if page.total > 0 {
         print_line(stderr(), format_args!("\n{}\n", review::table(&page.items).trim_end()));

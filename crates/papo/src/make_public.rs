@@ -38,7 +38,6 @@ fn make_public(boot: Boot<MakePublicSettings>) -> Result<(), Failure> {
     let MakePublicSettings { channel, yes, servidores } = boot.settings;
     let shown = format!("#{}", channel.strip_prefix('#').unwrap_or(&channel));
     let mut operator = Operator::new(&boot.context, servidores)?;
-    operator.require(MakePublic::WIRE_NAME)?;
     eprintln!(
         "Everybody in this chat will be able to read and search the whole history of {shown}, with its files.\n\
          That includes bots, people who were removed from it, and everybody who registers later. In mode `open`,\n\

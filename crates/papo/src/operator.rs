@@ -4,7 +4,7 @@ use std::time::{Duration, Instant};
 
 use papo_core::chat::operation::OperationReply;
 use papo_core::chat::query::{Query, QueryReply};
-use papo_core::chat::{Operation, Refusal};
+use papo_core::chat::{OLDEST_SERVED_VERSION, Operation, Refusal};
 use papo_core::log::Index;
 use papo_service::{Failure, LocalChat};
 use papo_transport::{HostPort, ZmqContext};
@@ -86,13 +86,12 @@ impl Operator {
     /// Returns the reply to a query whose refusal needs no explanation.
     pub(crate) fn get(&mut self, query: impl Into<Query>) -> Result<QueryReply, Failure> {
         let query = query.into();
-        self.require(Service::of_query(&query).as_str())?;
+        let service = Service::of_query(&query);
+        // New servidores answer reads before the upgrade is finished, about rules that do not apply yet.
+        if service.since_version() > OLDEST_SERVED_VERSION && !self.offers(service.as_str())? {
+            return Err(unfinished());
+        }
         self.read(query)?.map_err(|refusal| Failure::failed(refusal.english()))
-    }
-
-    /// Fails until the upgrade that brings this service is finished. New servidores answer reads earlier, about rules that do not apply yet.
-    pub(crate) fn require(&mut self, service: &str) -> Result<(), Failure> {
-        self.offers(service)?.then_some(()).ok_or_else(unfinished)
     }
 
     /// Whether the chat has this service at its present cluster version.

@@ -47,7 +47,6 @@ pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
     papo_service::run_tool_from(arguments, |boot: Boot<Review>| -> Result<(), Failure> {
         let Review { name, action, json, servidores } = boot.settings;
         let mut operator = Operator::new(&boot.context, servidores)?;
-        operator.require("review")?;
         let items = read_all(&mut operator, &name)?;
         match action {
             Some(Action::Reinstate { kind, account }) => reinstate(&mut operator, &items, &kind, &account)?,

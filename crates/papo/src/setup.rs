@@ -39,12 +39,6 @@ fn setup(boot: Boot<Setup>) -> Result<(), Failure> {
     let Setup { page_url, servidores } = boot.settings;
     let start = page_url.as_deref().map(start_of_link).transpose()?;
     let mut operator = Operator::new(&boot.context, servidores)?;
-    if !operator.offers(MakeSetupLink::WIRE_NAME)? {
-        return Err(Failure::failed(
-            "setup links work once the upgrade is finished: see `papo upgrade`. \
-             Until then, `papo role NAME admin` appoints somebody who has an account, and `papo invite --admin` somebody new",
-        ));
-    }
     print_line(stdout(), link(&mut operator, start)?);
     note(format_args!("Open this link to set up the chat and become its administrator. {}", validity()));
     Ok(())

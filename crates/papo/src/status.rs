@@ -17,10 +17,10 @@ use papo_core::clock::{Lamport, WallTime};
 use papo_core::log::Index;
 use papo_service::{Boot, Failure, LocalChat, Settings};
 pub(crate) use papo_status::place_name;
-use papo_status::{Note, OLDEST_PEER_VERSION, Place, Problem, Servidor};
+use papo_status::{Note, Place, Problem};
 use papo_transport::{HostPort, KEYS_REMEDY, ZmqContext};
 use papo_wire::names;
-use papo_wire::reply::{Answer, Reason, Role, Status, StatusDetails};
+use papo_wire::reply::{Answer, Reason, Role, Status};
 use papo_wire::request::{Body, Request};
 use serde::Serialize;
 use uuid::Uuid;
@@ -28,7 +28,7 @@ use uuid::Uuid;
 use self::archive::Archiving;
 use self::findings::Finding;
 use crate::ask::{Client, hint, resolve};
-use crate::upgrade::FINISH;
+use crate::upgrade::{self, FINISH};
 use crate::{members, operator};
 
 /// Shows which servidores are alive, which one coordinates, how far each has applied the log, and their clocks and disks
@@ -79,7 +79,7 @@ impl Settings for StatusSettings {
 
 /// The interval at which `--write` checks whether every servidor has applied the write.
 const PAUSE: Duration = Duration::from_millis(100);
-/// How long the list of places waits for a further servidor.
+/// How long to wait for a further servidor, once one has answered.
 const PEER_PATIENCE: Duration = Duration::from_secs(2);
 
 /// The collected status of the system.
@@ -99,7 +99,7 @@ struct Overview {
     servidores: Vec<Row>,
     #[serde(flatten)]
     archiving: Archiving,
-    /// The requests that failed and why, the keys that are refused, and a release that is too old.
+    /// The requests that failed and why, the keys that are refused, and a release or a cluster version that is too old.
     problems: Vec<String>,
     /// What makes `--check` fail.
     needs_operator: Vec<Finding<Problem>>,
@@ -141,7 +141,7 @@ fn show(boot: Boot<StatusSettings>) -> Result<(), Failure> {
     }
     if settings.json {
         // As a value first: a servidor's own report repeats its name, and JSON should have it once.
-        println!("{:#}", papo_legacy::output::status_json(serde_json::to_value(&overview)?));
+        println!("{:#}", serde_json::to_value(&overview)?);
     } else {
         print!("{}", table::render(&overview, SystemTime::now()));
     }
@@ -236,7 +236,7 @@ fn write(context: &ZmqContext, settings: &StatusSettings) -> Result<Index, Failu
 
 fn look(context: &ZmqContext, settings: &StatusSettings) -> Overview {
     let mut found = StatusSearch { founders: settings.genesis.clone(), ..StatusSearch::default() };
-    found.take(ask_with_details(context, &settings.brokers(), settings.timeout));
+    found.take(ask_one(context, &settings.brokers(), settings.timeout));
     found.ask_all(context, &settings.servidor, settings.timeout);
     if found.answered.is_empty() {
         // A name may stand for several servidores, and the time was up before a second one was tried.
@@ -266,7 +266,7 @@ fn look(context: &ZmqContext, settings: &StatusSettings) -> Overview {
 /// The places of the archive, as these servidores and their peers know them.
 pub(crate) fn places(context: &ZmqContext, servidores: &[HostPort]) -> Result<Vec<Place>, Failure> {
     let mut found = StatusSearch::default();
-    found.take(Ok(ask_with_details(context, servidores, operator::PATIENCE)?));
+    found.take(Ok(ask_one(context, servidores, operator::PATIENCE)?));
     found.ask_peers(context, PEER_PATIENCE);
     Ok(found.overview().archiving.archives)
 }
@@ -275,7 +275,6 @@ pub(crate) fn places(context: &ZmqContext, servidores: &[HostPort]) -> Result<Ve
 #[derive(Default)]
 struct StatusSearch {
     answered: BTreeMap<String, Status>,
-    details: BTreeMap<String, StatusDetails>,
     founders: Vec<String>,
     asked: Vec<HostPort>,
     /// The addresses that have refused the keys of this command.
@@ -287,9 +286,8 @@ struct StatusSearch {
 
 impl StatusSearch {
     fn ask_all(&mut self, context: &ZmqContext, servidores: &[HostPort], timeout: Duration) {
-        let answers = in_parallel(servidores, |at| {
-            (at.clone(), ask_with_details(context, std::slice::from_ref(at), timeout))
-        });
+        let answers =
+            in_parallel(servidores, |at| (at.clone(), ask_one(context, std::slice::from_ref(at), timeout)));
         for (at, answer) in answers {
             self.take(answer);
             self.asked.push(at);
@@ -303,12 +301,9 @@ impl StatusSearch {
         }
     }
 
-    fn take(&mut self, answer: Result<(Status, Option<StatusDetails>), Failure>) {
+    fn take(&mut self, answer: Result<Status, Failure>) {
         match answer {
-            Ok((status, details)) => {
-                self.details.extend(details.map(|details| (status.name.clone(), details)));
-                self.answered.insert(status.name.clone(), status);
-            }
+            Ok(status) => _ = self.answered.insert(status.name.clone(), status),
             Err(failure) => self.problems.push(failure.to_string()),
         }
     }
@@ -360,30 +355,28 @@ impl StatusSearch {
         let builds = self.answered.values().map(|status| (status.supported_version, status.release.clone()));
         let (supported_version, release) = builds.max().unwrap_or_default();
         let mut refusals = self.refusals();
-        let is_too_old = |status: &&Status| (1..OLDEST_PEER_VERSION).contains(&status.supported_version);
-        let too_old =
-            self.answered.values().find(is_too_old).map(|status| papo_status::too_old(&status.name));
-        let answers: Vec<_> =
-            self.answered.iter().map(|(name, it)| Servidor::new(it, self.details.get(name))).collect();
+        let builds = statuses.iter().map(|status| (status.name.as_str(), status.supported_version));
+        let too_old = upgrade::too_old(cluster_version, builds);
         let missing: Vec<_> =
             names.iter().map(String::as_str).filter(|name| !self.answered.contains_key(*name)).collect();
-        if self.key_problem.is_some() || papo_status::lacks_key(&answers) {
+        if self.key_problem.is_some() || papo_status::lacks_key(&statuses) {
             // Servidores ignore strangers, so these requests were bound to fail.
             self.problems.clear();
             refusals.clear();
         }
         let judged =
-            self.key_problem.map_or_else(|| papo_status::judge(&answers, &missing), |only| vec![only]);
+            self.key_problem.map_or_else(|| papo_status::judge(&statuses, &missing), |only| vec![only]);
         let needs_operator = judged.into_iter().map(Finding::from).collect();
-        let notes = papo_status::notes(&answers, papo_service::wall_time());
+        let notes = papo_status::notes(&statuses, papo_service::wall_time());
         let notes = notes.into_iter().map(Finding::from).collect();
-        let gateways = papo_status::running_gateways(&answers);
-        let archiving = Archiving::of(&answers);
+        let gateways = papo_status::running_gateways(&statuses);
+        let archiving = Archiving::of(&statuses);
         let mut answered = self.answered;
         let servidores: Vec<Row> = names
             .into_iter()
             .map(|name| {
-                let status = answered.remove(&name);
+                // The findings have what the details say.
+                let status = answered.remove(&name).map(|status| Status { details: None, ..status });
                 Row { name, answered: status.is_some(), status }
             })
             .collect();
@@ -426,25 +419,29 @@ pub(crate) fn ask_each(
     in_parallel(addresses.into_iter().map(HostPort::from), ask).into_iter().flatten().collect()
 }
 
-pub(crate) fn ask_one(context: &ZmqContext, at: &[HostPort], timeout: Duration) -> Result<Status, Failure> {
-    ask_with_details(context, at, timeout).map(|(status, _)| status)
+/// The answers of every address of these names, and of the servidores that those know.
+pub(crate) fn ask_with_peers(context: &ZmqContext, names: &[HostPort], timeout: Duration) -> Vec<Status> {
+    let mut found = StatusSearch::default();
+    for (at, status) in ask_each(context, names, timeout) {
+        found.take(Ok(status));
+        found.asked.push(at);
+    }
+    found.ask_peers(context, PEER_PATIENCE);
+    found.answered.into_values().collect()
 }
 
-fn ask_with_details(
-    context: &ZmqContext,
-    at: &[HostPort],
-    timeout: Duration,
-) -> Result<(Status, Option<StatusDetails>), Failure> {
-    let mut client = Client::new(context, at, timeout)?;
-    let status = match client.ask(&Request::new(Body::Status))? {
-        // Release 0.1.0 does not report these keys.
-        Answer::Status(status) if status.supported_version == 0 => {
-            Status { cluster_version: 1, supported_version: 1, release: status.version.clone(), ..*status }
-        }
-        Answer::Status(status) => *status,
-        _ => return Err(Failure::failed("unexpected answer")),
-    };
-    Ok((status, client.into_details()))
+pub(crate) fn ask_one(context: &ZmqContext, at: &[HostPort], timeout: Duration) -> Result<Status, Failure> {
+    match Client::new(context, at, timeout)?.ask(&Request::new(Body::Status))? {
+        // Release 0.1.0 does not report these keys, and must be named as too old.
+        Answer::Status(status) if status.supported_version == 0 => Ok(Status {
+            cluster_version: 1,
+            supported_version: 1,
+            release: status.version.clone(),
+            ..*status
+        }),
+        Answer::Status(status) => Ok(*status),
+        _ => Err(Failure::failed("unexpected answer")),
+    }
 }
 
 #[cfg(test)]

@@ -182,11 +182,8 @@ pub(crate) fn revoke(arguments: Vec<OsString>) -> ExitCode {
     })
 }
 
-/// Returns the tokens that only read or are paused. A chat has none until its upgrade is finished.
+/// Returns the tokens that only read or are paused.
 fn read_tokens(operator: &mut Operator) -> Result<ReadTokenList, Failure> {
-    if !operator.offers("read_tokens")? {
-        return Ok(ReadTokenList::default());
-    }
     let QueryReply::ReadTokens(list) = operator.get(ReadTokens::default())? else { return Err(unexpected()) };
     Ok(*list)
 }

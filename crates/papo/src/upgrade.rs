@@ -5,8 +5,9 @@ use std::io::{stderr, stdout};
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
-use papo_core::chat::CLUSTER_VERSION;
+use papo_core::chat::{CLUSTER_VERSION, OLDEST_SERVED_VERSION};
 use papo_service::{Boot, Failure, Settings, columns, print_line};
+use papo_status::OLDEST_PEER_VERSION;
 use papo_transport::{HostPort, ZmqContext};
 use papo_wire::admin::{MemberStatus, Membership};
 use serde::Serialize;
@@ -27,7 +28,7 @@ const APPLY_TIMEOUT: Duration = Duration::from_secs(3);
 /// Until an upgrade is finished, the release just before this one can run on the same disks again, and new features are off.
 /// It asks a servidor (port 5570, or 5580 and so on with `papo local`), never a broker.
 ///
-/// Exit codes: 0 shown or finished, 1 failed, 64 usage, 78 configuration.
+/// Exit codes: 0 shown, finished or checked, 1 failed, 64 usage, 78 configuration.
 #[derive(clap::Parser)]
 #[command(name = "papo upgrade", version)]
 pub(crate) struct Upgrade {
@@ -38,7 +39,7 @@ pub(crate) struct Upgrade {
     /// Print JSON instead of a table
     #[arg(long, global = true)]
     json: bool,
-    /// Timeout for the whole command [default: 5s to show, 60s to finish]
+    /// Timeout for the whole command [default: 5s to show or check, 60s to finish]
     #[arg(long, value_name = "TIME", value_parser = papo_service::duration, global = true)]
     timeout: Option<Duration>,
 }
@@ -48,7 +49,12 @@ enum Action {
     /// Turn on the new features. After this there is no rollback
     ///
     /// Replace all brokers, proxies and gateways first. It waits until every servidor runs the new release. If the upgrade is finished already, it changes nothing.
+    /// A chat that is too old for this release goes to the newest version that all its servidores support.
     Finish,
+    /// Fail if the running chat is too old for this release, because an earlier upgrade is not finished
+    ///
+    /// Run it before you replace the first servidor. It passes if no servidor answers.
+    Check,
 }
 
 impl Settings for Upgrade {
@@ -78,21 +84,37 @@ struct Servidor {
     supported_version: u32,
 }
 
-/// Explains an unfinished upgrade, if there is one. `finish` is the command to suggest.
+/// Explains an unfinished upgrade of a chat that is served, if there is one. `finish` is the command to suggest.
 pub(crate) fn notice(in_force: u32, supported: u32, finish: &str) -> Option<String> {
-    // The cluster version does not show which release ran last, because an earlier upgrade may be unfinished too.
-    let way_back = if in_force + 1 == supported {
-        "To roll back, start the release before this one on the same disks (docs/operating/upgrading.md)."
-    } else {
-        "Only a backup leads back, unless you came from the release just before this one (docs/operating/upgrading.md#roll-back)."
-    };
-    (1..supported).contains(&in_force).then(|| {
+    (OLDEST_SERVED_VERSION..supported).contains(&in_force).then(|| {
         format!(
             "The upgrade is not finished: the cluster has version {in_force}, and the features of version {supported} are off.\n\
              To finish it for good, once every servidor runs the new release: {finish}\n\
-             {way_back}"
+             To roll back, start the release before this one on the same disks (docs/operating/upgrading.md)."
         )
     })
+}
+
+fn is_unserved(in_force: u32) -> bool {
+    (1..OLDEST_SERVED_VERSION).contains(&in_force)
+}
+
+/// Explains why this release does not serve a chat, if its cluster version or a servidor is too old. `builds` has the name of each
+/// running servidor, and the version that it supports.
+pub(crate) fn too_old<'a>(in_force: u32, builds: impl Iterator<Item = (&'a str, u32)>) -> Option<String> {
+    let (name, supported) = builds.filter(|(_, version)| *version > 0).min_by_key(|(_, version)| *version)?;
+    if supported < OLDEST_PEER_VERSION {
+        Some(papo_status::too_old(name))
+    } else if !is_unserved(in_force) {
+        None
+    } else if supported < CLUSTER_VERSION {
+        Some(papo_status::unfinished(in_force))
+    } else {
+        Some(format!(
+            "the chat has cluster version {in_force}, and this release serves only from version {OLDEST_SERVED_VERSION} on. \
+             The servidores raise it by themselves, once a majority of them runs and has elected a coordinator."
+        ))
+    }
 }
 
 pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
@@ -101,23 +123,49 @@ pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
 
 fn upgrade(boot: Boot<Upgrade>) -> Result<(), Failure> {
     let Upgrade { action, servidores, json, timeout } = boot.settings;
-    let timeout = timeout.unwrap_or(Duration::from_secs(if action.is_some() { 60 } else { 5 }));
-    let mut work = Work::new(boot.context.clone(), &servidores.addresses(), timeout)?;
+    let is_finish = matches!(action, Some(Action::Finish));
+    let timeout = timeout.unwrap_or(Duration::from_secs(if is_finish { 60 } else { 5 }));
+    let addresses = servidores.addresses();
+    let work = || Work::new(boot.context.clone(), &addresses, timeout);
     let report = match action {
-        Some(Action::Finish) => finish(&boot.context, &mut work)?,
-        None => Report::collect(&boot.context, &work.look()?),
+        Some(Action::Check) => return check(&boot.context, &addresses, timeout),
+        Some(Action::Finish) => finish(&boot.context, &mut work()?)?,
+        None => Report::collect(&boot.context, &work()?.look()?),
     };
     print_line(stdout(), if json { serde_json::to_string_pretty(&report)? } else { report.render() });
+    Ok(())
+}
+
+/// A stopped chat passes, because its first coordinator raises the version.
+fn check(context: &ZmqContext, addresses: &[HostPort], timeout: Duration) -> Result<(), Failure> {
+    let answers = status::ask_with_peers(context, addresses, timeout);
+    let Some(in_force) = answers.iter().map(|status| status.cluster_version).max() else {
+        print_line(stderr(), "No servidor answered, so nothing was checked.");
+        return Ok(());
+    };
+    let builds = answers.iter().map(|status| (status.name.as_str(), status.supported_version));
+    if let Some(explanation) = too_old(in_force, builds) {
+        return Err(Failure::failed(explanation));
+    }
+    print_line(
+        stderr(),
+        format_args!("The chat has cluster version {in_force}, so this release can join it."),
+    );
     Ok(())
 }
 
 fn finish(context: &ZmqContext, work: &mut Work) -> Result<Report, Failure> {
     let mut printed = String::new();
     let mut in_force_since = None;
+    let mut earlier_target = None;
     loop {
         let report = Report::collect(context, &work.look()?);
+        if is_unserved(report.cluster_version) {
+            // No servidor can be replaced before the earlier upgrade is finished, so that one is meant.
+            earlier_target = Some(report.supported_by_all().max(OLDEST_SERVED_VERSION));
+        }
         // A rollout may start this program before it has replaced the first servidor.
-        let target = report.supported_version.max(CLUSTER_VERSION);
+        let target = earlier_target.unwrap_or_else(|| report.supported_version.max(CLUSTER_VERSION));
         if report.cluster_version >= target {
             let is_applied =
                 !report.servidores.iter().any(|servidor| (1..target).contains(&servidor.cluster_version));
@@ -141,7 +189,7 @@ fn finish(context: &ZmqContext, work: &mut Work) -> Result<Report, Failure> {
 }
 
 impl Servidor {
-    /// Asks the servidor itself, since a coordinator of release 0.1.0 reports no versions of others.
+    /// Asks the servidor itself, since only it knows its release and the version that it has applied.
     fn ask(context: &ZmqContext, member: &MemberStatus) -> Self {
         let address = member.address.parse::<HostPort>().ok().filter(|_| member.alive);
         let status = address.and_then(|address| status::ask_one(context, &[address], STATUS_TIMEOUT).ok());
@@ -174,6 +222,16 @@ impl Report {
         }
     }
 
+    /// The name of each running servidor, and the version that it supports.
+    fn builds(&self) -> impl Iterator<Item = (&str, u32)> {
+        let running = self.servidores.iter().filter(|servidor| servidor.alive);
+        running.map(|servidor| (servidor.name.as_str(), servidor.supported_version))
+    }
+
+    fn supported_by_all(&self) -> u32 {
+        self.builds().map(|(_, version)| version).min().unwrap_or(0)
+    }
+
     /// Names the servidores that keep the cluster from reaching that version, if any do.
     fn obstacles(&self, target: u32) -> Option<String> {
         let obstacle = |Servidor { name, alive, supported_version, .. }: &Servidor| {
@@ -203,7 +261,9 @@ impl Report {
                 ]
             },
         ));
-        let summary = notice(self.cluster_version, self.supported_version, FINISH).unwrap_or_else(|| match self.cluster_version {
+        let unfinished = too_old(self.cluster_version, self.builds())
+            .or_else(|| notice(self.cluster_version, self.supported_version, FINISH));
+        let summary = unfinished.unwrap_or_else(|| match self.cluster_version {
             0 => "The cluster is not founded yet.".to_owned(),
             version => format!("The cluster has version {version}, the newest that its servidores support. Nothing is left to finish."),
         });
@@ -220,33 +280,36 @@ mod tests {
             name: name.to_owned(),
             alive,
             release: String::new(),
-            cluster_version: 1,
+            cluster_version: 5,
             supported_version,
         }
     }
 
     #[test]
-    fn disks_of_an_older_release_are_promised_no_rollback() {
-        let told = |in_force| notice(in_force, CLUSTER_VERSION, FINISH).expect("it is unfinished");
-        assert!(told(CLUSTER_VERSION - 1).contains("on the same disks"));
-        assert!(told(1).contains("Only a backup") && !told(1).contains("on the same disks"));
+    fn a_chat_that_is_too_old_is_told_what_it_waits_for() {
+        let told = |in_force, supported: [u32; 2]| too_old(in_force, ["a", "b"].into_iter().zip(supported));
+        let explained = |in_force, supported| told(in_force, supported).expect("it is too old");
+        assert!(explained(4, [CLUSTER_VERSION, 5]).contains(FINISH));
+        assert!(explained(4, [CLUSTER_VERSION, 4]).starts_with("b runs a release before"));
+        assert!(explained(4, [CLUSTER_VERSION; 2]).contains("by themselves"));
+        assert_eq!([0, 5].map(|in_force| told(in_force, [CLUSTER_VERSION, 5])), [None, None]);
     }
 
     #[test]
     fn old_and_stopped_servidores_are_named_as_obstacles() {
         let report =
-            Report::new(1, vec![servidor("a", true, 2), servidor("b", true, 1), servidor("c", false, 2)]);
-        let obstacles = report.obstacles(2).expect("there are two");
+            Report::new(5, vec![servidor("a", true, 6), servidor("b", true, 5), servidor("c", false, 6)]);
+        let obstacles = report.obstacles(6).expect("there are two");
         assert!(obstacles.starts_with("b runs an earlier release; c is down"), "{obstacles}");
-        assert_eq!(Report::new(1, vec![servidor("a", true, 2)]).obstacles(2), None);
+        assert_eq!(Report::new(5, vec![servidor("a", true, 6)]).obstacles(6), None);
     }
 
     #[test]
     fn no_rollback_is_offered_once_any_servidor_has_applied_the_new_version() {
-        for (cluster_version, finished) in [(1, false), (2, true)] {
+        for (cluster_version, finished) in [(5, false), (6, true)] {
             let report = Report::new(
-                1,
-                vec![servidor("a", true, 2), Servidor { cluster_version, ..servidor("b", true, 2) }],
+                5,
+                vec![servidor("a", true, 6), Servidor { cluster_version, ..servidor("b", true, 6) }],
             );
             assert_eq!((report.finished, report.render().contains("roll back")), (finished, !finished));
         }

@@ -37,9 +37,20 @@ pub struct ProxySettings {
     #[arg(long, value_name = "N", default_value_t = 10_000)]
     #[arg(value_parser = clap::value_parser!(u32).range(1..=1_000_000))]
     pub subscriber_queue: u32,
-    /// The flags of release 3e71388.
-    #[command(flatten)]
-    pub old: papo_legacy::flags::OldProxyFlags,
+    /// A flag of release 3e71388, which is only there to refuse `strict`
+    #[arg(long, hide = true, value_parser = subscriptions)]
+    pub subscriptions: Option<String>,
+}
+
+/// Ignoring `strict` would show private messages to subscribers who could not have them before.
+fn subscriptions(rules: &str) -> Result<String, &'static str> {
+    match rules {
+        "open" => Ok(rules.to_owned()),
+        _ => Err(
+            "only `open` is left. In place of `strict`, have users set a password, which makes the topic of their private \
+             messages secret, and refuse clients without keys with `--mode strict`. Then remove this setting",
+        ),
+    }
 }
 
 impl Settings for ProxySettings {

@@ -71,13 +71,14 @@ impl Replay {
             copied = self.apply(&entry).map(drop);
             copied.is_ok()
         };
-        let committed = papo_legacy::disk::scan(log, &folder, &mut goes_on, &mut take).unwrap_or_else(|| {
-            let scanned = log.scan(1, |entry| goes_on(entry.index) && take(entry));
-            scanned
-                .and_then(|()| log.check_end())
-                .map(|()| log.committed())
-                .map_err(|error| error.to_string())
-        });
+        let committed =
+            papo_migrate::disk::scan(log, &folder, &mut goes_on, &mut take).unwrap_or_else(|| {
+                let scanned = log.scan(1, |entry| goes_on(entry.index) && take(entry));
+                scanned
+                    .and_then(|()| log.check_end())
+                    .map(|()| log.committed())
+                    .map_err(|error| error.to_string())
+            });
         copied?;
         self.report.last = self.state.last_applied();
         self.report.time = self.state.time();

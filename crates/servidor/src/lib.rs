@@ -98,9 +98,13 @@ fn serve(boot: Boot<Servidor>) -> Result<(), Failure> {
 
 fn serve_at(place: &InstanceLock, boot: Boot<Servidor>) -> Result<(), Failure> {
     let advertise = advertised(&boot.settings)?;
-    boot.settings.old.warn();
+    if boot.settings.drill_hooks == Some(true) || boot.settings.drill_listen.is_some() {
+        tracing::warn!(
+            "drill-hooks and drill-listen have no effect: drills need no port now (see --drill-cut)"
+        );
+    }
     papo_store::restrict_data(&place.data);
-    papo_legacy::disk::convert(&place.data, boot.context.previous_secret().as_deref())?;
+    papo_migrate::disk::convert(&place.data, boot.context.previous_secret().as_deref())?;
     let net = ZmqNet::inline(&boot.context)?;
     let mut server = Server::start(net, &boot, &place.name, &place.data, &advertise)?;
     boot.health.set_started();

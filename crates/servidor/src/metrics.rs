@@ -216,8 +216,16 @@ impl Metrics {
         for &why in StepDownReason::VARIANTS {
             drop(this.resignations.get_or_create(&[("reason", why.into())]));
         }
-        let renamed = [&this.elections_won, &this.leadership_transfers, &this.bad_messages, &this.unsent];
-        papo_legacy::output::servidor_metrics(metrics, &this.desired, renamed);
+        // Dashboards may use these, because `docs/operating/metrics.md` shows them.
+        metrics.register("members_wanted", "The old name of members_desired", this.desired.clone());
+        metrics.register("reigns", "The old name of elections_won", this.elections_won.clone());
+        metrics.register(
+            "handovers",
+            "The old name of leadership_transfers",
+            this.leadership_transfers.clone(),
+        );
+        metrics.register("bad_letters", "The old name of bad_messages", this.bad_messages.clone());
+        metrics.register("unsent_letters", "The old name of unsent_messages", this.unsent.clone());
         this.shows_role(Role::Starting);
         this
     }

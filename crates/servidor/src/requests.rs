@@ -288,7 +288,7 @@ impl<B> ClientRequests<B> {
                 return Err(Failure::key_required(service));
             }
             self.check_subscription(&request)?;
-            papo_legacy::sessions::exchange_on_arrival(replica.chat(), &mut request);
+            papo_migrate::sessions::exchange_on_arrival(replica.chat(), &mut request);
             Ok(request.ask(replica.chat(), replica.trusted_time(now), seen, &fallback, salt, is_online))
         });
         let client_request = match checked.map_err(|reason| Failure::new(service, reason)).flatten() {
@@ -508,9 +508,9 @@ impl<B> ClientRequests<B> {
             let details =
                 (sender >= Sender::Trusted).then(|| answers::details(now, replica, &self.live, &self.about));
             let mut status = answers::status(now, replica, &self.about, sender);
-            status.archive = details.as_ref().and_then(|details| answers::worst_archive(&status, details));
-            let reply = Reply { time, clock, index, answer: Ok(Answer::Status(Box::new(status))) };
-            reply.encode_with(details.as_ref())
+            status.details = details;
+            status.archive = answers::worst_archive(&status);
+            Reply { time, clock, index, answer: Ok(Answer::Status(Box::new(status))) }.encode()
         });
         let Ok(payload) = payload else {
             return Some(self.reply(now, replica, origin, Err(Failure::new(Service::STATUS, BUG)), None));

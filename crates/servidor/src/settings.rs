@@ -112,8 +112,12 @@ pub(crate) struct Servidor {
     /// For drills: while this file exists, drop all messages from and to the servidores that it names, one per line
     #[arg(long, value_name = "FILE")]
     pub(crate) drill_cut: Option<PathBuf>,
-    #[command(flatten)]
-    pub(crate) old: papo_legacy::flags::OldServidorFlags,
+    /// A flag of release 3e71388, which only causes a warning
+    #[arg(long, hide = true)]
+    pub(crate) drill_hooks: Option<bool>,
+    /// The same
+    #[arg(long, hide = true)]
+    pub(crate) drill_listen: Option<String>,
 }
 
 fn registration() -> impl TypedValueParser<Value = RegistrationRule> {

@@ -13,7 +13,7 @@ mod releases;
 mod report;
 mod sentences;
 
-use papo_wire::reply::{Role, Status, StatusDetails};
+use papo_wire::reply::{Role, Status};
 
 pub use elections::merge_elections;
 pub use members::{expected_names, known_peers};
@@ -25,24 +25,8 @@ pub use releases::{OLDEST_PEER_VERSION, too_old, unfinished};
 pub use report::report;
 pub use sentences::{place_name, sentence};
 
-/// The answer of one servidor.
-#[derive(Clone, Copy, Debug)]
-pub struct Servidor<'a> {
-    /// Its status.
-    pub status: &'a Status,
-    /// `None` without a key.
-    pub details: Option<&'a StatusDetails>,
-}
-
-impl<'a> Servidor<'a> {
-    /// Joins the two parts of an answer.
-    pub const fn new(status: &'a Status, details: Option<&'a StatusDetails>) -> Self {
-        Self { status, details }
-    }
-}
-
 /// The coordinator of the highest epoch, if one has answered.
-fn coordinator<'a>(servidores: &[Servidor<'a>]) -> Option<Servidor<'a>> {
-    let coordinators = servidores.iter().filter(|servidor| servidor.status.role == Role::Coordinator);
-    coordinators.max_by_key(|servidor| servidor.status.epoch).copied()
+fn coordinator<'a>(servidores: &[&'a Status]) -> Option<&'a Status> {
+    let coordinators = servidores.iter().filter(|servidor| servidor.role == Role::Coordinator);
+    coordinators.max_by_key(|servidor| servidor.epoch).copied()
 }

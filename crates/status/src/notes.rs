@@ -4,12 +4,13 @@ use std::time::Duration;
 
 use papo_core::clock::WallTime;
 use papo_service::span;
+use papo_wire::reply::Status;
 use papo_wire::timestamp;
 use serde::Serialize;
 use strum::IntoStaticStr;
 
 use crate::sentences::{log_of, one_line};
-use crate::{Servidor, coordinator, lacks_key, places, reach};
+use crate::{coordinator, lacks_key, places, reach};
 
 const ACCEPT: &str = "if the date is right, nothing needs doing, and `papo clock accept` ends the wait. Otherwise correct the \
     clock before then (docs/operating/clock.md).";
@@ -33,12 +34,12 @@ pub enum Note {
 }
 
 /// Lists the notes, the most urgent first. Waits are counted from `now`.
-pub fn notes(servidores: &[Servidor<'_>], now: WallTime) -> Vec<Note> {
+pub fn notes(servidores: &[&Status], now: WallTime) -> Vec<Note> {
     let mut notes = Vec::new();
     if servidores.is_empty() || lacks_key(servidores) {
         return notes;
     }
-    let leading = coordinator(servidores).and_then(|coordinator| coordinator.details);
+    let leading = coordinator(servidores).and_then(|coordinator| coordinator.details.as_ref());
     let clock = leading.map(|details| details.clock).unwrap_or_default();
     let after = |wait_ms| timestamp::format(now.plus(Duration::from_millis(wait_ms)));
     if clock.erasing_waits_ms > clock.due_waits_ms {
@@ -48,8 +49,8 @@ pub fn notes(servidores: &[Servidor<'_>], now: WallTime) -> Vec<Note> {
         notes.push(Note::ClockWaits { step_ms: clock.step_ms, until: after(clock.due_waits_ms) });
     }
     notes.extend(reach::notes(servidores));
-    for Servidor { status, details } in servidores {
-        let count = details.map_or(0, |details| details.panics);
+    for status in servidores {
+        let count = status.details.as_ref().map_or(0, |details| details.panics);
         notes.extend((count > 0).then(|| Note::Bugs { servidor: status.name.clone(), count }));
     }
     // Without a coordinator, those that answer may not have applied the entries that name the places.

@@ -3,11 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use papo_core::chat::MAX_PLACES;
-use papo_wire::reply::{ArchiveStatus, ArchiverReport, StatusDetails};
+use papo_wire::reply::{ArchiveStatus, ArchiverReport, Status, StatusDetails};
 use serde::Serialize;
 use strum::IntoStaticStr;
-
-use crate::Servidor;
 
 /// An archiver reports every second, unless a request of its own hangs.
 const SILENCE_MS: u64 = 10_000;
@@ -72,20 +70,20 @@ pub fn worst(places: &[Place]) -> Option<&Place> {
 }
 
 /// The places that the chat remembers or hears of, by name.
-pub fn places(servidores: &[Servidor<'_>]) -> Vec<Place> {
-    let Some(furthest) = servidores.iter().max_by_key(|it| (it.details.is_some(), it.status.applied)) else {
+pub fn places(servidores: &[&Status]) -> Vec<Place> {
+    let Some(furthest) = servidores.iter().max_by_key(|it| (it.details.is_some(), it.applied)) else {
         return Vec::new();
     };
     let nothing = StatusDetails::default();
-    let log = furthest.details.unwrap_or(&nothing);
+    let log = furthest.details.as_ref().unwrap_or(&nothing);
     let reports = merged_reports(servidores);
     // A silent archiver whose place never held anything was mistyped.
     let heard = reports.iter().filter(|report| is_live(report) || report.has_held_entries);
     let names: BTreeSet<_> = heard.map(|report| &report.place).chain(&log.places).collect();
-    let uptime_ms = servidores.iter().map(|it| it.status.uptime_ms).min().unwrap_or(0);
+    let uptime_ms = servidores.iter().map(|it| it.uptime_ms).min().unwrap_or(0);
     let place = |name: &String| {
         let remembered = log.places.contains(name);
-        let of_original = furthest.status.rehearsal && log.inherited_places.contains(name);
+        let of_original = furthest.rehearsal && log.inherited_places.contains(name);
         let (flaw, archive) = match assess(name, &reports) {
             found if of_original => (None, found.unwrap_or_default().1),
             None => (Some(Flaw::Unheard), unheard(uptime_ms)),
@@ -100,9 +98,11 @@ pub fn places(servidores: &[Servidor<'_>]) -> Vec<Place> {
 }
 
 /// One report for each archiver.
-fn merged_reports(servidores: &[Servidor<'_>]) -> Vec<ArchiverReport> {
+fn merged_reports(servidores: &[&Status]) -> Vec<ArchiverReport> {
     let mut merged = BTreeMap::new();
-    for report in servidores.iter().filter_map(|it| it.details).flat_map(|details| &details.archivers) {
+    for report in
+        servidores.iter().filter_map(|it| it.details.as_ref()).flat_map(|details| &details.archivers)
+    {
         let known = merged.entry((report.place.clone(), report.archiver)).or_insert_with(|| report.clone());
         known.known_ms = known.known_ms.max(report.known_ms);
         known.has_caught_up |= report.has_caught_up;

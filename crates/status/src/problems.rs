@@ -4,12 +4,10 @@ use papo_wire::reply::{Role, Status};
 use serde::Serialize;
 use strum::IntoStaticStr;
 
-use crate::{Flaw, Servidor, coordinator, places, reach};
+use crate::{Flaw, OLDEST_PEER_VERSION, coordinator, places, reach};
 
 /// The same limit as that of the alert `PapoDiskFillsUp`.
 const LEAST_FREE_PERCENT: u128 = 15;
-/// Builds that support this cluster version send details to everybody with a key.
-const DETAILS_VERSION: u32 = 4;
 /// Timestamps may be this far ahead of the machines' clocks.
 const MOST_AHEAD_MS: u64 = 60_000;
 
@@ -119,15 +117,15 @@ impl Problem {
 }
 
 /// Whether the servidores have answered as they answer strangers.
-pub fn lacks_key(servidores: &[Servidor<'_>]) -> bool {
+pub fn lacks_key(servidores: &[&Status]) -> bool {
     servidores
         .iter()
-        .any(|servidor| servidor.details.is_none() && servidor.status.supported_version >= DETAILS_VERSION)
+        .any(|servidor| servidor.details.is_none() && servidor.supported_version >= OLDEST_PEER_VERSION)
 }
 
 /// Lists what needs an operator, the first cause first. `missing` names the servidores that should have answered too.
-pub fn judge(servidores: &[Servidor<'_>], missing: &[&str]) -> Vec<Problem> {
-    let Some(furthest) = servidores.iter().max_by_key(|it| it.status.applied) else {
+pub fn judge(servidores: &[&Status], missing: &[&str]) -> Vec<Problem> {
+    let Some(furthest) = servidores.iter().max_by_key(|it| it.applied) else {
         return vec![Problem::NoAnswer];
     };
     if lacks_key(servidores) {
@@ -143,27 +141,31 @@ pub fn judge(servidores: &[Servidor<'_>], missing: &[&str]) -> Vec<Problem> {
     }
     problems.extend(reach::problems(servidores));
     problems.extend(missing.iter().map(|name| Problem::Missing { servidor: (*name).to_owned() }));
-    for (position, Servidor { status, .. }) in servidores.iter().enumerate() {
-        if let Some(other) = servidores[..position].iter().find(|it| have_diverged(status, it.status)) {
-            problems
-                .push(Problem::Diverged { servidor: status.name.clone(), other: other.status.name.clone() });
+    for (position, status) in servidores.iter().enumerate() {
+        if let Some(other) = servidores[..position].iter().find(|it| have_diverged(status, it)) {
+            problems.push(Problem::Diverged { servidor: status.name.clone(), other: other.name.clone() });
         }
     }
     // Without its folder, a servidor is not ready and misses its files.
-    let with_folder =
-        || servidores.iter().filter(|servidor| servidor.details.is_none_or(|details| !details.folder_gone));
+    let with_folder = || {
+        servidores
+            .iter()
+            .copied()
+            .filter(|servidor| servidor.details.as_ref().is_none_or(|details| !details.folder_gone))
+    };
     for servidor in with_folder() {
         problems.extend(disk_problem(servidor));
         problems.extend(cluster_problem(servidor, servidores, has_coordinator));
     }
     problems.extend(lost_files(with_folder()));
     problems.extend(with_folder().flat_map(copy_problems));
-    let ahead_ms =
-        coordinator.and_then(|servidor| servidor.details).map_or(0, |details| details.clock.ahead_ms);
+    let ahead_ms = coordinator
+        .and_then(|servidor| servidor.details.as_ref())
+        .map_or(0, |details| details.clock.ahead_ms);
     if ahead_ms > MOST_AHEAD_MS {
         problems.push(Problem::ClockAhead { ahead_ms });
     }
-    if furthest.status.rehearsal {
+    if furthest.rehearsal {
         problems.push(Problem::Rehearsal);
     }
     // Without a coordinator, every archiver waits or goes unheard.
@@ -176,33 +178,35 @@ pub fn judge(servidores: &[Servidor<'_>], missing: &[&str]) -> Vec<Problem> {
             behind_ms: place.archive.behind_ms,
         })
     }));
-    let mail = servidores.iter().find_map(|it| it.details?.mail_problem.clone());
+    let mail = servidores.iter().find_map(|it| it.details.as_ref()?.mail_problem.clone());
     problems.extend(mail.map(|reason| Problem::Mail { reason }));
-    let calls = coordinator.and_then(|servidor| servidor.details?.calls_problem.clone());
+    let calls = coordinator.and_then(|servidor| servidor.details.as_ref()?.calls_problem.clone());
     problems.extend(calls.map(|reason| Problem::Calls { reason }));
     problems.sort_by_key(Problem::urgency);
     problems
 }
 
-fn folder_problem(&Servidor { status, details }: &Servidor<'_>, has_coordinator: bool) -> Option<Problem> {
+fn folder_problem(status: &Status, has_coordinator: bool) -> Option<Problem> {
     let servidor = status.name.clone();
-    if details?.folder_gone {
+    if status.details.as_ref()?.folder_gone {
         return Some(Problem::FolderGone { servidor });
     }
-    (details?.set_aside && !has_coordinator).then_some(Problem::SetAside { servidor })
+    (status.details.as_ref()?.set_aside && !has_coordinator).then_some(Problem::SetAside { servidor })
 }
 
 /// Each servidor finds the same lost files, at its own pace.
-fn lost_files<'a>(servidores: impl Iterator<Item = &'a Servidor<'a>>) -> Option<Problem> {
-    let health =
-        &servidores.filter_map(|servidor| servidor.details).max_by_key(|details| details.files.lost)?.files;
+fn lost_files<'a>(servidores: impl Iterator<Item = &'a Status>) -> Option<Problem> {
+    let health = &servidores
+        .filter_map(|servidor| servidor.details.as_ref())
+        .max_by_key(|details| details.files.lost)?
+        .files;
     let files = health.lost_files.iter().map(ToString::to_string).collect();
     (health.lost > 0).then_some(Problem::FilesLost { count: health.lost, files })
 }
 
-fn copy_problems(&Servidor { status, details }: &Servidor<'_>) -> Vec<Problem> {
+fn copy_problems(status: &Status) -> Vec<Problem> {
     let mut problems = Vec::new();
-    let Some(files) = details.map(|details| &details.files) else { return problems };
+    let Some(files) = status.details.as_ref().map(|details| &details.files) else { return problems };
     if files.unmended > 0 {
         problems.push(Problem::FilesUnmended { servidor: status.name.clone(), count: files.unmended });
     }
@@ -220,9 +224,9 @@ fn have_diverged(one: &Status, other: &Status) -> bool {
     are_founded && one.cluster != other.cluster || one.applied == other.applied && one.digest != other.digest
 }
 
-fn disk_problem(&Servidor { status, details }: &Servidor<'_>) -> Option<Problem> {
+fn disk_problem(status: &Status) -> Option<Problem> {
     let servidor = status.name.clone();
-    if details.is_some_and(|details| details.disk_full) {
+    if status.details.as_ref().is_some_and(|details| details.disk_full) {
         return Some(Problem::DiskFull { servidor });
     }
     let free = u128::from(status.disk_free_bytes);
@@ -231,11 +235,7 @@ fn disk_problem(&Servidor { status, details }: &Servidor<'_>) -> Option<Problem>
 }
 
 /// Only the first cause is named, because it brings about the later ones.
-fn cluster_problem(
-    &Servidor { status, details }: &Servidor<'_>,
-    all: &[Servidor<'_>],
-    has_coordinator: bool,
-) -> Option<Problem> {
+fn cluster_problem(status: &Status, all: &[&Status], has_coordinator: bool) -> Option<Problem> {
     let servidor = status.name.clone();
     if !status.keys_refused_by.is_empty() {
         return Some(Problem::KeysRefused { servidor });
@@ -243,12 +243,12 @@ fn cluster_problem(
     // One name may have had several disks, and the live one counts.
     let hears =
         |name: &str| status.peers.iter().filter(|peer| peer.name == name).map(|peer| peer.alive).max();
-    let mut others = all.iter().map(|it| &it.status.name).filter(|name| **name != servidor);
+    let mut others = all.iter().map(|it| &it.name).filter(|name| **name != servidor);
     if let Some(other) = others.find(|name| hears(name) == Some(false)).cloned() {
         return Some(Problem::CutOff { servidor, other });
     }
     let is_ready = matches!(status.role, Role::Coordinator | Role::Follower)
         && status.catch_up_to.is_none()
-        && details.is_none_or(|details| details.serving || details.disk_full);
+        && status.details.as_ref().is_none_or(|details| details.serving || details.disk_full);
     (has_coordinator && !is_ready).then_some(Problem::NotReady { servidor })
 }

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use papo_wire::reply::{HeardGateway, Reachability};
+use papo_wire::reply::{HeardGateway, Reachability, Status};
 
-use crate::{Note, Problem, Servidor, coordinator};
+use crate::{Note, Problem, coordinator};
 
 /// A gateway reports every second.
 const GATEWAY_SILENCE_MS: u64 = 10_000;
@@ -12,25 +12,22 @@ const GATEWAY_SILENCE_MS: u64 = 10_000;
 const LASTING_REPORTS: u32 = 10;
 /// After this long, a silent gateway beside working ones counts as removed.
 const FORGOTTEN_MS: u64 = 600_000;
-/// Below this cluster version, the gateways may be of a release that does not report.
-const REPORTS_VERSION: u32 = 5;
 
 /// Names the first part of the way that fails, because that hides the state of the later ones.
-pub(crate) fn problems(servidores: &[Servidor<'_>]) -> Vec<Problem> {
+pub(crate) fn problems(servidores: &[&Status]) -> Vec<Problem> {
     let lacks_broker = |servidor| reach_of(servidor).is_some_and(|reach| !reach.has_broker);
-    if servidores.iter().all(lacks_broker) {
-        let are_keys_refused = servidores.iter().any(|servidor| !servidor.status.keys_refused_by.is_empty());
+    if servidores.iter().copied().all(lacks_broker) {
+        let are_keys_refused = servidores.iter().any(|servidor| !servidor.keys_refused_by.is_empty());
         return if are_keys_refused { Vec::new() } else { vec![Problem::NoBroker] };
     }
-    let Some((reach, version)) = listener(servidores) else { return Vec::new() };
+    let Some(reach) = listener(servidores) else { return Vec::new() };
     let gateways = merged(servidores);
     let running: Vec<_> =
         gateways.iter().filter(|gateway| is_running(gateway)).map(|gateway| &gateway.report).collect();
     if running.is_empty() {
         let last = gateways.iter().min_by_key(|gateway| gateway.silent_ms);
         let has_vanished = last.is_some_and(|gateway| !gateway.report.has_stopped);
-        let is_expected = reach.expects_gateway && version >= REPORTS_VERSION;
-        return Vec::from_iter((has_vanished || is_expected).then_some(Problem::NoGateway));
+        return Vec::from_iter((has_vanished || reach.expects_gateway).then_some(Problem::NoGateway));
     }
     let has_proxy = running.iter().any(|report| report.missed_echoes < LASTING_REPORTS);
     let mut problems = Vec::new();
@@ -47,7 +44,7 @@ pub(crate) fn problems(servidores: &[Servidor<'_>]) -> Vec<Problem> {
 }
 
 /// Names the gateways that fell silent while others serve. That is no problem, because they may have been removed.
-pub(crate) fn notes(servidores: &[Servidor<'_>]) -> Vec<Note> {
+pub(crate) fn notes(servidores: &[&Status]) -> Vec<Note> {
     let (running, others): (Vec<_>, Vec<_>) =
         merged(servidores).into_iter().partition(|gateway| is_running(gateway));
     let youngest_ms = running.iter().map(|gateway| gateway.report.uptime_ms).min();
@@ -64,7 +61,7 @@ pub(crate) fn notes(servidores: &[Servidor<'_>]) -> Vec<Note> {
 }
 
 /// The names of the gateways that report now.
-pub fn running_gateways(servidores: &[Servidor<'_>]) -> Vec<String> {
+pub fn running_gateways(servidores: &[&Status]) -> Vec<String> {
     let running = merged(servidores).into_iter().filter(|gateway| is_running(gateway));
     let mut names: Vec<_> = running.map(|gateway| gateway.report.name.clone()).collect();
     names.sort_unstable();
@@ -72,16 +69,15 @@ pub fn running_gateways(servidores: &[Servidor<'_>]) -> Vec<String> {
     names
 }
 
-fn reach_of<'a>(servidor: &Servidor<'a>) -> Option<&'a Reachability> {
-    servidor.details?.reach.as_ref()
+fn reach_of(servidor: &Status) -> Option<&Reachability> {
+    servidor.details.as_ref()?.reach.as_ref()
 }
 
-/// What the coordinator hears, and its cluster version, once every gateway has had time to report to it.
-fn listener<'a>(servidores: &[Servidor<'a>]) -> Option<(&'a Reachability, u32)> {
-    let coordinator = coordinator(servidores)?;
-    let reach = reach_of(&coordinator)?;
+/// What the coordinator hears, once every gateway has had time to report to it.
+fn listener<'a>(servidores: &[&'a Status]) -> Option<&'a Reachability> {
+    let reach = reach_of(coordinator(servidores)?)?;
     let has_listened = reach.has_broker && reach.listening_ms > GATEWAY_SILENCE_MS;
-    has_listened.then_some((reach, coordinator.status.cluster_version))
+    has_listened.then_some(reach)
 }
 
 const fn is_running(gateway: &HeardGateway) -> bool {
@@ -89,9 +85,9 @@ const fn is_running(gateway: &HeardGateway) -> bool {
 }
 
 /// The newest report of each gateway. Former coordinators know those that fell silent in their time.
-fn merged<'a>(servidores: &[Servidor<'a>]) -> Vec<&'a HeardGateway> {
+fn merged<'a>(servidores: &[&'a Status]) -> Vec<&'a HeardGateway> {
     let mut newest = BTreeMap::new();
-    for gateway in servidores.iter().filter_map(reach_of).flat_map(|reach| &reach.gateways) {
+    for gateway in servidores.iter().copied().filter_map(reach_of).flat_map(|reach| &reach.gateways) {
         let known = newest.entry(gateway.report.id).or_insert(gateway);
         if gateway.silent_ms < known.silent_ms {
             *known = gateway;

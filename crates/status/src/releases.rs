@@ -17,10 +17,12 @@ pub fn too_old(servidor: &str) -> String {
 }
 
 /// Says in English why a servidor of this release does not serve beside those of the release before, and what to do.
+///
+/// The `papo` of that release would wait until all servidores support the newest version that any of them does.
 pub fn unfinished(in_force: u32) -> String {
     format!(
         "the chat has cluster version {in_force}, because the upgrade to {OLDEST_RELEASE} is not finished, and this release serves only \
-         from version {OLDEST_SERVED_VERSION} on. Run `papo upgrade finish` of {OLDEST_RELEASE}, and the upgrade goes on by itself \
-         (docs/operating/upgrading.md)."
+         from version {OLDEST_SERVED_VERSION} on. Run `papo upgrade finish`, and the upgrade goes on by itself. Once a servidor runs this \
+         release, that takes the `papo` of this release (docs/operating/upgrading.md)."
     )
 }

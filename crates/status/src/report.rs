@@ -6,30 +6,28 @@ use papo_core::log::Index;
 use papo_wire::reply::Status;
 
 use crate::{
-    Note, Place, Problem, Servidor, coordinator, expected_names, judge, merge_elections, notes, places,
-    sentence,
+    Note, Place, Problem, coordinator, expected_names, judge, merge_elections, notes, places, sentence,
 };
 
 /// Describes the cluster from the answers of its servidores. Those that are known but not among them count as missing.
-pub fn report(servidores: &[Servidor<'_>], now: WallTime) -> HealthReport {
-    let statuses: Vec<&Status> = servidores.iter().map(|it| it.status).collect();
-    let status_of = |name: &str| statuses.iter().find(|status| status.name == name);
-    let names = expected_names(&statuses, &[]);
+pub fn report(servidores: &[&Status], now: WallTime) -> HealthReport {
+    let status_of = |name: &str| servidores.iter().find(|status| status.name == name);
+    let names = expected_names(servidores, &[]);
     let missing: Vec<&str> =
         names.iter().map(String::as_str).filter(|name| status_of(name).is_none()).collect();
-    let details = servidores.iter().filter_map(|it| it.details);
+    let details = servidores.iter().filter_map(|it| it.details.as_ref());
 
     let mut report = HealthReport::default();
     if let Some(coordinator) = coordinator(servidores) {
-        report.coordinator.clone_from(&coordinator.status.name);
+        report.coordinator.clone_from(&coordinator.name);
     }
-    report.commit = statuses.iter().map(|status| status.commit).max().unwrap_or(0);
-    report.cluster_version = statuses.iter().map(|status| status.cluster_version).max().unwrap_or(0);
-    report.supported_version = statuses.iter().map(|status| status.supported_version).max().unwrap_or(0);
+    report.commit = servidores.iter().map(|status| status.commit).max().unwrap_or(0);
+    report.cluster_version = servidores.iter().map(|status| status.cluster_version).max().unwrap_or(0);
+    report.supported_version = servidores.iter().map(|status| status.supported_version).max().unwrap_or(0);
     for name in &names {
         report.servidores.push(match status_of(name) {
             Some(status) => answering(status, report.commit),
-            None => silent(name, &statuses),
+            None => silent(name, servidores),
         });
     }
     report.elections = merge_elections(details.flat_map(|details| &details.elections));

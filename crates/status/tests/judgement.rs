@@ -3,7 +3,7 @@
 use papo_core::chat::MAX_PLACES;
 use papo_core::chat::query::Election;
 use papo_core::clock::WallTime;
-use papo_status::{Flaw, Note, Problem, Servidor, judge, merge_elections, notes, places, worst};
+use papo_status::{Flaw, Note, OLDEST_PEER_VERSION, Problem, judge, merge_elections, notes, places, worst};
 use papo_wire::reply::{ArchiverReport, HeardGateway, PeerStatus, Reachability, Role, Status, StatusDetails};
 
 const MINUTE: u64 = 60_000;
@@ -21,7 +21,7 @@ impl Chat {
             role,
             cluster: "c1".to_owned(),
             applied: 9,
-            supported_version: 4,
+            supported_version: OLDEST_PEER_VERSION,
             disk_bytes: 85,
             disk_free_bytes: 15,
             ..Status::default()
@@ -35,23 +35,22 @@ impl Chat {
         }
     }
 
-    fn servidores(&self) -> [Servidor<'_>; 2] {
-        [0, 1].map(|at| Servidor::new(&self.statuses[at], Some(&self.details[at])))
+    fn answers(&self) -> [Status; 2] {
+        [0, 1].map(|at| Status { details: Some(self.details[at].clone()), ..self.statuses[at].clone() })
     }
 
     fn problems(&self) -> Vec<Problem> {
-        judge(&self.servidores(), &[])
+        judge(&self.answers().each_ref(), &[])
     }
 
     fn notes(&self) -> Vec<Note> {
-        notes(&self.servidores(), WallTime::UNIX_EPOCH)
+        notes(&self.answers().each_ref(), WallTime::UNIX_EPOCH)
     }
 
     /// An archived chat whose coordinator has listened to a broker for a minute.
     fn listening() -> Self {
         let mut chat = Self::remembering(&[]);
         chat.hear("/archive", MINUTE, 0);
-        chat.statuses[0].cluster_version = 5;
         chat.details[1].reach = Some(Reachability::default());
         chat.reach().has_broker = true;
         chat.reach().listening_ms = MINUTE;
@@ -74,7 +73,7 @@ impl Chat {
     }
 
     fn flaws(&self) -> Vec<Option<Flaw>> {
-        places(&self.servidores()).iter().map(|place| place.flaw).collect()
+        places(&self.answers().each_ref()).iter().map(|place| place.flaw).collect()
     }
 
     /// Gives the coordinator a good report of a further archiver.
@@ -129,10 +128,10 @@ fn what_is_not_known_is_not_good() {
     let chat = Chat::remembering(&[]);
     assert_eq!(judge(&[], &[]), [Problem::NoAnswer]);
     assert_eq!(
-        judge(&chat.servidores()[1..], &["a"]),
+        judge(&chat.answers().each_ref()[1..], &["a"]),
         [Problem::NoCoordinator, Problem::Missing { servidor: "a".into() }]
     );
-    assert_eq!(judge(&[Servidor::new(&chat.statuses[0], None)], &[]), [Problem::NoKey]);
+    assert_eq!(judge(&[&chat.statuses[0]], &[]), [Problem::NoKey]);
     assert_eq!(Chat::remembering(&["/one"]).flaws(), [Some(Flaw::Unheard)]);
 }
 
@@ -143,7 +142,7 @@ fn a_good_place_hides_no_flaw_of_another() {
         fault(chat.hear("/bad", MINUTE, 0));
         chat.hear("/good", MINUTE, 0);
         assert_eq!(chat.problems().len(), 1);
-        worst(&places(&chat.servidores())).and_then(|place| place.flaw)
+        worst(&places(&chat.answers().each_ref())).and_then(|place| place.flaw)
     };
     assert_eq!(after(|it| it.archive.silent_ms = 10_001), Some(Flaw::Silent));
     assert_eq!(after(|it| it.archive.problem.push_str("full")), Some(Flaw::Failing));
@@ -244,7 +243,6 @@ fn a_gateway_that_never_came_is_missed_only_if_it_should_and_could_have_reported
     assert_eq!(after(|chat| chat.statuses[0].role = Role::Candidate), [Problem::NoCoordinator]);
     assert_eq!(after(|chat| chat.reach().expects_gateway = false), []);
     assert_eq!(after(|chat| chat.reach().listening_ms = 1000), []);
-    assert_eq!(after(|chat| chat.statuses[0].cluster_version = 4), []);
     assert_eq!(after(|chat| chat.details[0].reach = None), []);
 }
 
@@ -277,7 +275,7 @@ fn a_former_coordinator_remembers_a_frozen_gateway() {
 #[test]
 fn causes_come_first_and_hide_their_consequences() {
     let mut chat = Chat::remembering(&["/unheard"]);
-    assert_eq!(judge(&[Servidor::new(&chat.statuses[1], None)], &["a"]), [Problem::NoKey]);
+    assert_eq!(judge(&[&chat.statuses[1]], &["a"]), [Problem::NoKey]);
     let b = || "b".to_owned();
     chat.statuses[0].role = Role::Candidate;
     chat.details[1].disk_full = true;

@@ -137,9 +137,6 @@ fn explain(reason: Reason, limits: &Limits) -> Option<String> {
         Reason::Refused(Refusal::NoSuchChannel) => {
             format!("there is no public channel {}; a private one needs --private", limits.channel.as_ref()?)
         }
-        Reason::UnknownService | Reason::UpgradeUnfinished => {
-            "--format works once the upgrade is finished: see `papo upgrade`".to_owned()
-        }
         Reason::Unavailable => "the chat cannot write the export into its audit trail: see `papo status`. \
             A backup, or --from-disk on a stopped servidor, needs no write"
             .to_owned(),

@@ -327,14 +327,11 @@ impl AdminReply {
             status: &'a str,
             #[serde(flatten)]
             membership: &'a Membership,
-            #[serde(flatten)]
-            old: crate::legacy::OldMembership<'a>,
         }
         let word = |word: &str| Some(word.to_owned());
         let answered = match self {
             Self::Members(membership) => {
-                let old = membership.as_ref().into();
-                return codec::write(service, &Members { status: "OK", membership, old }, time, clock);
+                return codec::write(service, &Members { status: "OK", membership }, time, clock);
             }
             Self::Agreed(index) => ChangeReplyFields {
                 status: "sucesso".to_owned(),

@@ -27,7 +27,6 @@ pub mod envelope;
 pub mod files;
 pub mod gateway;
 pub mod json;
-pub mod legacy;
 pub mod limits;
 mod msgpack;
 pub mod names;

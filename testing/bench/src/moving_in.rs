@@ -1,7 +1,6 @@
 //! Measures `papo import` of two Slack exports, and compares it with plain writers.
 
 use std::path::{Path, PathBuf};
-use std::process::Command;
 use std::{fmt, fs};
 
 use papo_kit::cluster::Cluster;
@@ -69,25 +68,15 @@ pub(crate) fn measure(bench: &Bench) -> Result<MovingIn, Failure> {
     };
     let exports = [generate(settings.messages.div_ceil(10))?, generate(settings.messages)?];
     let (current, previous) = rounds::compare(bench, |programs| round(bench, programs, &exports))?;
-    let [current, previous] =
-        [current, previous].map(|runs| runs.into_iter().flatten().collect::<Vec<Run>>());
     let runs = Timed::new(current, previous, |run| run.long.import.seconds);
     Ok(MovingIn { runs, limit: footprint::limit("servidor")? })
 }
 
-/// Returns `None` for a release that cannot import from Slack.
 fn round(
     bench: &Bench,
     programs: Option<&Path>,
     [short, long]: &[(PathBuf, Counts); 2],
-) -> Result<Option<Run>, Failure> {
-    if let Some(programs) = programs {
-        let help = Command::new(programs.join("papo")).args(["import", "--help"]).output()?;
-        if !String::from_utf8_lossy(&help.stdout).contains("Slack") {
-            eprintln!("papo bench: the previous release is left out, because it cannot import from Slack");
-            return Ok(None);
-        }
-    }
+) -> Result<Run, Failure> {
     let write = || -> Result<Vec<f64>, Failure> {
         let turns = 0..bench.settings.duration.as_secs().clamp(1, TURNS);
         turns.map(|_| writes::rate(bench, empty_chat(bench, programs)?, WRITERS)).collect()
@@ -98,7 +87,7 @@ fn round(
     let writers_rate = Spread::of(writers.iter().copied());
     let ratio = long.messages as f64 / long.import.seconds / writers_rate.median;
     let growth = long.import.seconds / short.import.seconds;
-    Ok(Some(Run { writers, writers_rate, short, long, ratio, growth }))
+    Ok(Run { writers, writers_rate, short, long, ratio, growth })
 }
 
 fn move_in(

@@ -2,8 +2,8 @@
 
 use std::path::Path;
 
-use papo_core::chat::ForkStep;
 use papo_core::chat::operation::UploadChunk;
+use papo_core::chat::{ForkStep, OLDEST_SERVED_VERSION};
 use papo_core::clock::WallTime;
 use papo_core::log::{
     Blob, ClusterId, DiskWrite, Entry, Epoch, NameRef, Payload, Salt, SaltedPlaintext, Vote,
@@ -12,7 +12,7 @@ use papo_core::voters::Voter;
 
 use super::disk::Disk;
 use super::uploads::{FilesBucket, Uploads};
-use super::{Count, LOST_FILES_VERSION, Progress, Replay, Sink, Step};
+use super::{Count, Progress, Replay, Sink, Step};
 use crate::{Error, PARALLEL, random};
 
 /// The original may have held elections that were not archived. A disk of it that turns up must not take the copy's entries for
@@ -48,11 +48,9 @@ pub(super) fn fork(
             .map(drop)
     };
     // It comes first, so that an archiver is never given one of these entries by a servidor that knows of no rehearsal.
-    let begin = Payload::Fork(ForkStep::Begin { history, until });
-    let version = begin.required_version();
-    append(disk, begin)?;
-    if disk.chat().cluster_version() < version {
-        append(disk, Payload::RaiseClusterVersion(version))?;
+    append(disk, Payload::Fork(ForkStep::Begin { history, until }))?;
+    if disk.chat().cluster_version() < OLDEST_SERVED_VERSION {
+        append(disk, Payload::RaiseClusterVersion(OLDEST_SERVED_VERSION))?;
     }
     disk.flush()?;
     let in_bucket = disk.chat().chunks_in_bucket();
@@ -69,7 +67,7 @@ pub(super) fn fork(
             for chunk in entries.iter().filter_map(Entry::chunk) {
                 if let Some(bytes) = &chunk.data {
                     append(disk, moved_to_disks(chunk, bytes))?;
-                } else if disk.chat().cluster_version() >= LOST_FILES_VERSION {
+                } else {
                     let lost = UploadChunk::lost(chunk.file, chunk.offset, chunk.len, chunk.last);
                     append(disk, Payload::Fork(ForkStep::MoveToDisks(Box::new(lost.into()))))?;
                 }

@@ -56,12 +56,12 @@ fn a_file_that_a_bucket_has_lost_is_restored_as_lost_on_the_disks() {
 }
 
 #[test]
-fn a_restore_of_an_unfinished_upgrade_leaves_a_lost_file_out() {
+fn a_restore_of_an_older_archive_shows_a_lost_file_too() {
     let mut world = World::with(team(MemoryChat::of_version(4, START)), Objects::new());
     world.send_file(LOST);
     world.lost.push(LOST.to_vec());
     world.settle();
-    assert_eq!(restored_files(&world), (0, 1));
+    assert_eq!(restored_files(&world), (1, 1));
 }
 
 #[test]

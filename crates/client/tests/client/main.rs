@@ -6,5 +6,4 @@ mod fake;
 
 mod driver;
 mod message_list;
-mod released_fields;
 mod session;

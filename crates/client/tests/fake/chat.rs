@@ -98,21 +98,21 @@ impl FakeChat {
         request: &Request,
         operation: &Operation,
     ) -> (u64, Result<Answer, Reason>, Option<Frames>) {
-        let (handler, proven) = (operation.handler(), self.is_proven(request));
-        if handler.requester() == Requester::Authenticated && !proven {
+        let (facts, proven) = (operation.facts(), self.is_proven(request));
+        if facts.requester == Requester::Authenticated && !proven {
             return (0, Err(Reason::InvalidSession), None);
         }
         let author = request.author.clone().unwrap_or_default();
         self.is_authenticated = proven;
         let (mut index, mut outcome, mut published) = (self.state.last_applied(), Outcome::Done, None);
-        if !(handler.gives_a_session() && proven) {
+        if !(facts.gives_a_session && proven) {
             let id = request.request_id.clone().map(RequestId::Client);
             (index, outcome, published) = self.order(request.author.as_ref(), id, operation.clone().into());
         }
         let answer = match outcome {
             Outcome::Done => {
-                let session = self.state.sign_session(&author, TIME, 1).filter(|_| handler.gives_a_session());
-                let done = OperationReply { session, ..handler.answer(&self.state, &author) };
+                let session = self.state.sign_session(&author, TIME, 1).filter(|_| facts.gives_a_session);
+                let done = OperationReply { session, ..operation.rule().answer(&self.state, &author) };
                 Ok(Answer::Done(request.service(), done))
             }
             Outcome::Refused(refusal) => Err(refusal.into()),

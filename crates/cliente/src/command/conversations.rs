@@ -13,7 +13,6 @@ use crate::language::{Both, say};
 pub(super) const COMMANDS: &[Command] = &[
     Command {
         words: &["novas", "unread"],
-        service: Some("unread"),
         usage: NONE,
         help: Both("mostra o que você não leu, e as menções", "shows what you have not read, and mentions"),
         fields: &[],
@@ -21,7 +20,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["novidades", "activity"],
-        service: Some("activity"),
         usage: Both("[mais]", "[more]"),
         help: Both(
             "mostra suas menções, mensagens privadas, respostas e lembretes",
@@ -39,7 +37,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["lido", "read"],
-        service: Some("read"),
         usage: Both("[CANAL|USUÁRIO|^ID]", "[CHANNEL|USER|^ID]"),
         help: Both(
             "marca uma conversa como lida, toda ou até uma mensagem",
@@ -56,15 +53,13 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["online"],
-        service: Some("presence"),
         usage: NONE,
         help: Both("mostra quem está online", "shows who is online"),
         fields: &[],
-        run: |_, _, _| Ok(Action::Query(Presence { users: None }.into())),
+        run: |_, _, _| Ok(Action::Query(Presence::default().into())),
     },
     Command {
         words: &["digitando", "typing"],
-        service: Some("typing"),
         usage: Both("[CANAL|USUÁRIO]", "[CHANNEL|USER]"),
         help: Both(
             "para scripts: avisa que vem uma mensagem; um terminal avisa sozinho",
@@ -75,7 +70,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["conversas", "directory"],
-        service: Some("directory"),
         usage: NONE,
         help: Both(
             "mostra os canais com os assuntos, e os seus grupos",
@@ -86,7 +80,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["grupo", "group"],
-        service: Some("group"),
         usage: Both("USUÁRIO USUÁRIO…", "USER USER…"),
         help: Both(
             "entra na conversa privada com essas pessoas",
@@ -97,7 +90,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["renomear", "rename"],
-        service: Some("rename"),
         usage: Both("NOME", "NAME"),
         help: Both(
             "muda o nome do canal atual; o antigo continua valendo",
@@ -111,7 +103,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["arquivar", "archive"],
-        service: Some("archive"),
         usage: Both("[CANAL]", "[CHANNEL]"),
         help: Both("deixa um canal só para leitura", "makes a channel read-only"),
         fields: &[(NONE, Takes::Channel)],
@@ -122,7 +113,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["desarquivar", "unarchive"],
-        service: Some("unarchive"),
         usage: Both("[CANAL]", "[CHANNEL]"),
         help: Both(
             "deixa escrever de novo num canal arquivado",
@@ -139,7 +129,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["transferir", "transfer"],
-        service: Some("transfer"),
         usage: Both("USUÁRIO", "USER"),
         help: Both(
             "passa o canal atual para outra pessoa",
@@ -158,7 +147,6 @@ pub(super) const COMMANDS: &[Command] = &[
     retention::OF_CHAT,
     Command {
         words: &["apagar-canal", "delete-channel"],
-        service: Some("delete_channel"),
         usage: Both("NOME", "NAME"),
         help: Both(
             "apaga o canal atual e as mensagens para sempre; repita o nome dele",

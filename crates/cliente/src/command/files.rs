@@ -14,7 +14,6 @@ pub(crate) const SAME_PICTURE: Both = Both("a sua foto não mudou", "your pictur
 pub(super) const COMMANDS: &[Command] = &[
     Command {
         words: &["enviar", "upload", "send"],
-        service: Some("upload"),
         usage: Both("[#CANAL|@USUÁRIO|^ID] ARQUIVO… [--] [TEXTO]", "[#CHANNEL|@USER|^ID] FILE… [--] [TEXT]"),
         help: Both(
             "envia arquivos como estão: uma foto guarda o local onde foi tirada",
@@ -25,7 +24,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["baixar", "download"],
-        service: Some("download"),
         usage: Both("[^ID|LINK] [PASTA]", "[^ID|LINK] [FOLDER]"),
         help: Both(
             "salva os arquivos de uma mensagem, ou os últimos do canal; nunca sobrescreve",
@@ -36,7 +34,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["cancelar", "cancel"],
-        service: Some("upload"),
         usage: Both("[NÚMERO]", "[NUMBER]"),
         help: Both("interrompe uma transferência, ou todas", "stops a transfer, or all of them"),
         fields: &[(NONE, Takes::Name)],
@@ -52,7 +49,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["foto", "avatar", "picture"],
-        service: Some("avatar"),
         usage: Both("ARQUIVO|-", "FILE|-"),
         help: Both(
             "muda a sua foto de perfil, que guarda o local onde foi tirada; com -, tira a foto",

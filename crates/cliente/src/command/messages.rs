@@ -32,7 +32,6 @@ pub(crate) enum MessageAction {
 
 pub(crate) const EDIT: Command = Command {
     words: &["editar", "edit"],
-    service: Some("edit"),
     usage: Both("[^ID] [TEXTO]", "[^ID] [TEXT]"),
     help: Both(
         "muda uma mensagem sua, ou a última; sem texto, traz o atual para a linha",
@@ -51,8 +50,6 @@ pub(super) const COMMANDS: &[Command] = &[
     EDIT,
     Command {
         words: &["responder", "reply"],
-        // Replies are messages, and came with the read that shows threads.
-        service: Some("messages"),
         usage: Both("^ID MENSAGEM", "^ID MESSAGE"),
         help: Both("responde no tópico de uma mensagem", "replies in the thread of a message"),
         // Without a name, a reply to a private message could end up in the channel.
@@ -67,7 +64,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["topico", "thread", "tópico"],
-        service: Some("messages"),
         usage: Both("[^ID]", "[^ID]"),
         help: Both("mostra uma mensagem e as respostas", "shows a message and its replies"),
         fields: &[(NONE, Takes::Message)],
@@ -75,7 +71,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["reagir", "react"],
-        service: Some("react"),
         usage: Both("[^ID] EMOJI", "[^ID] EMOJI"),
         help: Both("reage a uma mensagem, com 👍 ou :+1:", "reacts to a message, with 👍 or :+1:"),
         fields: &[(NONE, Takes::Message), (Both("Emoji", "Emoji"), Takes::Emoji)],
@@ -83,7 +78,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["desreagir", "unreact"],
-        service: Some("react"),
         usage: Both("[^ID] EMOJI", "[^ID] EMOJI"),
         help: Both("tira a sua reação", "takes your reaction back"),
         fields: &[(NONE, Takes::Message), (Both("Emoji", "Emoji"), Takes::Emoji)],
@@ -91,7 +85,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["emoji"],
-        service: Some("react"),
         usage: Both("PALAVRAS", "WORDS"),
         help: Both("procura entre todos os emoji, pelo nome em inglês", "searches all emoji by name"),
         fields: &[(Both("Procurar", "Search for"), Takes::Emoji)],
@@ -99,7 +92,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["fixar", "pin"],
-        service: Some("pin"),
         usage: Both("[^ID]", "[^ID]"),
         help: Both("fixa uma mensagem na conversa", "pins a message to its conversation"),
         fields: &[(NONE, Takes::Message)],
@@ -107,7 +99,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["desafixar", "unpin"],
-        service: Some("pin"),
         usage: Both("[^ID]", "[^ID]"),
         help: Both("solta uma mensagem fixada", "unpins a message"),
         fields: &[(NONE, Takes::Message)],
@@ -115,7 +106,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["fixadas", "pins"],
-        service: Some("pin"),
         usage: Both("[CANAL|USUÁRIO]", "[CHANNEL|USER]"),
         help: Both("mostra as mensagens fixadas", "shows the pinned messages"),
         fields: &[(NONE, Takes::Conversation)],
@@ -123,7 +113,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["link"],
-        service: Some("messages"),
         usage: Both("[^ID]", "[^ID]"),
         help: Both("mostra o link de uma mensagem", "shows the link of a message"),
         fields: &[(NONE, Takes::Message)],
@@ -131,7 +120,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["abrir", "open"],
-        service: Some("messages"),
         usage: Both("LINK|^ID", "LINK|^ID"),
         help: Both("mostra uma mensagem entre as vizinhas", "shows a message among those around it"),
         fields: &[(Both("Link", "Link"), Takes::Name)],
@@ -145,7 +133,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["buscar", "search", "procurar", "pesquisar"],
-        service: Some("search"),
         usage: Both("PALAVRAS|mais", "WORDS|more"),
         help: Both(
             "busca mensagens; aceita \"frase\", -palavra, OU, de:ana, em:#geral, antes:ontem, tem:link",
@@ -158,7 +145,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["mensagens", "messages"],
-        service: Some("messages"),
         usage: Both("[CANAL|USUÁRIO] [mais] [N]", "[CHANNEL|USER] [more] [N]"),
         help: Both(
             "como o histórico num terminal: as mensagens como estão agora",

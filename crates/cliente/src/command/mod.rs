@@ -19,7 +19,7 @@ mod table;
 mod team;
 mod words;
 
-use papo_client::{ConversationName, Features};
+use papo_client::ConversationName;
 use papo_wire::limits::NAME_BYTES;
 use papo_wire::names;
 
@@ -82,8 +82,6 @@ const SECTIONS: [(Both, &[Command]); 7] = [
 pub(crate) struct Command {
     /// Its names: the Portuguese one, the English one if it differs, and others. All of them always work.
     words: &'static [&'static str],
-    /// The service that it needs.
-    service: Option<&'static str>,
     /// Its arguments, as shown in the help.
     usage: Both,
     /// What it does, as shown in the help.
@@ -258,12 +256,6 @@ pub(crate) fn all() -> impl Iterator<Item = &'static Command> {
     SECTIONS.into_iter().flat_map(|(_, commands)| commands)
 }
 
-/// The commands that the cluster supports. The others can still be typed, so that they are never sent as messages: the
-/// servidor refuses them, and says why.
-pub(crate) fn offered(features: &Features) -> impl Iterator<Item = &'static Command> {
-    all().filter(|command| command.is_offered(features))
-}
-
 /// Finds the command with this name. In a channel most commands need a `/`.
 pub(crate) fn command(word: &str, talking: bool) -> Option<&'static Command> {
     let key = words::plain(word);
@@ -316,10 +308,6 @@ impl Command {
     /// Whether its name needs a `/` even outside a channel.
     pub(crate) fn needs_slash(&self) -> bool {
         !self.is_basic() || LATER_WORDS.contains(&self.name())
-    }
-
-    fn is_offered(&self, features: &Features) -> bool {
-        self.service.is_none_or(|service| features.offers(service))
     }
 
     fn read(&'static self, mut rest: &str) -> Line {

@@ -20,7 +20,6 @@ pub(crate) const NOT_CHANGED: Both = Both("os avisos não mudaram", "the notific
 pub(super) const COMMANDS: &[Command] = &[
     Command {
         words: &["avisos", "notify"],
-        service: Some("notify"),
         usage: Both("[CANAL|USUÁRIO] [NÍVEL]", "[CHANNEL|USER] [LEVEL]"),
         help: Both(
             "mostra ou escolhe o que avisa numa conversa: tudo, menções, nada ou padrão",
@@ -43,7 +42,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["pausar", "pause"],
-        service: Some("pause"),
         usage: Both("[PRAZO]", "[TIME]"),
         help: Both(
             "pausa todos os avisos, por 30m, 8h ou 2d, ou até você retomar",
@@ -60,7 +58,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["retomar", "resume"],
-        service: Some("pause"),
         usage: NONE,
         help: Both("acaba com a pausa dos avisos", "ends the pause of notifications"),
         fields: &[],

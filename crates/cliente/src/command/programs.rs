@@ -16,7 +16,6 @@ const LABEL: (Both, Takes) =
 pub(super) const COMMANDS: &[Command] = &[
     Command {
         words: &["token"],
-        service: Some("token"),
         usage: Both("NOME", "NAME"),
         help: Both(
             "cria um token, com o qual um script ou um terminal entra como você",
@@ -27,7 +26,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["bot"],
-        service: Some("bot"),
         usage: Both("NOME", "NAME"),
         help: Both(
             "para quem administra: cria a conta de um programa, e o primeiro token dela",
@@ -43,7 +41,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["token-de-bot", "bot-token"],
-        service: Some("token"),
         usage: Both("BOT NOME", "BOT NAME"),
         help: Both("cria mais um token para um bot seu", "creates another token for a bot of yours"),
         fields: &[(Both("Bot", "Bot"), Takes::Bot), LABEL],
@@ -51,7 +48,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["tokens"],
-        service: Some("tokens"),
         usage: NONE,
         help: Both("mostra os seus tokens, e os dos seus bots", "shows your tokens, and those of your bots"),
         fields: &[],
@@ -59,7 +55,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["revogar-token", "revoke-token"],
-        service: Some("revoke_token"),
         usage: Both("NÚMERO", "NUMBER"),
         help: Both(
             "cancela um token; no lugar do número vale o próprio token",
@@ -70,7 +65,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["webhook", "hook"],
-        service: Some("hook"),
         usage: Both("NOME", "NAME"),
         help: Both(
             "cria um webhook no canal atual, se ele for seu; as mensagens aparecem com esse nome",
@@ -86,7 +80,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["webhooks", "hooks"],
-        service: Some("tokens"),
         usage: Both("[CANAL]", "[CHANNEL]"),
         help: Both("mostra os webhooks de um canal seu", "shows the webhooks of a channel of yours"),
         fields: &[(NONE, Takes::Channel)],
@@ -96,7 +89,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["revogar-webhook", "revoke-hook", "revoke-webhook"],
-        service: Some("revoke_token"),
         usage: Both("NÚMERO", "NUMBER"),
         help: Both("cancela um webhook", "ends a webhook"),
         fields: &[(Both("Número do webhook", "Number of the webhook"), Takes::Token)],

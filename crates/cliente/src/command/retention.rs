@@ -12,7 +12,6 @@ const EVERYTHING: Both = Both("tudo", "everything");
 
 pub(super) const OF_CHANNEL: Command = Command {
     words: &["retencao", "retention", "retenção"],
-    service: Some("retention"),
     usage: Both("[DIAS|desligar]", "[DAYS|off]"),
     help: Both(
         "mostra ou muda depois de quantos dias o canal atual apaga as mensagens",
@@ -36,7 +35,6 @@ pub(super) const OF_CHANNEL: Command = Command {
 
 pub(super) const OF_CHAT: Command = Command {
     words: &["retencao-do-chat", "chat-retention", "retenção-do-chat"],
-    service: Some("retention"),
     usage: Both("[DIAS|desligar]", "[DAYS|off]"),
     help: Both(
         "o mesmo para o chat todo, também em particular; para quem administra",

@@ -85,7 +85,6 @@ pub(crate) const NOT_SENT: Both = Both("a mensagem não foi", "the message was n
 /// Handles names typed at the login prompt.
 pub(crate) const LOGIN: Command = Command {
     words: &["login"],
-    service: Some("login"),
     usage: Both("USUÁRIO|TOKEN", "USER|TOKEN"),
     help: Both("entra no chat com esse nome, ou com um token", "logs in with this name, or with a token"),
     fields: &[(Both("Usuário", "User"), Takes::User)],
@@ -95,7 +94,6 @@ pub(crate) const LOGIN: Command = Command {
 /// Handles lines that are not commands.
 pub(crate) const TALK: Command = Command {
     words: &["dizer", "say"],
-    service: Some("publish"),
     usage: Both("MENSAGEM", "MESSAGE"),
     help: Both("diz no canal atual o que pareceria um comando", "sends a message that looks like a command"),
     fields: &[(Both("Mensagem", "Message"), Takes::Text)],
@@ -107,7 +105,6 @@ pub(super) const COMMANDS: &[Command] = &[
     LOGIN,
     Command {
         words: &["senha", "password"],
-        service: Some("password"),
         usage: NONE,
         help: Both(
             "define a sua senha: com ela você entra de qualquer lugar",
@@ -118,7 +115,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["encerrar", "logout-everywhere"],
-        service: Some("logout"),
         usage: NONE,
         help: Both("encerra todas as suas sessões e os seus tokens", "ends all your sessions and tokens"),
         fields: &[],
@@ -131,7 +127,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["apagar-conta", "delete-account"],
-        service: Some("forget"),
         usage: Both("USUÁRIO", "USER"),
         help: Both(
             "apaga a sua conta para sempre; o que você disse fica, sem nome",
@@ -153,7 +148,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["convite", "invitation"],
-        service: Some("invitation"),
         usage: Both("[USUÁRIO]", "[USER]"),
         help: Both(
             "para quem administra: convida alguém, ou deixa escolher outra senha",
@@ -164,7 +158,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["desativar", "deactivate", "expulsar", "expel"],
-        service: Some("remove"),
         usage: Both("USUÁRIO", "USER"),
         help: Both(
             "para quem administra: desativa a conta de alguém",
@@ -180,7 +173,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["listar", "users", "usuarios", "usuários"],
-        service: Some("users"),
         usage: NONE,
         help: Both("mostra os usuários", "shows the users"),
         fields: &[],
@@ -188,7 +180,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["canais", "channels"],
-        service: Some("channels"),
         usage: NONE,
         help: Both(
             "mostra os canais; ✓ marca os que você segue",
@@ -199,7 +190,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["quem", "who"],
-        service: Some("about"),
         usage: Both("[CANAL]", "[CHANNEL]"),
         help: Both("mostra quem está num canal, e o assunto", "shows who is in a channel, and its subject"),
         fields: &[(NONE, Takes::Channel)],
@@ -207,7 +197,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["canal", "channel"],
-        service: Some("channel"),
         usage: Both("CANAL", "CHANNEL"),
         help: Both("cria um canal e entra nele", "creates a channel and enters it"),
         fields: &[(Both("Canal", "Channel"), Takes::NewChannel)],
@@ -215,7 +204,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["privado", "private"],
-        service: Some("channel"),
         usage: Both("CANAL", "CHANNEL"),
         help: Both(
             "cria um canal só para quem você convidar, e entra nele",
@@ -226,7 +214,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["convidar", "invite"],
-        service: Some("invite"),
         usage: Both("USUÁRIO", "USER"),
         help: Both(
             "traz alguém para o canal atual, se ele for público ou seu",
@@ -240,7 +227,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["tirar", "remove"],
-        service: Some("remove"),
         usage: Both("USUÁRIO", "USER"),
         help: Both(
             "tira alguém do canal atual, se ele for seu",
@@ -254,7 +240,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["entrar", "join"],
-        service: Some("join"),
         usage: Both("CANAL", "CHANNEL"),
         help: Both(
             "entra num canal, e o que você escrever vai para lá",
@@ -265,7 +250,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["sair-do-canal", "leave"],
-        service: Some("leave"),
         usage: Both("[CANAL]", "[CHANNEL]"),
         help: Both("deixa de seguir um canal, ou o atual", "stops following a channel, or the current one"),
         fields: &[(NONE, Takes::Channel)],
@@ -280,7 +264,6 @@ pub(super) const COMMANDS: &[Command] = &[
     TALK,
     Command {
         words: &["publicar", "publish"],
-        service: Some("publish"),
         usage: Both("CANAL MENSAGEM", "CHANNEL MESSAGE"),
         help: Both("publica em qualquer canal", "publishes in any channel"),
         fields: &[(Both("Canal", "Channel"), Takes::Channel), (Both("Mensagem", "Message"), Takes::Text)],
@@ -288,7 +271,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["msg"],
-        service: Some("message"),
         usage: Both("USUÁRIO MENSAGEM", "USER MESSAGE"),
         help: Both("manda uma mensagem privada", "sends a private message"),
         fields: &[(Both("Para", "To"), Takes::User), (Both("Mensagem", "Message"), Takes::Text)],
@@ -296,7 +278,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["assunto", "subject"],
-        service: Some("subject"),
         usage: Both("[TEXTO]", "[TEXT]"),
         help: Both(
             "mostra ou muda o assunto do canal atual; com -, tira o assunto",
@@ -316,7 +297,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["apagar", "delete"],
-        service: Some("delete"),
         usage: Both("[CANAL|USUÁRIO|^ID]", "[CHANNEL|USER|^ID]"),
         help: Both(
             "apaga a sua última mensagem daqui, ou de lá; outra vez, a anterior",
@@ -332,7 +312,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["historico", "history", "histórico"],
-        service: Some("history"),
         usage: Both("[CANAL|USUÁRIO] [mais] [N]", "[CHANNEL|USER] [more] [N]"),
         help: Both(
             "mostra as últimas N mensagens; com mais, as anteriores",
@@ -343,7 +322,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["ajuda", "help", "?"],
-        service: None,
         usage: Both("[COMANDO]", "[COMMAND]"),
         help: Both("mostra isto", "shows this"),
         fields: &[(NONE, Takes::Command)],
@@ -351,7 +329,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["sair", "quit", "exit"],
-        service: None,
         usage: NONE,
         help: Both("sai do chat", "leaves the chat"),
         fields: &[],
@@ -381,7 +358,7 @@ fn delete_last(me: &str, page: ReadHistory) -> Result<Action, String> {
 }
 
 fn about(here: &Here<'_>, channel: &str) -> Result<Action, String> {
-    Ok(Action::Query(About { channel: here.channel_or(channel)?.into() }.into()))
+    Ok(Action::Query(About { channel: here.channel_or(channel)?.into(), limit: None }.into()))
 }
 
 fn publish(channel: &str, text: &str) -> Action {

@@ -14,7 +14,6 @@ pub(crate) const NEVER: Both = Both("nunca", "never");
 pub(super) const COMMANDS: &[Command] = &[
     Command {
         words: &["pessoas", "people"],
-        service: Some("people"),
         usage: NONE,
         help: Both(
             "mostra todos, com os apelidos, e quem administra",
@@ -25,7 +24,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["apelido", "nick"],
-        service: Some("profile"),
         usage: Both("NOME", "NAME"),
         help: Both(
             "define o apelido que aparece ao lado do seu nome; com -, tira o apelido",
@@ -42,7 +40,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["promover", "promote"],
-        service: Some("role"),
         usage: Both("USUÁRIO", "USER"),
         help: Both(
             "para quem administra: deixa alguém administrar também",
@@ -53,7 +50,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["rebaixar", "demote"],
-        service: Some("role"),
         usage: Both("USUÁRIO", "USER"),
         help: Both(
             "para quem administra: tira alguém da administração",
@@ -64,7 +60,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["canal-padrao", "default-channel", "canal-padrão"],
-        service: Some("default_channel"),
         usage: Both("[CANAL]", "[CHANNEL]"),
         help: Both(
             "para quem administra: contas novas já começam nesse canal",
@@ -75,7 +70,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["canal-opcional", "optional-channel"],
-        service: Some("default_channel"),
         usage: Both("[CANAL]", "[CHANNEL]"),
         help: Both(
             "para quem administra: contas novas não começam mais nesse canal",
@@ -86,7 +80,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["link-de-convite", "invitation-link"],
-        service: Some("invitation_link"),
         usage: Both("[USOS] [PRAZO|nunca]", "[USES] [TIME|never]"),
         help: Both(
             "para quem administra: convida várias pessoas, como em 20 3d; senão, sem limite, por 7d",
@@ -99,7 +92,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["convites", "invitations"],
-        service: Some("invitations"),
         usage: NONE,
         help: Both(
             "para quem administra: mostra os links de convite que ainda valem",
@@ -110,7 +102,6 @@ pub(super) const COMMANDS: &[Command] = &[
     },
     Command {
         words: &["revogar", "revoke"],
-        service: Some("revoke_invitation"),
         usage: Both("NÚMERO", "NUMBER"),
         help: Both(
             "para quem administra: cancela um link de convite",

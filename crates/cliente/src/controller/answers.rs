@@ -309,13 +309,6 @@ impl<C: Chat> Controller<C> {
             (Pending::Enter { channel, created, .. }, RequestOutcome::Stored(Answer::Done(_, done))) => {
                 self.entered(done.channel.unwrap_or(channel), created);
             }
-            (Pending::Features { .. }, RequestOutcome::Stored(Answer::Features(features))) => {
-                self.known.features = features;
-                // Before the titles, for which missed messages wait.
-                self.ask_for_people();
-                self.ask_for_preferences();
-                self.ask_for_titles();
-            }
             (Pending::Marker(..) | Pending::Background(_), RequestOutcome::Refused(failure))
                 if failure.reason == Refusal::ReadOnlyToken.into() =>
             {
@@ -327,7 +320,7 @@ impl<C: Chat> Controller<C> {
                 }
             }
             (Pending::People(reading), _) if !reading.is_shown => self.refresh_people(AFTER_FAILURE),
-            (Pending::Preferences { .. }, _) => self.refresh_preferences(AFTER_FAILURE),
+            (Pending::Preferences, _) => self.refresh_preferences(AFTER_FAILURE),
             (Pending::Titles, _) => self.me.iter_mut().for_each(|me| me.lacks_titles = true),
             (Pending::Page(reading), _) => drop(self.read_all(*reading)),
             (Pending::History(reading), RequestOutcome::Stored(_)) => {
@@ -395,9 +388,6 @@ impl<C: Chat> Controller<C> {
                 self.learn_title(&channel, page.title.as_deref());
                 return self.entered(channel, false);
             }
-            (Pending::Controls { later, .. }, Answer::Read(QueryReply::MessageControls(list))) => {
-                return self.show_controls(list, &later);
-            }
             (Pending::Bell(reply), Answer::Read(QueryReply::Activity(page))) => {
                 return self.ring_if_listed(reply, page);
             }
@@ -450,9 +440,6 @@ impl<C: Chat> Controller<C> {
             Answer::Read(QueryReply::Unread(counts)) => self.learn_unread(counts),
             Answer::Read(QueryReply::Preferences(chosen)) => {
                 self.me.iter_mut().for_each(|me| me.bell.learn(chosen, self.now));
-            }
-            Answer::Read(QueryReply::Preferences(all)) => {
-                self.me.iter_mut().for_each(|me| me.bell.learn_all(all, self.now));
             }
             Answer::Read(QueryReply::Invitations(open)) => {
                 self.known.invitations = open.invitations.iter().map(|it| it.id.to_string()).collect();

@@ -1,6 +1,5 @@
 //! Decides which messages ring the terminal's bell, by the rules of all notifications of the account.
 
-use std::collections::HashSet;
 use std::time::{Duration, Instant};
 
 use papo_client::query::{CallKind, ChosenPreferences, ListPage};
@@ -27,8 +26,6 @@ pub(super) struct Bell {
     preferences: Option<ChosenPreferences>,
     default_level: Option<NotifyLevel>,
     keywords: KeywordIndex,
-    /// The first messages of the threads that the user is known to follow, for clusters without `activity`.
-    pub(super) threads: HashSet<u64>,
     rung_at: Option<Instant>,
 }
 
@@ -42,10 +39,6 @@ impl Bell {
                     + Duration::from_nanos(left.try_into().unwrap_or(0)).clamp(AFTER_SIGNAL, LONGEST_WAIT));
         }
         self.preferences = Some(preferences.clone());
-    }
-
-    pub(super) fn learn_all(&mut self, preferences: &ChosenPreferences, now: Instant) {
-        self.learn(&preferences.chosen, now);
         self.default_level = preferences.default_level;
         self.keywords = KeywordIndex::of(&preferences.keywords);
     }
@@ -77,10 +70,10 @@ impl Bell {
 
 impl<C: Chat> Controller<C> {
     pub(super) fn ask_for_preferences(&mut self) {
-        let is_asking = self.pending.values().any(|pending| matches!(pending, Pending::Preferences { .. }));
-        let can_ask = self.interactive && self.known.features.offers("preferences") && !is_asking;
+        let is_asking = self.pending.values().any(|pending| matches!(pending, Pending::Preferences));
+        let can_ask = self.interactive && !is_asking;
         if can_ask && self.me.as_mut().is_some_and(|me| me.bell.refresh.take(self.now)) {
-            self.ask(Pending::Preferences { is_full: self.known.features.offers("full_preferences") });
+            self.ask(Pending::Preferences);
         }
     }
 
@@ -90,37 +83,23 @@ impl<C: Chat> Controller<C> {
         }
     }
 
-    /// Notes that the user has written a message, or is mentioned in a reply.
-    pub(super) fn follow_thread(&mut self, root: u64) {
-        if let Some(me) = self.me.as_mut().filter(|_| self.interactive) {
-            me.bell.threads.insert(root);
-        }
-    }
-
     /// Returns whether a message that has just arrived rings.
     pub(super) fn ring(&mut self, Shown { record, to, missed, .. }: &Shown) -> bool {
         let Some(extensions) = record.operation.extensions() else { return false };
         let is_own = self.user() == Some(&record.from);
         let mut mentioned = extensions.mentions.0.iter().map(|user| Some(user.display()));
         let is_mentioned = extensions.mentions_all.0 || mentioned.any(|user| user == self.user());
-        if let Some(root) =
-            record.thread().filter(|_| is_own || is_mentioned).or(is_own.then_some(record.index))
-        {
-            self.follow_thread(root);
-        }
         let (of, is_private) = match to {
             ConversationName::Channel(channel) => (to.clone(), self.known.titles.is_group(channel)),
             ConversationName::User(_) => (ConversationName::User(record.from.clone()), true),
         };
         // A name that is not among the people may be a handle, and only the servidor knows whom that calls.
-        let may_have_handle = self.known.features.offers("handles")
-            && extensions.mentions.0.iter().any(|name| self.known.bots.lacks(name.display()));
-        let has_preferences = self.known.features.offers("preferences");
+        let may_have_handle = extensions.mentions.0.iter().any(|name| self.known.bots.lacks(name.display()));
         let Some(Me { bell, .. }) = self.me.as_mut().filter(|_| self.interactive && !is_own && !missed)
         else {
             return false;
         };
-        if bell.is_silent() || has_preferences && bell.preferences.is_none() {
+        if bell.is_silent() || bell.preferences.is_none() {
             return false;
         }
         let wants_all = match bell.chosen(&of).or(bell.default_level.filter(|_| !is_private)) {
@@ -137,13 +116,12 @@ impl<C: Chat> Controller<C> {
             None => is_mentioned || wants_all,
             Some(_) if is_mentioned || wants_all && extensions.also_to_channel => true,
             // Only the servidor knows which threads the user follows.
-            Some(_) if self.known.features.offers("activity") => {
+            Some(_) => {
                 if wants_all || !is_private {
                     self.ask(Pending::Bell(record.index));
                 }
                 return false;
             }
-            Some(root) => wants_all || bell.threads.contains(&root),
         };
         is_wanted && bell.ring(self.now)
     }

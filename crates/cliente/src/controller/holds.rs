@@ -51,11 +51,7 @@ impl<C: Chat> Controller<C> {
         let holds =
             |hold: &Hold| hold.place == *place && hold.at <= upto && !hold.message.is_some_and(is_printed);
         let known = self.me.as_ref().and_then(|me| me.markers.holds.known.as_ref());
-        self.has_holds() && known.is_none_or(|known| known.iter().any(holds))
-    }
-
-    fn has_holds(&self) -> bool {
-        self.interactive && self.known.features.offers("activity")
+        self.interactive && known.is_none_or(|known| known.iter().any(holds))
     }
 
     /// Called while a marker waits.
@@ -91,7 +87,7 @@ impl<C: Chat> Controller<C> {
             }));
         }
         let is_unread = counts.conversations.iter().any(|it| it.unread > 0 || !it.threads.is_empty());
-        self.read_holds(reading, is_unread && self.has_holds());
+        self.read_holds(reading, is_unread && self.interactive);
     }
 
     pub(super) fn learn_calls(&mut self, mut reading: HoldsQuery, page: &ListPage) {

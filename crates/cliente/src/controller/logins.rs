@@ -337,7 +337,10 @@ impl<C: Chat> Controller<C> {
         self.known.users.insert(&user);
         self.notices.push(Notice::LoggedIn { user });
         self.warn_of_log();
-        self.ask(Pending::Features { after_login: true });
+        // Before the titles, for which missed messages wait.
+        self.ask_for_people();
+        self.ask_for_preferences();
+        self.ask_for_titles();
         // These names are needed for completion.
         self.ask(Pending::Background(Users {}.into()));
         self.ask(Pending::Background(Channels {}.into()));

@@ -56,8 +56,7 @@ impl<C: Chat> Controller<C> {
 
     /// Sends the new markers at once, except those that are held back.
     pub(crate) fn send_markers(&mut self) {
-        let can_send = self.known.features.offers("read") && !self.is_lost();
-        let Some(me) = self.me.as_ref().filter(|_| can_send) else { return };
+        let Some(me) = self.me.as_ref().filter(|_| !self.is_lost()) else { return };
         let unsent = me.markers.unsent.iter().map(|place| (place.clone(), me.markers.upto[place]));
         let (held, free): (Vec<_>, Vec<_>) = unsent.partition(|(place, upto)| self.is_held(place, *upto));
         if !held.is_empty() {
@@ -76,8 +75,7 @@ impl<C: Chat> Controller<C> {
     /// is still reported.
     pub(super) fn tick_markers(&mut self) {
         let is_asking = self.pending.values().any(|pending| matches!(pending, Pending::UnreadAtLogin));
-        let can_ask = self.known.features.offers("unread") && !is_asking;
-        let Some(me) = self.me.as_mut().filter(|me| can_ask && !me.catching_up) else { return };
+        let Some(me) = self.me.as_mut().filter(|me| !is_asking && !me.catching_up) else { return };
         if !std::mem::replace(&mut me.knows_unread, true) {
             self.ask(Pending::UnreadAtLogin);
         } else if me.markers.sent_at.is_none_or(|sent| self.now >= sent + PAUSE) {
@@ -122,7 +120,6 @@ impl<C: Chat> Controller<C> {
             }
             for thread in &counts.threads {
                 self.known.seen.refer_to(thread.thread, &of, None);
-                me.bell.threads.insert(thread.thread);
                 let place = (of.clone(), Some(thread.thread));
                 if me.markers.upto.contains_key(&place) {
                     me.markers.unsent.insert(place);

@@ -69,7 +69,7 @@ impl<C: Chat> Controller<C> {
 
     /// The command that edits the user's message, if the last line sent or edited one.
     pub(crate) fn correction(&self) -> Option<String> {
-        self.me.as_ref().filter(|me| me.has_just_written && self.known.features.offers("edit"))?;
+        self.me.as_ref().filter(|me| me.has_just_written)?;
         self.edit_command(self.seen(MessageArgument::LastOwn)?)
     }
 
@@ -150,12 +150,7 @@ impl<C: Chat> Controller<C> {
             MessageAction::MarkRead => {
                 let (channel, with) = keys(of);
                 let marker = MarkRead { channel, with, thread: *thread, upto: *index };
-                let has_marks = self.known.features.offers("mark_read");
-                self.request(if has_marks {
-                    Pending::MarkUpTo(marker)
-                } else {
-                    Pending::Query(marker.into())
-                });
+                self.request(Pending::MarkUpTo(marker));
             }
             action => {
                 let (operation, failed) = change(*index, Some(of), &action).expect("the others are above");
@@ -250,9 +245,6 @@ impl<C: Chat> Controller<C> {
     /// Called when an operation of the user is stored under this index.
     pub(super) fn stored(&mut self, index: u64, own: &Record) {
         self.note(index, own);
-        if own.operation.extensions().is_some() {
-            self.follow_thread(own.thread().unwrap_or(index));
-        }
         let written = match &own.operation {
             Operation::SendToChannel(_) => index,
             Operation::SendMessage(SendMessage { dst, .. }) => {

@@ -7,7 +7,6 @@
 mod activity;
 mod answers;
 mod bell;
-mod controls;
 mod holds;
 mod logged;
 mod logins;
@@ -53,7 +52,7 @@ pub(crate) use self::tokens::TokenSource;
 use self::transfers::Transfers;
 use crate::command::{
     Action, ConversationArgument, Form, Here, HistoryArguments, LOG_IN_FIRST, LOGIN, Line, NOT_CHANGED,
-    ReadHistory, TALK, all, help, offered, parse, pasted,
+    ReadHistory, TALK, help, parse, pasted,
 };
 use crate::known::KnownNames;
 use crate::language::{Both, say};
@@ -286,7 +285,7 @@ impl<C: Chat> Controller<C> {
     /// Whether a request of the user is unanswered, or missed messages are still being fetched.
     pub(crate) fn is_waiting(&self) -> bool {
         self.me.as_ref().is_some_and(|me| me.catching_up && self.post.is_none())
-            || self.pending.values().any(|it| !it.is_quiet() || matches!(it, Pending::Controls { .. }))
+            || self.pending.values().any(|it| !it.is_quiet())
             || self.is_learning()
             || (self.is_marking() || self.transfers.holds_script()) && !self.interactive
     }
@@ -375,23 +374,13 @@ impl<C: Chat> Controller<C> {
         if let Some(me) = &mut self.me {
             me.has_just_written = false;
         }
-        self.ask_for_features();
         let action = self.action(command);
         self.carry_out(action)
     }
 
-    /// Asks what the cluster supports, as long as a command is not offered: an upgrade may be finished at any time.
-    fn ask_for_features(&mut self) {
-        let is_asked = || self.pending.values().any(|pending| matches!(pending, Pending::Features { .. }));
-        if offered(&self.known.features).count() < all().count() && !is_asked() {
-            self.ask(Pending::Features { after_login: false });
-        }
-    }
-
     /// Asks what the followed channels are called, unless that is known or asked already.
     fn ask_for_titles(&mut self) {
-        let can_ask =
-            self.known.features.offers("directory") && !self.pending.values().any(Pending::is_learning);
+        let can_ask = !self.pending.values().any(Pending::is_learning);
         if let Some(me) = self.me.as_mut().filter(|me| can_ask && me.lacks_titles) {
             me.lacks_titles = false;
             self.ask(Pending::Titles);
@@ -422,7 +411,7 @@ impl<C: Chat> Controller<C> {
     }
 
     fn start(&mut self, action: Action) -> Result<(), String> {
-        let can = |service| self.interactive && self.me.is_some() && self.known.features.offers(service);
+        let is_person = self.interactive && self.me.is_some();
         match action {
             Action::Do(operation, failed) => {
                 self.keep_secret_from_log(&operation)?;
@@ -445,25 +434,19 @@ impl<C: Chat> Controller<C> {
                 );
             }
             // Only the directory has groups.
-            Action::Channels if can("directory") => self.request(Pending::Query(Directory {}.into())),
+            Action::Channels if is_person => self.request(Pending::Query(Directory {}.into())),
             Action::Channels => self.request(Pending::Query(Channels {}.into())),
             Action::People => self.request_as_user(Pending::People(PeopleQuery::shown())),
             Action::Notify(of, level) => {
                 let (channel, with) = messages::keys(&self.place(of, false)?.0);
                 self.do_it(SetNotifyLevel { channel, with, level }.into(), NOT_CHANGED);
             }
-            // Scripts know the answer by its released name.
-            Action::Query(papo_client::query::Query::Preferences(keys))
-                if self.interactive && can("full_preferences") =>
-            {
-                self.request(Pending::Query(papo_client::query::Query::Preferences(keys.into())));
-            }
             Action::Query(query) => {
                 // The unread counts must not include what was just shown.
                 self.send_markers();
                 self.request(Pending::Query(query));
             }
-            Action::History(arguments) if can("messages") => self.read_messages(arguments)?,
+            Action::History(arguments) if is_person => self.read_messages(arguments)?,
             Action::History(HistoryArguments { of, number, older }) => {
                 self.start(Action::Read { of, number, older, then: |_, page| Ok(Action::Show(page)) })?;
             }
@@ -502,7 +485,7 @@ impl<C: Chat> Controller<C> {
                 self.request_as_user(Pending::Query(presence::typing(&(of, None)).into()));
             }
             Action::Emoji(words) => self.notices.push(Notice::Emoji(emoji::search(&words))),
-            Action::Help(about) => self.notices.push(Notice::Remark(help(&about, &self.known.features))),
+            Action::Help(about) => self.notices.push(Notice::Remark(help(&about))),
             Action::Quit => {}
         }
         Ok(())

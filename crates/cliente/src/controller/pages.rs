@@ -152,9 +152,6 @@ impl<C: Chat> Controller<C> {
         for message in page.root.iter().chain(&page.messages) {
             message.reply_to.inspect(|root| self.known.seen.refer_to(*root, &of, None));
             self.known.seen.insert(SeenMessage::present(message, &of));
-            if self.user() == Some(&message.user) {
-                self.follow_thread(message.reply_to.unwrap_or(message.index));
-            }
         }
         let thread = page.root.as_ref().map(|root| root.index);
         if let (PageKind::Newest | PageKind::Thread, Some(last)) = (kind, page.messages.last()) {
@@ -166,8 +163,13 @@ impl<C: Chat> Controller<C> {
             }
             self.read_last = Some(of.clone());
         }
-        let of_bots = page.root.iter().chain(&page.messages).filter(|message| message.bot);
-        self.ask_for_controls(of_bots.map(|message| message.index).collect());
+        // A message with a caption names its controls in its own text.
+        let uncaptioned = page.root.iter().chain(&page.messages).filter(|it| it.caption.is_none());
+        let controls: Vec<_> = uncaptioned
+            .filter(|it| !it.controls.is_empty())
+            .map(|it| Notice::Controls(it.index, it.controls.clone()))
+            .collect();
         self.notices.push(Notice::Page { of, page: Box::new(page), kind });
+        self.notices.extend(controls);
     }
 }

@@ -2,8 +2,7 @@ use std::sync::Arc;
 
 use papo_client::operation::{CancelUpload, CreateChannel, Join, MarkAsRead};
 use papo_client::query::{
-    Activity, Directory, Limit, MarkRead, MessageControls, Messages, PAGE_ITEMS, People, Preferences, Query,
-    Unread,
+    Activity, Directory, Limit, MarkRead, Messages, PAGE_ITEMS, People, Preferences, Query, Unread,
 };
 use papo_client::{self as client, Ask, ConversationName, HistoryPage, Operation, Record, Saved};
 use papo_core::chat::FileId;
@@ -44,16 +43,11 @@ pub(super) enum Pending {
     Query(Query),
     /// A query that the user did not ask for, and is told nothing of.
     Background(Query),
-    Features {
-        after_login: bool,
-    },
     /// Learn what the user's channels are called.
     Titles,
     People(PeopleQuery),
     /// Learn what rings the bell.
-    Preferences {
-        is_full: bool,
-    },
+    Preferences,
     /// Learn whether the message with this index calls the user.
     Bell(u64),
     UnreadAtLogin,
@@ -71,11 +65,6 @@ pub(super) enum Pending {
         or_user: bool,
     },
     Page(Box<PageQuery>),
-    Controls {
-        query: MessageControls,
-        /// The messages for the next requests.
-        later: Vec<u64>,
-    },
     Search(SearchQuery),
     History(HistoryQuery),
     SetPassword(Secret),
@@ -141,8 +130,6 @@ impl Pending {
                 ..Messages::default()
             }),
             Self::Query(query) | Self::Background(query) => Ask::Read(query.clone()),
-            Self::Features { .. } => Ask::Features,
-            Self::Controls { query, .. } => Ask::Read(query.clone().into()),
             Self::Titles => Ask::Read(Directory {}.into()),
             Self::Bell(reply) => {
                 Ask::read(Activity { before: Some(reply + 1), limit: Limit::new(1), unread: false })
@@ -153,8 +140,7 @@ impl Pending {
             }
             Self::UnreadAtLogin | Self::Marks | Self::MarkAll { .. } => Ask::Read(Unread {}.into()),
             Self::People(reading) => Ask::read(People { after: reading.after }),
-            Self::Preferences { is_full: true } => Ask::read(Preferences::default()),
-            Self::Preferences { is_full: false } => Ask::read(Preferences {}),
+            Self::Preferences => Ask::read(Preferences {}),
             Self::Marker(place, upto) => Ask::Read(marker(place, *upto).into()),
             Self::Page(reading) => Ask::Read(reading.query.clone().into()),
             Self::Search(searching) => Ask::read(searching.query.clone()),
@@ -185,11 +171,9 @@ impl Pending {
         matches!(
             self,
             Self::Background(_)
-                | Self::Controls { .. }
-                | Self::Features { .. }
                 | Self::Titles
                 | Self::People(PeopleQuery { is_shown: false, .. })
-                | Self::Preferences { .. }
+                | Self::Preferences
                 | Self::Bell(_)
                 | Self::UnreadAtLogin
                 | Self::Marks
@@ -201,12 +185,7 @@ impl Pending {
 
     /// Whether its answer changes what is shown, and how.
     pub(super) const fn is_learning(&self) -> bool {
-        matches!(
-            self,
-            Self::Features { after_login: true }
-                | Self::Titles
-                | Self::People(PeopleQuery { is_urgent: true, .. })
-        )
+        matches!(self, Self::Titles | Self::People(PeopleQuery { is_urgent: true, .. }))
     }
 
     pub(super) const fn reads_holds(&self) -> bool {

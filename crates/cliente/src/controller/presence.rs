@@ -50,7 +50,7 @@ impl<C: Chat> Controller<C> {
     /// Called when the user has added to the line. Only the conversation that would get it learns of that.
     pub(crate) fn typed(&mut self, line: &str) {
         self.active_at = self.now;
-        let Some(me) = self.me.as_ref().filter(|_| self.can_announce("typing")) else { return };
+        let Some(me) = self.me.as_ref().filter(|_| self.can_announce()) else { return };
         if me.activity.typed_at.is_some_and(|at| self.now < at + TYPING_PAUSE) || may_become_a_command(line) {
             return;
         }
@@ -117,12 +117,12 @@ impl<C: Chat> Controller<C> {
     }
 
     pub(super) fn tick_presence(&mut self) {
-        let (now, can_announce) = (self.now, self.can_announce("presence"));
+        let (now, can_announce) = (self.now, self.can_announce());
         let Some(activity) = self.me.as_mut().map(|me| &mut me.activity) else { return };
         activity.typists.retain(|_, until| now < *until);
         if can_announce && activity.announced_at.is_none_or(|at| now >= at + HEARTBEAT) {
             activity.announced_at = Some(now);
-            self.ask(Pending::Background(Presence { users: Some(Vec::new()) }.into()));
+            self.ask(Pending::Background(Presence { users: Some(Vec::new()), since: None }.into()));
         }
     }
 
@@ -131,7 +131,7 @@ impl<C: Chat> Controller<C> {
         self.interactive && self.now < self.active_at + AWAY
     }
 
-    fn can_announce(&self, service: &str) -> bool {
-        self.is_attended() && self.known.features.offers(service) && !self.is_lost() && !self.only_reads()
+    fn can_announce(&self) -> bool {
+        self.is_attended() && !self.is_lost() && !self.only_reads()
     }
 }

@@ -78,7 +78,7 @@ impl PeopleQuery {
 impl<C: Chat> Controller<C> {
     pub(super) fn ask_for_people(&mut self) {
         let is_asking = self.pending.values().any(|pending| matches!(pending, Pending::People(_)));
-        let can_ask = self.interactive && self.known.features.offers("people") && !is_asking;
+        let can_ask = self.interactive && !is_asking;
         if can_ask && self.me.as_mut().is_some_and(|me| me.team.people.take(self.now)) {
             self.ask(Pending::People(PeopleQuery::default()));
         }
@@ -165,7 +165,7 @@ impl<C: Chat> Controller<C> {
 
     /// Tells a person where they can go, if their login has not led into a channel.
     pub(super) fn greet(&mut self) {
-        let is_ready = self.busy.is_none() && self.known.features.offers("people");
+        let is_ready = self.busy.is_none();
         let has_channel = self.channel().is_some();
         let Some(me) = self.me.as_mut().filter(|me| is_ready && !me.catching_up && !me.lacks_titles) else {
             return;

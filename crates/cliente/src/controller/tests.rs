@@ -15,9 +15,7 @@ use std::rc::Rc;
 
 use papo_client::operation::{CreateChannel, Join, Leave, OperationReply, SendMessage, SendToChannel};
 use papo_client::query::QueryReply;
-use papo_client::{
-    Answer, Answered, Failure, Features, HistoryPage, Reason, Refusal, RequestOutcome, Saved, Service,
-};
+use papo_client::{Answer, Answered, Failure, HistoryPage, Reason, Refusal, RequestOutcome, Saved, Service};
 use papo_wire::reply::Message;
 
 use papo_core::clock::WallTime;
@@ -76,8 +74,8 @@ impl Harness {
         let mut harness = Self::new(Options::default());
         harness.enter("login ana");
         harness.welcome("token");
-        harness.answer_all("features", &Answer::Features(Features::default()));
         harness.tell(Event::Following { channel: "geral".to_owned(), after: 0 });
+        harness.learn(Default::default());
         harness.notes.asked.borrow_mut().clear();
         harness.controller.notices();
         harness
@@ -150,7 +148,7 @@ fn a_created_channel_is_entered() {
 fn a_channel_that_is_followed_already_is_entered_without_asking() {
     let mut harness = Harness::logged_in();
     harness.enter("entrar #GERAL");
-    assert!(harness.notes.asked.borrow().iter().all(|(_, ask)| *ask == Ask::Features));
+    assert!(harness.notes.asked.borrow().is_empty());
     assert_eq!(harness.controller.channel(), Some("geral"));
 }
 
@@ -592,25 +590,6 @@ fn a_new_user_is_asked_for_a_password_or_an_invitation() {
     assert_eq!(harness.controller.question(), first(Some(invitation())));
     harness.controller.register(user(), "um bom segredo".to_owned().into(), Some(invitation()));
     assert_eq!(proofs(&harness), (Some("um bom segredo".to_owned()), Some(invitation().reveal().to_owned())));
-}
-
-#[test]
-fn a_command_is_offered_once_the_cluster_supports_its_service() {
-    let offers = |harness: &mut Harness| {
-        harness.enter("/ajuda");
-        let Some(Notice::Remark(help)) = harness.controller.notices().pop() else { panic!("no help") };
-        let (_, completed) = crate::complete::complete("/assu", harness.controller.known(), true);
-        (help.contains("/assunto"), completed.len())
-    };
-    let mut harness = Harness::logged_in();
-    harness.controller.known.features.services.retain(|service| service != "subject");
-    assert_eq!(offers(&mut harness), (false, 0));
-    assert_eq!(harness.last().1, Ask::Features);
-    harness.refuse(Reason::UnknownService);
-    assert!(!harness.controller.has_failed(), "an old servidor is no mistake of the user");
-    assert_eq!(offers(&mut harness), (false, 0));
-    harness.answer(Answer::Features(Features::at(papo_core::chat::CLUSTER_VERSION)));
-    assert_eq!(offers(&mut harness), (true, 1));
 }
 
 #[test]

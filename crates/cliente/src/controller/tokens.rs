@@ -64,11 +64,6 @@ pub(super) fn explain(failure: &mut Failure) {
             "Este chat exige um segundo fator. Ative-o no aplicativo web, crie um token lá, e use-o aqui no lugar do nome, da senha ou com --token-file.",
             "This chat requires a second factor. In the web app, turn it on and make a token. Use that here in place of your name or password, or with --token-file.",
         ),
-        // Servidores of earlier releases know no tokens, and miss a name or a password.
-        Reason::BadRequest | Reason::InvitationRequired | Reason::PasswordRequired => {
-            *failure = Failure::new(failure.service, Reason::UpgradeUnfinished);
-            return;
-        }
         _ => return,
     };
     (failure.description, failure.english) = (portuguese.into(), english.into());

@@ -25,8 +25,7 @@ impl Writer<'_> {
                 list(channels.into_iter().chain(groups).map(|entry| self.entry(entry)))
             }
             QueryReply::Invitations(open) => self.invitations(&open.invitations),
-            QueryReply::Preferences(chosen) => self.preferences(&(**chosen).clone().into()),
-            QueryReply::Preferences(all) => self.preferences(all),
+            QueryReply::Preferences(chosen) => self.preferences(chosen),
             QueryReply::RetentionPolicy(ages) => self.retention(ages),
             QueryReply::Presence(presence) => {
                 let names: Vec<_> = presence.online.iter().map(|user| self.name(user)).collect();

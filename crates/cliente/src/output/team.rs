@@ -213,11 +213,10 @@ impl Writer<'_> {
         format!("{}\n{}", self.remark(&head), list(lines))
     }
 
-    pub(super) fn preferences(&self, all: &ChosenPreferences) -> String {
-        let preferences = &all.chosen;
+    pub(super) fn preferences(&self, preferences: &ChosenPreferences) -> String {
         let until = preferences.paused_until.as_deref().and_then(timestamp::parse);
         let mut lines = Vec::from_iter(preferences.paused.then(|| self.remark(&self.paused(until))));
-        let in_channels = match all.default_level {
+        let in_channels = match preferences.default_level {
             Some(NotifyLevel::All) => say!("tudo", "all"),
             Some(NotifyLevel::None) => say!("nada", "none"),
             Some(NotifyLevel::Mentions) | None => {
@@ -237,8 +236,8 @@ impl Writer<'_> {
             };
             Some(format!("  {}: {}", self.place(&of), word(level)))
         }));
-        if !all.keywords.is_empty() {
-            let keywords = all.keywords.join(", ");
+        if !preferences.keywords.is_empty() {
+            let keywords = preferences.keywords.join(", ");
             lines.push(self.remark(&say!("palavras-chave: {keywords}", "keywords: {keywords}")));
         }
         lines.join("\n")
@@ -282,7 +281,7 @@ impl Writer<'_> {
             }
         };
         // The answer also warns of handles, and the terminal does not know their names.
-        if uncalled.user.is_none() && crowd.is_none() && self.known.features.offers("free_handle") {
+        if uncalled.user.is_none() && crowd.is_none() {
             return self.text.paint.open(&say!(
                 "* {text} não mencionou ninguém (se é de um canal, só os membros dele que estão aqui): {why}",
                 "* {text} mentioned nobody (if it is a channel's handle, only its members who are here): {why}"

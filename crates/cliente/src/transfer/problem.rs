@@ -69,10 +69,7 @@ impl Problem {
 
     /// A failure of the chat, with the limit that caused it.
     pub(super) fn refused(failure: &Failure, storage: Option<&StorageInfo>) -> Self {
-        // Servidores of earlier releases know no files.
-        let unfinished = Failure::new(failure.service, Reason::UpgradeUnfinished);
-        let Failure { reason, description, english, .. } =
-            if failure.reason == Reason::UnknownService { &unfinished } else { failure };
+        let Failure { reason, description, english, .. } = failure;
         let limit = storage.and_then(|storage| limit(*reason, storage)).unwrap_or_default();
         Self::new(reason.as_str(), say!("{description} {limit}", "{english} {limit}").trim_end())
     }

@@ -12,7 +12,6 @@ use std::io::stderr;
 use std::process::ExitCode;
 
 use clap::Parser;
-use papo_legacy::flags::drill_command;
 use papo_service::{Boot, Failure, Settings, print_line};
 
 use crate::stop::{Ending, Stop};
@@ -40,7 +39,7 @@ enum Command {
 ///
 /// The subcommand parses the other arguments itself, because it merges them with variables and a settings file.
 pub fn run(mut arguments: impl Iterator<Item = OsString>) -> ExitCode {
-    let name = arguments.next().map(|name| drill_command(&name.to_string_lossy()).to_owned());
+    let name = arguments.next().map(|name| name.to_string_lossy().into_owned());
     if name.as_deref() == Some("help")
         && let Some(command) = arguments.next()
     {

@@ -20,7 +20,7 @@ pub(super) const FAULT: Fault = Fault {
 async fn cause(drill: &mut Drill<'_>) -> Result<(), Stop> {
     let victim = drill.coordinator()?;
     needs_inside(&victim)?;
-    let seconds = drill.options.old.freeze.unwrap_or(drill.options.duration).min(LONGEST).as_secs_f32();
+    let seconds = drill.options.duration.min(LONGEST).as_secs_f32();
     drill.begin(format!("stop {victim}, which coordinates, for {seconds} s"), &victim).await?;
     // The command that resumes the process runs in the pod, in a session of its own. So the process resumes even if the drill dies.
     let stop_and_resume = format!(

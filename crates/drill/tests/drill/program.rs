@@ -18,7 +18,6 @@ fn invalid_commands_print_one_sentence_and_set_the_exit_code() {
         (&["run", "--rate=0"], 64, "--rate"),
         (&["run", "leader-kill", "--yes"], 78, "no usable kubeconfig"),
         (&["undo"], 78, "no usable kubeconfig"),
-        (&["suite", "leader-kil"], 64, "there is no drill leader-kil"),
         (&["keys", "papo-keys", "--rotate"], 78, "no usable kubeconfig"),
         (&["break"], 64, "unrecognized subcommand 'break'"),
         (&["stauts"], 64, "'status'"),

@@ -268,24 +268,6 @@ pub(crate) fn records(source: &Source) -> Result<impl Iterator<Item = Saved>, Fa
     Ok(values.take_while(|(_, value)| !is_end(value)).filter_map(|(place, value)| saved(place, &value).ok()))
 }
 
-/// The records that have no line of their own, which readers of the first format miss.
-pub(crate) fn carried_records(source: &Source) -> Result<impl Iterator<Item = Saved>, Failure> {
-    let lines = match source {
-        Source::Stream(name, stored) => Some(files::lines(name, stored.read()?)),
-        Source::Directory(dir) => files::values(dir, REST)?,
-    };
-    let mut lines = lines.into_iter().flatten();
-    let mut has_ended = false;
-    let carried = std::iter::from_fn(move || {
-        let Item { place, record } = if has_ended { None } else { lines.next() }?;
-        let line = record.unwrap_or_default();
-        has_ended = is_end(&line);
-        let values = line[ALSO].as_array().into_iter().flatten();
-        Some(values.filter_map(|value| saved(place, value).ok()).collect::<Vec<_>>())
-    });
-    Ok(carried.flatten())
-}
-
 /// Whether files follow the records of a backup, by what the line that ends them says.
 pub(crate) fn announces_files(source: &Source) -> Result<bool, Failure> {
     let end = values(source)?.filter_map(|item| item.record.ok()).find(is_end);

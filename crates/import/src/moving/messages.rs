@@ -124,7 +124,7 @@ impl Run<'_> {
         people: &People,
         places: &[Option<Place>],
     ) -> Result<(), Failure> {
-        let (job, mut outbox) = (self.job, Outbox::new(usize::MAX, true));
+        let (job, mut outbox) = (self.job, Outbox::new(usize::MAX));
         let what = if job.is_check { "checking" } else { "importing" };
         let mut stage = Stage::new(what, "messages").with_total(job.export.contents.messages);
         thread::scope(|scope| {

@@ -49,7 +49,7 @@ pub(super) fn mark(source: Id) -> ImportMark {
 
 impl<'a> Writer<'a> {
     pub(super) fn new(chat: Option<&'a mut dyn Chat>, last: Index) -> Self {
-        let mut sender = Sender::new(last, true);
+        let mut sender = Sender::new(last);
         sender.stops_at_freed_name = true;
         Self { chat, sender, meanwhile: Records::default(), last, steps: Vec::new() }
     }

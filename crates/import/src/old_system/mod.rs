@@ -12,7 +12,7 @@ use papo_service::Failure;
 use papo_service::stage::Stage;
 use papo_wire::reply::{Failure as Refused, Reason};
 
-use crate::backup::{Inspection, REST, read};
+use crate::backup::{Inspection, REST};
 use crate::chat::Chat;
 use crate::here::Here;
 use crate::id::Ids;
@@ -45,16 +45,6 @@ pub(crate) fn import(
             importer.take(items, chat, &tallies[file])?;
         }
     }
-    if inspection.is_backup() {
-        for saved in read::carried_records(source)? {
-            importer.records += 1;
-            tallies[saved.place.file].omit(
-                saved.place,
-                saved.old.operation.wire_name(),
-                Omission::NeedsUpgrade,
-            );
-        }
-    }
     source.require_read().map_err(|failure| stopped("import", &failure))?;
     // The inspection has counted only the readable records.
     Tally::require_all(tallies, importer.records.max(inspection.records))?;
@@ -75,7 +65,7 @@ struct Importer {
 impl Importer {
     /// Imports the records of one file. Fails if the cluster does not answer.
     fn take(&mut self, items: Items<Old>, chat: &mut dyn Chat, tally: &Tally) -> Result<(), Failure> {
-        let mut outbox = Outbox::new(chat.in_flight(), self.sender.keeps_order);
+        let mut outbox = Outbox::new(chat.in_flight());
         for item in items {
             if item.record.is_ok() {
                 self.stage.advance();

@@ -130,11 +130,6 @@ impl<'a> Restore<'a> {
         })
     }
 
-    /// Whether the backup has something that the chat lacks, and whether any of that is private.
-    pub(crate) fn pending(&self) -> Option<bool> {
-        self.survey.parties.values().filter(|party| party.is_pending).map(|party| party.is_private).max()
-    }
-
     /// The cluster version that the missing records need.
     pub(crate) const fn required_version(&self) -> u32 {
         self.survey.required_version
@@ -211,7 +206,7 @@ impl<'a> Restore<'a> {
         uploads: &mut Uploads<'_>,
         scope: &Scope,
     ) -> Result<(), Failure> {
-        let mut outbox = Outbox::new(chat.in_flight(), self.sender.keeps_order);
+        let mut outbox = Outbox::new(chat.in_flight());
         let mut stage = Stage::new(chat.activity(), "records").with_total(self.records);
         let mut acts = HashSet::new();
         for mut saved in self.comeback.records(self.source)? {

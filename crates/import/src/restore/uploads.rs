@@ -12,14 +12,11 @@ use papo_service::stage::note;
 use crate::backup::attachments::Pieces;
 use crate::backup::downloads::{describe, files_in};
 use crate::backup::file_lines::{FileCount, Header, Piece, mebibytes};
-use crate::chat::{Chat, cluster_version};
+use crate::chat::Chat;
 use crate::input::files::SourceLocation;
 use crate::input::source::Source;
 use crate::send::{Import, send_upload};
 use crate::stopped;
-
-/// The first cluster version that takes a chunk without its bytes.
-const LOST_FILES_VERSION: u32 = 5;
 
 /// What the chat has of a file after its upload.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -211,7 +208,7 @@ impl<'a> Uploads<'a> {
                 Some(Piece::Data(bytes)) => bytes,
                 Some(Piece::Lost(_)) => {
                     note(format_args!("{header} was lost before the backup was made"));
-                    if !can_show_as_lost(chat, *id, &of.operation)? {
+                    if !can_show_as_lost(*id, &of.operation) {
                         return cancel(chat, *id, of).map(|()| None);
                     }
                     for offset in (sent..*size).step_by(CHUNK_BYTES) {
@@ -244,9 +241,8 @@ fn is_message(operation: &Operation) -> bool {
 }
 
 /// Only an attachment is shown as lost. The chat does without a thumbnail, a profile picture or an emoji.
-fn can_show_as_lost(chat: &mut dyn Chat, file: FileId, operation: &Operation) -> Result<bool, Failure> {
-    let is_attached = is_message(operation) && files_in(operation).contains(&file);
-    Ok(is_attached && cluster_version(chat)? >= LOST_FILES_VERSION)
+fn can_show_as_lost(file: FileId, operation: &Operation) -> bool {
+    is_message(operation) && files_in(operation).contains(&file)
 }
 
 /// A refusal is fine: the upload is gone, or expires.

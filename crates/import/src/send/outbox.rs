@@ -51,13 +51,11 @@ pub(crate) struct Outbox<T = ()> {
     bytes: usize,
     /// The most records in a batch.
     size: usize,
-    /// Whether the records of a batch take effect in their order.
-    keeps_order: bool,
 }
 
 impl<T> Outbox<T> {
-    pub(crate) fn new(size: usize, keeps_order: bool) -> Self {
-        Self { queue: VecDeque::new(), unsent: HashSet::new(), bytes: 0, size, keeps_order }
+    pub(crate) fn new(size: usize) -> Self {
+        Self { queue: VecDeque::new(), unsent: HashSet::new(), bytes: 0, size }
     }
 
     pub(crate) fn push(&mut self, waiting: Waiting, order: Order, note: T) {
@@ -95,7 +93,9 @@ impl<T> Outbox<T> {
                 Follows::Alone => true,
                 Follows::All => !is_free,
                 Follows::Keys(keys) => {
-                    held_keys.extend(keys.iter().copied().filter(|_| !is_free || !self.keeps_order));
+                    if !is_free {
+                        held_keys.extend(keys.iter().copied());
+                    }
                     false
                 }
             };
@@ -128,7 +128,7 @@ impl Outbox {
             import.operation,
             Operation::SaveMarkers(_) | Operation::Join(_) | Operation::PastAct(_)
         );
-        let follows = if self.keeps_order && may_share {
+        let follows = if may_share {
             Follows::All
         } else if import.changes_state() || import.has_files() {
             Follows::Alone
@@ -170,7 +170,7 @@ mod tests {
     const MARKERS: u8 = 9;
 
     /// The batches for these records, which are shown by their positions.
-    fn groups(records: &[Said], size: usize, keeps_order: bool) -> Vec<Vec<usize>> {
+    fn groups(records: &[Said], size: usize) -> Vec<Vec<usize>> {
         let name = |name: String| papo_wire::names::refer(&name).expect("a name");
         let items = records.iter().enumerate().map(|(number, &(user, channel, back))| {
             let mut message = SendToChannel::new(name(format!("c{channel}")).into(), "oi".into());
@@ -184,7 +184,7 @@ mod tests {
             let original = Original { index: number as Index + 1, ..Original::default() };
             Waiting { place, id: Id::of(&number), import, original }
         });
-        let (mut groups, mut all) = (Outbox::new(size, keeps_order), Vec::new());
+        let (mut groups, mut all) = (Outbox::new(size), Vec::new());
         for waiting in items {
             groups.push_logged(waiting);
             all.extend(groups.pop_if_full());
@@ -198,16 +198,15 @@ mod tests {
         fn authors_and_conversations_keep_their_order_and_replies_wait(
             records in proptest::collection::vec((0..5_u8, 0..4_u8, 0..4_usize), 0..80),
             size in 1..20_usize,
-            keeps_order: bool,
         ) {
             let (mut last, mut sent_in) = (BTreeMap::new(), BTreeMap::new());
-            for (at, group) in groups(&records, size, keeps_order).into_iter().enumerate() {
+            for (at, group) in groups(&records, size).into_iter().enumerate() {
                 prop_assert!(group.len() <= size);
                 for number in group {
                     let (user, channel, back) = records[number];
                     for key in [("user", user), ("channel", channel)] {
-                        let before = last.insert(key, (at, number));
-                        prop_assert!(before.is_none_or(|(group, before)| (keeps_order || group < at) && before < number));
+                        let before = last.insert(key, number);
+                        prop_assert!(before.is_none_or(|before| before < number));
                     }
                     if (1..=number).contains(&back) {
                         prop_assert!(sent_in.get(&(number - back)).is_some_and(|group| *group < at));
@@ -222,14 +221,14 @@ mod tests {
     #[test]
     fn independent_records_are_sent_together_unless_limited_to_one() {
         let records = [(0, 0, 0), (0, 0, 0), (1, 1, 0), (2, 2, 0)];
-        assert_eq!(groups(&records, 8, false), [vec![0, 2, 3], vec![1]]);
-        assert_eq!(groups(&records, 1, false), [[0], [1], [2], [3]]);
+        assert_eq!(groups(&records, 8), [[0, 1, 2, 3]]);
+        assert_eq!(groups(&records, 1), [[0], [1], [2], [3]]);
     }
 
     #[test]
     fn one_conversation_fills_a_batch_that_keeps_its_order() {
         let (said, markers) = ((0, 0, 0), (MARKERS, 0, 0));
         let records = [said, markers, said, (0, 0, 1), (1, 1, 0), markers, said];
-        assert_eq!(groups(&records, 8, true), [vec![0, 1, 2, 4], vec![3, 5, 6]]);
+        assert_eq!(groups(&records, 8), [vec![0, 1, 2, 4], vec![3, 5, 6]]);
     }
 }

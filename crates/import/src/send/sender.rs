@@ -30,8 +30,6 @@ const MAX_AGE: Duration = Duration::from_secs(600);
 pub(crate) type Sent = Result<Index, Refused>;
 
 pub(crate) struct Sender {
-    /// Whether the chat takes series. If not, the records of a group take effect in any order.
-    pub(crate) keeps_order: bool,
     /// Whether it fails when somebody else has deleted an account or a channel, and whether it has.
     pub(crate) stops_at_freed_name: bool,
     pub(crate) has_stopped: bool,
@@ -44,10 +42,9 @@ pub(crate) struct Sender {
 }
 
 impl Sender {
-    pub(crate) fn new(last: Index, keeps_order: bool) -> Self {
+    pub(crate) fn new(last: Index) -> Self {
         Self {
             upto: last,
-            keeps_order,
             stops_at_freed_name: false,
             has_stopped: false,
             own: BTreeSet::new(),
@@ -81,7 +78,7 @@ impl Sender {
                     open.push(at);
                 }
             }
-            if self.keeps_order && requests.len() > 1 {
+            if requests.len() > 1 {
                 let mut indices = chat.series(&requests).map_err(|failure| stopped("import", &failure))?;
                 if indices.is_empty() {
                     indices.push(0);
@@ -106,9 +103,7 @@ impl Sender {
                     Err(failure) => results[at] = Some(Err(failure)),
                 }
             }
-            if self.keeps_order {
-                give_up_after_failure(&mut results);
-            }
+            give_up_after_failure(&mut results);
             // While nobody else writes, nothing needs to be read.
             while self.own.remove(&(self.upto + 1)) {
                 self.upto += 1;

@@ -3,7 +3,7 @@
 use std::io::{IsTerminal, stderr};
 use std::os::unix::fs::MetadataExt;
 
-use papo_core::chat::query::{MakeSetupLink, QueryReply, Team};
+use papo_core::chat::query::{QueryReply, Team};
 use papo_service::{Failure, keys};
 use papo_transport::ZmqContext;
 
@@ -19,8 +19,6 @@ pub(super) enum FirstRun {
     Link(String),
     /// `papo setup` must be run, because the first screen goes to a log, or the chat did not answer.
     Command,
-    /// The chat has no setup links before its upgrade is finished.
-    Unsupported,
 }
 
 impl FirstRun {
@@ -36,9 +34,6 @@ impl FirstRun {
         let context = ZmqContext::with_keys(keys).map_err(Failure::config)?;
         let addresses: Vec<_> = system.servidores().into_iter().map(|(_, address)| address).collect();
         let mut operator = Operator::at(&context, &addresses)?;
-        if !operator.offers(MakeSetupLink::WIRE_NAME)? {
-            return Ok(Self::Unsupported);
-        }
         let QueryReply::Team(team) = operator.get(Team::default())? else { return Err(unexpected()) };
         if team.has_admin {
             Ok(Self::Done)

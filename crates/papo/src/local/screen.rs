@@ -5,7 +5,6 @@ use std::net::SocketAddr;
 use std::path::Path;
 use std::time::Duration;
 
-use papo_core::chat::RegistrationRule;
 use papo_service::keys::{CLIENTS, FOLDER, Mode, NEARBY, OPERATORS};
 use papo_service::{Failure, Ports, print_line};
 use papo_wire::reply::Status;
@@ -113,11 +112,7 @@ fn welcome(system: &System<'_>, status: &Status, took: Duration, first_run: &Fir
             "\nIf the chat has no administrator yet, this command prints the link that sets it up:\n\n  {}\n",
             command("setup")
         )),
-        FirstRun::Unsupported if matches!(system.registration, RegistrationRule::Invite | RegistrationRule::Closed) => text.push_str(&format!(
-            "\nNew people need an invitation. For the first administrator, run this in another terminal:\n\n  {}\n",
-            command("invite --admin")
-        )),
-        FirstRun::Unsupported | FirstRun::Done => {}
+        FirstRun::Done => {}
     }
     text
 }
@@ -187,6 +182,8 @@ fn shown(path: &Path) -> String {
 
 #[cfg(test)]
 mod tests {
+    use papo_core::chat::RegistrationRule;
+
     use super::*;
 
     #[test]

@@ -13,8 +13,6 @@ pub(super) struct Report<'a> {
     epoch: u64,
     /// The cluster version.
     cluster_version: u64,
-    /// The same, as release 3e71388 counted it.
-    rules: u64,
     commit: u64,
     /// The number of members, and how many of them every write needs.
     members: usize,
@@ -30,8 +28,6 @@ pub(super) struct Report<'a> {
 struct Row<'a> {
     #[serde(flatten)]
     servidor: &'a MemberStatus,
-    #[serde(flatten)]
-    old: papo_wire::legacy::OldMember,
     state: &'static str,
     behind: u64,
 }
@@ -41,7 +37,6 @@ impl<'a> Report<'a> {
         let members = membership.servidores.iter().filter(|servidor| servidor.is_voter).count();
         let row = |servidor: &'a MemberStatus| Row {
             servidor,
-            old: servidor.into(),
             state: state(servidor, &membership.coordinator),
             behind: membership.commit.saturating_sub(servidor.index),
         };
@@ -49,7 +44,6 @@ impl<'a> Report<'a> {
             coordinator: &membership.coordinator,
             epoch: membership.epoch,
             cluster_version: membership.cluster_version,
-            rules: papo_wire::legacy::rules(membership),
             commit: membership.commit,
             members,
             majority: members / 2 + 1,

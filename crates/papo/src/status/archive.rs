@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use papo_service::span;
-use papo_status::{Place, Servidor, place_name};
-use papo_wire::reply::{ArchiveStatus, RestoredStatus};
+use papo_status::{Place, place_name};
+use papo_wire::reply::{ArchiveStatus, RestoredStatus, Status};
 use serde::Serialize;
 
 #[derive(Debug, Default, Serialize)]
@@ -17,8 +17,8 @@ pub(super) struct Archiving {
 }
 
 impl Archiving {
-    pub(super) fn of(servidores: &[Servidor<'_>]) -> Self {
-        let furthest = servidores.iter().map(|it| it.status).max_by_key(|status| status.applied);
+    pub(super) fn of(servidores: &[&Status]) -> Self {
+        let furthest = servidores.iter().max_by_key(|status| status.applied);
         let archives = papo_status::places(servidores);
         Self {
             rehearsal: furthest.is_some_and(|status| status.rehearsal),

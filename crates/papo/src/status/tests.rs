@@ -1,5 +1,7 @@
 use papo_wire::reply::{MemberStatus, PeerStatus};
 
+use papo_status::OLDEST_PEER_VERSION;
+
 use super::*;
 
 fn status(name: &str, role: Role, commit: u64, applied: u64, peers: &[(&str, &str)]) -> Status {
@@ -143,10 +145,13 @@ fn servidores_missing_for_the_founding_are_listed() {
 #[test]
 fn only_an_unfinished_upgrade_is_mentioned() {
     for (versions, is_unfinished) in [
-        ([(1, 1), (1, 1)], false),
-        ([(1, 2), (1, 1)], true),
-        ([(1, 2), (2, 2)], false),
-        ([(0, 2), (0, 2)], false),
+        ([(5, 5), (5, 5)], false),
+        ([(5, 6), (5, 5)], true),
+        ([(5, 6), (6, 6)], false),
+        ([(0, 6), (0, 6)], false),
+        ([(4, 5), (4, 5)], true),
+        ([(4, 6), (4, 5)], true),
+        ([(4, 6), (4, 6)], false),
     ] {
         let statuses = ["servidor-1", "servidor-2"].into_iter().zip(versions).map(
             |(name, (cluster_version, supported_version))| Status {

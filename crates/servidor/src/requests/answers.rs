@@ -7,7 +7,7 @@ use papo_core::chat::{CLUSTER_VERSION, ChatState, Live};
 use papo_core::clock::Now;
 use papo_core::log::Index;
 use papo_core::replica::Replica;
-use papo_status::{Flaw, Servidor};
+use papo_status::Flaw;
 use papo_store::{Records, Since, TimelinePage};
 use papo_wire::reply::{
     Answer, ArchiveStatus, ExportPage, HistoryPage, MemberStatus, Message, PeerStatus, RestoredStatus, Role,
@@ -134,6 +134,7 @@ pub(super) fn status(now: Now, replica: &Replica, about: &About, sender: Sender)
             until: timestamp::format(fork.until),
         }),
         archive: None,
+        details: None,
     }
 }
 
@@ -159,8 +160,8 @@ pub(super) fn details(now: Now, replica: &Replica, live: &Live, about: &About) -
 }
 
 /// Returns the one report for which a [`Status`] has room. Only the coordinator can expect to hear of every place.
-pub(super) fn worst_archive(status: &Status, details: &StatusDetails) -> Option<ArchiveStatus> {
-    let mut places = papo_status::places(&[Servidor::new(status, Some(details))]);
+pub(super) fn worst_archive(status: &Status) -> Option<ArchiveStatus> {
+    let mut places = papo_status::places(&[status]);
     places.retain(|place| status.role == Role::Coordinator || place.flaw != Some(Flaw::Unheard));
     papo_status::worst(&places).map(|place| place.archive.clone())
 }

@@ -8,7 +8,7 @@ use papo_core::chat::{ChatState, MAX_PLACES, Operation, PLACE_BYTES};
 use papo_core::clock::{Instant, Now};
 use papo_core::log::Index;
 use papo_core::replica::Replica;
-use papo_status::{Place, Servidor};
+use papo_status::Place;
 use papo_wire::archive::LogRequest;
 use papo_wire::reply::{ArchiveStatus, ArchiverReport};
 use papo_wire::request::Sender;
@@ -114,9 +114,9 @@ impl<B> ClientRequests<B> {
 
     /// Returns the places as this servidor alone sees them, and forgets the reports that no longer count.
     pub(crate) fn review_places(&mut self, now: Now, replica: &Replica) -> Vec<Place> {
-        let status = answers::status(now, replica, &self.about, Sender::Operator);
-        let details = answers::details(now, replica, &self.live, &self.about);
-        let places = papo_status::places(&[Servidor::new(&status, Some(&details))]);
+        let mut status = answers::status(now, replica, &self.about, Sender::Operator);
+        status.details = Some(answers::details(now, replica, &self.live, &self.about));
+        let places = papo_status::places(&[&status]);
         self.about.archivers.0.retain(|(name, _), _| places.iter().any(|place| place.name == *name));
         places
     }

@@ -9,8 +9,7 @@ use papo_core::chat::query::{ClusterHealth, HealthReport, Query, QueryReply};
 use papo_core::clock::{Instant, Now};
 use papo_core::replica::{Replica, RequestToken};
 use papo_service::Activity;
-use papo_status::Servidor;
-use papo_wire::reply::{Answer, Reply, Status, StatusDetails};
+use papo_wire::reply::{Answer, Reply, Status};
 use papo_wire::request::{Body, Request, Sender};
 
 use super::{ClientRequests, Outgoing, Pending, answers};
@@ -35,7 +34,7 @@ struct Survey {
     /// The servidores to which the question has yet to be sent.
     unasked: Vec<String>,
     unanswered: BTreeSet<String>,
-    answers: BTreeMap<String, (Status, Option<StatusDetails>)>,
+    answers: BTreeMap<String, Status>,
 }
 
 impl Survey {
@@ -131,7 +130,7 @@ impl<B> ClientRequests<B> {
         let Some(survey) = &mut self.health.survey else { return };
         let Ok(Reply { answer: Ok(Answer::Status(status)), .. }) = Reply::decode(payload) else { return };
         survey.unanswered.remove(&status.name);
-        survey.answers.insert(status.name.clone(), (*status, StatusDetails::of_reply(payload)));
+        survey.answers.insert(status.name.clone(), *status);
     }
 
     /// Ends the survey if it is over, and answers the requests that waited for it. Their rights are checked again.
@@ -140,14 +139,10 @@ impl<B> ClientRequests<B> {
             return Vec::new();
         };
         let report = Activity::Request(ClusterHealth::WIRE_NAME).contain_panic(|| {
-            let status = answers::status(now, replica, &self.about, Sender::Operator);
-            let details = answers::details(now, replica, &self.live, &self.about);
-            survey.answers.insert(status.name.clone(), (status, Some(details)));
-            let servidores: Vec<_> = survey
-                .answers
-                .values()
-                .map(|(status, details)| Servidor::new(status, details.as_ref()))
-                .collect();
+            let mut status = answers::status(now, replica, &self.about, Sender::Operator);
+            status.details = Some(answers::details(now, replica, &self.live, &self.about));
+            survey.answers.insert(status.name.clone(), status);
+            let servidores: Vec<_> = survey.answers.values().collect();
             papo_status::report(&servidores, now.wall)
         });
         let Some(report) = report else {

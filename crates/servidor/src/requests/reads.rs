@@ -109,7 +109,7 @@ impl<B> ClientRequests<B> {
             request.session = None;
         }
         let checked = contain("check", service, || {
-            let exchanged = papo_legacy::sessions::exchange(replica.chat(), request);
+            let exchanged = papo_migrate::sessions::exchange(replica.chat(), request);
             (exchanged, request.step(replica.chat(), &moment))
         });
         let Ok((exchanged, step)) = checked else { return self.answer(now, replica, token, Err(BUG)) };

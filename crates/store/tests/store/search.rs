@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
-use papo_core::chat::query::{Asker, Plan, QueryHandler, QueryReply, RankedSearch, Search};
+use papo_core::chat::query::{Asker, Plan, QueryReply, QueryRule, RankedSearch, Search};
 use papo_core::chat::views::{List, Order, Row, Rows, Tables};
 use papo_core::log::{DiskWrite, Entry, Index, Payload};
 use papo_fuzz::MemoryChat;
@@ -87,7 +87,7 @@ impl Mirror {
     }
 
     /// The reply, and how many entries were read for it.
-    fn answer(&mut self, user: &str, query: &dyn QueryHandler) -> (QueryReply, usize) {
+    fn answer(&mut self, user: &str, query: &dyn QueryRule) -> (QueryReply, usize) {
         let (user, chat) = (self.chat.user(user), &mut self.chat);
         let asker = Asker { chat: &chat.state, live: &mut chat.live, now: chat.now, time: chat.time, user };
         let read = match query.plan(asker) {

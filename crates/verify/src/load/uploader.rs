@@ -32,8 +32,6 @@ const PREFIX: &str = "arquivista";
 const SMALL: usize = 4096;
 /// The number of large files that are kept.
 const LARGE_KEPT: usize = 4;
-/// How long it waits before it asks again whether the cluster offers files.
-const BETWEEN_LOOKS: Duration = Duration::from_secs(2);
 /// The longest sleep, after which it checks whether the load has stopped.
 const NAP: Duration = Duration::from_millis(20);
 
@@ -94,11 +92,6 @@ impl Uploader {
     fn work(&mut self) -> Result<(), Failure> {
         while !self.shared.has_channels() {
             self.sleep_until(Instant::now() + NAP)?;
-        }
-        // Release 2ec15c8 refuses the question.
-        while !matches!(self.call(Body::Features), Ok(Answer::Features(features)) if features.offers("upload"))
-        {
-            self.sleep_until(Instant::now() + BETWEEN_LOOKS)?;
         }
         if self.session.is_none() {
             self.log_in()?;

@@ -7,12 +7,8 @@ use papo_core::log::Index;
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
-use super::{
-    Answer, ExportPage, Failure, Features, HistoryPage, Message, Reason, Reply, Status, StatusDetails,
-    SyncPage,
-};
+use super::{Answer, ExportPage, Failure, Features, HistoryPage, Message, Reason, Reply, Status, SyncPage};
 use crate::codec::{self, BadMessage, Opened};
-use crate::legacy::WithKind;
 use crate::limits::Limits;
 use crate::record::{self, Flat};
 use crate::value::{FieldError, Value};
@@ -72,11 +68,11 @@ enum Body<'a> {
     },
     Export {
         status: &'a str,
-        entries: Vec<WithKind<'a>>,
+        entries: Vec<Flat<'a>>,
         #[serde(skip_serializing_if = "<[_]>::is_empty")]
         provenance: &'a [Provenance],
         #[serde(skip_serializing_if = "Vec::is_empty")]
-        remnants: Vec<WithKind<'a>>,
+        remnants: Vec<Flat<'a>>,
         #[serde(skip_serializing_if = "Vec::is_empty")]
         remnant_provenance: Vec<&'a Provenance>,
         more: bool,
@@ -86,8 +82,6 @@ enum Body<'a> {
         status: &'a str,
         #[serde(flatten)]
         fields: &'a Status,
-        /// The name of `desired` in release 3e71388.
-        wanted: &'a [String],
     },
     Features {
         status: &'a str,
@@ -120,26 +114,19 @@ struct Refused<'a> {
 impl Reply {
     /// Encodes the reply.
     pub fn encode(&self) -> Vec<u8> {
-        self.encode_with(None)
-    }
-
-    /// Encodes the reply, with the details of a status if there are any.
-    pub fn encode_with(&self, details: Option<&StatusDetails>) -> Vec<u8> {
-        self.write(self.service(), details)
+        self.write(self.service())
     }
 
     /// Encodes the reply under the name that its request had, which may be an alias.
     pub fn encode_as(&self, service: Service) -> Vec<u8> {
-        self.write(Some(service), None)
+        self.write(Some(service))
     }
 
-    fn write(&self, service: Option<Service>, details: Option<&StatusDetails>) -> Vec<u8> {
+    fn write(&self, service: Option<Service>) -> Vec<u8> {
         #[derive(Serialize)]
         struct Data<'a> {
             #[serde(flatten)]
             body: Body<'a>,
-            #[serde(skip_serializing_if = "Option::is_none")]
-            details: Option<&'a StatusDetails>,
             index: Index,
         }
         let body = match &self.answer {
@@ -147,7 +134,7 @@ impl Reply {
             Err(failure) => Body::Failure(Refused::of(failure)),
         };
         let service = service.map_or(ERRO, Service::as_str);
-        codec::write(service, &Data { body, details, index: self.index }, self.time, self.clock)
+        codec::write(service, &Data { body, index: self.index }, self.time, self.clock)
     }
 
     /// Whether a servidor's reply says that it does not know the service. Replies that name a service are not decoded, so a
@@ -208,9 +195,9 @@ impl<'a> Body<'a> {
             }
             Answer::Invitation(invitation) => Self::Invitation { status: OK, invitation },
             Answer::Export(ExportPage { entries, provenance, remnants, more, upto }) => {
-                let entries = entries.iter().map(WithKind::new).collect();
+                let entries = entries.iter().map(|record| Flat::new(record, None)).collect();
                 let (remnants, remnant_provenance) =
-                    remnants.iter().map(|(record, of)| (WithKind::new(record), of)).unzip();
+                    remnants.iter().map(|(record, of)| (Flat::new(record, None), of)).unzip();
                 Self::Export {
                     status: OK,
                     entries,
@@ -223,7 +210,7 @@ impl<'a> Body<'a> {
             }
             Answer::Read(reply) => Self::Read { status: OK, fields: reply },
             Answer::Features(features) => Self::Features { status: OK, fields: features },
-            Answer::Status(status) => Self::Status { status: OK, fields: status, wanted: &status.desired },
+            Answer::Status(status) => Self::Status { status: OK, fields: status },
         }
     }
 }

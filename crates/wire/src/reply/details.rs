@@ -1,15 +1,11 @@
-//! The keys of a status for which the released [`Status`] has no room. Only operators and services get them.
+//! The part of a status that only operators and services get.
 
 use papo_core::chat::query::Election;
 use serde::{Deserialize, Serialize};
 
-#[cfg(doc)]
-use super::Status;
 use super::{ArchiveStatus, ClockStatus, FileHealth, Reachability};
-use crate::codec::Opened;
-use crate::limits::Limits;
 
-/// The value of the key `details` in a reply to `status`.
+/// What a servidor tells only to those with a key.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct StatusDetails {
@@ -37,7 +33,7 @@ pub struct StatusDetails {
     pub set_aside: bool,
     /// The effects of a wrong clock.
     pub clock: ClockStatus,
-    /// What it hears of brokers and gateways. Release 0.4.0 does not tell.
+    /// What it hears of brokers and gateways.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reach: Option<Reachability>,
     /// How many panics its process has survived.
@@ -62,16 +58,4 @@ pub struct ArchiverReport {
     pub has_held_entries: bool,
     /// What it said.
     pub archive: ArchiveStatus,
-}
-
-impl StatusDetails {
-    /// Reads the details in an encoded reply; `None` if it has none.
-    pub fn of_reply(payload: &[u8]) -> Option<Self> {
-        #[derive(Deserialize)]
-        struct Data {
-            details: StatusDetails,
-        }
-        let data: Data = Opened::open(payload, &Limits::REPLY).ok()?.read().ok()?;
-        Some(data.details)
-    }
 }

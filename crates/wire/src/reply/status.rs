@@ -1,6 +1,8 @@
 pub use papo_core::replica::Role;
 use serde::{Deserialize, Serialize};
 
+use super::StatusDetails;
+
 /// The status of a servidor and its cluster, as the servidor sees them.
 ///
 /// On the wire this is a map with named keys. Unknown keys are ignored, and missing ones read as zero or empty.
@@ -82,6 +84,9 @@ pub struct Status {
     /// What an archiver has last told this servidor. Only for operators and services.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub archive: Option<ArchiveStatus>,
+    /// Only for operators and services.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub details: Option<StatusDetails>,
 }
 
 /// The last entry that a chat has from an archive.

@@ -248,7 +248,7 @@ fn restore(opened: &Opened<'_>) -> Result<(Option<Name>, Body), Flaw> {
 fn import(opened: &Opened<'_>, origin: Origin) -> Result<(Option<Name>, Operation, Stamps), Flaw> {
     let record = opened.data()?.get("record").ok_or_else(|| missing("record"))?;
     let fields = &record.map().map_err(|_| FieldError::Type("record".to_owned()))?;
-    let service = crate::legacy::service_of(fields)?;
+    let service = imported_service(fields)?;
     let mut operation = read_operation(service, fields, origin)?;
     if origin == Origin::Elsewhere && !operation.handler_mut().references_mut().is_empty() {
         // It refers to an entry of another log.
@@ -272,4 +272,20 @@ fn import(opened: &Opened<'_>, origin: Origin) -> Result<(Option<Name>, Operatio
         return Err(missing(operation.facts().author_key));
     }
     Ok((author, operation, fields.read()?))
+}
+
+/// Reads the service of an imported record, from `service` or else from `kind`, as release 3e71388 exported it.
+fn imported_service<'a>(record: &Map<'a>) -> Result<&'a str, FieldError> {
+    #[derive(Deserialize)]
+    struct Named<'a> {
+        service: &'a str,
+    }
+    #[derive(Deserialize)]
+    struct Kind<'a> {
+        kind: &'a str,
+    }
+    if record.get("service").is_some() || record.get("kind").is_none() {
+        return record.read().map(|Named { service }| service);
+    }
+    record.read().map(|Kind { kind }| if kind == "user" { "login" } else { kind })
 }

@@ -34,38 +34,12 @@ fn agree<T: PartialEq + std::fmt::Debug>(
     encode: impl Fn(&T) -> Vec<u8>,
     decode: impl Fn(&[u8]) -> T,
 ) {
-    let encoded: Vec<_> =
-        values.iter().map(|(name, value)| (name.clone(), without_old_keys(file, encode(value)))).collect();
+    let encoded: Vec<_> = values.iter().map(|(name, value)| (name.clone(), encode(value))).collect();
     papo_fuzz::golden(&Path::new(env!("CARGO_MANIFEST_DIR")).join("golden").join(file), &encoded);
     for ((name, bytes), (_, value)) in encoded.iter().zip(values) {
         assert_eq!(decode(bytes), *value, "{name}");
         assert_eq!(decode(&encode(value)), *value, "{name}");
     }
-}
-
-/// Replies repeat some values under the keys of release 3e71388. Those are tested against that release's own answers.
-fn without_old_keys(file: &str, bytes: Vec<u8>) -> Vec<u8> {
-    fn remove(value: &mut rmpv::Value) {
-        match value {
-            rmpv::Value::Map(pairs) => {
-                pairs.retain(|(key, _)| !matches!(key.as_str(), Some("kind" | "wanted" | "rules" | "seats")));
-                // A notice, a problem and the item of a review have a `kind` of their own.
-                pairs
-                    .iter_mut()
-                    .filter(|(key, _)| !matches!(key.as_str(), Some("notices" | "needs_operator" | "items")))
-                    .for_each(|(_, value)| remove(value));
-            }
-            rmpv::Value::Array(items) => items.iter_mut().for_each(remove),
-            _ => {}
-        }
-    }
-    if !matches!(file, "replies.txt" | "admin-replies.txt") {
-        return bytes;
-    }
-    let mut reply: rmpv::Value = rmp_serde::from_slice(&bytes).unwrap();
-    assert_eq!(rmp_serde::to_vec(&reply).unwrap(), bytes, "nothing else may change");
-    remove(&mut reply);
-    rmp_serde::to_vec(&reply).unwrap()
 }
 
 fn text(text: &str) -> String {

@@ -37,7 +37,6 @@ use self::figures::{ALL_WORK, Figures, Latency, Previous};
 use self::page::Page;
 use self::play::{Deliveries, Phase, Play, Tally};
 use self::program::Program;
-use self::release::Release;
 use self::staff::{ADMINISTRATOR, Staff, is_guest, is_online, reloads};
 use crate::generator::{channel, person};
 use crate::rounds::{self, Spread};
@@ -98,8 +97,7 @@ impl<'a> Company<'a> {
     fn start(bench: &'a Bench, accounts: usize, programs: Option<&Path>) -> Result<Self, Failure> {
         eprintln!("papo bench: founding a company of {accounts}");
         let staff = Staff::new(accounts);
-        let release = Release::of(bench, programs)?;
-        let log = past::make_up(&staff, release.cluster_version);
+        let log = past::make_up(&staff, release::cluster_version(bench, programs)?);
         let founded = log.entries.len() as Index;
         let cookie = |name: &str| format!("papo={}%20{name}", log.session(name));
         let online: Vec<_> =
@@ -132,7 +130,6 @@ impl<'a> Company<'a> {
         let play = Rc::new(Play {
             staff,
             gateways: gateways.each_ref().map(Gateway::port),
-            release,
             phase: Cell::new(Phase::Opening),
             tally: RefCell::default(),
         });

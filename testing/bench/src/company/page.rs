@@ -594,7 +594,7 @@ impl Page {
         for &service in services {
             if let Some(is_due) = self.busy.get_mut(service) {
                 *is_due = true;
-            } else if self.play.release.offers(service) {
+            } else {
                 self.busy.insert(service, false);
                 self.ask_for(service);
             }

@@ -9,7 +9,6 @@ use tokio::time::Instant;
 
 use super::figures::Work;
 use super::ledger::{Ledger, Screen};
-use super::release::Release;
 use super::staff::{Conversation, EVERYBODY, Staff, is_private};
 use crate::clients::{latencies, record};
 
@@ -37,7 +36,6 @@ pub(super) enum Deliveries {
 pub(super) struct Play {
     pub(super) staff: Staff,
     pub(super) gateways: [u16; 2],
-    pub(super) release: Release,
     pub(super) phase: Cell<Phase>,
     pub(super) tally: RefCell<Tally>,
 }

@@ -9,28 +9,15 @@ use serde_json::{Value, json};
 
 use crate::{Bench, system};
 
-/// The answer of a new chat to `features`.
-#[derive(Deserialize)]
-pub(super) struct Release {
-    pub(super) cluster_version: u32,
-    services: Vec<String>,
-}
-
-impl Release {
-    /// Asks the programs in a folder, or those of this build.
-    pub(super) fn of(bench: &Bench, programs: Option<&Path>) -> Result<Self, Failure> {
-        let mut system = system::lay_out(bench, 1, &[]);
-        system.comes_from(programs);
-        system.start_all();
-        system.wait_until_whole();
-        let features = PlainClient::new(system.port("broker-1")).settle("features", &json!({}));
-        Self::deserialize(&features.data)
-            .map_err(|error| Failure::failed(format!("`features` has a wrong answer: {error}")))
-    }
-
-    pub(super) fn offers(&self, service: &str) -> bool {
-        self.services.iter().any(|offered| offered == service)
-    }
+/// The cluster version of a new chat with the programs in a folder, or with those of this build.
+pub(super) fn cluster_version(bench: &Bench, programs: Option<&Path>) -> Result<u32, Failure> {
+    let mut system = system::lay_out(bench, 1, &[]);
+    system.comes_from(programs);
+    system.start_all();
+    system.wait_until_whole();
+    let features = PlainClient::new(system.port("broker-1")).settle("features", &json!({}));
+    u32::deserialize(&features.data["cluster_version"])
+        .map_err(|error| Failure::failed(format!("`features` has a wrong answer: {error}")))
 }
 
 /// The first request of a connection.

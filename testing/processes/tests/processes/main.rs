@@ -26,7 +26,6 @@ mod disks;
 mod doubles;
 mod file_faults;
 mod files;
-mod frozen_bot;
 mod full_disks;
 mod gateway_capacity;
 mod gateway_http;

@@ -1,4 +1,4 @@
-//! What release 6275897 orphaned has an heir once the upgrade is finished, and in a restore of its backup.
+//! What release 6275897 orphaned has an heir once its disks are served, and in a restore of its backup.
 
 use papo_kit::cluster::PATIENCE;
 use papo_kit::until;
@@ -6,14 +6,11 @@ use serde_json::{Value, json};
 
 use crate::deleting::telling;
 use crate::release_6275897::RELEASE;
-use crate::releases::{OldChat, finish_upgrade};
+use crate::releases::OldChat;
 
 #[test]
-fn finishing_the_upgrade_repairs_them() {
-    let mut chat = RELEASE.start();
-    assert_eq!(owner(&mut chat, "dona-expulsa"), "expulsa", "a rollback must find the chat as it was");
-    finish_upgrade(&chat.cluster);
-    assert_repaired(&mut chat);
+fn the_first_start_repairs_them() {
+    assert_repaired(&mut RELEASE.start());
 }
 
 #[test]

@@ -8,8 +8,8 @@ use serde_json::json;
 
 use crate::releases::{
     OldChat, Release, assert_archive_continues, assert_archive_gives_the_digest, assert_as_left,
-    assert_browser_continues, assert_code_of_app, assert_recovery_codes_and_guests, assert_restored,
-    cluster_versions, each, finish_upgrade,
+    assert_browser_continues, assert_code_of_app, assert_oldest_served_version,
+    assert_recovery_codes_and_guests, assert_restored, each, finish_upgrade,
 };
 
 const RELEASE: Release = Release("2339d91");
@@ -29,7 +29,7 @@ fn before_and_after_the_finish_everything_is_as_the_release_left_it() {
     let mut chat = RELEASE.start();
     chat.assert_answers(RELEASE.reads());
     assert_browser_continues(&mut chat, "do terminal");
-    assert_eq!(cluster_versions(&chat.cluster), [5; 3]);
+    assert_oldest_served_version(&chat.cluster);
     finish_upgrade(&chat.cluster);
     // This comes before the next single sign-on of its owner, however long ago the last one was.
     assert!(ask_with(&mut chat, "sofia").is_ok());

@@ -1,10 +1,11 @@
 //! Today's programs open what release 2ec15c8 stored. `testing/releases/2ec15c8/README.md` describes it.
 
+use papo_core::chat::CLUSTER_VERSION;
 use papo_kit::cluster::PATIENCE;
 use papo_kit::until;
 use serde_json::{Value, json};
 
-use crate::releases::{Release, cluster_versions, finish_upgrade, papo};
+use crate::releases::{Release, assert_oldest_served_version, finish_upgrade, papo};
 
 const RELEASE: Release = Release("2ec15c8");
 
@@ -42,18 +43,16 @@ fn a_terminal_continues_from_its_saved_state() {
 
 /// The disks are those of a stopped chat, so this is the documented way: stop, replace, start, finish.
 #[test]
-fn one_finish_takes_the_disks_to_the_newest_cluster_version() {
+fn the_disks_get_threads_by_themselves_and_the_newest_cluster_version_by_one_finish() {
     let mut chat = RELEASE.start();
-    assert_eq!(cluster_versions(&chat.cluster), [1; 3]);
+    assert_oldest_served_version(&chat.cluster);
     let old = chat.must("ana", "history", &json!({ "channel": "geral" }))["messages"].take();
     let is_message = |record: &&Value| record["service"] == "publish" && record["message"].is_string();
     let root = old.as_array().expect("a page").iter().find(is_message).expect("a message");
     let reply = json!({ "channel": "geral", "message": "uma resposta tardia", "reply_to": root["index"] });
-    assert_eq!(chat.ask("bia", "publish", &reply).reason(), "upgrade_unfinished");
+    chat.must("bia", "publish", &reply);
 
     finish_upgrade(&chat.cluster);
-    chat.assert_answers(RELEASE.reads().into_iter().filter(|read| read.service == "history"));
-    chat.must("bia", "publish", &reply);
 
     // A start must reach the same state from a log that skips a version.
     for process in chat.cluster.processes() {
@@ -73,7 +72,8 @@ fn the_check_of_the_chart_fails_until_the_upgrade_is_finished() {
     let chat = RELEASE.start();
     let check = || {
         let mut papo = papo(&chat.cluster);
-        papo.args(["status", "--write", "--timeout=60s"]).env("PAPO_MIN_CLUSTER_VERSION", "2");
+        papo.args(["status", "--write", "--timeout=60s"])
+            .env("PAPO_MIN_CLUSTER_VERSION", CLUSTER_VERSION.to_string());
         papo.output().expect("it runs")
     };
     let refused = until("the check asks for the finish", PATIENCE, || {

@@ -7,8 +7,8 @@ use serde_json::{Value, json};
 
 use crate::releases::{
     OldChat, Release, assert_archive_continues, assert_archive_gives_the_digest, assert_as_left,
-    assert_browser_continues, assert_code_of_app, assert_recovery_codes_and_guests, assert_restored,
-    cluster_versions, each, finish_upgrade, text,
+    assert_browser_continues, assert_code_of_app, assert_oldest_served_version,
+    assert_recovery_codes_and_guests, assert_restored, each, finish_upgrade, text,
 };
 
 const RELEASE: Release = Release("f5c4fc9");
@@ -17,7 +17,7 @@ const OVERDUE: &str = "venceu com o chat parado";
 
 #[test]
 fn the_files_are_unchanged() {
-    RELEASE.assert_unchanged("9e719d67be693558df81b073283277c87dba38ef7e15bde8b8a199076d17f29a");
+    RELEASE.assert_unchanged("214be8248146bc1646d9afb999aeb64c3ee7dd835cd4f5e4f24dd6be8ece4283");
 }
 
 /// Letters wait for only seven days, so a running chat drops them with its first entry.
@@ -36,8 +36,9 @@ fn before_and_after_the_finish_everything_is_as_the_release_left_it() {
     chat.assert_answers(RELEASE.reads());
     assert_browser_continues(&mut chat, "do terminal");
     assert_bot_continues(&mut chat);
-    assert_eq!(cluster_versions(&chat.cluster), [4; 3]);
-    assert_finish_brings_details(&mut chat);
+    assert_oldest_served_version(&chat.cluster);
+    assert_messages_have_details(&mut chat);
+    finish_upgrade(&chat.cluster);
     // The pause since the release counts as a step of the clock.
     assert!(sent_to_dora(&mut chat).is_empty());
     chat.accept_clock();
@@ -139,19 +140,9 @@ fn assert_usable(chat: &mut OldChat) {
     assert_eq!(chat.client.settle("publish", &write).reason(), "read_only_token");
 }
 
-/// Finishes the upgrade under a running gateway.
-fn assert_finish_brings_details(chat: &mut OldChat) {
-    let gateway = Gateway::start(&chat.cluster, "upgraded-gateway", &[]);
-    let bia = chat.session("bia");
-    let details = || {
-        let found = gateway.call(&bia, "lookup", &json!({ "targets": [143, 50] })).ok()["messages"].take();
-        json!([found[0]["index"], found[0]["preview"]["title"], found[1]["controls"][0]["label"]])
-    };
-    assert_eq!(details(), json!([143, null, null]));
-    finish_upgrade(&chat.cluster);
-    until("messages have details", PATIENCE, || {
-        (details() == json!([143, "A planta", "Aprovar"])).then_some(())
-    });
+fn assert_messages_have_details(chat: &mut OldChat) {
+    let found = chat.must("bia", "lookup", &json!({ "targets": [143, 50] }))["messages"].take();
+    assert_eq!([&found[0]["preview"]["title"], &found[1]["controls"][0]["label"]], ["A planta", "Aprovar"]);
 }
 
 fn assert_previews_controls_and_commands(chat: &mut OldChat) {

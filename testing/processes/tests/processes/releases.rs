@@ -5,7 +5,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use papo_core::chat::CLUSTER_VERSION;
+use papo_core::chat::{CLUSTER_VERSION, OLDEST_SERVED_VERSION};
 use papo_kit::cluster::{Cluster, Gateway, PATIENCE, Process, Shape, beside, local};
 use papo_kit::{PlainClient, PlainReply, Terminal, until};
 use papo_service::keys;
@@ -74,7 +74,7 @@ impl Release {
         cluster
     }
 
-    /// Starts a chat on copies of the disks. Its upgrade is not finished.
+    /// Starts a chat on copies of the disks. It goes to the oldest version that is served, and no further.
     pub(crate) fn start(self) -> OldChat {
         self.start_with(None)
     }
@@ -90,6 +90,13 @@ impl Release {
         cluster.processes().for_each(prepare);
         cluster.start_all();
         cluster.wait_until_whole();
+        OldChat::new(self, cluster)
+    }
+
+    /// Like [`Release::start`], with one servidor down.
+    pub(crate) fn start_without(self, servidor: &str) -> OldChat {
+        let mut cluster = self.lay_out();
+        cluster.processes().filter(|process| process.name() != servidor).for_each(Process::start);
         OldChat::new(self, cluster)
     }
 
@@ -120,15 +127,10 @@ impl Release {
         OldChat::new(self, cluster)
     }
 
-    #[track_caller]
-    pub(crate) fn assert_checksum(self, file: &str, pinned: &str) {
-        assert_eq!(sha256(&self.path(file)), pinned, "the files of a release must never change");
-    }
-
     /// `pinned` is the checksum of the list of checksums.
     #[track_caller]
     pub(crate) fn assert_unchanged(self, pinned: &str) {
-        self.assert_checksum("SHA256SUMS", pinned);
+        assert_eq!(sha256(&self.path("SHA256SUMS")), pinned, "the files of a release must never change");
         run(Command::new("sha256sum").current_dir(self.path("")).args(["--check", "SHA256SUMS"]));
     }
 
@@ -411,6 +413,7 @@ pub(crate) fn assert_archive_continues(chat: &mut OldChat) {
     archive.process.set_variable("PAPO_PLACE_NAME", "principal");
     archive.process.start();
     archive.catch_up(&mut chat.cluster);
+    assert_oldest_served_version(&chat.cluster);
     let before_finish = archive.check_with(None).expect("it is whole");
     finish_upgrade(&chat.cluster);
     archive.catch_up(&mut chat.cluster);
@@ -483,6 +486,16 @@ pub(crate) fn papo(cluster: &Cluster) -> Command {
 pub(crate) fn cluster_versions(cluster: &Cluster) -> Vec<u32> {
     let status = |name: &String| until(&format!("{name} answers"), PATIENCE, || cluster.status(name));
     cluster.servidores().iter().map(|name| status(name).cluster_version).collect()
+}
+
+/// Waits until every servidor has a version that is served, which must be the oldest one.
+#[track_caller]
+pub(crate) fn assert_oldest_served_version(cluster: &Cluster) {
+    let versions = until("every servidor has a version that is served", PATIENCE, || {
+        Some(cluster_versions(cluster))
+            .filter(|all| all.iter().all(|version| *version >= OLDEST_SERVED_VERSION))
+    });
+    assert_eq!(versions, [OLDEST_SERVED_VERSION; 3], "the upgrade finished by itself");
 }
 
 /// Runs `papo upgrade finish`, and waits until every servidor has the newest cluster version.

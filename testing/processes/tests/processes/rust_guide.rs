@@ -17,7 +17,7 @@ use crate::small_chat::Chat;
 mod ping;
 
 #[rustfmt::skip]
-#[allow(warnings, clippy::all, reason = "it must only compile, and no new lint may force a change to it")]
+#[allow(warnings, clippy::all, reason = "no new lint may force a change to it")]
 #[path = "../../../releases/2339d91/ping.rs"]
 mod released_ping;
 
@@ -29,8 +29,17 @@ fn unindented(path: &str) -> String {
     text.expect(path).lines().map(str::trim_start).collect::<Vec<_>>().join("\n")
 }
 
+type Bot = fn(ping::Settings) -> Result<(), String>;
+
+const TODAYS: Bot = |settings| ping::run(&settings).map_err(|error| error.to_string());
+
+const RELEASED: Bot = |ping::Settings { broker, proxy, keys, token, channel, state }| {
+    let settings = released_ping::Settings { broker, proxy, keys, token, channel, state };
+    released_ping::run(&settings).map_err(|error| error.to_string())
+};
+
 /// Runs the bot with a new token until it has dealt with the message at this index. Revoking the token ends it.
-fn run_bot(chat: &Chat, state: &Path, index: u64) {
+fn run_bot(run: Bot, chat: &Chat, state: &Path, index: u64) {
     let token = chat.operate("token ping").trim().to_owned();
     let settings = ping::Settings {
         broker: local(chat.cluster.port("broker-1")).to_string(),
@@ -40,7 +49,7 @@ fn run_bot(chat: &Chat, state: &Path, index: u64) {
         channel: CHANNEL.to_owned(),
         state: state.to_owned(),
     };
-    let bot = thread::spawn(move || ping::run(&settings));
+    let bot = thread::spawn(move || run(settings));
     let has_saved = || {
         let saved: Saved = serde_json::from_slice(&fs::read(state).ok()?).expect("a whole file");
         assert_eq!(saved.token, "");
@@ -66,6 +75,15 @@ fn all_code_of_the_guide_is_in_the_example() {
 
 #[test]
 fn the_bot_answers_what_it_missed_once_even_if_its_progress_is_lost() {
+    assert_answers_once(TODAYS);
+}
+
+#[test]
+fn the_bot_of_release_2339d91_answers_too() {
+    assert_answers_once(RELEASED);
+}
+
+fn assert_answers_once(bot: Bot) {
     let chat = Chat::start();
     let ana = chat.gateway.session("ana");
     chat.call(&ana, "channel", &json!({ "channel": CHANNEL }));
@@ -81,15 +99,15 @@ fn the_bot_answers_what_it_missed_once_even_if_its_progress_is_lost() {
     let state = chat.cluster.folder().join("ping.state");
 
     let too_early = say("!ping");
-    run_bot(&chat, &state, too_early);
+    run_bot(bot, &chat, &state, too_early);
     let first_state = fs::read(&state).expect("the bot has saved it");
     let chatter = say("hello");
     let missed = say("!ping");
-    run_bot(&chat, &state, missed);
+    run_bot(bot, &chat, &state, missed);
     assert_eq!(replies(missed), ["pong"]);
 
     fs::write(&state, first_state).expect("there is room");
-    run_bot(&chat, &state, missed);
+    run_bot(bot, &chat, &state, missed);
     assert_eq!(replies(missed), ["pong"]);
     assert!(replies(too_early).is_empty() && replies(chatter).is_empty());
 }

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use papo_client::operation::{CreateChannel, Login};
-use papo_client::query::{Asker, MessagePage, Messages, Plan, QueryHandler, QueryReply};
+use papo_client::query::{Asker, MessagePage, Messages, Plan, QueryHandler, QueryReply, QueryRule};
 use papo_client::{Operation, Record};
 use papo_core::chat::views::Tables;
 use papo_core::chat::{CLUSTER_VERSION, ChatState, Live, NameResolver};

@@ -144,13 +144,10 @@ fn a_history_shows_people_the_messages_as_they_are_now() {
 }
 
 #[test]
-fn scripts_and_earlier_clusters_get_the_history_of_events() {
-    let mut old = Harness::logged_in();
-    old.controller.set_interactive(true);
-    for mut harness in [old, Harness::in_geral(false)] {
-        harness.enter("/historico geral");
-        assert!(matches!(harness.last().1, Ask::History { .. }));
-    }
+fn scripts_get_the_history_of_events() {
+    let mut harness = Harness::in_geral(false);
+    harness.enter("/historico geral");
+    assert!(matches!(harness.last().1, Ask::History { .. }));
 }
 
 #[test]

@@ -1,7 +1,6 @@
-//! A user of a cluster of the newest version, and the lines that they see.
+//! A user, and the lines that they see.
 
-use papo_client::query::{ChannelDirectory, Query};
-use papo_core::chat::CLUSTER_VERSION;
+use papo_client::query::ChannelDirectory;
 use serde_json::{Value, json};
 
 use super::*;
@@ -33,10 +32,13 @@ impl Harness {
     }
 
     pub(super) fn learn(&mut self, directory: ChannelDirectory) {
-        self.answer_all("features", &Answer::Features(Features::at(CLUSTER_VERSION)));
         self.answer_all("people", &Answer::Read(QueryReply::People(Box::default())));
-        self.answer_all("full_preferences", &Answer::Read(QueryReply::Preferences(Box::default())));
-        self.answer_all("directory", &Answer::Read(QueryReply::Directory(directory.into())));
+        self.answer_all("preferences", &Answer::Read(QueryReply::Preferences(Box::default())));
+        let directory = Answer::Read(QueryReply::Directory(directory.into()));
+        // Titles are asked for again if a channel was followed meanwhile.
+        while self.controller.pending.values().any(|pending| matches!(pending, Pending::Titles)) {
+            self.answer_all("directory", &directory);
+        }
     }
 
     /// Delivers a record of a channel, or one that is private to `ana`.
@@ -57,7 +59,7 @@ impl Harness {
     /// The keys of the queries for a service so far.
     pub(super) fn queries(&self, service: &str) -> Vec<Value> {
         let keys = |(_, ask): &(RequestId, Ask)| match ask {
-            Ask::Read(query) if Query::wire_name(query) == service => Some(json!(query)),
+            Ask::Read(query) if ask.service().as_str() == service => Some(json!(query)),
             _ => None,
         };
         self.notes.asked.borrow().iter().filter_map(keys).collect()

@@ -241,7 +241,7 @@ fn the_bell_is_silent_outside_working_hours_which_are_read_again_when_they_begin
     harness.enter("/notify");
     harness.answer(Answer::Read(QueryReply::Preferences(off.into())));
     harness.wait(61);
-    assert_eq!(harness.queries("full_preferences").len(), 2);
+    assert_eq!(harness.queries("preferences").len(), 2);
 }
 
 #[test]
@@ -251,5 +251,5 @@ fn a_burst_rings_once_and_a_change_on_another_device_is_read() {
     assert_eq!(harness.lines().concat().matches('\x07').count(), 1);
     harness.tell(Event::Signal(Signal::PreferencesChanged));
     harness.wait(1);
-    assert_eq!(harness.queries("full_preferences").len(), 1);
+    assert_eq!(harness.queries("preferences").len(), 1);
 }

@@ -45,7 +45,7 @@ fn a_token_never_becomes_a_name_or_a_password() {
     harness.controller.prove("ana".to_owned(), TOKEN.replace("papo", "hook").into());
     assert_eq!(harness.controller.question(), Some(Question::Password("ana".to_owned())));
     harness.controller.set_password(TOKEN.to_owned().into());
-    assert!(harness.notes.asked.borrow().iter().all(|(_, ask)| *ask == Ask::Features));
+    assert!(harness.notes.asked.borrow().is_empty());
 
     harness.controller.register("ana".to_owned(), TOKEN.to_owned().into(), None);
     let Ask::Login { user, saved: Some(saved), password: None, register: false, .. } = harness.last().1
@@ -64,14 +64,6 @@ fn the_token_of_another_account_is_refused_at_a_password_prompt() {
     assert!(harness.lines()[0].starts_with("✗ Esse token é de ci, não de ana."));
     assert_eq!(harness.controller.question(), Some(Question::Password("ana".to_owned())));
     assert!(harness.controller.user().is_none() && !harness.controller.is_busy());
-}
-
-#[test]
-fn a_servidor_that_knows_no_tokens_is_explained() {
-    let mut harness = Harness::new(Options::default());
-    harness.enter(TOKEN);
-    harness.refuse(Reason::InvitationRequired);
-    assert!(harness.lines()[0].ends_with("papo upgrade finish"));
 }
 
 #[test]

@@ -48,14 +48,6 @@ fn what_the_old_system_cannot_bring_is_named() {
 }
 
 #[test]
-fn what_a_chat_of_the_first_version_cannot_store_is_named() {
-    let backup = r#"{"service": "publish", "user": "ana", "channel": "geral", "message": "oi", "index": 1}
-        {"end": 2, "also": [{"service": "subject", "user": "ana", "channel": "geral", "index": 2}]}"#;
-    let said = summary(&mut MemoryChat::of_version(1), &stream(backup), &Scope::default());
-    assert!(said.contains("1 skipped") && said.contains("upgrade finish"), "{said}");
-}
-
-#[test]
 fn an_import_fails_if_its_input_shrinks_after_the_check() {
     let whole = String::from_utf8(exported(&mut team())).expect("text");
     let scope = Scope::default();

@@ -306,21 +306,6 @@ fn files_can_be_left_out_and_the_guard_notices_a_chat_that_lacks_them() {
     assert_eq!(lost(&mut original, &with), Loss { missing: 0, total: 2, is_estimate: false });
 }
 
-#[test]
-fn a_chat_whose_upgrade_is_unfinished_takes_a_backup_only_without_its_files() {
-    let mut original = MemoryChat::new();
-    original.must("ana", "login", json!({}));
-    original.write("ana", false, samples::operation("channel", "geral", "", "")).expect("it is free");
-    let file = upload(&mut original, "ana", "ata", 30);
-    original.must("ana", "publish", json!({"channel": "geral", "message": "veja", "files": [file]}));
-    let (backup, mut old) = (stream(exported(&mut original)), MemoryChat::new());
-    *old = papo_fuzz::MemoryChat::of_version(1, old.time);
-    let error = import(&mut old, &backup).expect_err("it has no files");
-    assert!(error.contains("--no-files") && old.state.last_applied() == 1, "{error}");
-    import_with(&mut old, &backup, NO_FILES).expect("it is imported");
-    assert!(lines_of(&mut old).concat().contains("veja"));
-}
-
 proptest! {
     #![proptest_config(papo_fuzz::cases(96))]
 

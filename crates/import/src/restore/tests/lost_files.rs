@@ -44,10 +44,6 @@ fn a_lost_attachment_comes_back_as_lost_and_other_lost_pictures_are_left_out() {
     let notes = import(&mut restored, &stream(&backup)).expect("it is restored");
     assert!(notes.contains("files: 2 taken (0.0 MiB), 0 there already, 0 left out, 1 lost"), "{notes}");
     assert_eq!(lost_names(&exported(&mut restored)), ["planta.pdf"]);
-
-    let mut unfinished = MemoryChat::of_version(4);
-    let notes = import(&mut unfinished, &stream(&backup)).expect("it is restored");
-    assert!(notes.contains("2 taken") && notes.contains("1 left out"), "{notes}");
 }
 
 #[test]

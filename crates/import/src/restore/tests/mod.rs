@@ -224,7 +224,7 @@ fn readers_of_the_first_format_get_present_texts_and_a_group_as_a_private_channe
     let backup = String::from_utf8(exported(&mut chat)).expect("text");
     let lines: Vec<Value> = backup.lines().map(|line| serde_json::from_str(line).expect("JSON")).collect();
     let services = || lines.iter().filter_map(|line| line["service"].as_str());
-    assert!(services().all(|service| Operation::introduced_in(service) == 1), "{backup}");
+    assert!(services().all(|service| Operation::introduced_in(service) == Some(1)), "{backup}");
     let group = lines.iter().find(|line| line["users"].is_array()).expect("it has a line of its own");
     assert_eq!((&group["service"], &group["private"]), (&json!("channel"), &json!(true)));
     assert!(lines.iter().any(|line| line["message"] == "depois") && !backup.contains("antes"));

@@ -1,7 +1,7 @@
 //! Backups of what operators have done. Their records have no author.
 
 use papo_core::chat::FileId;
-use papo_core::chat::operation::{AddEmoji, AttachFile, ImportMark, Requester, StartUpload, UploadChunk};
+use papo_core::chat::operation::{AddEmoji, AttachFile, ImportMark, StartUpload, UploadChunk};
 use papo_core::clock::Lamport;
 use papo_wire::request::Body;
 

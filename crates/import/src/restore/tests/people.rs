@@ -151,15 +151,6 @@ fn a_provisioned_name_clashes_with_another_account() {
 }
 
 #[test]
-fn nothing_is_imported_before_the_upgrade_that_brings_guests() {
-    let mut chat = MemoryChat::of_version(2);
-    assert!(
-        import(&mut chat, &stream(exported(&mut company()))).expect_err("too new").contains("upgrade finish")
-    );
-    assert_eq!(chat.state.last_applied(), 1);
-}
-
-#[test]
 fn a_guest_stays_one_when_the_channels_of_the_link_go_during_or_before_an_export() {
     let mut original = company();
     original.during_export = Some((13, |chat| delete(chat, "ana", "obra")));

@@ -1,5 +1,6 @@
 //! Clients choose request ids that look like those of an import.
 
+use papo_core::chat::OLDEST_SERVED_VERSION;
 use papo_core::chat::RestoreStep;
 use papo_core::log::{Index, RequestId};
 
@@ -86,29 +87,20 @@ fn a_channel_comes_back_without_what_was_withdrawn_under_such_ids() {
 
 #[test]
 fn a_client_cannot_use_up_the_id_of_a_record_unnoticed() {
-    for version in [4, CLUSTER_VERSION] {
-        let mut original = team();
-        let mut chat = MemoryChat::of_version(version);
-        import(&mut chat, &stream(exported(&mut original))).expect("it is restored");
-        original.must("bia", "remove", json!({"channel": "cofre", "user": "caio"}));
-        let backup = stream(exported(&mut original));
-        let mut copy = chat.clone();
-        import(&mut copy, &backup).expect("it is imported");
-        let id = copy.records().next_back().and_then(|record| record.request_id).expect("it has an id");
-        let message = json!({"channel": "geral", "message": "meu"});
-        write(&mut chat, &id, "bia", "publish", message.clone());
-        if version == 4 {
-            let error = import(&mut chat, &backup).expect_err("the id is used");
-            assert!(error.contains("request_id"), "{error}");
-            chat.append(None, false, None, Payload::RaiseClusterVersion(CLUSTER_VERSION))
-                .expect("it is raised");
-        } else {
-            write(&mut copy, &id, "bia", "publish", message);
-            assert_eq!(texts(&copy), ["segredo", "meu"], "the import has used up a client's id");
-        }
-        import(&mut chat, &backup).expect("it is imported");
-        assert!(chat.ask("caio", "messages", json!({"channel": "cofre"})).is_err());
-    }
+    let mut original = team();
+    let mut chat = MemoryChat::new();
+    import(&mut chat, &stream(exported(&mut original))).expect("it is restored");
+    original.must("bia", "remove", json!({"channel": "cofre", "user": "caio"}));
+    let backup = stream(exported(&mut original));
+    let mut copy = chat.clone();
+    import(&mut copy, &backup).expect("it is imported");
+    let id = copy.records().next_back().and_then(|record| record.request_id).expect("it has an id");
+    let message = json!({"channel": "geral", "message": "meu"});
+    write(&mut chat, &id, "bia", "publish", message.clone());
+    write(&mut copy, &id, "bia", "publish", message);
+    assert_eq!(texts(&copy), ["segredo", "meu"], "the import has used up a client's id");
+    import(&mut chat, &backup).expect("it is imported");
+    assert!(chat.ask("caio", "messages", json!({"channel": "cofre"})).is_err());
 }
 
 /// The backups in `golden` are of one chat, in the form that release 0.4.0 writes. The last is in the first format.
@@ -131,7 +123,7 @@ fn assert_is_whole(chat: &mut MemoryChat) {
 fn released_backups_with_such_ids_restore_whole() {
     for backup in released_backups() {
         crate::check(&backup, &Scope::default()).expect("it is whole");
-        let mut chat = MemoryChat::of_version(4);
+        let mut chat = MemoryChat::new();
         import(&mut chat, &backup).expect("it is restored");
         assert_is_whole(&mut chat);
         assert_adds_nothing(&mut chat, &backup);
@@ -171,6 +163,8 @@ fn a_restore_that_release_0_4_0_left_half_done_is_completed() {
     // The ninth record is the first invitation, after which that release stopped.
     for (count, waits) in [(6, false), (9, false), (12, true)] {
         let mut chat = half_restored(&backup, count, waits);
+        chat.append(None, false, None, Payload::RaiseClusterVersion(OLDEST_SERVED_VERSION))
+            .expect("it is raised");
         import(&mut chat, &backup).expect("it is completed");
         assert_is_whole(&mut chat);
         let second = stream(exported(&mut chat));

@@ -1,11 +1,11 @@
-//! Single sign-on and SCIM before and after the upgrade from 0.3.0 is finished.
+//! Single sign-on and SCIM on the disks of 0.3.0, before and after the upgrade is finished.
 
 use super::company::Company;
 use super::person::Person;
-use crate::releases::{Release, cluster_versions, finish_upgrade};
+use crate::releases::{Release, assert_oldest_served_version, finish_upgrade};
 
 #[test]
-fn both_work_during_the_upgrade_and_its_finish_catches_up_with_doubled_accounts() {
+fn both_work_before_and_after_the_finish() {
     let company = Company::at(Release("2a59ace").start().cluster);
     let [eva, ivo, lia, rui] = ["eva", "ivo", "lia", "rui"].map(Person::named);
     company.enters(&rui, "rui");
@@ -22,7 +22,7 @@ fn both_work_during_the_upgrade_and_its_finish_catches_up_with_doubled_accounts(
     company.enters(&eva, "eva");
     company.give_address("evinha", &eva);
     let doubled = company.provision(&eva);
-    assert_eq!(cluster_versions(&company.cluster), [3; 3]);
+    assert_oldest_served_version(&company.cluster);
 
     finish_upgrade(&company.cluster);
     company.enters(&rui, "rui");

@@ -6,7 +6,6 @@ use serde_json::json;
 use super::chat::{Chat, each, find};
 use super::export::Workspace;
 use crate::push::{self, service::PushService};
-use crate::releases::Release;
 
 fn workspace() -> Workspace {
     let mut slack = Workspace::of(&["alima", "bia", "rsilva"]);
@@ -94,9 +93,4 @@ fn people_who_are_here_keep_their_accounts_and_counts_and_get_no_push() {
     rui.must("message", &json!({"dst": "ana", "message": "depois"}));
     pushes.wait_for("/ana", "depois", 1);
     assert_eq!(pushes.texts("/ana"), ["antes", "depois"]);
-}
-
-#[test]
-fn a_chat_whose_upgrade_is_unfinished_takes_no_export() {
-    Chat::at(Release("6275897").start().cluster).refuses(workspace().zip(), &[], "papo upgrade finish");
 }

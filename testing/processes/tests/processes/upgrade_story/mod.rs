@@ -11,14 +11,16 @@ use std::time::Duration;
 use papo_core::chat::CLUSTER_VERSION;
 use papo_core::clock::timestamp;
 use papo_kit::cluster::{Cluster, Gateway, PATIENCE, Process, ProcessExit, Shape, beside, local};
-use papo_kit::until;
+use papo_kit::{get, until};
 use papo_processes::Load;
 use papo_service::wall_time;
 use serde_json::{Value, json};
 
 use crate::archives::Archive;
 use crate::deleting::telling;
-use crate::releases::{Release, cluster_versions, finish_upgrade, sha256};
+use crate::releases::{
+    Release, assert_oldest_served_version, cluster_versions, finish_upgrade, papo, sha256,
+};
 use people::{CHANNEL, People};
 
 const GATEWAY: &str = "gateway";
@@ -87,7 +89,7 @@ fn an_upgrade_a_rollback_and_a_finished_upgrade_lose_nothing() {
 
 #[test]
 #[ignore = "needs the previous release: make upgrade-test ARGS=processes"]
-fn a_chat_whose_last_upgrade_was_never_finished_rolls_too() {
+fn a_chat_whose_last_upgrade_was_never_finished_rolls_only_after_the_finish() {
     roll_unfinished(Release("6275897"), 2, ["lia", "mauro"]);
     roll_unfinished(Release("2a59ace"), 3, ["paula", "paula"]);
     roll_unfinished(Release("f5c4fc9"), 4, ["paula", "paula"]);
@@ -96,20 +98,51 @@ fn a_chat_whose_last_upgrade_was_never_finished_rolls_too() {
 /// Starts the previous release on the disks of an older one, which have that cluster version, and upgrades it.
 fn roll_unfinished(release: Release, version: u32, [author, dst]: [&str; 2]) {
     let mut chat = release.start_with(Some(&previous_programs()));
-    for name in chat.cluster.names() {
-        let process = chat.cluster.process(&name);
-        assert_eq!(process.terminate(), ProcessExit::Exited(0), "{name} after SIGTERM");
-        process.comes_from(None);
-        process.start();
+    assert_check_fails(&chat.cluster);
+
+    // It has the highest rank, so it would coordinate if it could.
+    let first = "servidor-3";
+    replace(&mut chat.cluster, first);
+    until("the new servidor asks for the finish", PATIENCE, || {
+        chat.cluster.log_tail(first, 100).contains("papo upgrade finish").then_some(())
+    });
+    let is_ready = || get(chat.cluster.http_port(first), "/readyz").is_some_and(|page| page.status == 200);
+    assert!(!is_ready());
+    assert_check_fails(&chat.cluster);
+    assert_eq!(cluster_versions(&chat.cluster).into_iter().max(), Some(version));
+
+    let finish = papo(&chat.cluster).args(["upgrade", "finish"]).output().expect("it runs");
+    assert!(finish.status.success(), "{finish:?}");
+    until("the new servidor is ready", PATIENCE, || is_ready().then_some(()));
+    assert_oldest_served_version(&chat.cluster);
+    assert!(papo(&chat.cluster).args(["upgrade", "check"]).status().expect("it runs").success());
+
+    for name in chat.cluster.names().into_iter().filter(|name| name != first) {
+        replace(&mut chat.cluster, &name);
         chat.cluster.wait_until_whole();
         // No recorded answer includes this conversation.
         chat.must(author, "message", &json!({ "dst": dst, "message": name }));
         chat.assert_answers(release.reads());
     }
-    assert_eq!(cluster_versions(&chat.cluster), [version; 3], "the upgrade finished by itself");
+    assert_oldest_served_version(&chat.cluster);
     finish_upgrade(&chat.cluster);
     chat.assert_answers(release.reads());
     chat.assert_equal_digests();
+}
+
+/// Restarts a process with today's program.
+fn replace(cluster: &mut Cluster, name: &str) {
+    let process = cluster.process(name);
+    assert_eq!(process.terminate(), ProcessExit::Exited(0), "{name} after SIGTERM");
+    process.comes_from(None);
+    process.start();
+}
+
+#[track_caller]
+fn assert_check_fails(cluster: &Cluster) {
+    let check = papo(cluster).args(["upgrade", "check"]).output().expect("it runs");
+    assert_eq!(check.status.code(), Some(1), "{check:?}");
+    assert!(String::from_utf8_lossy(&check.stderr).contains("papo upgrade finish"), "{check:?}");
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Old state files of the terminal client. They were named after the spelling of a name (`Ana.json`), not after its key (`ana.json`).
+//! The state files of release 3e71388. They were named after the spelling of a name (`Ana.json`), not after its key (`ana.json`).
 
 use std::fs::{self, File};
 use std::io;
@@ -9,6 +9,8 @@ use percent_encoding::percent_decode_str;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
+use super::replace;
+
 #[derive(Default, Serialize, Deserialize)]
 struct State {
     #[serde(default)]
@@ -17,11 +19,8 @@ struct State {
     rest: Map<String, Value>,
 }
 
-/// Adds the sessions in the old files of `user` to the file at `path`, which `replace` writes. The old files stay, for the old client.
-///
-/// # Errors
-/// If a file cannot be read or written.
-pub fn adopt(path: &Path, user: &str, replace: fn(&Path, &[u8]) -> io::Result<()>) -> io::Result<()> {
+/// Adds the sessions in the old files of `user` to the file at `path`. The old files stay, for the old client.
+pub(super) fn adopt(path: &Path, user: &str) -> io::Result<()> {
     let Some(dir) = path.parent() else { return Ok(()) };
     let key = names::key(user);
     for file in fs::read_dir(dir)? {
@@ -59,4 +58,31 @@ fn read(path: &Path) -> io::Result<Option<State>> {
     Ok(state
         .inspect_err(|error| tracing::warn!(%error, path = %path.display(), "unreadable state file"))
         .ok())
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn an_old_state_file_is_adopted_once_and_replaces_no_newer_session() {
+        let release = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../testing/releases/3e71388");
+        let dir = tempfile::tempdir().unwrap();
+        let (old, new) = (dir.path().join("Z%c3%a9.json"), dir.path().join("z%c3%a9.json"));
+        fs::copy(release.join("terminal/users/Z%c3%a9.json"), &old).unwrap();
+        let content = |path: &Path| serde_json::from_slice::<Value>(&fs::read(path).unwrap()).unwrap();
+        let adopted = |user, state: &str| {
+            fs::write(&new, state).unwrap();
+            adopt(&new, user).unwrap();
+            content(&new)
+        };
+        assert_eq!(adopted("Ze", "{}"), json!({}));
+        assert_eq!(
+            adopted("ZÉ", r#"{"saved": ["newer"]}"#),
+            json!({"saved": ["newer", content(&old)["saved"][0]]})
+        );
+        assert_eq!(adopted("ZÉ", "{}"), json!({}));
+    }
 }

@@ -3,7 +3,6 @@
 mod disks;
 mod rules;
 mod sessions;
-mod settings;
 
 use std::fs;
 use std::path::{Path, PathBuf};

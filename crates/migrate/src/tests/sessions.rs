@@ -1,4 +1,3 @@
-use std::fs;
 use std::sync::LazyLock;
 
 use papo_core::chat::ChatState;
@@ -8,10 +7,9 @@ use papo_fuzz::{corrupted, corruptions};
 use papo_wire::names;
 use papo_wire::request::{Body, Request};
 use proptest::prelude::*;
-use serde_json::json;
 
-use super::{applied, converted, copy_of, frozen};
-use crate::{sessions, terminal};
+use super::{applied, converted, frozen};
+use crate::sessions;
 
 static LOG: LazyLock<Vec<Entry>> = LazyLock::new(|| converted("servidor-2"));
 
@@ -37,23 +35,6 @@ fn a_token_proves_its_owner_alone_until_all_sessions_are_ended() {
     assert_eq!(proven(&chat, "", &token("bruno")).as_deref(), Some("bruno"));
     chat.apply(&Entry { index: 32, payload: Payload::SessionKey(vec![1; 32]), ..LOG[1].clone() });
     assert_eq!(proven(&chat, "bruno", &token("bruno")), None);
-}
-
-#[test]
-fn an_old_state_file_is_adopted_once_and_replaces_no_newer_session() {
-    let dir = copy_of("terminal/users");
-    let (old, new) = (dir.path().join("Z%c3%a9.json"), dir.path().join("z%c3%a9.json"));
-    let adopted = |user, state: &str| {
-        fs::write(&new, state).unwrap();
-        terminal::adopt(&new, user, |path, bytes| fs::write(path, bytes)).unwrap();
-        super::json(&new)
-    };
-    assert_eq!(adopted("Ze", "{}"), json!({}));
-    assert_eq!(
-        adopted("ZÉ", r#"{"saved": ["newer"]}"#),
-        json!({"saved": ["newer", super::json(&old)["saved"][0]]})
-    );
-    assert_eq!(adopted("ZÉ", "{}"), json!({}));
 }
 
 proptest! {

@@ -9,7 +9,7 @@ use papo_kit::{PlainClient, until};
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
-use super::{Local, PATIENCE, lowest_port, papo, papo_says, text};
+use super::{Local, PATIENCE, lowest_port, papo_says, text};
 
 fn frozen(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../testing/releases/3e71388").join(name)
@@ -30,7 +30,7 @@ fn upgraded(home: &TempDir) -> Local {
     local
 }
 
-/// Waits until a servidor has as many records as the old chat had, and compares every key that they had.
+/// Waits until a servidor has as many records as the old chat had, and compares every key that they had, except `kind`.
 fn assert_whole(mut servidor: PlainClient) {
     let old = frozen_json("records.json");
     let old = old.as_array().unwrap();
@@ -42,7 +42,7 @@ fn assert_whole(mut servidor: PlainClient) {
     for (new, old) in new.iter().zip(old) {
         // An imported name is now an account, which dates from its import.
         let mut pairs = old.as_object().unwrap().iter().filter(|(key, _)| {
-            old["request_id"] != "i0" || ["kind", "user", "index"].contains(&key.as_str())
+            *key != "kind" && (old["request_id"] != "i0" || ["user", "index"].contains(&key.as_str()))
         });
         assert!(pairs.all(|(key, value)| new[key] == *value), "{old} became {new}");
     }
@@ -98,27 +98,6 @@ fn papo_local_converts_by_itself_and_old_tokens_and_keys_work() {
     assert!(set.is_ok(), "{set:?}");
     let late = json!({"user": "bruno", "session": token, "since": 0, "seen": set.data["index"]});
     assert_eq!(local.settle("sync", &late).data["reason"], "invalid_session");
-
-    let all = json!(["servidor-1", "servidor-2", "servidor-3"]);
-    assert_eq!(local.settle("status", &json!({})).data["wanted"], all);
-    let shown = |command: &str, place: &str| {
-        until("all is well", PATIENCE, || {
-            let output = papo(&[command, place, &local.keys(), "--json"]);
-            output.status.success().then(|| serde_json::from_slice::<Value>(&output.stdout).unwrap())
-        })
-    };
-    assert_eq!(shown("status", &local.broker())["servidores"][0]["wanted"], all);
-    let reply = until("no election is going on", PATIENCE, || {
-        Some(servidor(1).ask("members", &json!({}), PATIENCE)?.data).filter(|it| it["seats"].is_array())
-    });
-    let report = shown("members", &format!("--from=127.0.0.1:{}", local.lowest + 25));
-    for (members, list) in [(reply, "seats"), (report, "servidores")] {
-        let first = &members[list][0];
-        assert!(
-            members["rules"].as_u64() >= Some(2) && first["counts"] == true && first["wanted"] == true,
-            "{members}"
-        );
-    }
     local.stop();
 }
 
