@@ -26,7 +26,6 @@ pub mod envelope;
 pub mod files;
 pub mod gateway;
 pub mod json;
-pub mod legacy;
 pub mod limits;
 mod message;
 pub mod names;
