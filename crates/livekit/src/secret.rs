@@ -27,7 +27,7 @@ impl Secret {
     pub fn generate() -> io::Result<Self> {
         let mut bytes = [0_u8; 32];
         getrandom::fill(&mut bytes).map_err(|error| io::Error::other(error.to_string()))?;
-        Ok(Self(bytes.iter().map(|byte| format!("{byte:02x}")).collect()))
+        Ok(Self(data_encoding::HEXLOWER.encode(&bytes)))
     }
 
     /// Reads a file that has only the secret.

@@ -90,7 +90,7 @@ impl App {
         };
         let now = UNIX_EPOCH.elapsed().unwrap_or_default().as_secs();
         let signature = hmac::sign(&self.key, format!("v0:{now}:{body}").as_bytes());
-        let digits: String = signature.as_ref().iter().map(|byte| format!("{byte:02x}")).collect();
+        let digits = data_encoding::HEXLOWER.encode(signature.as_ref());
         let head = head
             .header("Content-Type", media_type)
             .header("X-Slack-Request-Timestamp", now)
