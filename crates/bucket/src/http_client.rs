@@ -8,8 +8,8 @@ use futures::{StreamExt, TryStreamExt, stream};
 use http_body_util::{BodyExt, StreamBody};
 use object_store::ClientOptions;
 use object_store::client::{
-    HttpClient, HttpConnector, HttpError, HttpErrorKind, HttpRequest, HttpRequestBody, HttpResponse,
-    HttpResponseBody, HttpService,
+    HttpClient, HttpConnector, HttpError, HttpErrorKind, HttpRequest, HttpResponse, HttpResponseBody,
+    HttpService,
 };
 use papo_https::{Client, Options, Roots};
 use tokio::time::timeout;
@@ -26,7 +26,7 @@ const START_BYTES: usize = 4096;
 #[derive(Clone, Debug)]
 pub(crate) struct Http {
     bucket: String,
-    pool: Client<HttpRequestBody>,
+    pool: Client,
     patience: Duration,
 }
 

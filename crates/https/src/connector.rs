@@ -20,7 +20,7 @@ use tower::{BoxError, ServiceExt};
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// Decides which addresses may be connected to.
-pub trait AddressGuard: Clone + Send + Sync + 'static {
+pub trait AddressGuard: Send + Sync {
     /// Checks the addresses to which the host of `uri` resolves. Without a proxy, no others are connected to.
     ///
     /// # Errors
@@ -29,7 +29,7 @@ pub trait AddressGuard: Clone + Send + Sync + 'static {
 
     /// Resolves `HOST:PORT`, also if the host is an address.
     fn resolve(&self, target: String) -> BoxFuture<'static, io::Result<Vec<SocketAddr>>> {
-        resolve(target)
+        Box::pin(async { lookup_host(target).await.map(Vec::from_iter) })
     }
 
     /// Whether a proxy may resolve the name again. If not, the proxy is given an address that was checked.
@@ -38,8 +38,10 @@ pub trait AddressGuard: Clone + Send + Sync + 'static {
     }
 }
 
-/// No guard.
-impl AddressGuard for () {
+/// For addresses that an operator has chosen.
+pub(crate) struct Unguarded;
+
+impl AddressGuard for Unguarded {
     fn admit(&self, _: &Uri, _: &[SocketAddr]) -> Result<(), BoxError> {
         Ok(())
     }
@@ -47,29 +49,27 @@ impl AddressGuard for () {
 
 /// Opens connections for hyper's client.
 #[derive(Clone)]
-#[non_exhaustive]
-pub struct Connector<G>(Arc<(Option<G>, Matcher)>);
+pub(crate) struct Connector {
+    guard: Arc<dyn AddressGuard>,
+    proxies: Arc<Matcher>,
+}
 
-impl<G: AddressGuard> Connector<G> {
-    /// Reads the variables that name a proxy. Only addresses that an operator has chosen may go without a `guard`.
-    pub fn new(guard: Option<G>) -> Self {
-        Self(Arc::new((guard, Matcher::from_env())))
+impl Connector {
+    /// Reads the variables that name a proxy.
+    pub(crate) fn new(guard: Arc<dyn AddressGuard>) -> Self {
+        Self { guard, proxies: Arc::new(Matcher::from_env()) }
     }
 
     async fn connect(self, uri: Uri) -> Result<TokioIo<TcpStream>, BoxError> {
-        let (guard, proxies) = &*self.0;
-        let target = host_and_port(&uri)?;
-        let check = |found: &[SocketAddr]| guard.iter().try_for_each(|it| it.admit(&uri, found));
-        let lookup = match guard {
-            Some(guard) => guard.resolve(target),
-            None => resolve(target),
-        };
+        let Self { guard, proxies } = self;
+        let check = |found: &[SocketAddr]| guard.admit(&uri, found);
+        let lookup = guard.resolve(host_and_port(&uri)?);
         let Some(proxy) = proxies.intercept(&uri).filter(|_| uri.scheme_str() == Some("https")) else {
             let addresses = lookup.await?;
             check(&addresses)?;
             return Ok(TokioIo::new(connect_to_any(addresses).await?));
         };
-        let destination = if guard.as_ref().is_none_or(G::trusts_proxy) {
+        let destination = if guard.trusts_proxy() {
             // Behind a proxy, public names often do not resolve here. It resolves them again, and has the last word.
             if let Ok(Ok(addresses)) = timeout(CONNECT_TIMEOUT, lookup).await {
                 check(&addresses)?;
@@ -88,10 +88,6 @@ impl<G: AddressGuard> Connector<G> {
         }
         Ok(tunnel.oneshot(destination).await?)
     }
-}
-
-fn resolve(target: String) -> BoxFuture<'static, io::Result<Vec<SocketAddr>>> {
-    Box::pin(async { lookup_host(target).await.map(Vec::from_iter) })
 }
 
 fn host_and_port(uri: &Uri) -> Result<String, BoxError> {
@@ -124,7 +120,7 @@ async fn connect_to_any(mut addresses: Vec<SocketAddr>) -> Result<TcpStream, Box
     Err(failure)
 }
 
-impl<G: AddressGuard> tower::Service<Uri> for Connector<G> {
+impl tower::Service<Uri> for Connector {
     type Response = TokioIo<TcpStream>;
     type Error = BoxError;
     type Future = BoxFuture<'static, Result<Self::Response, BoxError>>;
@@ -151,7 +147,6 @@ mod tests {
 
     use super::*;
 
-    #[derive(Clone)]
     struct Distrustful;
 
     impl AddressGuard for Distrustful {
@@ -173,7 +168,7 @@ mod tests {
         let proxy = TcpListener::bind("127.0.0.1:0").unwrap();
         let proxies = Matcher::builder().https(format!("http://{}", proxy.local_addr().unwrap())).build();
         let asked = std::thread::spawn(move || BufReader::new(proxy.accept().unwrap().0).lines().next());
-        let connector = Connector(Arc::new((Some(Distrustful), proxies)));
+        let connector = Connector { guard: Arc::new(Distrustful), proxies: Arc::new(proxies) };
         let refusal = connector.clone().connect(Uri::from_static("https://other.example")).await;
         assert_eq!(refusal.unwrap_err().to_string(), "not admitted");
         let _closed = connector.connect(Uri::from_static("https://admitted.example")).await;

@@ -10,7 +10,7 @@ mod public;
 mod roots;
 
 pub use client::{Client, Options};
-pub use connector::{AddressGuard, Connector};
+pub use connector::AddressGuard;
 pub use error::{Error, causes, certificate_advice};
 pub use public::{is_public, may_be_public};
 pub use roots::Roots;

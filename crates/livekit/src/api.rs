@@ -4,13 +4,9 @@ use std::time::Duration;
 
 use http::header::{AUTHORIZATION, CONTENT_TYPE};
 use http::{Request, StatusCode};
-use http_body_util::{BodyExt, Full, Limited};
-use hyper::body::Bytes;
-use hyper_util::client::legacy::Client;
-use hyper_util::client::legacy::connect::HttpConnector;
-use hyper_util::rt::{TokioExecutor, TokioTimer};
+use http_body_util::{BodyExt, Limited};
 use papo_core::chat::CallParticipant;
-use papo_https::causes;
+use papo_https::{Client, Options, causes};
 use serde::Deserialize;
 use serde::de::{DeserializeOwned, IgnoredAny};
 use serde_json::{Value, json};
@@ -71,15 +67,12 @@ struct Participant {
 /// A client without time limits. It never uses a proxy, because LiveKit is an internal service.
 pub(crate) struct Api {
     server: LiveKit,
-    client: Client<HttpConnector, Full<Bytes>>,
+    client: Client,
 }
 
 impl Api {
     pub(crate) fn new(server: LiveKit) -> Self {
-        let client = Client::builder(TokioExecutor::new())
-            .pool_timer(TokioTimer::new())
-            .pool_idle_timeout(IDLE_TIMEOUT)
-            .build_http();
+        let client = Client::without_tls(&Options::default().idle_timeout(IDLE_TIMEOUT));
         Self { server, client }
     }
 
@@ -112,10 +105,10 @@ impl Api {
         let request = Request::post(format!("{}/twirp/livekit.RoomService/{method}", self.server))
             .header(AUTHORIZATION, format!("Bearer {token}"))
             .header(CONTENT_TYPE, "application/json")
-            .body(Full::from(body.to_string()))
+            .body(body.to_string())
             .map_err(|error| Error::Unreachable(causes(&error)))?;
-        let response =
-            self.client.request(request).await.map_err(|error| Error::Unreachable(causes(&error)))?;
+        let response = self.client.send(request, Duration::MAX).await;
+        let response = response.map_err(|error| Error::Unreachable(error.to_string()))?;
         match response.status() {
             StatusCode::OK => {}
             StatusCode::UNAUTHORIZED => return Err(Error::Refused),

@@ -4,10 +4,9 @@ use std::ffi::OsString;
 use std::process::ExitCode;
 use std::time::Duration;
 
-use http::{StatusCode, Uri};
+use http::{Request, StatusCode, Uri};
 use http_body_util::{BodyExt, Limited};
-use hyper_util::client::legacy::Client;
-use hyper_util::rt::TokioExecutor;
+use papo_https::{Client, Options};
 use papo_service::{Boot, Failure, Settings};
 use papo_transport::HostPort;
 
@@ -63,7 +62,10 @@ fn check(boot: Boot<Health>) -> Result<(), Failure> {
 async fn get(url: Uri) -> Result<(StatusCode, String), Failure> {
     /// More than any health endpoint returns, and than a page of metrics has.
     const LONGEST: usize = 16 << 20;
-    let response = Client::builder(TokioExecutor::new()).build_http::<String>().get(url).await?;
+    let request = Request::get(url).body(String::new()).map_err(Failure::failed)?;
+    let client = Client::without_tls(&Options::default());
+    // The caller limits the time, for the body too.
+    let response = client.send(request, Duration::MAX).await.map_err(Failure::failed)?;
     let status = response.status();
     let body = Limited::new(response.into_body(), LONGEST).collect().await.map_err(Failure::failed)?;
     Ok((status, String::from_utf8_lossy(&body.to_bytes()).into_owned()))

@@ -1,5 +1,6 @@
 //! Fetches the start of a page, within limits of time, redirects and bytes.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use http::header::{ACCEPT, ACCEPT_ENCODING, CONTENT_ENCODING, CONTENT_TYPE, LOCATION, REFRESH, USER_AGENT};
@@ -57,9 +58,9 @@ pub enum NoPreview {
 
 /// Fetches pages. It sends no cookies, and keeps no connections.
 #[non_exhaustive]
-pub struct Fetcher<G = Guard> {
+pub struct Fetcher {
     guard: Guard,
-    client: Client<Empty<Bytes>, G>,
+    client: Client,
     pub(crate) patience: Duration,
 }
 
@@ -67,12 +68,10 @@ impl Fetcher {
     /// Returns a fetcher for public sites and the `listed` ones, without the `excluded` ones.
     pub fn new(roots: Roots, listed: &[Host], excluded: &[Host]) -> Self {
         let guard = Guard { listed: listed.into(), excluded: excluded.into() };
-        Self::with_resolver(roots, guard.clone(), guard)
+        Self::with_resolver(roots, guard.clone(), Arc::new(guard))
     }
-}
 
-impl<G: AddressGuard> Fetcher<G> {
-    pub(crate) fn with_resolver(roots: Roots, guard: Guard, resolver: G) -> Self {
+    pub(crate) fn with_resolver(roots: Roots, guard: Guard, resolver: Arc<dyn AddressGuard>) -> Self {
         let options = Options::default().max_head(MAX_HEAD).idle_per_host(0);
         Self { guard, client: Client::guarded(roots, &options, resolver), patience: PATIENCE }
     }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::fmt;
-use std::io::Cursor;
+use std::sync::Arc;
 use std::time::Duration;
 
 use http::{Request, Response, StatusCode, header};
@@ -48,11 +48,9 @@ impl fmt::Display for Answer {
     }
 }
 
-type Pool = Client<Full<Cursor<Vec<u8>>>, Guard>;
-
 pub(crate) struct HttpClient {
-    pooled: Pool,
-    unpooled: Pool,
+    pooled: Client,
+    unpooled: Client,
     pooled_services: BTreeSet<Service>,
 }
 
@@ -65,7 +63,7 @@ impl HttpClient {
         }
         let pool = move |idle| {
             let options = Options::default().max_head(MAX_HEAD).idle_per_host(idle);
-            Client::guarded(roots.clone(), &options, guard.clone())
+            Client::guarded(roots.clone(), &options, Arc::new(guard.clone()))
         };
         Self { pooled: pool(IDLE_PER_SERVICE), unpooled: pool(0), pooled_services: BTreeSet::new() }
     }
@@ -80,7 +78,7 @@ impl HttpClient {
             self.pooled_services.insert(service.clone());
         }
         let pool = if self.pooled_services.contains(service) { &self.pooled } else { &self.unpooled };
-        let response = pool.send(request.map(|body| Full::new(Cursor::new(body))), TIMEOUT);
+        let response = pool.send(request.map(Full::from), TIMEOUT);
         async { Ok(answer(response.await.map_err(|error| error.to_string())?).await) }
     }
 }

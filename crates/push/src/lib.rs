@@ -25,6 +25,3 @@ pub use papo_https::{causes, certificate_advice};
 pub use payload::{MAX_PAYLOAD, is_page, payload};
 pub use sender::{Gone, Outcomes, Sender};
 pub use settings::PushSettings;
-
-/// Opens connections for hyper's client, to the addresses that a [`Guard`] admits.
-pub type Connector = papo_https::Connector<Guard>;

@@ -24,7 +24,7 @@ pub(crate) enum NoAnswer {
 }
 
 #[derive(Clone)]
-pub(crate) struct Web(Client<String>);
+pub(crate) struct Web(Client);
 
 impl Web {
     /// No connection is used twice. If the server closed it meanwhile, nobody would know whether a command has run.

@@ -39,7 +39,7 @@ fn guard() -> Guard {
 }
 
 struct Site {
-    fetcher: Fetcher<StandIn>,
+    fetcher: Fetcher,
     paths: Arc<Mutex<Vec<String>>>,
 }
 
@@ -47,7 +47,7 @@ impl Site {
     fn start() -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
         let resolver = StandIn(guard(), listener.local_addr().unwrap());
-        let mut fetcher = Fetcher::with_resolver(Roots::of_system(), guard(), resolver);
+        let mut fetcher = Fetcher::with_resolver(Roots::of_system(), guard(), Arc::new(resolver));
         fetcher.patience = Duration::from_secs(60);
         let site = Self { fetcher, paths: Arc::default() };
         let paths = Arc::clone(&site.paths);

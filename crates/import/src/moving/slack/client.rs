@@ -48,7 +48,7 @@ impl From<Unavailable> for Setback {
 }
 
 pub(super) struct Client {
-    pool: papo_https::Client<Empty<Bytes>>,
+    pool: papo_https::Client,
     runtime: Runtime,
     stand_in: Option<Url>,
     /// For each host, its failed downloads in a row, or why it was given up. A firewall may let only some hosts through.

@@ -19,7 +19,7 @@ use super::settings::is_protected;
 const TIMEOUT: Duration = Duration::from_secs(8);
 const MAX_ANSWER: usize = 1024 * 1024;
 
-pub(super) struct HttpClient(Client<Body>);
+pub(super) struct HttpClient(Client);
 
 impl HttpClient {
     /// Trusts the system's certificate authorities, and those in the file `ca`.
