@@ -90,7 +90,7 @@ impl<'a> Copier<'a> {
             return Ok(());
         }
         file.begins_with_tag = first_sign == Some(b'<');
-        self.out.begin(file.path.insert((self.path_of)(file)))?;
+        self.out.begin_sized(file.path.insert((self.path_of)(file)), file.size)?;
         whole.rewind()?;
         io::copy(&mut whole, self.out)?;
         self.copied += 1;

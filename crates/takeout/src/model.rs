@@ -14,7 +14,12 @@ use crate::restrictions::Restrictions;
 /// A folder or a zip, which takes one file at a time. What is written goes into the file that was begun last.
 pub(crate) trait Output: Write {
     /// Ends the file before. The path is relative, has `/` between its parts, and is used once. With a `/` at its end, it is an empty folder.
-    fn begin(&mut self, path: &str) -> io::Result<()>;
+    fn begin(&mut self, path: &str) -> io::Result<()> {
+        self.begin_sized(path, 0)
+    }
+
+    /// Like [`Output::begin`], for a file that may have gigabytes. A zip must know that beforehand.
+    fn begin_sized(&mut self, path: &str, size: u64) -> io::Result<()>;
 }
 
 /// Writes one format. The bytes of all files are in the output before its first call.

@@ -51,7 +51,7 @@ impl Target {
                 return Err(Failure::usage("the zip would go to the terminal: add `> FILE.zip`"));
             }
             true => {
-                Self { path: "standard output".into(), unfinished: Arc::default(), form: zip(io::stdout())? }
+                Self { path: "standard output".into(), unfinished: Arc::default(), form: zip(io::stdout()) }
             }
             false if path.exists() && !is_free => {
                 return Err(Failure::usage(format!(
@@ -78,32 +78,34 @@ impl Target {
         let private = Permissions::from_mode(0o700);
         let folder =
             tempfile::Builder::new().prefix("unfinished-export-").permissions(private).tempdir_in(around)?;
-        let form = if is_zip { zip(create(&folder.path().join(DRAFT))?)? } else { Form::Folder(None) };
+        let form = if is_zip { zip(create(&folder.path().join(DRAFT))?) } else { Form::Folder(None) };
         Ok(Self { path: path.to_owned(), unfinished: Arc::new(Mutex::new(Some(folder))), form })
     }
 
     pub(crate) fn finish(mut self) -> io::Result<()> {
         self.flush()?;
-        self.publish().map_err(|error| at(&self.path, &error))
+        let path = self.path.clone();
+        self.publish().map_err(|error| at(&path, &error))
     }
 
-    fn publish(&mut self) -> io::Result<()> {
-        if let Form::Zip(zip) = &mut self.form {
-            zip.get_mut().finish()?;
+    fn publish(self) -> io::Result<()> {
+        let is_zip = matches!(self.form, Form::Zip(_));
+        if let Form::Zip(zip) = self.form {
+            zip.into_inner()?.finish()?;
         }
         let unfinished = lock(&self.unfinished);
         let Some(folder) = unfinished.as_ref().map(TempDir::path) else { return Ok(()) };
-        match self.form {
-            Form::Zip(_) => {
-                File::open(folder.join(DRAFT))?.sync_all()?;
-                fs::rename(folder.join(DRAFT), &self.path)
-            }
+        if is_zip {
+            File::open(folder.join(DRAFT))?.sync_all()?;
+            fs::rename(folder.join(DRAFT), &self.path)
+        } else if self.path.exists() {
             // A mounted folder cannot be replaced.
-            Form::Folder(_) if self.path.exists() => fs::read_dir(folder)?.try_for_each(|child| {
+            fs::read_dir(folder)?.try_for_each(|child| {
                 let child = child?;
                 fs::rename(child.path(), self.path.join(child.file_name()))
-            }),
-            Form::Folder(_) => fs::rename(folder, &self.path),
+            })
+        } else {
+            fs::rename(folder, &self.path)
         }
     }
 
@@ -119,10 +121,10 @@ impl Target {
 }
 
 impl Output for Target {
-    fn begin(&mut self, path: &str) -> io::Result<()> {
+    fn begin_sized(&mut self, path: &str, size: u64) -> io::Result<()> {
         self.flush()?;
         let begun = match &mut self.form {
-            Form::Zip(zip) => zip.get_mut().begin(path),
+            Form::Zip(zip) => zip.get_mut().begin_sized(path, size),
             Form::Folder(_) => self.begin_in_folder(path),
         };
         begun.map_err(|error| at(&self.path, &error))
@@ -147,9 +149,9 @@ impl Write for Target {
     }
 }
 
-fn zip(out: impl Write + 'static) -> io::Result<Form> {
+fn zip(out: impl Write + 'static) -> Form {
     let out: Box<dyn Write> = Box::new(BufWriter::new(out));
-    Ok(Form::Zip(Box::new(BufWriter::new(Zip::new(out, jiff::Zoned::now().datetime())?))))
+    Form::Zip(Box::new(BufWriter::new(Zip::new(out, jiff::Zoned::now().datetime()))))
 }
 
 fn create(path: &Path) -> io::Result<File> {

@@ -29,7 +29,7 @@ impl Write for Memory {
 }
 
 impl Output for Memory {
-    fn begin(&mut self, path: &str) -> io::Result<()> {
+    fn begin_sized(&mut self, path: &str, _: u64) -> io::Result<()> {
         self.0.push((path.to_owned(), Vec::new()));
         Ok(())
     }
