@@ -1,12 +1,11 @@
 //! How far a long task is, how fast it goes, and when it will end.
 
 use std::fmt;
-use std::time::{Duration, Instant};
+use std::time::Duration;
+
+use indicatif::ProgressBar;
 
 use crate::span;
-
-/// The rate is that of the last one to two such periods, because tasks change their pace.
-const PERIOD: Duration = Duration::from_secs(15);
 
 /// The state of a task at one moment.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -45,29 +44,25 @@ impl fmt::Display for Progress {
     }
 }
 
-/// Measures the rate of a task.
-#[derive(Clone, Copy, Debug)]
+/// Measures the rate of a task. The last seconds count most, because tasks change their pace.
+#[derive(Debug)]
 pub struct Meter {
     unit: &'static str,
-    /// Two earlier moments, and how much was done then.
-    older: (Instant, u64),
-    newer: (Instant, u64),
+    done_before: u64,
+    /// indicatif offers its estimate only through a bar.
+    hidden: ProgressBar,
 }
 
 impl Meter {
     /// Starts to measure a task of which `done` is done already.
-    pub const fn new(unit: &'static str, now: Instant, done: u64) -> Self {
-        Self { unit, older: (now, done), newer: (now, done) }
+    pub fn new(unit: &'static str, done: u64) -> Self {
+        Self { unit, done_before: done, hidden: ProgressBar::hidden() }
     }
 
     /// Notes how far the task is now.
-    pub fn read(&mut self, now: Instant, done: u64, total: Option<u64>) -> Progress {
-        if now.duration_since(self.newer.0) >= PERIOD {
-            self.older = std::mem::replace(&mut self.newer, (now, done));
-        }
-        let (seconds, since) = (now.duration_since(self.older.0).as_secs_f64(), self.older.1);
-        let rate = if seconds > 0.0 { done.saturating_sub(since) as f64 / seconds } else { 0.0 };
-        Progress { unit: self.unit, done, total, rate }
+    pub fn read(&self, done: u64, total: Option<u64>) -> Progress {
+        self.hidden.set_position(done.saturating_sub(self.done_before));
+        Progress { unit: self.unit, done, total, rate: self.hidden.per_sec() }
     }
 }
 
@@ -76,21 +71,22 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_time_left_follows_the_recent_rate() {
-        let start = Instant::now();
-        let mut meter = Meter::new("records", start, 1000);
-        let mut read =
-            |seconds, done, total| meter.read(start + Duration::from_secs(seconds), done, total).to_string();
-        assert_eq!(read(0, 1000, Some(100_000)), "1000 of 100000 records (1 %), 0 a second");
+    fn the_time_left_follows_the_rate() {
+        let line = |done, total, rate| Progress { unit: "records", done, total, rate }.to_string();
+        assert_eq!(line(1000, Some(100_000), 0.0), "1000 of 100000 records (1 %), 0 a second");
         assert_eq!(
-            read(20, 41_000, Some(100_000)),
+            line(41_000, Some(100_000), 2000.0),
             "41000 of 100000 records (41 %), 2000 a second, 29.5 s left"
         );
-        assert_eq!(
-            read(40, 43_000, Some(100_000)),
-            "43000 of 100000 records (43 %), 100 a second, 9 min left"
-        );
-        assert_eq!(read(40, 43_000, None), "43000 records, 100 a second");
-        assert_eq!(read(40, 43_000, Some(0)), "43000 of 43000 records (100 %), 100 a second");
+        assert_eq!(line(43_000, None, 100.0), "43000 records, 100 a second");
+        assert_eq!(line(43_000, Some(0), 100.0), "43000 of 43000 records (100 %), 100 a second");
+    }
+
+    #[test]
+    fn what_was_done_before_the_start_does_not_raise_the_rate() {
+        let meter = Meter::new("records", 1_000_000);
+        std::thread::sleep(Duration::from_millis(10));
+        let rate = meter.read(1_000_010, None).rate;
+        assert!(0.0 < rate && rate <= 1000.0, "{rate}");
     }
 }

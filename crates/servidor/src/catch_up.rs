@@ -19,12 +19,12 @@ pub(crate) struct CatchUp {
 }
 
 impl CatchUp {
-    pub(crate) const fn new(what: &'static str, now: Instant, applied: Index) -> Self {
-        Self { what, meter: Meter::new("entries", now, applied), logged: now }
+    pub(crate) fn new(what: &'static str, now: Instant, applied: Index) -> Self {
+        Self { what, meter: Meter::new("entries", applied), logged: now }
     }
 
     pub(crate) fn reached(&mut self, now: Instant, applied: Index, goal: Index) -> Progress {
-        let progress = self.meter.read(now, applied, Some(goal));
+        let progress = self.meter.read(applied, Some(goal));
         if now.duration_since(self.logged) >= LOG_EVERY {
             self.logged = now;
             tracing::info!(%progress, "{}", self.what);
