@@ -4,7 +4,9 @@ use std::borrow::Cow;
 use std::fmt;
 use std::io::{self, BufRead, BufReader, Read};
 
-use encoding_rs_io::DecodeReaderBytesBuilder;
+use encoding_rs::{Encoding, UTF_8};
+use encoding_rs_io::DecodeReaderBytes;
+use papo_slack::guess_encoding;
 use papo_wire::json::Bounds;
 use serde::de::{Deserializer, MapAccess, Visitor};
 use serde_json::Value;
@@ -18,19 +20,18 @@ use crate::{Error, Notes};
 const OBJECT_BYTES: usize = 4 << 20;
 pub(crate) const ODD: &str = "records that are no valid JSON object";
 
-/// Drops a byte order mark, and converts UTF-16, which has a zero byte beside the first character.
-pub(crate) fn decoded<'a>(bytes: impl Read + 'a) -> io::Result<Box<dyn BufRead + 'a>> {
+/// Drops a byte order mark, and converts to UTF-8 if it is that of UTF-16. All other bytes pass unchanged.
+///
+/// # Errors
+/// If the first bytes cannot be read.
+pub fn decoded<'a>(bytes: impl Read + 'a) -> io::Result<Box<dyn BufRead + 'a>> {
     let mut reader = BufReader::with_capacity(32 << 10, bytes);
-    let encoding = match reader.fill_buf()? {
-        [0xff, 0xfe, ..] | [1..=0x7f, 0, ..] => encoding_rs::UTF_16LE,
-        [0xfe, 0xff, ..] | [0, 1..=0x7f, ..] => encoding_rs::UTF_16BE,
-        head => {
-            let mark = if head.starts_with("\u{feff}".as_bytes()) { 3 } else { 0 };
-            reader.consume(mark);
-            return Ok(Box::new(reader));
-        }
-    };
-    Ok(Box::new(BufReader::new(DecodeReaderBytesBuilder::new().encoding(Some(encoding)).build(reader))))
+    match Encoding::for_bom(reader.fill_buf()?) {
+        Some((encoding, mark)) if encoding == UTF_8 => reader.consume(mark),
+        Some(_) => return Ok(Box::new(BufReader::new(DecodeReaderBytes::new(reader)))),
+        None => {}
+    }
+    Ok(Box::new(reader))
 }
 
 /// Visits the lines that are not blank, with their ends and their numbers.
@@ -144,12 +145,11 @@ impl Scanner {
     }
 }
 
-/// Reads bytes that are not UTF-8 as Windows-1252, and replaces the halves of emoji that a shortened text leaves.
+/// Decodes a record, and replaces the halves of emoji that a shortened text leaves.
 pub(crate) fn repaired<'a>(bytes: &'a [u8], place: &str, notes: &mut Notes) -> Cow<'a, str> {
     let mut text = str::from_utf8(bytes).map(Cow::Borrowed).unwrap_or_else(|_| {
-        notes.changed.add("records that are not in UTF-8, read as Windows-1252", place);
-        let guess = |bytes| encoding_rs::WINDOWS_1252.decode_without_bom_handling(bytes).0;
-        Cow::Owned(bytes.utf8_chunks().flat_map(|it| [it.valid().into(), guess(it.invalid())]).collect())
+        notes.changed.add("records that are not in UTF-8, read in a guessed encoding", place);
+        guess_encoding(bytes).decode(bytes).0
     });
     let mut at = 0;
     while let Some(found) = text.as_bytes().get(at..).and_then(|rest| memchr::memchr(b'\\', rest)) {

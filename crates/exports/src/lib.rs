@@ -28,6 +28,7 @@ mod timeline;
 
 pub use error::{DEFAULT_MAX_BYTES, Error};
 pub use export::{Export, Input, Options};
+pub use json::decoded;
 pub use model::*;
 pub use notes::{Case, Cases, Notes};
 pub use recognition::may_be_export;

@@ -3,7 +3,8 @@
 use std::borrow::Cow;
 use std::io::Read;
 
-use encoding_rs::{Encoding, UTF_8, WINDOWS_1252};
+use chardetng::EncodingDetector;
+use encoding_rs::Encoding;
 use flate2::bufread::GzDecoder;
 use papo_core::chat::operation::AddPreview;
 use unicode_properties::{GeneralCategory, UnicodeGeneralCategory};
@@ -14,6 +15,8 @@ use crate::tags::{Tags, charset_in};
 
 /// The most bytes of a page that are used, before and after decompression. YouTube's title follows 700 kB of script.
 pub(crate) const MAX_BYTES: usize = 2 * 1024 * 1024;
+/// How many bytes the detector of encodings gets. It takes up to 10 ms for them.
+const SAMPLE_BYTES: usize = 64 * 1024;
 /// Emoji and some scripts need these invisible characters.
 const JOINERS: [char; 2] = ['\u{200c}', '\u{200d}'];
 
@@ -77,9 +80,11 @@ fn decompress(compressed: &[u8]) -> Vec<u8> {
     bytes
 }
 
-/// A page in UTF-8 may have been cut off within a character.
 fn guess(bytes: &[u8]) -> &'static Encoding {
-    if str::from_utf8(bytes).is_err_and(|error| error.error_len().is_some()) { WINDOWS_1252 } else { UTF_8 }
+    let mut detector = EncodingDetector::new();
+    detector.feed(&bytes[..bytes.len().min(SAMPLE_BYTES)], false);
+    // With a Western domain, a title with few accents is not taken for Czech or Romanian.
+    detector.guess(Some(b"br"), true)
 }
 
 /// Returns a text as one short line, without the characters that hide or reorder others.

@@ -5,7 +5,7 @@ use std::mem::take;
 use papo_wire::json::Bounds;
 use serde_json::{Map, Value};
 
-use crate::encoding::{decode, narrow};
+use crate::encoding::encoding_of;
 use crate::fields::{ITEMS, TEXT_BYTES};
 use crate::repair::repair;
 use crate::{PayloadError, abridge, form, transcript};
@@ -152,13 +152,13 @@ struct Payload {
 }
 
 fn read(body: &[u8], content_type: &str, reading: Reading) -> Result<Payload, PayloadError> {
-    let body = narrow(body);
-    let mut payload = match body.trim_ascii_start() {
+    let (text, ..) = encoding_of(body, content_type).decode(body);
+    let mut payload = match text.trim_ascii_start().as_bytes() {
         [] => Payload::default(),
         form @ [first, ..] if !b"{[\"'".contains(first) && form.contains(&b'=') => {
-            from_form(form, content_type, reading)?
+            from_form(body.trim_ascii_start(), text.trim_ascii_start(), content_type, reading)?
         }
-        _ => from_json(&decode(&body, content_type), reading)?,
+        _ => from_json(&text, reading)?,
     };
     if !payload.unread.is_empty() {
         payload.arguments.insert(CUT.to_owned(), true.into());
@@ -189,7 +189,8 @@ pub(crate) fn is_cut(arguments: &Arguments) -> bool {
         || content().chain(arguments.get("props").map(|props| &props["card"])).any(has_long_part)
 }
 
-fn from_form(body: &[u8], content_type: &str, reading: Reading) -> Result<Payload, PayloadError> {
+/// `text` is the decoded `body`.
+fn from_form(body: &[u8], text: &str, content_type: &str, reading: Reading) -> Result<Payload, PayloadError> {
     let mut fields = Map::new();
     let mut files = Vec::new();
     let mut add = |name: &str, value: String, is_file: bool| {
@@ -214,8 +215,7 @@ fn from_form(body: &[u8], content_type: &str, reading: Reading) -> Result<Payloa
         form::multipart(body, boundary, add)?;
     } else {
         form::urlencoded(body, content_type, |name, value| add(name, value, false));
-        payload = form::unencoded_payload(&decode(body, content_type))
-            .find_map(|json| from_json(&json, reading).ok());
+        payload = form::unencoded_payload(text).find_map(|json| from_json(&json, reading).ok());
     }
     let mut payload = match (payload, fields.remove("payload")) {
         (Some(payload), _) => payload,

@@ -1,10 +1,15 @@
 //! The compression and the character set of a body.
 
-use std::borrow::Cow;
 use std::io::Read;
 
-use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
+use chardetng::EncodingDetector;
+use encoding_rs::Encoding;
 use flate2::bufread::{DeflateDecoder, MultiGzDecoder, ZlibDecoder};
+
+/// How many bytes the detector gets. It takes up to 10 ms for them.
+const SAMPLE_BYTES: usize = 64 * 1024;
+/// Tells the detector what to prefer where a text has few accents. Without it, `manhã` becomes `manhă`.
+const WESTERN_DOMAIN: &[u8] = b"br";
 
 /// Returns the first `most` bytes of what gzip or deflate has compressed, or `None` if it is neither. Deflate may lack zlib's header.
 pub fn decompress(body: &[u8], most: usize) -> Option<Vec<u8>> {
@@ -17,36 +22,20 @@ pub fn decompress(body: &[u8], most: usize) -> Option<Vec<u8>> {
         .or_else(|| read(&mut DeflateDecoder::new(body)))
 }
 
-/// Returns a body without its byte order mark, and in UTF-8 if it was in UTF-16.
-pub(crate) fn narrow(body: &[u8]) -> Cow<'_, [u8]> {
-    let wide = match body {
-        [0xff, 0xfe, ..] | [_, 0, _, 0, ..] => UTF_16LE,
-        [0xfe, 0xff, ..] | [0, _, 0, _, ..] => UTF_16BE,
-        _ => return body.strip_prefix("\u{feff}".as_bytes()).unwrap_or(body).into(),
-    };
-    wide.decode(body).0.into_owned().into_bytes().into()
+/// Returns the `charset` of the content type, or else a guess. In [`Encoding::decode`], a byte order mark overrules both.
+pub(crate) fn encoding_of(bytes: &[u8], content_type: &str) -> &'static Encoding {
+    declared(content_type).unwrap_or_else(|| guess_encoding(bytes))
 }
 
-/// Valid UTF-8 is hardly ever an accident, but a wrong `charset` often is.
-pub(crate) fn decode<'a>(bytes: &'a [u8], content_type: &str) -> Cow<'a, str> {
-    match (str::from_utf8(bytes), declared(content_type)) {
-        // ISO-2022-JP has only the bytes of ASCII.
-        (Ok(text), charset) if !text.is_ascii() || charset.is_none_or(Encoding::is_ascii_compatible) => {
-            text.into()
-        }
-        (_, Some(charset)) if charset != WINDOWS_1252 => charset.decode_without_bom_handling(bytes).0,
-        // A script in UTF-8 may quote a log that is not.
-        _ => bytes
-            .utf8_chunks()
-            .flat_map(|it| [it.valid().into(), WINDOWS_1252.decode_without_bom_handling(it.invalid()).0])
-            .collect::<String>()
-            .into(),
-    }
+/// Guesses the encoding of a whole text.
+pub fn guess_encoding(bytes: &[u8]) -> &'static Encoding {
+    let mut detector = EncodingDetector::new();
+    detector.feed(&bytes[..bytes.len().min(SAMPLE_BYTES)], bytes.len() <= SAMPLE_BYTES);
+    detector.guess(Some(WESTERN_DOMAIN), true)
 }
 
-/// The `charset`, unless it is one of Unicode's, which the bytes show by themselves.
 fn declared(content_type: &str) -> Option<&'static Encoding> {
     let mut parameters = content_type.split(';').filter_map(|it| it.split_once('='));
     let (_, label) = parameters.find(|(name, _)| name.trim().eq_ignore_ascii_case("charset"))?;
-    Encoding::for_label(label.trim().trim_matches('"').as_bytes()).filter(|it| it.output_encoding() != UTF_8)
+    Encoding::for_label_no_replacement(label.trim().trim_matches('"').as_bytes())
 }

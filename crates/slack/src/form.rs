@@ -7,12 +7,13 @@ use multer::Multipart;
 use percent_encoding::percent_decode;
 
 use crate::PayloadError;
-use crate::encoding::{decode, narrow};
+use crate::encoding::encoding_of;
 
 pub(crate) fn urlencoded(body: &[u8], content_type: &str, mut add: impl FnMut(&str, String)) {
+    let encoding = encoding_of(&percent_decode(body).collect::<Vec<_>>(), content_type);
     let text = |bytes: &[u8]| {
         let spaced: Vec<_> = bytes.iter().map(|byte| if *byte == b'+' { b' ' } else { *byte }).collect();
-        decode(&percent_decode(&spaced).collect::<Vec<_>>(), content_type).into_owned()
+        encoding.decode(&percent_decode(&spaced).collect::<Vec<_>>()).0.into_owned()
     };
     let mut pieces = body.strip_suffix(b"&").unwrap_or(body).split(|byte| *byte == b'&').peekable();
     while let Some(piece) = pieces.next() {
@@ -54,7 +55,8 @@ pub(crate) fn multipart(
         while let Some(field) = form.next_field().await? {
             let (name, is_file) = (field.name().unwrap_or_default().to_owned(), field.file_name().is_some());
             let content_type = field.content_type().map(ToString::to_string).unwrap_or_default();
-            add(&name, decode(&narrow(&field.bytes().await?), &content_type).into_owned(), is_file);
+            let bytes = field.bytes().await?;
+            add(&name, encoding_of(&bytes, &content_type).decode(&bytes).0.into_owned(), is_file);
         }
         Ok::<_, multer::Error>(())
     };

@@ -43,7 +43,7 @@ use thiserror::Error;
 pub use crate::angle::encode;
 use crate::body::VALUES;
 pub use crate::body::{arguments, whole_text};
-pub use crate::encoding::decompress;
+pub use crate::encoding::{decompress, guess_encoding};
 pub use crate::fields::one_line;
 pub use crate::hook::unfurls_links;
 pub use crate::ids::{mentioned_ids, replace_ids};

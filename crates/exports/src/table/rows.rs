@@ -1,6 +1,6 @@
 //! Finds the encoding and the separator of a table, and splits it into cells.
 
-use encoding_rs::{UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
+use papo_slack::guess_encoding;
 
 use super::TableError;
 
@@ -46,13 +46,7 @@ pub(super) fn read(bytes: &[u8], is_person: impl Fn(&str) -> bool) -> Result<Vec
 }
 
 fn decode(bytes: &[u8]) -> Result<String, TableError> {
-    let without_mark = match bytes {
-        [_, 0, ..] => UTF_16LE,
-        [0, ..] => UTF_16BE,
-        _ if str::from_utf8(bytes).is_ok() => UTF_8,
-        _ => WINDOWS_1252,
-    };
-    let text = without_mark.decode(bytes).0;
+    let (text, ..) = guess_encoding(bytes).decode(bytes);
     if text.contains('\0') {
         Err(TableError::NotText)
     } else {

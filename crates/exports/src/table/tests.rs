@@ -42,7 +42,7 @@ fn every_way_to_save_a_table_reads_the_same() {
             text.as_bytes().to_vec(),
             marked.as_bytes().to_vec(),
             marked.encode_utf16().flat_map(u16::to_be_bytes).collect(),
-            text.encode_utf16().flat_map(u16::to_le_bytes).collect(),
+            marked.encode_utf16().flat_map(u16::to_le_bytes).collect(),
             encoding_rs::WINDOWS_1252.encode(text).0.into_owned(),
         ] {
             assert_eq!(read(&bytes, &people()).as_ref(), Ok(&expected), "{text:?} as {bytes:?}");

@@ -1,18 +1,19 @@
 //! Reads the files as sequences of records, each with its location.
 //!
-//! Editors may have saved the files in another encoding: a byte order mark, UTF-16 and Latin-1 are accepted.
+//! Editors may have saved the files in another encoding: UTF-16 with a byte order mark, and code pages such as Latin-1.
 
 use std::fmt;
 use std::fs::File;
 use std::io::{self, BufRead, BufReader, Cursor, Read};
 use std::path::Path;
 
+use papo_exports::decoded;
 use papo_service::Failure;
+use papo_slack::guess_encoding;
 use serde::de::IgnoredAny;
 use serde_json::{Map, Value};
 
 use super::shape::{self, Old};
-use super::source::decoded;
 use crate::backup::read::is_end;
 use crate::backup::{CHANNELS, USERS};
 
@@ -62,7 +63,7 @@ pub(crate) fn open(dir: &Path, file: &'static str) -> Result<Option<Items<Old>>,
 /// Reads the records of one file as they are. Returns `None` if the file does not exist.
 pub(crate) fn values(dir: &Path, file: &'static str) -> Result<Option<Items<Value>>, Failure> {
     let path = dir.join(file);
-    let open = || decoded(BufReader::new(File::open(&path)?));
+    let open = || decoded(File::open(&path)?);
     let items =
         open().and_then(|mut text| match file {
             // The check consumes nothing, so line numbers stay correct.
@@ -106,11 +107,10 @@ pub(crate) fn stream(name: &'static str, reader: impl BufRead + 'static) -> Item
     }))
 }
 
-/// Converts a line that is not valid UTF-8 from Latin-1, which older Windows and Linux programs wrote. In other
-/// encodings only ASCII is read correctly.
+/// Converts a line that is not valid UTF-8, as older Windows and Linux programs wrote them.
 fn utf8(bytes: Vec<u8>) -> Vec<u8> {
-    let latin = |bytes: Vec<u8>| bytes.into_iter().map(char::from).collect::<String>();
-    String::from_utf8(bytes).unwrap_or_else(|error| latin(error.into_bytes())).into_bytes()
+    let convert = |bytes: &[u8]| guess_encoding(bytes).decode(bytes).0.into_owned();
+    String::from_utf8(bytes).unwrap_or_else(|error| convert(error.as_bytes())).into_bytes()
 }
 
 fn without_mark(text: &[u8]) -> &[u8] {
@@ -340,11 +340,9 @@ mod tests {
             assert_eq!(read(file, latin), read(file, text.replace('👋', "!")), "Latin-1");
             let marked = format!("\u{feff}{text}");
             assert_eq!(read(file, &marked), plain, "UTF-8 with a mark");
-            for (text, what) in [(&marked, "with"), (&text, "without")] {
-                let little: Vec<u8> = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
-                let big: Vec<u8> = text.encode_utf16().flat_map(u16::to_be_bytes).collect();
-                assert_eq!(read(file, little), plain, "UTF-16, little end first, {what} a mark");
-                assert_eq!(read(file, big), plain, "UTF-16, big end first, {what} a mark");
+            for order in [u16::to_le_bytes, u16::to_be_bytes] {
+                let utf16: Vec<u8> = marked.encode_utf16().flat_map(order).collect();
+                assert_eq!(read(file, utf16), plain, "UTF-16");
             }
         }
         let two_files = format!("\u{feff}{line}\n\u{feff}{line}\n");

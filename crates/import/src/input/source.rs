@@ -7,8 +7,8 @@ use std::os::unix::fs::FileExt;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
-use encoding_rs_io::DecodeReaderBytesBuilder;
 use flate2::bufread::MultiGzDecoder;
+use papo_exports::decoded;
 use papo_service::{Failure, MessageReserve};
 
 use super::spool::{Mode, Spool};
@@ -213,14 +213,4 @@ fn refuse_packed(mut reader: Box<dyn BufRead>) -> io::Result<Box<dyn BufRead>> {
         Some((name, ..)) => Err(io::Error::other(format!("it is packed with {name}: unpack it first"))),
         None => Ok(reader),
     }
-}
-
-/// Converts UTF-16 to UTF-8. It is recognized by a zero byte beside the first character, since JSON begins with ASCII.
-pub(crate) fn decoded(mut reader: impl BufRead + 'static) -> io::Result<Box<dyn BufRead>> {
-    let encoding = match reader.fill_buf()? {
-        [0xff, 0xfe, ..] | [_, 0, ..] => encoding_rs::UTF_16LE,
-        [0xfe, 0xff, ..] | [0, _, ..] => encoding_rs::UTF_16BE,
-        _ => return Ok(Box::new(reader)),
-    };
-    Ok(Box::new(BufReader::new(DecodeReaderBytesBuilder::new().encoding(Some(encoding)).build(reader))))
 }

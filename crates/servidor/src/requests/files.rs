@@ -3,6 +3,7 @@
 mod downloads;
 mod gate;
 mod mending;
+mod plain_text;
 mod settings;
 mod texts;
 mod upkeep;

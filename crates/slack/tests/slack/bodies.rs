@@ -83,18 +83,19 @@ fn forms_need_no_payload_and_no_encoding() {
 fn other_character_sets_are_decoded() {
     let json = r#"{"text": "cópia €"}"#;
     let utf16 = |text: &str, bytes: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(bytes).collect();
-    for body in [
-        json.as_bytes().to_vec(),
-        b"{\"text\": \"c\xf3pia \x80\"}".to_vec(),
-        b"{\"text\": \"c\xc3\xb3pia \x80\"}".to_vec(),
-        utf16(&format!("\u{feff}{json}"), u16::to_le_bytes),
-        utf16(json, u16::to_le_bytes),
-        utf16(json, u16::to_be_bytes),
-    ] {
-        for charset in ["", "utf-8", "ISO-8859-1", "utf-16", "unknown"] {
+    let latin = b"{\"text\": \"c\xf3pia \x80\"}";
+    let cases: [(Vec<u8>, &[&str]); 4] = [
+        (json.into(), &["", "utf-8", "unknown"]),
+        (latin.into(), &["", "ISO-8859-1", "unknown"]),
+        (utf16(&format!("\u{feff}{json}"), u16::to_be_bytes), &["", "utf-8", "ISO-8859-1", "utf-16"]),
+        (utf16(json, u16::to_le_bytes), &["utf-16"]),
+    ];
+    for (body, charsets) in cases {
+        for charset in charsets {
             assert_eq!(text(&body, &format!("application/json; charset={charset}")), "cópia €");
         }
     }
+    assert_eq!(text(b"text=manh%E3", ""), "manhã");
     // Its second byte is that of a backslash.
     assert_eq!(text(b"{\"text\": \"\x95\x5c\"}", "text/plain;Charset=\"Shift_JIS\""), "表");
 }

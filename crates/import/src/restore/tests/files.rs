@@ -95,7 +95,7 @@ fn every_form_of_a_backup_carries_the_files() {
     backup::directory(&mut original, dir.path(), true).expect("it is exported");
     let mut gzip = GzEncoder::new(Vec::new(), Compression::fast());
     gzip.write_all(&whole).expect("there is room");
-    let windows = String::from_utf8_lossy(&whole).replace('\n', "\r\n");
+    let windows = format!("\u{feff}{}", String::from_utf8_lossy(&whole)).replace('\n', "\r\n");
     let seen = original.observe();
     for source in [
         Source::Directory(dir.path().to_owned()),

@@ -9,7 +9,7 @@ use papo_core::clock::{Instant, Now};
 use papo_core::log::Blob;
 use papo_core::replica::{Replica, RequestToken};
 
-use super::{BucketAction, BucketJob, Chunk, Purpose};
+use super::{BucketAction, BucketJob, Chunk, Purpose, plain_text};
 use crate::bugs::decoding;
 use crate::requests::ClientRequests;
 use crate::requests::direct::PATIENCE;
@@ -120,7 +120,7 @@ impl<B> ClientRequests<B> {
         if replica.chat().file_info(file).is_none() {
             return self.files.texts.end_step(now.instant, token, true);
         }
-        let text = decoding(|| papo_plaintext::decode(bytes, NoteFileText::FILE_BYTES)).flatten();
+        let text = decoding(|| plain_text::decode(bytes, NoteFileText::FILE_BYTES)).flatten();
         let note = Operation::from(NoteFileText::new(file, &text.unwrap_or_default()));
         let write = self.submit(now, replica, None, note.into());
         self.files.texts.step = Some((write, file));

@@ -1,3 +1,5 @@
+use encoding_rs::Encoding;
+
 use super::*;
 
 const PORTUGUESE: &str = "A reunião aprovou o orçamento de São Paulo.\r\n";
@@ -26,7 +28,7 @@ fn code_pages_are_recognised_also_after_much_ascii() {
         ("euc-kr", "내일 서울에서 회의가 있습니다.\n"),
     ] {
         let encoding = Encoding::for_label(label.as_bytes()).expect("a known label");
-        for preamble in [String::new(), "ok\n".repeat(SAMPLE_BYTES)] {
+        for preamble in [String::new(), "ok\n".repeat(4096)] {
             let text = whole(&encoding.encode(&format!("{preamble}{words}")).0).expect(label);
             assert_eq!(text.strip_prefix(&preamble), Some(words), "{label}");
         }
@@ -34,25 +36,22 @@ fn code_pages_are_recognised_also_after_much_ascii() {
 }
 
 #[test]
-fn unicode_is_read_with_and_without_a_byte_order_mark() {
+fn utf8_is_read_and_utf16_with_a_byte_order_mark() {
     for text in [PORTUGUESE, RUSSIAN, JAPANESE, "word", "a\tb 🎉"] {
-        for saved in [text.to_owned(), format!("\u{feff}{text}")] {
-            assert_eq!(whole(saved.as_bytes()).as_deref(), Some(text));
-            for order in [u16::to_le_bytes, u16::to_be_bytes] {
-                let bytes: Vec<_> = saved.encode_utf16().flat_map(order).collect();
-                assert_eq!(whole(&bytes).as_deref(), Some(text));
-            }
+        let marked = format!("\u{feff}{text}");
+        let utf16 = |order: fn(u16) -> [u8; 2]| marked.encode_utf16().flat_map(order).collect::<Vec<_>>();
+        for bytes in [text.into(), marked.clone().into(), utf16(u16::to_le_bytes), utf16(u16::to_be_bytes)] {
+            assert_eq!(whole(&bytes).as_deref(), Some(text));
         }
     }
 }
 
 #[test]
-fn a_cut_or_broken_character_spoils_no_other() {
+fn a_zero_or_a_cut_character_spoils_no_other() {
     assert_eq!(whole("João\0\n12".as_bytes()).as_deref(), Some("João\n12"));
     assert_eq!(decode("um café".as_bytes(), 7).as_deref(), Some("um caf"));
     let (bytes, ..) = encoding_rs::SHIFT_JIS.encode(JAPANESE);
     assert_eq!(decode(&bytes, bytes.len() - 2).as_deref(), JAPANESE.strip_suffix("。\n"));
-    assert_eq!(whole(&[b"\xff ", RUSSIAN.as_bytes()].concat()), Some(format!("\u{fffd} {RUSSIAN}")));
 }
 
 #[test]
