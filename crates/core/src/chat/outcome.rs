@@ -402,6 +402,9 @@ refusals! {
     /// A scheduled message has lost its channel.
     ChannelDeleted = 140, "channel_deleted", "O canal foi apagado. Esta mensagem agora está endereçada a você.",
         "The channel was deleted. This message is now addressed to you.";
+    /// The update of a modal has no title. Only a servidor says so, never the log.
+    TitleRequired = 119, "title_required", "Um formulário precisa de `title`, também ao ser atualizado.",
+        "A modal needs a `title`, also when it is updated.";
 }
 
 /// An outcome as a number. It is part of the state's digest.

@@ -17,6 +17,7 @@ pub(super) fn of(reason: Reason) -> StatusCode {
             | Refusal::WeakPassword
             | Refusal::TimeHasPassed
             | Refusal::AmbiguousControl
+            | Refusal::TitleRequired
             | Refusal::InvalidValues,
         ) => StatusCode::BAD_REQUEST,
         Reason::InvalidSession

@@ -281,6 +281,14 @@ impl OperationHandler for ShowView {
         self.check_content()
     }
 
+    /// Only the state tells a modal from a Home tab. Applying must not refuse this, because logs have such updates.
+    fn check_texts(&self, chat: &ChatState, author: Index) -> Result<(), Refusal> {
+        let is_untitled = self.action == ViewAction::Update && self.title.is_none() && self.problem.is_none();
+        let view = self.view.and_then(|id| chat.apps.views.get(id));
+        let is_modal = view.is_some_and(|view| view.bot == author && !view.is_home());
+        if is_untitled && is_modal { Err(Refusal::TitleRequired) } else { Ok(()) }
+    }
+
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let bot = chat.require_bot(context.author)?;
         if context.is_imported {

@@ -109,6 +109,23 @@ fn a_trigger_works_once_for_its_bot_and_not_for_long() {
 }
 
 #[test]
+fn the_update_of_a_modal_needs_a_title_and_that_of_a_home_tab_does_not() {
+    let chat = &mut team_with_bot();
+    let untitled = |view: Index| json!({"action": "update", "view": view, "layout": layout()});
+    let modal = open(chat, json!({}));
+    assert_eq!(request(chat, "robo", "show_view", untitled(modal)), Err(Refusal::TitleRequired));
+    submit(&mut chat.clone(), modal).expect("the modal is as it was");
+
+    let home = show(chat, "robo", "publish", json!({"to": "bia"})).unwrap();
+    request(chat, "robo", "show_view", untitled(home)).expect("a Home tab has no title");
+    let problem = json!({"action": "update", "view": modal, "problem": "view_too_large"});
+    request(chat, "robo", "show_view", problem).expect("a problem replaces nothing");
+
+    let logged = Operation::read("show_view", untitled(modal)).unwrap().unwrap();
+    chat.write("robo", true, logged).expect("an entry of a log keeps its outcome");
+}
+
+#[test]
 fn a_form_stays_between_its_person_and_its_bot_and_is_then_erased() {
     let chat = &mut team_with_bot();
     add_bot(chat, "outro");
