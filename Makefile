@@ -3,7 +3,7 @@
 PROGRAMS := $(or $(CARGO_TARGET_DIR),target)/release
 ARGS ?=
 # A tool is built in one command with the programs that it starts. Two commands would compile the libraries twice, with other features.
-BUILD_WITH_SERVICES := cargo build --release -p papo $(addprefix -p papo-,broker gateway proxy referencia servidor)
+BUILD_WITH_SERVICES := cargo build --release -p papo
 
 .PHONY: help
 help: ## List the targets
@@ -20,6 +20,7 @@ setup: ## Install the packages that the build needs, or name them
 .PHONY: build
 build: setup ## Build all programs, optimised
 	cargo build --release --bins
+	for name in broker cliente gateway proxy referencia servidor; do ln -sf papo "$(PROGRAMS)/$$name"; done
 
 .PHONY: dist
 dist: ## Make an archive, a Debian package and the packaged chart in dist/, and try each (ARGS=archive, deb or chart)

@@ -94,7 +94,7 @@ export const logOf = (name) => join(keys, `../logs/${name}.log`);
 export function startGateway(name, port, variables) {
   const options = [...clientOptions, `--listen=${host}:${port}`, '--registration=open', `--keys=${keys}/gateways.yaml`];
   const log = openSync(logOf(name), 'a');
-  return spawn(program('gateway'), options, { stdio: ['ignore', log, log], env: { ...process.env, ...variables } });
+  return spawn(program('papo'), ['gateway', ...options], { stdio: ['ignore', log, log], env: { ...process.env, ...variables } });
 }
 
 export const freePort = () => listen(createServer(), (server) => server.close());

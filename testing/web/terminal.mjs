@@ -16,7 +16,7 @@ export async function openTerminal(context, user, channel) {
   const state = mkdtempSync(join(tmpdir(), 'papo-terminal-'));
   writeFileSync(join(state, 'password'), 'uma senha comprida');
   const options = [`--user=${user}`, `--password-file=${state}/password`, `--channel=${channel}`, `--state=${state}`, '--json'];
-  const child = spawn(program('cliente'), [...clientOptions, ...options], { stdio: ['pipe', 'pipe', 'inherit'] });
+  const child = spawn(program('papo'), ['cliente', ...clientOptions, ...options], { stdio: ['pipe', 'pipe', 'inherit'] });
   child.once('exit', () => rmSync(state, { recursive: true, force: true }));
   context.after(() => child.kill());
   const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();

@@ -199,7 +199,7 @@ describe('single sign-on', () => {
     assert.ok(!(await page.isVisible('[name=change-password]')));
     const PAPO_TOKEN = await makeToken(page);
     const options = [...chat.clientOptions, '--channel=Matriz', `--state=${provider.folder}/state`];
-    execFileSync(chat.program('cliente'), options, { input: 'From the terminal\n', env: { ...process.env, PAPO_TOKEN }, timeout: 60_000 });
+    execFileSync(chat.program('papo'), ['cliente', ...options], { input: 'From the terminal\n', env: { ...process.env, PAPO_TOKEN }, timeout: 60_000 });
     await settled(host, 'From the terminal');
     await host.waitForSelector('article:has-text("From the terminal"):has-text("Iara Campos")');
 

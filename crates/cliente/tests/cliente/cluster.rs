@@ -23,7 +23,7 @@ pub(crate) fn cluster() -> Cluster {
 /// The client on a device, without a user.
 pub(crate) fn bare_command(cluster: &Cluster, device: &str) -> Command {
     let address = |name| local(cluster.port(name)).to_string();
-    let mut command = Command::new(env!("CARGO_BIN_EXE_cliente"));
+    let mut command = Command::new(papo_kit::beside("cliente"));
     command.env_clear().env("TERM", "xterm").current_dir(cluster.folder());
     command.args(["--broker", &address("broker-1"), "--proxy", &address("proxy-1"), "--language", "en"]);
     command.args(["--state", device]);

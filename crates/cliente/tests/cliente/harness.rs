@@ -27,7 +27,7 @@ impl Harness {
 
     /// The program, with the arguments that all tests need.
     pub(crate) fn command(&self, arguments: &[&str]) -> Command {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_cliente"));
+        let mut command = Command::new(papo_kit::beside("cliente"));
         command
             .env_clear()
             .env("HOME", self.home.path())

@@ -1,6 +1,4 @@
 //! Tests `papo local`, and the tools for a running system, with the real services.
-//!
-//! Some need the other programs beside this test: `cargo build --workspace --bins`.
 
 mod archives;
 mod backups;
@@ -14,6 +12,7 @@ mod legacy;
 mod other_users;
 mod places;
 mod program;
+mod referencia;
 mod rescue;
 mod restores;
 mod takeout;

@@ -5,7 +5,7 @@
 //! fails panics, and the panic ends the test or measurement. The end of every log is then printed. With `PAPO_KEEP=1` in the
 //! environment, all logs, ledgers and databases are kept.
 //!
-//! The programs must be in the same directory as this one (`target/<profile>/`): run `cargo build --workspace --bins` first.
+//! `papo` must be in the same directory as this one (`target/<profile>/`): run `cargo build --workspace --bins` first.
 
 mod api;
 mod bot;

@@ -1,4 +1,6 @@
 use std::fs::{self, OpenOptions};
+use std::io::ErrorKind;
+use std::os::unix::fs::symlink;
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, ExitStatus, Stdio};
@@ -13,6 +15,8 @@ use crate::until;
 const GRACE: Duration = Duration::from_secs(40);
 /// The arguments with which `papo` becomes another program that is killed with SIGKILL when its parent ends (see `papo local`).
 const DIES_WITH_PARENT: [&str; 2] = ["__child", "kill"];
+/// The programs that `papo` runs when it is called by their names.
+const BUILT_IN: [&str; 6] = ["broker", "cliente", "gateway", "proxy", "referencia", "servidor"];
 
 /// A program with its arguments. It can run, be killed, and run again. Operations that fail panic.
 ///
@@ -211,6 +215,7 @@ pub fn mortal(program: &Path) -> Command {
 }
 
 /// Returns the path of a binary in the directory of this program. The executable of a test is one directory deeper, in `deps`.
+/// For a program that is built into `papo`, it returns a link with that name.
 ///
 /// # Panics
 /// If it is not there.
@@ -218,7 +223,22 @@ pub fn mortal(program: &Path) -> Command {
 pub fn beside(binary: &str) -> PathBuf {
     let own = std::env::current_exe().expect("this program is somewhere");
     let folder = own.parent().unwrap_or(Path::new(""));
-    existing(if folder.ends_with("deps") { folder.parent().unwrap_or(folder) } else { folder }, binary)
+    let folder = if folder.ends_with("deps") { folder.parent().unwrap_or(folder) } else { folder };
+    if BUILT_IN.contains(&binary) {
+        link_to(&existing(folder, "papo"), binary)
+    } else {
+        existing(folder, binary)
+    }
+}
+
+/// The links have a folder of their own, so that a program which the build of another commit has left is never taken for one.
+fn link_to(papo: &Path, name: &str) -> PathBuf {
+    let folder = papo.with_file_name("links");
+    let link = folder.join(name);
+    match fs::create_dir_all(&folder).and_then(|()| symlink("../papo", &link)) {
+        Err(error) if error.kind() != ErrorKind::AlreadyExists => panic!("{}: {error}", link.display()),
+        _ => link,
+    }
 }
 
 fn find(folder: Option<&Path>, binary: &str) -> PathBuf {

@@ -1,4 +1,4 @@
-//! Tests of the real binary: it starts, answers, stops on a signal, and reports why it cannot start.
+//! Tests of `papo referencia`: it starts, answers, stops on a signal, and reports why it cannot start.
 
 use std::io::{BufRead, BufReader, Read};
 use std::net::{SocketAddr, TcpListener};
@@ -20,8 +20,8 @@ struct Referencia {
 
 impl Referencia {
     fn start(arguments: &[&str]) -> Self {
-        let mut child = Command::new(env!("CARGO_BIN_EXE_referencia"))
-            .args(["--listen", "127.0.0.1"])
+        let mut child = Command::new(env!("CARGO_BIN_EXE_papo"))
+            .args(["referencia", "--listen", "127.0.0.1"])
             .args(arguments)
             .stderr(Stdio::piped())
             .spawn()

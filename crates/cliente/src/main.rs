@@ -1,7 +1,0 @@
-//! The `cliente` program. The code is in the library.
-
-use std::process::ExitCode;
-
-fn main() -> ExitCode {
-    papo_cliente::main()
-}

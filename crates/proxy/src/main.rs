@@ -1,7 +1,0 @@
-//! See the library.
-
-use std::process::ExitCode;
-
-fn main() -> ExitCode {
-    papo_proxy::main()
-}
