@@ -9,11 +9,11 @@ use std::process::ExitCode;
 use std::time::Duration;
 
 use papo_bucket::{Address, Bucket, BucketSettings, S3Settings};
+use papo_export::{Format, Limits, Target};
 use papo_import::Chat;
 use papo_import::backup::{STREAM, directory, stream};
 use papo_rescue::RescuedChat;
 use papo_service::{Boot, Failure, Settings};
-use papo_takeout::{Format, Limits, Target};
 use papo_transport::{HostPort, ZmqContext};
 
 use self::readable::Readable;
@@ -147,7 +147,7 @@ fn write_readable(
     path: &Path,
 ) -> Result<(), Failure> {
     let lacks_private = !limits.private && limits.channel.is_none();
-    let summary = papo_takeout::write(chat, format, limits, target)?;
+    let summary = papo_export::write(chat, format, limits, target)?;
     if path.as_os_str() == STREAM {
         eprintln!("{summary}");
     } else {

@@ -6,9 +6,9 @@ use std::process::ExitCode;
 use std::time::Duration;
 
 use papo_bucket::S3Settings;
-use papo_exports::Export;
 use papo_import::backup::RECORD_FILES;
 use papo_import::{Job, MovingSettings, Opened, Scope, Source, cluster_version};
+use papo_import_formats::Export;
 use papo_service::{Boot, Failure, MessageReserve, Settings};
 
 use crate::ask::{Brokers, Client, Clients};

@@ -200,7 +200,7 @@ fn kind_by_content(path: &Path) -> Option<Kind> {
     let is_packed = text.starts_with("PK") || text.contains("\0ustar");
     if is_packed && ["head.age", "log/0000", "files/0000"].iter().any(|name| text.contains(name)) {
         Some(Kind::PackedArchive)
-    } else if papo_exports::may_be_export(&head) {
+    } else if papo_import_formats::may_be_export(&head) {
         Some(Kind::Export)
     } else {
         text.trim_start_matches('\u{feff}').trim_start().starts_with('{').then_some(Kind::Backup)

@@ -2,7 +2,7 @@
 
 use papo_core::chat::consequences::{Decision, Matter, Origin, Ruling};
 use papo_core::log::{Index, Name, NameKind};
-use papo_exports::Person;
+use papo_import_formats::Person;
 use papo_wire::names;
 
 use super::{Here, Logged};

@@ -7,7 +7,7 @@ use std::fs::File;
 use std::io::{self, BufRead, BufReader, Cursor, Read};
 use std::path::Path;
 
-use papo_exports::decoded;
+use papo_import_formats::decoded;
 use papo_service::Failure;
 use papo_slack::guess_encoding;
 use serde::de::IgnoredAny;

@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
 use flate2::bufread::MultiGzDecoder;
-use papo_exports::decoded;
+use papo_import_formats::decoded;
 use papo_service::{Failure, MessageReserve};
 
 use super::spool::{Mode, Spool};

@@ -4,7 +4,7 @@ use std::collections::{HashMap, HashSet};
 
 use papo_core::chat::{Candidate, Claims, Identification, Trace, identify};
 use papo_core::log::Index;
-use papo_exports::{Person, Role};
+use papo_import_formats::{Person, Role};
 
 use crate::here::{Here, User, is_deleted};
 

@@ -8,8 +8,8 @@ use papo_core::chat::operation::{
 };
 use papo_core::clock::WallTime;
 use papo_core::log::{Index, Name, NameKind, NameRef};
-use papo_exports::records::{Account, Destination};
-use papo_exports::{Audience, Conversation, Role};
+use papo_import_formats::records::{Account, Destination};
+use papo_import_formats::{Audience, Conversation, Role};
 use papo_service::Failure;
 use papo_service::stage::Stage;
 use papo_wire::limits::MESSAGE_BYTES;

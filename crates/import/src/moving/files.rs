@@ -9,8 +9,8 @@ use papo_core::chat::operation::{
 use papo_core::chat::{AVATAR_BYTES, CHUNK_BYTES, FileId, Operation};
 use papo_core::clock::Lamport;
 use papo_core::log::{Index, Name};
-use papo_exports::records::{file_name, with_missing};
-use papo_exports::{CustomEmoji, File, Location};
+use papo_import_formats::records::{file_name, with_missing};
+use papo_import_formats::{CustomEmoji, File, Location};
 use papo_service::Failure;
 use papo_service::stage::Stage;
 

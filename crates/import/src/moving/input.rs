@@ -4,7 +4,7 @@ use std::fs::File;
 use std::io::{self, Cursor, Read, Seek};
 use std::path::{Path, PathBuf};
 
-use papo_exports::{Error, Export, Input, Options, may_be_export};
+use papo_import_formats::{Error, Export, Input, Options, may_be_export};
 use papo_service::stage::Stage;
 use papo_service::{Failure, MessageReserve};
 

@@ -4,9 +4,9 @@
 
 use papo_core::chat::operation::Field;
 use papo_core::chat::{Operation, Record};
-use papo_exports::links::{self, Target};
-use papo_exports::records::Destination;
-use papo_exports::{Format, MessageId};
+use papo_import_formats::links::{self, Target};
+use papo_import_formats::records::Destination;
+use papo_import_formats::{Format, MessageId};
 use papo_service::Failure;
 use papo_wire::limits::MESSAGE_BYTES;
 use url::{Url, form_urlencoded};

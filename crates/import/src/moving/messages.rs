@@ -8,8 +8,8 @@ use papo_core::chat::operation::DeleteMessage;
 use papo_core::chat::{Operation, Refusal};
 use papo_core::clock::WallTime;
 use papo_core::log::{Index, Name};
-use papo_exports::records::{Destination, Records, Translator};
-use papo_exports::{ConversationId, MessageId, Naming, Notes};
+use papo_import_formats::records::{Destination, Records, Translator};
+use papo_import_formats::{ConversationId, MessageId, Naming, Notes};
 use papo_service::Failure;
 use papo_service::stage::Stage;
 use papo_wire::reply::Reason;
@@ -82,7 +82,7 @@ impl Job {
         people: &People,
         places: &[Option<Place>],
         to: &mpsc::SyncSender<Prepared>,
-    ) -> Result<Notes, papo_exports::Error> {
+    ) -> Result<Notes, papo_import_formats::Error> {
         let conversations = &self.export.contents.conversations;
         let accounts: Vec<_> = people.iter().map(|it| Some(it.as_ref()?.account.clone())).collect();
         let names = accounts.iter().map(|it| it.as_ref().map_or(Name::DELETED_USER, |it| &it.name.display));

@@ -22,9 +22,9 @@ use std::path::PathBuf;
 
 use bytesize::ByteSize;
 use papo_core::log::Index;
-use papo_exports::links::Directory;
-use papo_exports::table::{self, Table};
-use papo_exports::{Contents, DEFAULT_MAX_BYTES, Export, MessageId, Person, Role};
+use papo_import_formats::links::Directory;
+use papo_import_formats::table::{self, Table};
+use papo_import_formats::{Contents, DEFAULT_MAX_BYTES, Export, MessageId, Person, Role};
 use papo_service::stage::note;
 use papo_service::{Failure, print_line};
 

@@ -7,8 +7,8 @@ use papo_core::chat::operation::{
     CreateBot, Deactivate, ImportMark, Provision, SetDisplayName, SetEmail, SetGuest,
 };
 use papo_core::log::{Index, Name, NameKind, NameRef};
-use papo_exports::records::Account;
-use papo_exports::{Person, PersonId, Role};
+use papo_import_formats::records::Account;
+use papo_import_formats::{Person, PersonId, Role};
 use papo_markup::Crowd;
 use papo_service::Failure;
 use papo_service::stage::Stage;

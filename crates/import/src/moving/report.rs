@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::fmt;
 
 use papo_core::log::Index;
-use papo_exports::{Cases, Format, Notes};
+use papo_import_formats::{Cases, Format, Notes};
 use papo_service::Failure;
 use strum::VariantArray;
 

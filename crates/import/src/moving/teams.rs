@@ -1,7 +1,7 @@
 //! Remembers and reports what becomes of channels that were public only within a team.
 
-use papo_exports::records::Destination;
-use papo_exports::{Audience, Conversation, Team};
+use papo_import_formats::records::Destination;
+use papo_import_formats::{Audience, Conversation, Team};
 use papo_service::Failure;
 
 use super::conversations::Place;

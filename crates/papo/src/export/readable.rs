@@ -2,8 +2,8 @@
 
 use jiff::tz::TimeZone;
 use papo_core::chat::MailLanguage;
+use papo_export::{Format, Limits, Style};
 use papo_service::Failure;
-use papo_takeout::{Format, Limits, Style};
 
 use crate::typed_time::{self, TypedTime};
 

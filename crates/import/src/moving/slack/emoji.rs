@@ -3,7 +3,7 @@
 use std::io::Read;
 use std::iter::successors;
 
-use papo_exports::{CustomEmoji, File, Link, Location};
+use papo_import_formats::{CustomEmoji, File, Link, Location};
 use serde_json::Value;
 
 use super::Unavailable;

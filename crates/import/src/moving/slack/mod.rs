@@ -16,7 +16,7 @@ use std::sync::OnceLock;
 
 use encoding_rs_io::DecodeReaderBytesBuilder;
 use http::HeaderValue;
-use papo_exports::{CustomEmoji, Location};
+use papo_import_formats::{CustomEmoji, Location};
 use papo_service::Failure;
 use url::Url;
 
@@ -109,7 +109,7 @@ impl Slack {
     /// Returns a whole copy in a file without a name, and its size.
     pub(crate) fn fetch(
         &self,
-        file: &papo_exports::File,
+        file: &papo_import_formats::File,
         max_bytes: u64,
     ) -> Result<(File, u64), Unavailable> {
         self.refusal.get().map_or(Ok(()), |why| Err(*why))?;

@@ -6,7 +6,7 @@ use std::sync::mpsc::{Receiver, channel};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use papo_exports::Link;
+use papo_import_formats::Link;
 use proptest::prelude::*;
 
 use super::Unavailable::*;
@@ -49,7 +49,7 @@ fn answering(answers: &[(&'static str, &'static str)]) -> (Slack, Receiver<Strin
 fn fetch(slack: &Slack, link: &str, size: Option<u64>) -> Result<String, Unavailable> {
     let location = Location::Linked(Link(link.to_owned()));
     let (copy, size) =
-        slack.fetch(&papo_exports::File { key: "F1".into(), name: "a".into(), size, location }, 16)?;
+        slack.fetch(&papo_import_formats::File { key: "F1".into(), name: "a".into(), size, location }, 16)?;
     let text = io::read_to_string(copy).expect("a text");
     assert_eq!(text.len() as u64, size);
     Ok(text)

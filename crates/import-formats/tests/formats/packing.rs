@@ -135,7 +135,7 @@ fn an_export_is_found_in_any_package() {
         ("jsonl.gz", gzipped(lines.as_bytes())),
         ("CR", lines.replace('\n', "\r").into()),
     ] {
-        assert!(papo_exports::may_be_export(&bytes), "{what}");
+        assert!(papo_import_formats::may_be_export(&bytes), "{what}");
         assert_eq!(texts(&open(bytes)), ["olá"], "{what}");
     }
 }

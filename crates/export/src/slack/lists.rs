@@ -6,7 +6,7 @@ use std::io;
 use papo_core::chat::operation::CreateGroup;
 use papo_core::clock::WallTime;
 use papo_core::log::Index;
-use papo_exports::{EMOJI_LIST, NO_EMAIL_DOMAIN};
+use papo_import_formats::{EMOJI_LIST, NO_EMAIL_DOMAIN};
 use papo_wire::names;
 use serde_json::{Value, json};
 use unicode_normalization::UnicodeNormalization;

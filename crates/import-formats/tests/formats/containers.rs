@@ -54,7 +54,7 @@ fn the_encodings_of_windows_are_read() {
             greeting().into_iter().map(|(path, bytes)| (path, encode(&String::from_utf8_lossy(&bytes))));
         assert_eq!(texts(&open(zipped(&all.collect()))), ["olá"]);
         let bare = encode(&lines(&json!([post(json!({"message": "olá"}))])).replace('\n', "\r\n"));
-        assert!(papo_exports::may_be_export(&bare));
+        assert!(papo_import_formats::may_be_export(&bare));
         assert_eq!(texts(&open(bare)), ["olá"]);
     }
 }

@@ -1,6 +1,6 @@
 //! Why a conversation has no messages.
 
-use papo_exports::Emptiness::*;
+use papo_import_formats::Emptiness::*;
 
 use super::*;
 

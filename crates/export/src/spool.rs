@@ -6,7 +6,7 @@ use std::marker::PhantomData;
 use std::ops::ControlFlow;
 use std::path::PathBuf;
 
-use papo_exports::sorter::{self, Key, Sorter};
+use papo_import_formats::sorter::{self, Key, Sorter};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 

@@ -14,7 +14,7 @@ use std::io::{Cursor, Write};
 use std::ops::ControlFlow;
 use std::path::Path;
 
-use papo_exports::{Cases, Error, Export, File, Input, Location, Message, Naming, Notes, Options};
+use papo_import_formats::{Cases, Error, Export, File, Input, Location, Message, Naming, Notes, Options};
 use serde_json::{Value, json};
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipWriter};

@@ -5,7 +5,7 @@ use std::io;
 use papo_core::chat::query::TakeoutMessage;
 use papo_core::clock::{WallTime, timestamp};
 use papo_core::log::Index;
-use papo_exports::sorter::Key;
+use papo_import_formats::sorter::Key;
 use papo_service::stage::Stage;
 use serde::{Deserialize, Serialize};
 
