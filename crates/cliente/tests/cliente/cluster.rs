@@ -4,7 +4,7 @@ use std::fs;
 use std::process::Command;
 use std::time::Duration;
 
-use papo_kit::cluster::{Cluster, PATIENCE, Shape, local};
+use papo_kit::cluster::{Cluster, PATIENCE, Shape, beside, local};
 use papo_kit::{PlainClient, Terminal};
 use serde_json::{Value, json};
 
@@ -23,7 +23,7 @@ pub(crate) fn cluster() -> Cluster {
 /// The client on a device, without a user.
 pub(crate) fn bare_command(cluster: &Cluster, device: &str) -> Command {
     let address = |name| local(cluster.port(name)).to_string();
-    let mut command = Command::new(papo_kit::beside("cliente"));
+    let mut command = Command::new(beside("cliente"));
     command.env_clear().env("TERM", "xterm").current_dir(cluster.folder());
     command.args(["--broker", &address("broker-1"), "--proxy", &address("proxy-1"), "--language", "en"]);
     command.args(["--state", device]);

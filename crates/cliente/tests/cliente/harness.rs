@@ -5,6 +5,7 @@ use std::sync::mpsc::{self, Receiver};
 use std::thread;
 use std::time::{Duration, Instant};
 
+use papo_kit::cluster::beside;
 use serde_json::Value;
 
 use crate::fake::Fake;
@@ -27,7 +28,7 @@ impl Harness {
 
     /// The program, with the arguments that all tests need.
     pub(crate) fn command(&self, arguments: &[&str]) -> Command {
-        let mut command = Command::new(papo_kit::beside("cliente"));
+        let mut command = Command::new(beside("cliente"));
         command
             .env_clear()
             .env("HOME", self.home.path())

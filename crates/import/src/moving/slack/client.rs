@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use http::{HeaderValue, Request, Response, header};
 use http_body_util::{BodyExt, Empty};
-use hyper::body::{Body, Bytes, Incoming};
+use hyper::body::{Body, Incoming};
 use papo_https::{Options, Roots};
 use papo_service::stage::note;
 use papo_service::{Failure, MessageReserve, span};
