@@ -163,16 +163,7 @@ impl fmt::Debug for SessionKey {
 
 /// Accepts lowercase digits only, so that every signature has one spelling.
 pub(crate) fn unhex(text: &str) -> Option<Vec<u8>> {
-    let (pairs, []) = text.as_bytes().as_chunks::<2>() else { return None };
-    pairs.iter().map(|[high, low]| Some(nibble(*high)? << 4 | nibble(*low)?)).collect()
-}
-
-fn nibble(digit: u8) -> Option<u8> {
-    match digit {
-        b'0'..=b'9' => Some(digit - b'0'),
-        b'a'..=b'f' => Some(digit - b'a' + 10),
-        _ => None,
-    }
+    data_encoding::HEXLOWER.decode(text.as_bytes()).ok()
 }
 
 impl ChatState {

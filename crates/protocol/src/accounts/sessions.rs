@@ -46,7 +46,3 @@ impl SessionClaims {
         self.id
     }
 }
-
-pub fn hex(bytes: &[u8]) -> String {
-    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
-}

@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use http::{HeaderValue, Request, Response, header};
 use http_body_util::{BodyExt, Empty};
-use hyper::body::{Body, Bytes, Incoming};
+use hyper::body::{Body, Incoming};
 use papo_https::{Options, Roots};
 use papo_service::stage::note;
 use papo_service::{Failure, MessageReserve, span};
@@ -48,7 +48,7 @@ impl From<Unavailable> for Setback {
 }
 
 pub(super) struct Client {
-    pool: papo_https::Client<Empty<Bytes>>,
+    pool: papo_https::Client,
     runtime: Runtime,
     stand_in: Option<Url>,
     /// For each host, its failed downloads in a row, or why it was given up. A firewall may let only some hosts through.
