@@ -1,7 +1,7 @@
 //! How far a sender is let in, by its key, the flags of the services and the chat's own rules.
 
 use papo_core::chat::operation::SetAdmission;
-use papo_core::chat::query::DescribeAdmission;
+use papo_core::chat::query::Query;
 use papo_core::chat::{
     ChatState, ConversationId, ConversationName, ConversationTopic, Operation, Refusal, RegistrationRule,
 };
@@ -143,9 +143,9 @@ impl Received {
         Ok(())
     }
 
-    pub(crate) fn tell_flags(&self, query: &mut DescribeAdmission) {
-        if let Some(route) = self.route {
-            (query.registration_flag, query.keyless_flag) = (route.flag, route.keyless_flag());
+    pub(crate) fn tell_flags(&self, query: &mut Query) {
+        if let (Query::DescribeAdmission(describe), Some(route)) = (query, self.route) {
+            (describe.registration_flag, describe.keyless_flag) = (route.flag, route.keyless_flag());
         }
     }
 }

@@ -15,13 +15,26 @@ use papo_core::log::{Name, NameKind};
 use papo_wire::reply::Reason;
 use papo_wire::request::{Body, Registration};
 
-use crate::{Moment, Prelude, Received, Step};
+use crate::{Moment, PreliminaryWrite, Received, Step};
 
 impl Received {
+    /// The writes that may prove their author by a password or an invitation.
+    pub(crate) fn login_step(&mut self, chat: &ChatState, at: &Moment) -> Result<Option<Step>, Reason> {
+        let next = match self.body {
+            Body::Write(Operation::Login(_)) => self.enter(chat, at)?,
+            Body::Write(Operation::SetPassword(_)) => self.change_password(chat, at)?,
+            _ => return Ok(None),
+        };
+        self.within_password_rules(chat, at, next).map(Some)
+    }
+
+    pub(crate) fn is_login(&self) -> bool {
+        matches!(self.body, Body::Write(Operation::Login(_)))
+    }
+
     /// Whether this is a login to a name with a password. Then the password must be checked, whatever the log decided.
     pub fn is_to_be_checked(&self, chat: &ChatState) -> bool {
-        let takes_a_name = matches!(self.body, Body::Write(Operation::Login(_)));
-        takes_a_name && chat.is_protected(&self.author())
+        self.is_login() && chat.is_protected(&self.author())
     }
 
     /// Stores the hash of the password that is being set.
@@ -41,7 +54,7 @@ impl Received {
         })
     }
 
-    pub(crate) fn enter(&mut self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
+    fn enter(&mut self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
         if self.is_of_deleted_account(chat) {
             // If a user deletes their account, their other devices must not create it again on their own.
             return Err(Reason::InvalidSession);
@@ -104,7 +117,12 @@ impl Received {
             Some(keep) => {
                 // All attempts share one entry.
                 let subject = "invited address".to_owned().into();
-                Step::Prelude(Box::new(Prelude { author, operation: keep.into(), subject, refusal: None }))
+                Step::PreliminaryWrite(Box::new(PreliminaryWrite {
+                    author,
+                    operation: keep.into(),
+                    subject,
+                    refusal: None,
+                }))
             }
             None => Step::Answer(self.done(chat, at)),
         };
@@ -205,24 +223,6 @@ impl Received {
         !has_proof && self.may_go_without_password() && self.access.registration == Registration::Open
     }
 
-    /// Decides whose account an identity of single sign-on enters.
-    pub(crate) fn sign_on(&mut self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
-        let Body::Write(Operation::SingleSignOn(login)) = &self.body else { return Err(Reason::BadRequest) };
-        let known = chat.account_of_identity(&login.identity);
-        if self.has_token() {
-            return Err(Refusal::Denied.into());
-        }
-        if self.session.is_some() {
-            self.author = None;
-            let session = self.proof(chat, at.now).ok_or(Reason::InvalidSession)?;
-            self.limit_without_second_factor(chat, session.user())?;
-            return self.after_code(chat, at, Step::Order);
-        } else if known.is_some() {
-            self.author = known;
-        }
-        Ok(Step::Order)
-    }
-
     /// Checks the password of a request that has a session too. Returns the step that does so, until it is found right.
     pub(crate) fn confirm_password(&self, chat: &ChatState, at: &Moment) -> Result<Option<Step>, Reason> {
         let known = chat.password(&self.author()).cloned().ok_or(Refusal::Denied)?;
@@ -233,7 +233,7 @@ impl Received {
         }
     }
 
-    pub(crate) fn change_password(&mut self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
+    fn change_password(&mut self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
         self.limit_token()?;
         let new = self.new.clone().ok_or(Reason::BadRequest)?;
         // Hashing takes a while. The author must still be allowed to set the password after it.

@@ -6,35 +6,33 @@ use papo_core::chat::operation::{
 use papo_core::chat::{ChatState, Operation, Refusal};
 use papo_core::log::{Index, NameKind, NameRef, Text};
 use papo_wire::reply::Reason;
-use papo_wire::request::{Body, Registration};
+use papo_wire::request::Body;
 
-use crate::{Moment, Prelude, Received, Step};
+use crate::{Moment, PreliminaryWrite, Received, Step};
 
 impl Received {
-    /// Whether [`Received::identity_step`] must see the request.
-    pub(crate) fn concerns_identity(&self) -> bool {
-        matches!(
-            self.body,
+    pub(crate) fn identity_step(&mut self, chat: &ChatState, at: &Moment) -> Result<Option<Step>, Reason> {
+        match &self.body {
+            // A ban from one channel leaves the account as it is.
+            Body::Write(Operation::Ban(Ban { channel: Some(_), .. })) => Ok(Some(self.ordinary_step(chat))),
             Body::Write(
-                Operation::Deactivate(_)
-                    | Operation::Ban(Ban { channel: None, .. })
-                    | Operation::SetDirectoryStatus(_)
-                    | Operation::SetEmail(_)
-                    | Operation::DeleteAccount(_)
-                    | Operation::ConnectLogin(_)
-                    | Operation::Reinstate(_)
-                    | Operation::KeepAccount(_)
-                    | Operation::DismissLogin(_)
-                    | Operation::SetTwin(_)
-            )
-        )
+                operation @ (Operation::Deactivate(_)
+                | Operation::Ban(_)
+                | Operation::SetDirectoryStatus(_)
+                | Operation::SetEmail(_)
+                | Operation::DeleteAccount(_)
+                | Operation::ConnectLogin(_)
+                | Operation::Reinstate(_)
+                | Operation::KeepAccount(_)
+                | Operation::DismissLogin(_)
+                | Operation::SetTwin(_)),
+            ) => self.change_identity(chat, at, operation).map(Some),
+            _ => Ok(None),
+        }
     }
 
     /// The author is proven by now.
-    pub(crate) fn identity_step(&self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
-        let Some(operation) = self.body.operation() else {
-            return Ok(Step::Order);
-        };
+    fn change_identity(&self, chat: &ChatState, at: &Moment, operation: &Operation) -> Result<Step, Reason> {
         // A retry gets its earlier answer, and must not deactivate a twin that was reactivated since.
         if self.is_retry(chat, self.authenticated_user) {
             return Ok(Step::Order);
@@ -49,7 +47,7 @@ impl Received {
             && let Some(revocation) = chat.invitation_to_revoke(by, user)
         {
             // People who delete their own account may have no right to revoke.
-            return Ok(Prelude::step(chat, author.filter(|_| by != user), revocation.into(), None));
+            return Ok(PreliminaryWrite::step(chat, author.filter(|_| by != user), revocation.into(), None));
         }
         let twin = |user| chat.twin_to_deactivate(author, id_of(chat, user)?).map(Operation::from);
         let first = match operation {
@@ -81,19 +79,7 @@ impl Received {
             // The others only need a state that is up to date.
             _ => None,
         };
-        Ok(first.map_or(Step::Order, |write| Prelude::step(chat, author, write, None)))
-    }
-
-    /// Answers `sso_claims`, which is not logged as it is.
-    pub(crate) fn weigh_claims(&self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
-        let Body::Write(Operation::SsoClaims(said)) = &self.body else { return Err(Reason::BadRequest) };
-        let next =
-            chat.sign_on_step(&said.0, &self.author(), self.access.registration != Registration::Closed);
-        match (next.write, next.refusal) {
-            (Some(write), refusal) => Ok(Prelude::step(chat, next.author, write, refusal)),
-            (None, Some(refusal)) => Err(refusal.into()),
-            (None, None) => Ok(Step::Answer(self.done(chat, at))),
-        }
+        Ok(first.map_or(Step::Order, |write| PreliminaryWrite::step(chat, author, write, None)))
     }
 
     fn before_address(&self, chat: &ChatState, change: &SetEmail) -> Result<Option<Operation>, Refusal> {

@@ -7,9 +7,16 @@ use papo_core::log::{Index, Name, NameKind};
 use papo_wire::reply::{Answer, Reason};
 use papo_wire::request::{Body, Registration};
 
-use crate::{Moment, Prelude, Received, Step};
+use crate::{Moment, PreliminaryWrite, Received, Step};
 
 impl Received {
+    pub(crate) fn invitation_step(&mut self, chat: &ChatState, at: &Moment) -> Result<Option<Step>, Reason> {
+        match &self.body {
+            Body::Write(Operation::AcceptInvitation(_)) => self.accept_invitation(chat, at).map(Some),
+            _ => Ok(None),
+        }
+    }
+
     /// Refuses a user who may not decide who gets into that account, or into a new one. Operators always may.
     pub(crate) fn require_right_to_invite(
         &self,
@@ -80,10 +87,15 @@ impl Received {
                 let operation = chat.invitation_note(name, is_admin).into();
                 // All attempts share one note, or a late one would end the invitation that was returned.
                 let subject = format!("{is_admin} {}", name.key).into();
-                return Ok(Step::Prelude(Box::new(Prelude { author, operation, subject, refusal: None })));
+                return Ok(Step::PreliminaryWrite(Box::new(PreliminaryWrite {
+                    author,
+                    operation,
+                    subject,
+                    refusal: None,
+                })));
             }
             None => match self.audit_note(chat, at.random) {
-                Some(note) => return Ok(Step::Prelude(Box::new(note))),
+                Some(note) => return Ok(Step::PreliminaryWrite(Box::new(note))),
                 None => (at.random, at.now.plus(INVITATION_LIFETIME)),
             },
         };
@@ -93,7 +105,7 @@ impl Received {
     }
 
     /// Checks the secret of a guest's link or mail, and gives its id to the operation. The log decides whether the link is still open.
-    pub(crate) fn accept_invitation(&mut self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
+    fn accept_invitation(&mut self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
         let invitation =
             self.invitation.as_ref().filter(|_| self.access.registration != Registration::Closed);
         let code = invitation.ok_or(Refusal::InvitationUsed)?.reveal();

@@ -2,6 +2,9 @@
 //!
 //! Each operation and each query states who may request it. This crate enforces that, with sessions, passwords, invitations
 //! and keys. It does no I/O, so the real servidor and the simulated one share it.
+//!
+//! `serve` has the stages of a request, and `proof`, `write` and `reply` what all requests share. The other files are subjects. An
+//! operation without the fast path needs a step in one of them, and is refused until it has one.
 
 mod admission;
 mod enter;
@@ -13,17 +16,23 @@ mod mail;
 mod media;
 mod mentions;
 mod passwords;
-mod prelude;
+mod preliminary_write;
+mod proof;
+mod reply;
+mod retries;
 mod second_factor;
 mod serve;
+mod sessions;
 mod setup;
+mod sign_on;
 mod tokens;
+mod write;
 
 pub use admission::{Route, required_pass};
 pub use imports::EarlierImport;
 pub use media::recognise;
 pub use mentions::{IsOnline, find_mentions};
-pub use prelude::Prelude;
+pub use preliminary_write::PreliminaryWrite;
 pub use serve::{Checked, Moment, Step};
 
 use std::ops::{Deref, DerefMut};

@@ -8,6 +8,13 @@ use papo_wire::request::Body;
 use crate::{Moment, Received, Step};
 
 impl Received {
+    pub(crate) fn password_step(&mut self, chat: &ChatState, at: &Moment) -> Result<Option<Step>, Reason> {
+        match &self.body {
+            Body::Write(Operation::DropPassword(_)) => self.drop_password(chat, at).map(Some),
+            _ => Ok(None),
+        }
+    }
+
     pub(crate) fn session_kind(&self, chat: &ChatState) -> SessionKind {
         self.session.as_deref().map_or(SessionKind::Program, |session| chat.session_kind(session))
     }
@@ -60,7 +67,7 @@ impl Received {
     }
 
     fn is_invited(&self, chat: &ChatState, at: &Moment) -> bool {
-        matches!(self.body, Body::Write(Operation::Login(_))) && self.invitation_grant(chat, at.now).is_some()
+        self.is_login() && self.invitation_grant(chat, at.now).is_some()
     }
 
     /// Returns the step that checks the present password, until it is found right. One that is given is checked even if it is not needed.
@@ -74,7 +81,7 @@ impl Received {
         if is_checked { self.confirm_password(chat, at) } else { Ok(None) }
     }
 
-    pub(crate) fn drop_password(&self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
+    fn drop_password(&self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
         // The thief of a session could connect a login of their own, so single sign-on is no proof here.
         let check = self.check_present_password(chat, at, chat.allows_password(self.authenticated_user))?;
         check.map_or_else(|| self.after_code(chat, at, Step::Order), Ok)

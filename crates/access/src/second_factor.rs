@@ -7,9 +7,23 @@ use papo_core::log::{Index, NameKind, NameRef};
 use papo_wire::reply::Reason;
 use papo_wire::request::Body;
 
-use crate::{Moment, Prelude, Received, Step};
+use crate::{Moment, PreliminaryWrite, Received, Step};
 
 impl Received {
+    pub(crate) fn second_factor_step(
+        &mut self,
+        chat: &ChatState,
+        at: &Moment,
+    ) -> Result<Option<Step>, Reason> {
+        match &self.body {
+            Body::Write(Operation::EnableSecondFactor(_)) => self.enable_second_factor(chat, at).map(Some),
+            Body::Write(Operation::DisableSecondFactor(disable)) => {
+                self.disable_second_factor(chat, at, disable.user.as_ref()).map(Some)
+            }
+            _ => Ok(None),
+        }
+    }
+
     pub(crate) fn user_with_second_factor(&self, chat: &ChatState) -> Option<Index> {
         chat.id_of(NameKind::User, self.author.as_ref()?).filter(|user| chat.has_second_factor(*user))
     }
@@ -30,7 +44,7 @@ impl Received {
             format!("{code:?}")
         };
         let refusal = is_wrong.then_some(Refusal::WrongCode);
-        Ok(Step::Prelude(Box::new(Prelude {
+        Ok(Step::PreliminaryWrite(Box::new(PreliminaryWrite {
             author: Some(user),
             operation: code.into(),
             subject: subject.into(),
@@ -39,7 +53,7 @@ impl Received {
     }
 
     /// The password keeps the thief of a session from locking out its owner, and the code shows that the app works.
-    pub(crate) fn enable_second_factor(&mut self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
+    fn enable_second_factor(&mut self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
         if let Some(check) = self.confirm_password(chat, at)? {
             return Ok(check);
         }
@@ -54,7 +68,7 @@ impl Received {
         Ok(Step::Order)
     }
 
-    pub(crate) fn disable_second_factor(
+    fn disable_second_factor(
         &self,
         chat: &ChatState,
         at: &Moment,

@@ -1,22 +1,36 @@
 //! The requests that make and use a setup link.
 
-use papo_core::chat::{ChatState, Refusal};
+use papo_core::chat::query::Query;
+use papo_core::chat::{ChatState, Operation, Refusal};
 use papo_wire::reply::Reason;
+use papo_wire::request::Body;
 
 use crate::{Moment, Received, Step};
 
 impl Received {
+    pub(crate) fn setup_step(&mut self, chat: &ChatState, at: &Moment) -> Result<Option<Step>, Reason> {
+        match &self.body {
+            Body::Write(Operation::SetUp(_)) => self.set_up(chat, at).map(Some),
+            _ => Ok(None),
+        }
+    }
+
     /// Returns the note for the audit trail that must be logged before a setup link is made.
-    pub(crate) fn before_setup_link(&self, chat: &ChatState, at: &Moment) -> Result<Option<Step>, Reason> {
+    pub(crate) fn before_setup_link(
+        &mut self,
+        chat: &ChatState,
+        at: &Moment,
+    ) -> Result<Option<Step>, Reason> {
+        let Body::Read(Query::MakeSetupLink(_)) = self.body else { return Ok(None) };
         // The read refuses these, and a refusal is no act.
         if self.authenticated_user.is_some() || chat.has_admin() {
             return Ok(None);
         }
-        Ok(self.audit_note(chat, at.random).map(|note| Step::Prelude(Box::new(note))))
+        Ok(self.audit_note(chat, at.random).map(|note| Step::PreliminaryWrite(Box::new(note))))
     }
 
     /// Checks the link of a `setup`. The author is proven by now.
-    pub(crate) fn set_up(&self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
+    fn set_up(&self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
         // The first attempt has ended the link, and a retry gets its answer.
         if self.is_retry(chat, self.authenticated_user) {
             return Ok(Step::Order);

@@ -9,9 +9,17 @@ use papo_core::log::{NameKind, RequestId, Salt};
 use papo_wire::reply::Reason;
 use papo_wire::request::{Body, Request};
 
-use crate::Received;
+use crate::{Moment, Received, Step};
 
 impl Received {
+    pub(crate) fn token_step(&mut self, chat: &ChatState, at: &Moment) -> Result<Option<Step>, Reason> {
+        self.creates_token().then(|| self.after_code(chat, at, Step::Order)).transpose()
+    }
+
+    pub(crate) fn creates_token(&self) -> bool {
+        matches!(self.body, Body::Write(Operation::CreateToken(_) | Operation::CreateReadToken(_)))
+    }
+
     pub(crate) fn has_token(&self) -> bool {
         self.session.as_deref().is_some_and(|session| session.starts_with(TOKEN_PREFIX))
     }
@@ -25,7 +33,13 @@ impl Received {
         let outlasts = match &self.body {
             Body::Write(operation) => !operation.facts().for_tokens,
             Body::Invitation { user: Some(user), .. } => user.key == self.author().key,
-            _ => false,
+            Body::Invitation { user: None, .. }
+            | Body::Read(_)
+            | Body::Import { .. }
+            | Body::Restore(_)
+            | Body::Export { .. }
+            | Body::Features
+            | Body::Status => false,
         };
         if outlasts && self.has_token() { Err(Refusal::Denied.into()) } else { Ok(()) }
     }

@@ -9,7 +9,7 @@ use papo_service::Failure;
 use papo_transport::Waker;
 use serde::{Deserialize, Serialize};
 
-use crate::requests::{BucketAction, BucketJob, Purpose};
+use crate::storage::{BucketAction, BucketJob, Purpose};
 
 /// What has waited, and the bytes that were read or the cause of the failure.
 type Done = (Purpose, Result<Vec<u8>, BucketError>);

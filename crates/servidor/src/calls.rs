@@ -80,7 +80,7 @@ impl Calls {
         }
         // Another servidor has started these calls, and their media may still flow.
         let problem = "the coordinator lacks --livekit-url while calls are running";
-        requests.know_calls_problem(has_calls.then(|| problem.to_owned()));
+        requests.about.calls_problem = has_calls.then(|| problem.to_owned());
         if has_calls {
             requests.supervise_calls(now, replica, None);
         }
@@ -110,7 +110,7 @@ impl Calls {
         }
         self.failing.set(i64::from(problem.is_some()));
         self.participants.set(int(listed.iter().map(|room| room.participants.len()).sum::<usize>()));
-        requests.know_calls_problem(problem);
+        requests.about.calls_problem = problem;
     }
 
     /// Forgets everything, so that the first poll after an election starts at once.
@@ -119,7 +119,7 @@ impl Calls {
             self.listing = None;
             self.failing.set(0);
             self.participants.set(0);
-            requests.know_calls_problem(None);
+            requests.about.calls_problem = None;
         }
     }
 }

@@ -11,17 +11,20 @@
 //! | `links`, `codec` | connections to other servidores, and the format of their messages |
 //! | `old_peers` | ignoring servidores whose release is too old |
 //! | `brokers`, `requests` | connections to brokers, and the requests that they forward |
+//! | `workers`, `submitter` | what the servidor does by itself, and how it reads and writes for that |
+//! | `lookup`, `queue` | reads from the disk, and the queues of jobs for other threads |
 //! | `proxies` | publishing to subscribers |
 //! | `pushes`, `mails` | notifications for closed pages, and e-mail |
 //! | `calls` | polling LiveKit, and removing people from calls |
-//! | `bucket` | files in S3 |
+//! | `storage`, `bucket` | the limits and the room for files, and files in S3 |
 //! | `replay`, `snapshots` | starting without reading the whole log |
 //! | `rewrites` | taking turns to free the room of erased texts |
 //! | `registration` | registering with the referencia |
-//! | `probes`, `metrics`, `notices`, `catch_up` | health checks, metrics, log lines and progress |
+//! | `about`, `probes`, `metrics`, `notices`, `catch_up` | the status, health checks, metrics, log lines and progress |
 //! | `bugs` | what a panic costs in a request, and in an entry |
 //! | `cut` | simulated network partitions, for drills |
 
+mod about;
 mod brokers;
 mod bucket;
 mod bugs;
@@ -32,6 +35,7 @@ mod cut;
 mod disk;
 mod indexing;
 mod links;
+mod lookup;
 mod mails;
 pub mod metrics;
 mod notices;
@@ -39,6 +43,7 @@ mod old_peers;
 mod probes;
 mod proxies;
 mod pushes;
+mod queue;
 mod recover;
 mod registration;
 mod replay;
@@ -50,6 +55,9 @@ mod shared_folder;
 mod sleeps;
 mod slots;
 mod snapshots;
+mod storage;
+mod submitter;
+pub mod workers;
 
 use std::net::SocketAddr;
 use std::path::PathBuf;

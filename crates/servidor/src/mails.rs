@@ -38,7 +38,7 @@ impl Mails {
         if let Some(sender) = &sender {
             tracing::info!(server = %sender, "mail is on");
             requests.turn_on_mail(settings.mail.delay());
-            requests.pace_mail(settings.mail.per_minute());
+            requests.workers.mail.set_pace(settings.mail.per_minute());
         }
         Ok(Self {
             sender,

@@ -4,31 +4,20 @@
 //! write is ordered. Other threads read history from the disk and check passwords. Every request is answered once.
 //!
 //! This module uses no socket, disk or clock. The servidor and the simulator drive it: they send each [`Outgoing`], run each
-//! [`Job`], and return its result.
+//! [`Job`], and return its result. What a servidor does without being asked is left to the [`Workers`], which `upkeep` drives.
 
 mod answers;
-mod archivers;
 mod audit;
 mod budget;
-mod bulk_deletion;
-mod calls;
 mod devices;
 mod direct;
-mod elections;
-mod expiry;
 mod files;
 mod gateways;
 mod health;
-mod lookup;
-mod mail;
-mod members;
+mod offers;
 mod passwords;
-mod preludes;
-mod queue;
+mod preliminary_writes;
 mod reads;
-mod repeats;
-mod salts;
-mod schedule;
 mod series;
 mod subscriptions;
 mod upkeep;
@@ -47,16 +36,18 @@ use papo_wire::envelope::{Dispatch, Ordered, ToBroker};
 use papo_wire::reply::{Answer, Failure, Reason, Reply};
 use papo_wire::request::Sender;
 
+pub use crate::about::About;
 use crate::bugs::{BUG, contain, decode_request, decoding};
+pub use crate::lookup::{Lookup, ReadDone, Views};
 use crate::metrics::Metrics;
-pub use archivers::Archivers;
-pub use elections::Elections;
-pub(crate) use files::{BucketAction, BucketJob, FileSettings, Purpose};
+use crate::queue::Queue;
+use crate::storage::Storage;
+pub use crate::submitter::Salts;
+use crate::submitter::Submitter;
+use crate::workers::Workers;
 pub use gateways::Gateways;
-pub use lookup::{Lookup, ReadDone, Views};
 pub use passwords::{Cost, Hashed, Hashing};
 pub use reads::{Job, JobDone};
-pub(crate) use salts::salts;
 
 /// The rate limit of an account: 1000 requests a second, with bursts of 2000, as a broker allows one connection.
 const ACCOUNT_RATE: RateLimit = RateLimit::per_second(1000, 2000);
@@ -89,41 +80,6 @@ pub enum Outgoing<B> {
     },
 }
 
-/// What `status` reports about this servidor besides the state of its replica.
-#[derive(Clone, Debug, Default)]
-pub struct About {
-    /// Its address.
-    pub own: String,
-    /// How full its disk is, as last measured.
-    pub disk: crate::disk::Measured,
-    /// Addresses of the other servidores, by name.
-    pub addresses: std::collections::BTreeMap<String, String>,
-    /// When it started.
-    pub started: Instant,
-    /// Its progress, while it is far behind.
-    pub catch_up: Option<papo_service::Progress>,
-    /// Where keys did not fit.
-    pub refusals: papo_transport::Refusals,
-    /// What archivers have last told.
-    pub archivers: Archivers,
-    /// What it hears of brokers and gateways.
-    pub gateways: Gateways,
-    /// The recent elections.
-    pub elections: Elections,
-    /// Whether brokers are told to send clients here.
-    pub is_serving: bool,
-    /// Whether its log has no room to grow.
-    pub is_disk_full: bool,
-    /// The files of which it has no good copy.
-    pub files: papo_wire::reply::FileHealth,
-    /// Whether the path of its data folder no longer leads to its log.
-    pub is_folder_gone: bool,
-    /// Whether it started with an empty log, because its data was set aside.
-    pub was_set_aside: bool,
-    /// What is wrong with LiveKit, while it coordinates.
-    pub calls_problem: Option<String>,
-}
-
 #[derive(Debug)]
 struct Pending<B> {
     origin: Origin<B>,
@@ -139,10 +95,10 @@ struct Pending<B> {
     steps: u32,
     /// The last applied entry when its read from the disk was planned.
     planned_at: Index,
-    /// While its prelude is on its way: whether it goes on afterwards.
-    after_prelude: Option<Result<(), papo_core::chat::Refusal>>,
-    /// The preludes that it has waited for.
-    preludes: Vec<Payload>,
+    /// While its preliminary write is on its way: whether it goes on afterwards.
+    after_preliminary: Option<Result<(), papo_core::chat::Refusal>>,
+    /// The preliminary writes that it has waited for.
+    preliminaries: Vec<Payload>,
 }
 
 impl<B> Pending<B> {
@@ -156,99 +112,76 @@ impl<B> Pending<B> {
             outcome: None,
             steps: 0,
             planned_at: 0,
-            after_prelude: None,
-            preludes: Vec::new(),
+            after_preliminary: None,
+            preliminaries: Vec::new(),
         }
     }
 }
 
-/// Returns a new salt at each call.
-pub type Salts = Box<dyn FnMut() -> Salt + Send>;
-
 /// All requests that have not been answered yet.
 pub struct ClientRequests<B> {
     pending: HashMap<RequestToken, Pending<B>>,
-    /// Operators that wait until their change of the members is committed.
-    changes: HashMap<RequestToken, members::PendingChange>,
     series: series::Waiting<B>,
     devices: devices::Devices<B>,
-    next: RequestToken,
-    clock: Lamport,
-    about: About,
+    transfers: files::Transfers,
+    searches: Queue<Lookup>,
+    /// Passwords that wait to be hashed or checked.
+    passwords: Queue<Hashing>,
+
     registration: RegistrationRule,
     /// Whether a request has come through a broker in mode `strict`.
     has_strict_broker: bool,
-    salts: Salts,
-    /// Reads that wait for the disk.
-    reads: queue::Queue<Lookup>,
-    searches: queue::Queue<Lookup>,
-    /// Passwords that wait to be hashed or checked.
-    passwords: queue::Queue<Hashing>,
     guesses: passwords::Guesses,
     /// The rate of each account over all its connections, by the key of its name. Only authenticated requests count, so nobody
     /// can use up the limit of another account.
     accounts: Buckets<String>,
     budget: budget::Budget,
+    subscriptions: subscriptions::Subscriptions,
+
+    /// The servidor's own work.
+    pub workers: Workers,
+    submitter: Submitter,
     live: Live,
-    upkeep: upkeep::Upkeep,
-    repeats: repeats::Repeats,
-    expiry: expiry::Expiring,
-    deleting: bulk_deletion::Deleting,
-    sending: schedule::Sending,
-    mailing: mail::Mailing,
-    files: files::Files,
-    health: health::Health,
-    /// `None` if push is off.
-    push_guard: Option<papo_push::Guard>,
-    /// The private VAPID key that was last asked for, and its public key.
-    push_keys: Option<([u8; 32], String)>,
+    pub(crate) storage: Storage,
+    pub(crate) about: About,
+
     metrics: Metrics,
     /// Malformed and refused requests have separate limits, so that a flood of one kind does not hide the other.
     nonsense: LogLimiter,
     refusals: LogLimiter,
-    bucket_failures: LogLimiter,
 }
 
 impl<B> ClientRequests<B> {
     /// Creates the state, without any request.
     pub fn new(about: About, registration: RegistrationRule, salts: Salts, metrics: Metrics) -> Self {
-        let (pending, changes) = (HashMap::new(), HashMap::new());
-        let reads = queue::Queue::new(reads::AT_A_TIME, reads::WAITING);
-        let passwords = queue::Queue::new(passwords::AT_A_TIME, passwords::WAITING);
-        let (nonsense, refusals) = (LogLimiter::new(log_nonsense), LogLimiter::new(log_refusals));
         Self {
-            pending,
-            changes,
+            pending: HashMap::new(),
             series: series::Waiting::new(),
             devices: devices::Devices::new(),
-            next: 1,
-            clock: Lamport::default(),
-            about,
+            transfers: files::Transfers::default(),
+            searches: Queue::new(reads::SEARCHES_AT_A_TIME, reads::SEARCHES_WAITING),
+            passwords: Queue::new(passwords::AT_A_TIME, passwords::WAITING),
             registration,
             has_strict_broker: false,
-            salts,
-            reads,
-            searches: queue::Queue::new(reads::SEARCHES_AT_A_TIME, reads::SEARCHES_WAITING),
-            passwords,
             guesses: passwords::Guesses::default(),
             accounts: Buckets::new(ACCOUNT_RATE),
             budget: budget::Budget::new(u64::MAX),
+            subscriptions: subscriptions::Subscriptions::default(),
+            workers: Workers::new(&metrics),
+            submitter: Submitter::new(salts),
             live: Live::default(),
-            upkeep: upkeep::Upkeep::default(),
-            repeats: repeats::Repeats::default(),
-            expiry: expiry::Expiring::default(),
-            deleting: bulk_deletion::Deleting::default(),
-            sending: schedule::Sending::default(),
-            mailing: mail::Mailing::default(),
-            files: files::Files::default(),
-            health: health::Health::default(),
-            push_guard: None,
-            push_keys: None,
+            storage: Storage::new(about.disk.clone()),
+            about,
             metrics,
-            nonsense,
-            refusals,
-            bucket_failures: LogLimiter::new(log_bucket_failures),
+            nonsense: LogLimiter::new(log_nonsense),
+            refusals: LogLimiter::new(log_refusals),
         }
+    }
+
+    /// Accepts subscriptions whose endpoint the guard admits. Without one, push is off.
+    pub fn with_push(mut self, guard: Option<papo_push::Guard>) -> Self {
+        self.subscriptions.guard = guard;
+        self
     }
 
     /// Handles a request from a broker. Returns its answer if that is already known.
@@ -281,32 +214,32 @@ impl<B> ClientRequests<B> {
         let seen = request.seen.max(dispatch.seen);
         let fallback = RequestId::Broker { incarnation: dispatch.incarnation, counter: dispatch.counter };
         let deadline = now.instant + std::time::Duration::from_millis(dispatch.deadline_ms.into());
-        let token = self.token();
-        let (salt, is_online) = ((self.salts)(), &|user| self.live.is_online(user, now.instant));
+        let token = self.submitter.token();
+        let (salt, is_online) = (self.submitter.salt(), &|user| self.live.is_online(user, now.instant));
         let checked = contain("arrive", service, || {
             if request.lacks_key() {
                 return Err(Failure::key_required(service));
             }
-            self.check_subscription(&request)?;
+            self.subscriptions.check(&request)?;
             papo_legacy::sessions::exchange_on_arrival(replica.chat(), &mut request);
             Ok(request.ask(replica.chat(), replica.trusted_time(now), seen, &fallback, salt, is_online))
         });
         let client_request = match checked.map_err(|reason| Failure::new(service, reason)).flatten() {
             Ok(replica::ClientRequest::Write(_))
                 if !self.has_files_of(replica.chat(), &request)
-                    || self.starts_unavailable_call(replica.chat(), &request) =>
+                    || offers::starts_unavailable_call(replica.chat(), &self.live, &request) =>
             {
                 replica::ClientRequest::Read { min_index: seen }
             }
             Ok(client_request) => client_request,
             Err(failure) => return Some(self.reply(now, replica, origin, Err(failure), None)),
         };
-        self.clock = self.clock.receive(request.clock);
+        self.submitter.receive_clock(request.clock);
         self.devices.hear(now, replica, &request);
         // A transfer takes thousands of requests, and must not use up the limit of its account's messages.
         let is_transfer = request.body.file().is_some();
         if matches!(client_request, replica::ClientRequest::Write(_)) {
-            self.files.note_write(now.instant);
+            self.transfers.note_write(now.instant);
         }
         let is_granted = match &request.author {
             Some(author) if request.authenticated_user.is_some() && !is_transfer => {
@@ -339,20 +272,22 @@ impl<B> ClientRequests<B> {
         token: RequestToken,
         verdict: Verdict,
     ) -> Option<Outgoing<B>> {
-        if let Some(asked) = self.changes.remove(&token) {
-            return Some(self.told_about_members(now, replica, asked, &verdict.into()));
+        if let Some(reply) =
+            self.workers.members.decided(&mut self.submitter.at(now, replica), token, verdict)
+        {
+            return Some(reply.into());
         }
         if let Some(answer) = self.series_decided(now, replica, token, verdict) {
             return Some(answer);
         }
-        self.repeats.decided(token, verdict);
+        self.submitter.decided(token, verdict);
         if let Some(answer) = self.device_decided(now, replica, token, verdict) {
             return Some(answer);
         }
-        self.upkeep_decided(now, token, verdict);
-        self.schedule_decided(now, replica, token, verdict);
-        if let Some(next) = self.pending.get_mut(&token).and_then(|pending| pending.after_prelude.take()) {
-            return self.prelude_decided(now, replica, token, verdict, next);
+        self.workers.decided(&mut self.submitter.at(now, replica), &mut self.live, token, verdict);
+        if let Some(next) = self.pending.get_mut(&token).and_then(|pending| pending.after_preliminary.take())
+        {
+            return self.preliminary_decided(now, replica, token, verdict, next);
         }
         if let Verdict::Readable = verdict {
             return self.readable(now, replica, token);
@@ -412,18 +347,18 @@ impl<B> ClientRequests<B> {
         self.registration
     }
 
+    /// The state outside the log.
+    pub(crate) const fn live(&self) -> &Live {
+        &self.live
+    }
+
     /// See [`Live::take_notices`].
     pub(crate) fn take_notices(&mut self) -> Vec<(ConversationTopic, Index)> {
         self.live.take_notices()
     }
 
-    fn token(&mut self) -> RequestToken {
-        self.next += 1;
-        self.next - 1
-    }
-
     fn moment(&mut self, now: Now, replica: &Replica, checked: Option<Checked>) -> Moment {
-        let Salt(random) = (self.salts)();
+        let Salt(random) = self.submitter.salt();
         let random = u64::from_le_bytes(*random.first_chunk().expect("a salt is longer"));
         Moment { now: replica.wall_time(now), random, checked }
     }
@@ -528,48 +463,14 @@ impl<B> ClientRequests<B> {
         }
     }
 
-    /// Returns the agreed time and the Lamport clock for a reply. The clock is later than every applied entry, but never so far
-    /// ahead that the log would ignore it. Without that limit, replies and clocks claimed by strangers would advance it
-    /// endlessly while nobody writes, and a client that sends it back would not get a write later than what it saw.
+    /// See [`Submitter::stamps`].
     pub(crate) fn stamps(&mut self, now: Now, replica: &Replica) -> (WallTime, Lamport) {
-        let applied = replica.chat().lamport();
-        let believable = Lamport::new(applied.get() + Lamport::MAX_AHEAD / 2);
-        self.clock = self.clock.max(applied).tick().min(believable);
-        // The time is never before that of the last applied entry.
-        (replica.agreed_time(now).max(replica.chat().time()), self.clock)
-    }
-
-    /// Sets the addresses of the other servidores, for `status`.
-    pub(crate) fn know_addresses(&mut self, addresses: std::collections::BTreeMap<String, String>) {
-        self.about.addresses = addresses;
-    }
-
-    /// Sets whether this servidor serves, for `status`.
-    pub(crate) fn know_serving(&mut self, is_serving: bool) {
-        self.about.is_serving = is_serving;
-    }
-
-    /// Sets whether its disk is full, for `status`.
-    pub(crate) fn know_disk_full(&mut self, is_full: bool) {
-        self.about.is_disk_full = is_full;
-    }
-
-    pub(crate) fn know_folder_gone(&mut self, is_gone: bool) {
-        self.about.is_folder_gone = is_gone;
-    }
-
-    /// Sets the progress of catching up, for `status`.
-    pub(crate) fn know_catch_up(&mut self, progress: Option<papo_service::Progress>) {
-        self.about.catch_up = progress;
+        self.submitter.stamps(now, replica)
     }
 }
 
 fn log_nonsense(LogLine { kind, count, what }: LogLine) {
     tracing::warn!(count, reason = kind, error = what, "bad requests");
-}
-
-fn log_bucket_failures(LogLine { count, what, .. }: LogLine) {
-    tracing::error!(count, error = what, "the bucket for files has failed");
 }
 
 fn log_refusals(LogLine { kind, count, what }: LogLine) {

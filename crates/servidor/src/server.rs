@@ -43,11 +43,12 @@ use crate::proxies::Proxies;
 use crate::pushes::Pushes;
 use crate::recover::{Recovered, recover};
 use crate::registration::Registration;
-use crate::requests::{About, ClientRequests, Gateways, JobDone, Outgoing, salts};
+use crate::requests::{About, ClientRequests, Gateways, JobDone, Outgoing};
 use crate::rewrites::Rewrites;
 use crate::settings::Servidor;
 use crate::sleeps::Sleeps;
 use crate::snapshots::Snapshots;
+use crate::submitter::salts;
 
 /// How often names are resolved again. This bounds how long a new broker or proxy waits for this servidor.
 const RESOLVE: Duration = Duration::from_secs(1);
@@ -300,7 +301,7 @@ impl<N: Net> Server<N> {
         }
         self.calls.turn(self.clocks.now(), &mut self.replica, &mut self.requests);
         self.keep_up();
-        if let Some(mail) = self.requests.take_mail() {
+        if let Some(mail) = self.requests.workers.mail.take_outgoing() {
             self.mails.send(mail);
         } else if self.replica.chat().waiting_mails() == 0 {
             self.mails.rest();
@@ -324,7 +325,7 @@ impl<N: Net> Server<N> {
     /// Returns how long to sleep if nothing happens.
     fn patience(&self) -> Duration {
         let now = self.clocks.now().instant;
-        let core = self.replica.deadline().min(self.requests.next_expiry_at());
+        let core = self.replica.deadline().min(self.requests.workers.retention.next_step());
         let core = self.requests.next_chunk_at().map_or(core, |chunk| chunk.min(core)).duration_since(now);
         let others = self.brokers.deadline().min(self.registration.deadline()).min(self.next_review);
         let some = [self.indexing.deadline(), self.links.newcomers_deadline(), self.proxies.deadline()];
@@ -372,7 +373,7 @@ impl<N: Net> Server<N> {
     }
 
     fn push(&mut self) {
-        let reminders = self.requests.take_reminders();
+        let reminders = self.requests.workers.timers.take_reminders();
         let Some(pushes) = &mut self.pushes else { return };
         pushes.remind(reminders);
         let now = self.clocks.now();
@@ -412,7 +413,7 @@ impl<N: Net> Server<N> {
         self.review_mending(&status);
         let catch_up = self.probes.review(&status);
         self.metrics.show_catch_up(catch_up);
-        self.requests.know_catch_up(catch_up);
+        self.requests.about.catch_up = catch_up;
         if let Some(pushes) = &mut self.pushes
             && status.coordinator.is_some()
             && !self.replica.coordinates()
@@ -438,13 +439,14 @@ impl<N: Net> Server<N> {
         if let Some(usage) = self.disk.last() {
             let (chat, files) = (self.replica.chat(), self.replica.chat().file_usage());
             self.metrics.disk_usage(DiskUsage { used: usage.used + files.written, ..usage });
-            self.metrics.show_files(files, self.requests.own_room(chat).unwrap_or(0).min(chat.room()));
+            self.metrics
+                .show_files(files, self.requests.storage.own_room(chat).unwrap_or(0).min(chat.room()));
         }
     }
 
     fn disk_full(&mut self, full: bool) {
         self.probes.disk_full(full);
-        self.requests.know_disk_full(full);
+        self.requests.about.is_disk_full = full;
         self.metrics.disk_full.set(i64::from(full));
         self.replica.handle(self.clocks.now(), Input::DiskFull(self.probes.is_disk_stalled()));
     }
@@ -452,7 +454,7 @@ impl<N: Net> Server<N> {
     fn folder_gone(&mut self, is_gone: bool) {
         self.probes.folder_gone(is_gone);
         self.disk.pause(is_gone);
-        self.requests.know_folder_gone(is_gone);
+        self.requests.about.is_folder_gone = is_gone;
         self.metrics.folder_gone.set(i64::from(is_gone));
         // The core treats it like a full disk, which can be read but takes no writes.
         self.replica.handle(self.clocks.now(), Input::DiskFull(self.probes.is_disk_stalled()));
@@ -461,7 +463,7 @@ impl<N: Net> Server<N> {
     fn available(&mut self, availability: Availability) {
         tracing::info!(state = <&str>::from(availability), "availability changed");
         self.is_serving = availability == Availability::Serving;
-        self.requests.know_serving(self.is_serving);
+        self.requests.about.is_serving = self.is_serving;
         self.metrics.serving.set(i64::from(self.is_serving));
         if self.is_serving {
             self.probes.serves();

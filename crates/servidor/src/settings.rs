@@ -104,7 +104,7 @@ pub(crate) struct Servidor {
     #[command(flatten)]
     pub(crate) livekit: papo_livekit::LiveKitSettings,
     #[command(flatten)]
-    pub(crate) files: crate::requests::FileSettings,
+    pub(crate) files: crate::storage::FileSettings,
 
     #[command(flatten)]
     pub(crate) bucket: papo_bucket::BucketSettings,

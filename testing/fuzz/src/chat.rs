@@ -138,7 +138,7 @@ impl MemoryChat {
         }
         rule.use_random(self.salt());
         rule.use_state(&self.state);
-        if let Some((prefix, digest)) = handler.token_mut() {
+        if let Some((prefix, digest)) = rule.token_mut() {
             *digest =
                 TokenDigest::of(&format!("{prefix}{}.{}", self.time.as_nanos(), self.state.last_applied()));
         }

@@ -148,7 +148,4 @@ fn a_check_that_cannot_be_made_is_refused() {
         assert_eq!(ask(chat, "bia", "publish", offer(&expect)), Err(Refusal::BadExpectation.into()));
     }
     assert_eq!(refusal(chat, "bia", "publish", offer(&json!({"as_of": 1000}))), Some("history_changed"));
-    let chat = &mut MemoryChat::of_version(4, TIME);
-    chat.invite("bia", false);
-    assert_eq!(ask(chat, "bia", "publish", offer(&json!({"as_of": 7}))), Err(Reason::UpgradeUnfinished));
 }

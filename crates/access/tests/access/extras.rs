@@ -8,8 +8,8 @@ use serde_json::json;
 use crate::servidor::{CLIENT, PASSWORD, ask, send};
 
 /// Returns a chat whose last entry is a message with a link.
-fn chat_with_link(version: u32, no_preview: bool) -> MemoryChat {
-    let mut chat = MemoryChat::of_version(version, TIME);
+fn chat_with_link(no_preview: bool) -> MemoryChat {
+    let mut chat = MemoryChat::new(TIME);
     chat.invite("ana", true);
     chat.must("ana", "channel", json!({"channel": "geral"}));
     let keys = json!({"channel": "geral", "message": "https://example.org/", "no_preview": no_preview});
@@ -28,7 +28,7 @@ fn add_preview(chat: &mut MemoryChat, target: u64) -> Result<u64, Refusal> {
 #[test]
 fn a_declined_or_removed_preview_stays_away_until_the_link_changes() {
     for is_declined in [true, false] {
-        let chat = &mut chat_with_link(5, is_declined);
+        let chat = &mut chat_with_link(is_declined);
         let target = chat.state.last_applied();
         if !is_declined {
             add_preview(chat, target).unwrap();
@@ -47,9 +47,17 @@ fn a_declined_or_removed_preview_stays_away_until_the_link_changes() {
 }
 
 #[test]
-fn no_extras_are_logged_before_the_upgrade_is_finished() {
-    let chat = chat_with_link(4, true);
-    assert!(chat.tables.log.iter().all(|entry| entry.payload.required_version() <= 4));
+fn a_bad_key_among_the_extras_does_not_drop_the_others() {
+    for (key, bad) in
+        [("chat", json!("geral")), ("device", json!(7)), ("writing", json!(true)), ("call", json!("sim"))]
+    {
+        let chat = &mut chat_with_link(false);
+        let keys =
+            json!({"channel": "geral", "message": "https://example.org/", "no_preview": true, key: bad});
+        ask(chat, "ana", "publish", keys).unwrap();
+        let target = chat.state.last_applied();
+        assert_eq!(add_preview(chat, target), Err(Refusal::Denied), "{key}");
+    }
 }
 
 #[test]
@@ -59,7 +67,7 @@ fn a_login_comes_from_the_page_by_its_key_or_by_the_id_of_an_earlier_gateway() {
         ("request_id", json!("page:7"), SessionKind::Page),
         ("from_page", json!("sim"), SessionKind::Program),
     ] {
-        let chat = &mut chat_with_link(5, false);
+        let chat = &mut chat_with_link(false);
         let reply =
             send(chat, CLIENT, "login", json!({"user": "ana", "password": PASSWORD, key: value})).unwrap();
         assert_eq!(chat.state.session_kind(reply["session"].as_str().unwrap()), kind);

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use papo_core::chat::operation::Login;
 use papo_core::chat::{
-    CLUSTER_VERSION, INVITATION_LIFETIME, MailContent, MailFailure, MailStep, Mailer, Operation,
+    CLUSTER_VERSION, INVITATION_LIFETIME, Invitation, MailContent, MailFailure, MailStep, Mailer, Operation,
     PasswordHash, Refusal,
 };
 use papo_core::log::Payload;
@@ -61,8 +61,39 @@ pub(crate) fn deliver(chat: &mut MemoryChat, answer: &Result<(), MailFailure>) -
 }
 
 pub(crate) fn mail(chat: &mut MemoryChat, by: &str, keys: Value) -> String {
+    if chat.state.cluster_version() == 4 {
+        return mail_in_version_4(chat, by, &keys);
+    }
     ask(chat, by, "mail_invitation", keys).unwrap();
     deliver(chat, &Ok(())).pop().unwrap()
+}
+
+/// Logs the entries of a mail that release 0.4.0 has sent, and returns its code: a plain invitation, or the link itself.
+fn mail_in_version_4(chat: &mut MemoryChat, by: &str, keys: &Value) -> String {
+    chat.must(by, "mail_invitation", keys.clone());
+    let (entry, author) = (chat.state.last_applied(), chat.user(by));
+    let account = keys["user"].as_str();
+    let (id, until) = match account.map(name) {
+        Some(account) => {
+            let note = Operation::from(chat.state.invitation_note(&account, false));
+            chat.append(Some(&name(by)), true, None, note.into()).unwrap();
+            chat.state.noted_invitation(author, &account).unwrap()
+        }
+        None => (entry, chat.state.wall_time().plus(INVITATION_LIFETIME)),
+    };
+    let code = match keys["link_id"].as_u64() {
+        Some(link) => (1..entry)
+            .filter_map(|index| chat.state.invitation_link_at(index))
+            .find(|code| chat.state.guest_link(code) == Some(link)),
+        None => {
+            let user = account.map(|account| name(account).key);
+            chat.state.sign_invitation_by(author, &Invitation { id, until, is_admin: false, user })
+        }
+    };
+    let reader = account.and_then(|account| chat.user(account)).unwrap_or(0);
+    let sent = Operation::read("mail_note", json!({"happening": "sent", "people": [reader], "entry": entry}));
+    chat.append(None, false, None, sent.unwrap().unwrap().into()).unwrap();
+    code.unwrap()
 }
 
 pub(crate) fn make(chat: &mut MemoryChat, by: &str, service: &str, keys: Value) -> String {

@@ -18,6 +18,7 @@ mod refused_sign_on;
 mod second_factor;
 mod servidor;
 mod setup;
+mod steps;
 mod suspensions;
 mod takeout;
 mod targets;

@@ -14,8 +14,7 @@ fn record(chat: &mut MemoryChat, place: &str) -> bool {
 }
 
 #[test]
-fn a_chat_remembers_only_so_many_places_and_none_before_its_upgrade() {
-    assert!(!MemoryChat::of_version(3, NOW).state.may_record_place("0"));
+fn a_chat_remembers_only_so_many_places() {
     let chat = &mut MemoryChat::new(NOW);
     assert!((0..MAX_PLACES).all(|number| record(chat, &number.to_string())));
     assert!(!chat.state.may_record_place("more") && !record(chat, "more"));

@@ -1,6 +1,7 @@
 //! What the provider says about somebody's role counts even if they are not let in.
 
 use papo_core::chat::views::Tables;
+use papo_core::chat::{CLUSTER_VERSION, OLDEST_SERVED_VERSION};
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::{TIME, name};
 use serde_json::json;
@@ -9,7 +10,7 @@ use crate::servidor::{OPERATOR, send};
 
 #[test]
 fn a_refusal_takes_the_role_that_a_login_would_and_writes_nothing_else() {
-    for version in [4, 5] {
+    for version in OLDEST_SERVED_VERSION..=CLUSTER_VERSION {
         let chat = &mut MemoryChat::of_version(version, TIME);
         for user in ["ana", "bia", "caio"] {
             chat.invite(user, user == "ana");

@@ -46,8 +46,8 @@ pub(crate) fn send(
 ) -> Result<Value, Reason> {
     let payload =
         rmp_serde::to_vec(&Value::from_iter([("service", service.into()), ("data", keys)])).unwrap();
-    let (request, extras) = Request::decode_with_extras(&payload).map_err(|_| Reason::BadRequest)?;
-    let mut request = Received::new(Request { access, ..request }, extras);
+    let request = Request::decode(&payload).map_err(|_| Reason::BadRequest)?;
+    let mut request = Received::from(Request { access, ..request });
     if request.lacks_key() {
         return Err(papo_core::chat::Refusal::Denied.into());
     }
@@ -76,9 +76,9 @@ pub(crate) fn send(
                     let right = tried.iter().position(|it| it.reveal() == PASSWORD && password.set != 0);
                     at.checked = Some(Checked { against: password.set, right });
                 }
-                Step::Prelude(prelude) => {
-                    let refusal = prelude.refusal;
-                    append(chat, request.prelude_write(&chat.state, *prelude, &id, salt))?;
+                Step::PreliminaryWrite(preliminary) => {
+                    let refusal = preliminary.refusal;
+                    append(chat, request.preliminary_request(&chat.state, *preliminary, &id, salt))?;
                     refusal.map_or(Ok(()), Err)?;
                     request.has_had_prelude = true;
                 }

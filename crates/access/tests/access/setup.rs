@@ -104,8 +104,6 @@ fn only_an_operator_gets_a_link_and_nothing_else_takes_its_place() {
     let token = ask(chat, "ana", "token", json!({"name": "script"})).unwrap()["token"].take();
     let keys = json!({"session": token, "invitation": link});
     assert_eq!(send(chat, CLIENT, "setup", keys), Err(Refusal::Denied.into()));
-    let older = &mut MemoryChat::of_version(3, TIME);
-    assert_eq!(send(older, OPERATOR, "setup_link", json!({})), Err(Reason::UpgradeUnfinished));
 }
 
 #[test]

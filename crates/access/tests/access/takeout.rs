@@ -6,7 +6,6 @@ use papo_core::chat::Refusal;
 use papo_core::clock::timestamp;
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::TIME;
-use papo_wire::reply::Reason;
 use serde_json::{Value, json};
 
 use crate::servidor::{OPERATOR, send};
@@ -122,7 +121,4 @@ fn the_start_is_audited_unless_it_is_refused() {
     assert_eq!(event["export"], json!({"format": "html", "private": true, "one_channel": true}));
     assert_eq!(event["user"], "bia");
     assert_eq!(event["channels"], json!([]), "Ana is not in that channel");
-
-    let older = &mut MemoryChat::of_version(4, TIME);
-    assert_eq!(send(older, OPERATOR, "takeout", json!({})), Err(Reason::UpgradeUnfinished));
 }

@@ -2,7 +2,7 @@
 
 use papo_access::{Moment, Received, Step};
 use papo_core::chat::operation::Requester;
-use papo_core::chat::{CLUSTER_VERSION, ChatState, Operation};
+use papo_core::chat::{CLUSTER_VERSION, ChatState, OLDEST_SERVED_VERSION, Operation};
 use papo_core::replica;
 use papo_fuzz::samples::{TIME, entries, operation};
 use papo_wire::reply::{Answer, Reason};
@@ -20,7 +20,7 @@ fn chat(version: u32) -> ChatState {
 
 #[test]
 fn a_client_without_a_session_learns_which_operations_the_log_accepts() {
-    for version in 1..=CLUSTER_VERSION {
+    for version in OLDEST_SERVED_VERSION..=CLUSTER_VERSION {
         let mut request = Received::from(Request::new(Body::Features));
         request.access.sender = Sender::Client;
         let step = request.step(&chat(version), &MOMENT);
@@ -28,7 +28,7 @@ fn a_client_without_a_session_learns_which_operations_the_log_accepts() {
         assert_eq!((features.cluster_version, features.supported_version), (version, CLUSTER_VERSION));
         for service in Operation::WIRE_NAMES
             .iter()
-            .filter(|name| Operation::requester_of(name) != Some(Requester::Servidor))
+            .filter(|name| Operation::facts_of(name).unwrap().requester != Requester::Servidor)
         {
             let needed = operation(service, "geral", "bia", "oi").since_version();
             assert_eq!(features.offers(service), needed <= version, "{service} in version {version}");
@@ -37,12 +37,9 @@ fn a_client_without_a_session_learns_which_operations_the_log_accepts() {
 }
 
 #[test]
-fn a_write_that_needs_a_newer_version_is_not_retried_unless_the_servidor_is_starting() {
+fn a_write_that_needs_a_newer_version_is_not_retried() {
     let request = Received::from(Request::new(Body::Write(operation("publish", "geral", "bia", "oi"))));
-    let reason = |chat| {
-        request.told(&chat, &MOMENT, replica::Answer::UnsupportedByCluster).expect_err("it is refused")
-    };
-    assert_eq!(reason(chat(1)), Reason::UpgradeUnfinished);
+    let told = request.told(&chat(OLDEST_SERVED_VERSION), &MOMENT, replica::Answer::UnsupportedByCluster);
+    assert_eq!(told, Err(Reason::UpgradeUnfinished));
     assert!(!Reason::UpgradeUnfinished.is_worth_a_retry());
-    assert!(reason(ChatState::new()).is_worth_a_retry());
 }

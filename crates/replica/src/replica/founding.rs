@@ -132,10 +132,15 @@ impl<S: StateMachine> Recovery<S> {
         (self.voter_history, self.state) = (checkpoint.voter_history, state);
     }
 
-    /// Makes the replica greet, found and upgrade like an older build. Simulations mix releases with it.
+    /// Makes the replica greet, found and upgrade like an older build. Such a build serves at every version that it supports.
+    /// Simulations mix releases with it.
     #[must_use]
     pub fn supporting_at_most(self, version: u32) -> Self {
-        Self { supported_version: version.min(self.supported_version), ..self }
+        if version < self.supported_version {
+            Self { oldest_served_version: 1, supported_version: version, ..self }
+        } else {
+            self
+        }
     }
 
     /// Adds the next entry of the log. If it is known to be committed, applies it and returns the result.

@@ -11,6 +11,7 @@ use papo_core::replica::{Answer as Verdict, Replica, RequestToken};
 use papo_wire::reply::{Answer, Failure, Reason};
 
 use super::{ClientRequests, Origin, Outgoing, audit};
+use crate::submitter::Context;
 
 /// How long a use waits for others to be logged together.
 const BATCH_TIME: Duration = Duration::from_secs(5);
@@ -45,6 +46,16 @@ impl<B> Devices<B> {
             self.batch_due.get_or_insert(now.instant + BATCH_TIME);
         }
     }
+
+    pub(super) fn keep_up(&mut self, cx: &mut Context<'_>) {
+        if self.batch_due.take_if(|due| *due <= cx.now.instant).is_none() {
+            return;
+        }
+        let uses = std::mem::take(&mut self.uses).into_values().collect();
+        for note in cx.replica.chat().notes_of_uses(uses, cx.replica.wall_time(cx.now)) {
+            cx.write(None, note);
+        }
+    }
 }
 
 impl<B> ClientRequests<B> {
@@ -61,7 +72,7 @@ impl<B> ClientRequests<B> {
             && let Some(session) = &done.session
             && let Some(note) = replica.chat().note_before_giving(session, request.extras.device)
         {
-            let token = self.submit(now, replica, None, note.into());
+            let token = self.submitter.at(now, replica).write(None, note);
             self.devices.held.insert(token, finished);
             return None;
         }
@@ -87,16 +98,6 @@ impl<B> ClientRequests<B> {
                 let failure = Failure::new(answer.service(), Reason::Unknown);
                 Some(self.reply(now, replica, origin, Err(failure), None))
             }
-        }
-    }
-
-    pub(super) fn keep_up_devices(&mut self, now: Now, replica: &mut Replica) {
-        if self.devices.batch_due.take_if(|due| *due <= now.instant).is_none() {
-            return;
-        }
-        let uses = std::mem::take(&mut self.devices.uses).into_values().collect();
-        for note in replica.chat().notes_of_uses(uses, replica.wall_time(now)) {
-            self.submit(now, replica, None, note.into());
         }
     }
 }

@@ -12,11 +12,18 @@ use papo_wire::reply::{Failure, Reason};
 use papo_wire::request::{BadRequest, Body};
 use papo_wire::{admin, peer};
 
-use super::{ClientRequests, Origin, Outgoing, Pending};
+use super::{ClientRequests, Origin, Outgoing, Pending, audit};
 use crate::bugs::{BUG, decode_request, decoding};
+use crate::workers::OperatorReply;
 
 /// How long a direct request may wait for the disk. Such requests carry no deadline.
 pub(super) const PATIENCE: Duration = Duration::from_secs(15);
+
+impl<B> From<OperatorReply> for Outgoing<B> {
+    fn from(OperatorReply { envelope, payload }: OperatorReply) -> Self {
+        Self::Direct { envelope, payload }
+    }
+}
 
 impl<B> ClientRequests<B> {
     /// Handles a direct request. `envelope` holds the routing frames of the request, `body` the frames after them.
@@ -31,11 +38,13 @@ impl<B> ClientRequests<B> {
             return Some(self.refuse(now, replica, Origin::Direct { envelope }, &BadRequest::frames()));
         };
         if let Some(Ok((request, clock))) = decoding(|| admin::AdminRequest::decode(payload)) {
-            self.clock = self.clock.receive(clock);
-            return self.asked_about_members(now, replica, envelope, request);
+            self.submitter.receive_clock(clock);
+            audit::tell_of_operator(&request);
+            let cx = &mut self.submitter.at(now, replica);
+            return self.workers.members.ask(cx, &self.about, envelope, request).map(Outgoing::from);
         }
         if let Some(Ok((request, clock))) = decoding(|| peer::PeerRequest::decode(payload)) {
-            self.clock = self.clock.receive(clock);
+            self.submitter.receive_clock(clock);
             return Some(self.asked_by_peer(now, replica, envelope, request));
         }
         let Some(decoded) = decode_request(payload) else {
@@ -74,7 +83,7 @@ impl<B> ClientRequests<B> {
         mut request: Received,
     ) -> Option<Outgoing<B>> {
         request.arrive(replica.chat(), Route { trust: None, flag: self.registration });
-        self.clock = self.clock.receive(request.clock);
+        self.submitter.receive_clock(request.clock);
         let (origin, service) = (Origin::Direct { envelope }, request.service());
         // Brokers cannot tell an operator from a service, and without an id, different requests would count as one.
         let is_operators = matches!(&request.body, Body::Write(it) if it.facts().requester.may_be_operator());
@@ -82,7 +91,7 @@ impl<B> ClientRequests<B> {
             let failure = Failure::explained(service, Reason::BadRequest, "Escreva pelo broker.");
             return Some(self.reply(now, replica, origin, Err(failure), None));
         }
-        let token = self.token();
+        let token = self.submitter.token();
         let fallback = RequestId::Broker { incarnation: 0, counter: 0 };
         let deadline = now.instant + PATIENCE;
         self.pending.insert(token, Pending::new(origin, request, fallback, deadline));

@@ -4,14 +4,12 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use papo_core::chat::ConversationTopic;
-use papo_core::clock::{Instant, Now};
-use papo_core::replica::Replica;
+use papo_core::clock::Instant;
 use papo_wire::Service;
 use papo_wire::envelope::Trust;
 use papo_wire::gateway::GatewayReport;
 use papo_wire::reply::{HeardGateway, Reachability};
 
-use super::ClientRequests;
 use crate::bugs::decoding;
 
 /// A broker answers ten heartbeats a second.
@@ -52,7 +50,13 @@ impl Gateways {
         self.broker_heard.is_some_and(|heard| now.duration_since(heard) < BROKER_SILENCE)
     }
 
-    fn hear_broker(&mut self, now: Instant, coordinates: bool) {
+    /// Returns the topics on which gateways wait for a tip.
+    pub(crate) fn take_echoes(&mut self) -> Vec<ConversationTopic> {
+        std::mem::take(&mut self.echoes)
+    }
+
+    /// Notes that a broker has sent something.
+    pub(crate) fn hear_broker(&mut self, now: Instant, coordinates: bool) {
         let unbroken = self.listening_since.filter(|_| self.has_broker(now));
         self.listening_since = coordinates.then_some(unbroken.unwrap_or(now));
         self.broker_heard = Some(now);
@@ -86,18 +90,6 @@ impl Gateways {
 
 fn age_ms(now: Instant, then: Instant) -> u64 {
     now.duration_since(then).as_millis() as u64
-}
-
-impl<B> ClientRequests<B> {
-    /// Notes that a broker has sent something.
-    pub(crate) fn hear_broker(&mut self, now: Now, replica: &Replica) {
-        self.about.gateways.hear_broker(now.instant, replica.coordinates());
-    }
-
-    /// Returns the topics on which gateways wait for a tip.
-    pub(crate) fn take_echoes(&mut self) -> Vec<ConversationTopic> {
-        std::mem::take(&mut self.about.gateways.echoes)
-    }
 }
 
 #[cfg(test)]

@@ -1,64 +1,13 @@
-//! The service `cluster`. This servidor asks the others for their status, as `papo status` does, and all who ask at about the same
-//! time share that survey. Nothing is asked while nobody wants to know.
-
-use std::collections::{BTreeMap, BTreeSet};
-use std::time::Duration;
+//! Answers the service `cluster`, with the report of a [survey](crate::workers::HealthSurveys).
 
 use papo_access::Step;
-use papo_core::chat::query::{ClusterHealth, HealthReport, Query, QueryReply};
-use papo_core::clock::{Instant, Now};
+use papo_core::chat::query::{Query, QueryReply};
+use papo_core::clock::Now;
 use papo_core::replica::{Replica, RequestToken};
-use papo_service::Activity;
-use papo_status::Servidor;
-use papo_wire::reply::{Answer, Reply, Status, StatusDetails};
 use papo_wire::request::{Body, Request, Sender};
 
 use super::{ClientRequests, Outgoing, Pending, answers};
 use crate::bugs::{BUG, contain};
-
-/// For how long a report is given out again.
-const FRESH: Duration = Duration::from_millis(500);
-/// How long a survey waits for a servidor that seems to run.
-const PATIENCE: Duration = Duration::from_secs(1);
-
-/// The last report, and the work on the next one.
-#[derive(Debug, Default)]
-pub(super) struct Health {
-    last: Option<(Instant, HealthReport)>,
-    survey: Option<Survey>,
-}
-
-#[derive(Debug)]
-struct Survey {
-    deadline: Instant,
-    waiting: Vec<RequestToken>,
-    /// The servidores to which the question has yet to be sent.
-    unasked: Vec<String>,
-    unanswered: BTreeSet<String>,
-    answers: BTreeMap<String, (Status, Option<StatusDetails>)>,
-}
-
-impl Survey {
-    fn begin(now: Now, replica: &Replica) -> Self {
-        let peers = running_peers(now, replica);
-        Self {
-            deadline: now.instant + PATIENCE,
-            waiting: Vec::new(),
-            unasked: peers.iter().cloned().collect(),
-            unanswered: peers,
-            answers: BTreeMap::new(),
-        }
-    }
-
-    fn is_over(&self, now: Now, replica: &Replica) -> bool {
-        now.instant >= self.deadline || self.unanswered.is_disjoint(&running_peers(now, replica))
-    }
-}
-
-fn running_peers(now: Now, replica: &Replica) -> BTreeSet<String> {
-    let peers = replica.status(now).peers.into_iter();
-    peers.filter(|peer| peer.alive).map(|peer| peer.id.name).collect()
-}
 
 pub(super) const fn is_asked_by(request: &Request) -> bool {
     matches!(request.body, Body::Read(Query::ClusterHealth(_)))
@@ -72,12 +21,7 @@ impl<B> ClientRequests<B> {
         replica: &Replica,
         token: RequestToken,
     ) -> Option<Outgoing<B>> {
-        let Some((_, report)) = self.health.last.as_ref().filter(|(made, _)| now.instant < *made + FRESH)
-        else {
-            self.health.survey.get_or_insert_with(|| Survey::begin(now, replica)).waiting.push(token);
-            return None;
-        };
-        let mut report = report.clone();
+        let mut report = self.workers.surveys.report_or_wait(now, replica, token)?.clone();
         // The asker's right may have been withdrawn elsewhere. So it learns no places of the archive, and no ids of files.
         if !self.knows_rights(now, replica) {
             report.archives = None;
@@ -121,41 +65,22 @@ impl<B> ClientRequests<B> {
         self.elsewhere(now, replica, origin, request.service(), false)
     }
 
-    /// Returns the servidores that must be asked for their status. Pass their replies to [`ClientRequests::hear_status`].
-    pub(crate) fn take_peers_to_ask(&mut self) -> Vec<String> {
-        self.health.survey.as_mut().map(|survey| std::mem::take(&mut survey.unasked)).unwrap_or_default()
-    }
-
-    /// Notes the reply of another servidor.
-    pub(crate) fn hear_status(&mut self, payload: &[u8]) {
-        let Some(survey) = &mut self.health.survey else { return };
-        let Ok(Reply { answer: Ok(Answer::Status(status)), .. }) = Reply::decode(payload) else { return };
-        survey.unanswered.remove(&status.name);
-        survey.answers.insert(status.name.clone(), (*status, StatusDetails::of_reply(payload)));
-    }
-
     /// Ends the survey if it is over, and answers the requests that waited for it. Their rights are checked again.
     pub(super) fn finish_survey(&mut self, now: Now, replica: &mut Replica) -> Vec<Outgoing<B>> {
-        let Some(mut survey) = self.health.survey.take_if(|survey| survey.is_over(now, replica)) else {
+        let own_status = || {
+            let status = answers::status(now, replica, &self.about, Sender::Operator);
+            (status, answers::details(now, replica, &self.live, &self.about))
+        };
+        let Some((waiting, report)) = self.workers.surveys.finish(now, replica, own_status) else {
             return Vec::new();
         };
-        let report = Activity::Request(ClusterHealth::WIRE_NAME).contain_panic(|| {
-            let status = answers::status(now, replica, &self.about, Sender::Operator);
-            let details = answers::details(now, replica, &self.live, &self.about);
-            survey.answers.insert(status.name.clone(), (status, Some(details)));
-            let servidores: Vec<_> = survey
-                .answers
-                .values()
-                .map(|(status, details)| Servidor::new(status, details.as_ref()))
-                .collect();
-            papo_status::report(&servidores, now.wall)
-        });
         let Some(report) = report else {
-            let refuse = |token| self.answer(now, replica, token, Err(BUG));
-            return survey.waiting.into_iter().filter_map(refuse).collect();
+            return waiting
+                .into_iter()
+                .filter_map(|token| self.answer(now, replica, token, Err(BUG)))
+                .collect();
         };
         self.about.elections.learn(&report.elections);
-        self.health.last = Some((now.instant, report));
-        survey.waiting.into_iter().filter_map(|token| self.readable(now, replica, token)).collect()
+        waiting.into_iter().filter_map(|token| self.readable(now, replica, token)).collect()
     }
 }

@@ -16,16 +16,12 @@ use papo_wire::reply::{Answer, Failure, Reason};
 use papo_wire::request::{BadRequest, Body};
 
 use super::devices::Finished;
-use super::lookup::{Found, Lookup, Material, Read, ReadDone};
 use super::passwords::{Made, Target, Work};
-use super::queue::Next;
-use super::{ClientRequests, Hashed, Hashing, Origin, Outgoing, Pending, answers, audit, health};
+use super::{ClientRequests, Hashed, Hashing, Origin, Outgoing, Pending, answers, audit, health, offers};
 use crate::bugs::{BUG, contain};
+use crate::lookup::{Found, Lookup, Material, Read, ReadDone};
+use crate::queue::Next;
 
-/// How many reads the store gets at a time: enough to keep it busy until the loop turns again.
-pub(super) const AT_A_TIME: usize = 64;
-/// How many more may wait. Beyond that, another servidor answers sooner.
-pub(super) const WAITING: usize = 1024;
 /// Searches have a queue of their own, so that slow ones hold up no other read.
 pub(super) const SEARCHES_AT_A_TIME: usize = 2;
 pub(super) const SEARCHES_WAITING: usize = 256;
@@ -83,10 +79,13 @@ impl<B> ClientRequests<B> {
             return self.answer(now, replica, token, Err(Reason::Unavailable));
         }
         let (checked, outcome) = (pending.checked, pending.outcome);
-        if let Err(reason) = self.check_mail(replica.chat(), &self.pending.get(&token)?.request) {
+        if let Err(reason) =
+            offers::check_mail(replica.chat(), &self.live, &self.pending.get(&token)?.request)
+        {
             return self.answer(now, replica, token, Err(reason));
         }
-        let lacks_calls = self.starts_unavailable_call(replica.chat(), &self.pending.get(&token)?.request);
+        let lacks_calls =
+            offers::starts_unavailable_call(replica.chat(), &self.live, &self.pending.get(&token)?.request);
         let moment = self.moment(now, replica, checked);
         let request = &mut self.pending.get_mut(&token)?.request;
         let service = request.service();
@@ -122,7 +121,9 @@ impl<B> ClientRequests<B> {
                 // No password has proven the account as it is now, so the login gets no session.
                 Some(Outcome::Done) => Err(Reason::Unknown),
             },
-            Ok(Step::Prelude(prelude)) => return self.log_prelude(now, replica, token, token, *prelude),
+            Ok(Step::PreliminaryWrite(preliminary)) => {
+                return self.log_preliminary(now, replica, token, token, *preliminary);
+            }
             Ok(Step::LookUp(index)) => {
                 let Body::Write(operation) = request.body.clone() else {
                     unreachable!("only writes have a target")
@@ -141,7 +142,7 @@ impl<B> ClientRequests<B> {
                 return self.work_on(now, replica, token, Work::Check { password, tried });
             }
             Ok(Step::Hash(password)) => {
-                let work = Work::Make { password, salt: (self.salts)() };
+                let work = Work::Make { password, salt: self.submitter.salt() };
                 return self.work_on(now, replica, token, work);
             }
             Ok(Step::Query(query)) => {
@@ -154,8 +155,8 @@ impl<B> ClientRequests<B> {
             Ok(Step::Records { after, limit }) => {
                 // An export must work while nothing can be written, so it does not wait.
                 if let Some(note) = request.audit_note(replica.chat(), moment.random) {
-                    let nobody = self.token();
-                    if let Some(refused) = self.log_prelude(now, replica, token, nobody, note) {
+                    let nobody = self.submitter.token();
+                    if let Some(refused) = self.log_preliminary(now, replica, token, nobody, note) {
                         return Some(refused);
                     }
                 }
@@ -199,10 +200,10 @@ impl<B> ClientRequests<B> {
         let read = match plan {
             Plan::Reply(QueryReply::ClusterHealth(_)) => return self.tell_health(now, replica, token),
             Plan::Reply(mut reply) => {
-                self.add_push_key(replica.chat(), &mut reply);
+                self.subscriptions.add_public_key(replica.chat(), &mut reply);
                 if let QueryReply::SecondFactor(state) = &mut reply {
                     let user = &self.pending.get(&token)?.request.author.as_ref()?.display;
-                    let salt = (self.salts)();
+                    let salt = self.submitter.salt();
                     if let Err(reason) = contain("answer", service, || state.propose(user, salt)) {
                         return self.answer(now, replica, token, Err(reason));
                     }
@@ -210,7 +211,7 @@ impl<B> ClientRequests<B> {
                 return self.answer(now, replica, token, Ok(reply.into()));
             }
             Plan::AfterMarkers(reply) => {
-                self.upkeep.answer_after_markers(token, reply);
+                self.workers.markers.hold(token, reply);
                 return None;
             }
             Plan::Read(read) => Read::Tables(service, read),
@@ -240,7 +241,7 @@ impl<B> ClientRequests<B> {
         token: RequestToken,
     ) -> Option<Outgoing<B>> {
         let Pending { request, fallback, deadline, .. } = self.pending.get_mut(&token)?;
-        let (salt, is_online) = ((self.salts)(), &|user| self.live.is_online(user, now.instant));
+        let (salt, is_online) = (self.submitter.salt(), &|user| self.live.is_online(user, now.instant));
         let service = request.service();
         let write = contain("order", service, || {
             request.write_request(replica.chat(), fallback, salt, is_online).expect("only writes are ordered")
@@ -282,7 +283,8 @@ impl<B> ClientRequests<B> {
         token: RequestToken,
         read: Read,
     ) -> Option<Outgoing<B>> {
-        let queue = if matches!(read, Read::Search(..)) { &mut self.searches } else { &mut self.reads };
+        let queue =
+            if matches!(read, Read::Search(..)) { &mut self.searches } else { &mut self.submitter.reads };
         if queue.is_full() {
             let Pending { origin, request, .. } = self.pending.remove(&token)?;
             self.metrics.answered(request.service(), "elsewhere");
@@ -302,7 +304,9 @@ impl<B> ClientRequests<B> {
         mut start: impl FnMut(Job),
     ) -> Vec<Outgoing<B>> {
         let mut late = Vec::new();
-        while let Some(next) = self.reads.next(now.instant).or_else(|| self.searches.next(now.instant)) {
+        while let Some(next) =
+            self.submitter.reads.next(now.instant).or_else(|| self.searches.next(now.instant))
+        {
             match next {
                 Next::Do(lookup) => start(Job::Read(lookup)),
                 Next::TooLate(Lookup { token, .. }) => late.push(token),
@@ -322,7 +326,7 @@ impl<B> ClientRequests<B> {
     pub fn job_done(&mut self, now: Now, replica: &mut Replica, done: JobDone) -> Option<Outgoing<B>> {
         match done {
             JobDone::Read(done) => {
-                let queue = if done.is_search { &mut self.searches } else { &mut self.reads };
+                let queue = if done.is_search { &mut self.searches } else { &mut self.submitter.reads };
                 queue.finished();
                 self.after_read(now, replica, done.token, |requests, replica| {
                     requests.read_done(now, replica, done)
@@ -357,7 +361,11 @@ impl<B> ClientRequests<B> {
 
     /// Returns whether no request waits for a job.
     pub fn is_idle(&self) -> bool {
-        self.reads.is_empty() && self.searches.is_empty() && self.passwords.is_empty() && self.files.is_idle()
+        self.submitter.reads.is_empty()
+            && self.searches.is_empty()
+            && self.passwords.is_empty()
+            && self.transfers.is_idle()
+            && self.storage.gets.is_empty()
     }
 
     /// **Checks access once more after a read from the disk or the bucket**, and then lets `finish` use what was read.
@@ -390,28 +398,9 @@ impl<B> ClientRequests<B> {
             Ok(Found::Target(entry, limits)) => {
                 return self.authorize(now, replica, done.token, entry.as_deref(), limits);
             }
-            Ok(Found::Purge(channel, entries)) => {
-                self.purge(now, replica, channel, entries);
-                return None;
-            }
-            Ok(Found::Deletions(found)) => {
-                self.delete_found(now, replica, done.token, found);
-                return None;
-            }
-            Ok(Found::Due(due)) => {
-                self.send_due(now, replica, done.token, due);
-                return None;
-            }
-            Ok(Found::Mail(found)) => {
-                self.mail_is_read(now, replica, found);
-                return None;
-            }
-            Ok(Found::Sweep(found)) => {
-                self.expire(now, replica, done.token, found);
-                return None;
-            }
-            Ok(Found::FileText(chunk)) => {
-                self.first_chunk_is_read(now, replica, done.token, chunk);
+            Ok(Found::Own(found)) => {
+                let cx = &mut self.submitter.at(now, replica);
+                self.workers.found(cx, &self.live, &mut self.storage, done.token, found);
                 return None;
             }
             Ok(Found::Chunk(at, chunk)) => return self.chunk_is_read(now, replica, done.token, (at, chunk)),
@@ -511,7 +500,7 @@ impl<B> ClientRequests<B> {
     pub(crate) fn log_overdue(&mut self) {
         self.nonsense.log_overdue();
         self.refusals.log_overdue();
-        self.bucket_failures.log_overdue();
+        self.storage.bucket_failures.log_overdue();
     }
 
     /// Counts, logs and answers a malformed request.

@@ -47,13 +47,14 @@ impl<B> ClientRequests<B> {
         requests: &[&[u8]],
     ) -> Option<Outgoing<B>> {
         // Any input brings the core up to date. Otherwise it might turn the first write away, and then accept the second.
-        replica.handle(now, Input::CancelRequest(self.token()));
+        let unused = self.submitter.token();
+        replica.handle(now, Input::CancelRequest(unused));
         let deadline = now.instant + Duration::from_millis(dispatch.deadline_ms.into());
-        let (first, mut writes) = (self.next, Vec::new());
+        let (first, mut writes) = (unused + 1, Vec::new());
         let waiting: usize = self.series.values().map(|series| series.open).sum();
         for payload in requests.iter().take(MOST_WAITING.saturating_sub(waiting)) {
             let Some((service, write)) = self.write_of(now, replica, dispatch, payload) else { break };
-            let (token, request) = (self.token(), ClientRequest::Write(Box::new(write)));
+            let (token, request) = (self.submitter.token(), ClientRequest::Write(Box::new(write)));
             replica.handle(now, Input::Request(ReplicaRequest { token, deadline, request }));
             writes.push((service, None));
         }
@@ -61,7 +62,7 @@ impl<B> ClientRequests<B> {
         if series.open == 0 {
             return Some(self.answer_series(now, replica, series));
         }
-        self.files.note_write(now.instant);
+        self.transfers.note_write(now.instant);
         self.series.insert(first, series);
         None
     }
@@ -90,7 +91,7 @@ impl<B> ClientRequests<B> {
         {
             return None;
         }
-        let salt = (self.salts)();
+        let salt = self.submitter.salt();
         let write =
             contain("order", service, || request.write_request(chat, &id, salt, &|_| false)).ok()??;
         (write.payload.required_version() <= chat.cluster_version()).then_some((service, write))

@@ -1,3 +1,4 @@
+mod aliases;
 mod calls;
 mod lost_access;
 mod rounds;
@@ -10,6 +11,7 @@ use papo_wire::request::{Body, Request};
 
 use super::*;
 use crate::recover::{Recovered, recover};
+use crate::submitter::salts;
 
 const START: Instant = Instant::from_nanos(1);
 
@@ -109,7 +111,7 @@ fn replies_carry_a_clock_that_the_log_accepts() {
     let mut claimed = Lamport::default();
     for _ in 0..5 {
         claimed = Lamport::new(claimed.get() + Lamport::MAX_AHEAD);
-        room.requests.clock = claimed;
+        room.requests.submitter.receive_clock(claimed);
         let (_, told) = room.requests.stamps(at(START), &room.replica);
         let applied = room.replica.chat().lamport();
         assert!(told > applied && applied.receive(told) > told, "{told:?} after {applied:?}");

@@ -46,7 +46,7 @@ impl<N: Net> Server<N> {
             self.take_dispatch(socket, frames);
         } else if let Some(reply) = frames.last() {
             // The other sockets are DEALERs to servidores, which reply on them only when they are asked for their status.
-            self.requests.hear_status(reply);
+            self.requests.workers.surveys.hear_status(reply);
         }
     }
 
@@ -131,7 +131,7 @@ impl<N: Net> Server<N> {
     fn remember_peers(&mut self) {
         let peers: Vec<(String, String)> =
             self.links.addresses().map(|(name, address)| (name.to_owned(), address.to_owned())).collect();
-        self.requests.know_addresses(peers.iter().cloned().collect());
+        self.requests.about.addresses = peers.iter().cloned().collect();
         self.writer.remember_peers(peers);
     }
 
@@ -144,7 +144,11 @@ impl<N: Net> Server<N> {
                 let answer = self.requests.dispatched(now, &mut self.replica, socket, dispatch, &payload);
                 self.send_answer(answer);
             }
-            Ok(ToServidor::Welcome { .. }) => self.requests.hear_broker(self.clocks.now(), &self.replica),
+            Ok(ToServidor::Welcome { .. }) => self
+                .requests
+                .about
+                .gateways
+                .hear_broker(self.clocks.now().instant, self.replica.coordinates()),
             Err(error) => self.cannot_read(&format!("from a broker: {error}")),
         }
     }
@@ -188,7 +192,7 @@ impl<N: Net> Server<N> {
     /// Gives waiting jobs to other threads, as many as these may have at a time.
     pub(super) fn start_jobs(&mut self) {
         if let Some(bucket) = &self.bucket {
-            self.requests.take_bucket_jobs().into_iter().for_each(|job| bucket.run(job));
+            self.requests.storage.take_bucket_jobs().into_iter().for_each(|job| bucket.run(job));
         }
         let now = self.clocks.now();
         let (indexing, hasher, done, net) = (&mut self.indexing, &self.hasher, &self.done_from, &self.net);

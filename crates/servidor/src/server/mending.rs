@@ -85,7 +85,7 @@ impl<N: Net> Server<N> {
     /// Continues at the bookmark, and with the entries in memory whose bytes the disk has not returned.
     pub(super) fn resume_mending(&mut self) {
         let now = self.clocks.now();
-        self.requests.resume_mending(now, self.mending.saved.bookmark.clone());
+        self.requests.workers.repair.resume(now, self.mending.saved.bookmark.clone());
         let indices = (1..=self.replica.status(now).last).rev();
         let in_memory = indices.map_while(|index| self.replica.recent_entry(index));
         self.suspect(without_bytes(in_memory));
@@ -101,7 +101,7 @@ impl<N: Net> Server<N> {
         if let Input::Received { message: Message::Ask { chunk, .. }, .. } = &input {
             self.mending.asked.push(*chunk);
         }
-        self.requests.mend(self.clocks.now(), &self.replica, input);
+        self.requests.workers.repair.handle(self.clocks.now(), &self.replica, input);
     }
 
     /// Takes the finished jobs, and carries out the mender's outputs.
@@ -116,7 +116,7 @@ impl<N: Net> Server<N> {
                 }
             }
         }
-        while let Some(output) = self.requests.poll_mending() {
+        while let Some(output) = self.requests.workers.repair.poll_output() {
             match output {
                 Output::Send { to, message } => self.send_mending(to, &message),
                 Output::Run(job) if self.can_wait(&job) => self.mending.pace.add(job),
@@ -151,7 +151,7 @@ impl<N: Net> Server<N> {
     fn can_wait(&self, job: &Job) -> bool {
         job.task == Task::Read
             && !self.mending.asked.contains(&job.chunk)
-            && self.requests.mender().condition(job.chunk.file).is_none()
+            && self.requests.workers.repair.mender().condition(job.chunk.file).is_none()
     }
 
     fn examine_on_disk(&self, job: Job) {
@@ -179,7 +179,8 @@ impl<N: Net> Server<N> {
     }
 
     fn chunk_is_examined(&mut self, job: Job, finding: Finding, cause: Option<String>) {
-        let is_new = self.requests.mender().condition(job.chunk.file) <= Some(Condition::Mending);
+        let is_new =
+            self.requests.workers.repair.mender().condition(job.chunk.file) <= Some(Condition::Mending);
         if let Some(cause) = cause.filter(|_| is_new && self.replica.chat().has_chunk(job.chunk)) {
             self.mending.log.happened(BAD, format_args!("file {}: {cause}", job.chunk.file));
             let is_on_disk = !self.replica.chat().is_in_bucket(job.chunk.file);
@@ -213,7 +214,9 @@ impl<N: Net> Server<N> {
         self.turn_mending();
         let now = Instant::now();
         if now >= self.mending.next_count {
-            let health = self.requests.review_files(self.replica.chat(), self.mending.thread.unerased());
+            self.requests.about.files =
+                self.requests.workers.repair.health(self.replica.chat(), self.mending.thread.unerased());
+            let health = &self.requests.about.files;
             self.metrics.show_file_health(health);
             self.mending.next_count = now + now.elapsed() * COUNTING_SHARE;
         }
@@ -224,8 +227,10 @@ impl<N: Net> Server<N> {
 
     pub(super) fn save_mending(&mut self) {
         self.mending.next_save = Instant::now() + SAVE_EVERY;
-        let saved =
-            Saved { bookmark: self.requests.mender().bookmark(), bucket: self.mending.bucket.clone() };
+        let saved = Saved {
+            bookmark: self.requests.workers.repair.mender().bookmark(),
+            bucket: self.mending.bucket.clone(),
+        };
         if saved != self.mending.saved {
             let bytes = rmp_serde::to_vec(&(self.replica.me().disk, &saved))
                 .expect("writing to memory does not fail");

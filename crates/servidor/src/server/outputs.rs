@@ -37,14 +37,14 @@ impl<N: Net> Server<N> {
                 self.links.send_frames(&mut self.net, peer, frames.clone());
             }
         }
-        for peer in self.requests.take_peers_to_ask() {
+        for peer in self.requests.workers.surveys.take_peers_to_ask() {
             self.links.ask_status(&mut self.net, &peer);
         }
         let passes = Passes { chat: self.replica.chat(), flag: self.requests.registration() };
         for (topic, signal) in self.requests.take_signals() {
             self.proxies.signal(&mut self.net, passes, topic, signal);
         }
-        for topic in self.requests.take_echoes() {
+        for topic in self.requests.about.gateways.take_echoes() {
             self.handle_output(Output::PublishLastIndex { topic, index: 0 });
         }
         for (topic, index) in self.requests.take_notices() {
@@ -116,7 +116,7 @@ impl<N: Net> Server<N> {
                 if let Notice::HistoryDiffers(coordinator, index) = &notice {
                     self.contradiction = Some(contradiction(&coordinator.name, *index));
                 }
-                self.requests.note_elections(self.clocks.now(), &self.replica, &notice);
+                self.requests.about.elections.note(self.clocks.now(), &self.replica, &notice);
                 self.notices.tell(&notice, &self.metrics);
             }
         }

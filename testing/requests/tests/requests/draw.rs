@@ -4,6 +4,7 @@ use std::collections::HashMap;
 
 use fastrand::Rng;
 use papo_core::chat::Operation;
+use papo_core::chat::operation::Requester;
 use papo_core::chat::query::Query;
 use serde_json::{Value, json};
 
@@ -204,8 +205,9 @@ impl Drawer {
     /// Adds a session, a token, a bare name or nothing.
     fn sender(&mut self, service: &str, data: &mut Value) -> Via {
         let is_login = service == "login" || service.starts_with("sso_");
-        let is_for_operators = Operation::is_for_operators(service)
-            || Query::is_for_tools(service)
+        let is_for_operators = Operation::facts_of(service)
+            .is_some_and(|facts| facts.requester == Requester::Operator)
+            || Query::facts_of(service).is_some_and(|facts| !facts.for_people)
             || matches!(service, "invitation" | "role" | "bot");
         let without_session = match (is_login, is_for_operators) {
             (true, _) => 80,

@@ -201,7 +201,7 @@ impl Servidor {
             }
             let answers = self.requests.keep_up(self.now, &mut self.replica);
             self.deliver(answers);
-            if let Some(mail) = self.requests.take_mail() {
+            if let Some(mail) = self.requests.workers.mail.take_outgoing() {
                 self.mails.push(mail);
                 self.requests.mail_finished(self.now, &mut self.replica, Ok(()));
             }

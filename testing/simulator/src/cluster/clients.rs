@@ -156,12 +156,12 @@ impl Client {
 /// Does what a servidor does before it submits an operation. Returns false if it would refuse it.
 fn authorize(write: &mut WriteRequest, log: &ReferenceLog, salt: Salt) -> bool {
     let (Some(author), Payload::Chat(operation)) = (&write.author, &mut write.payload) else { return true };
-    let handler = operation.handler_mut();
-    handler.use_random(salt);
-    let Some(target) = handler.target_entry() else { return true };
+    let rule = operation.rule_mut();
+    rule.use_random(salt);
+    let Some(target) = rule.target_entry() else { return true };
     let said = log.messages().rev().find(|said| said.record.index == target);
     let record = said.and_then(|_| log.chat.target(&log.entries()[at(target)]));
-    record.is_some_and(|record| handler.authorize(&log.chat, author, &record).is_ok())
+    record.is_some_and(|record| rule.authorize(&log.chat, author, &record).is_ok())
 }
 
 /// Returns a write under this id, for `author` or, if `author` is empty, for an operator. Names have their keys and chunks

@@ -182,8 +182,7 @@ impl Node {
         self.disk.content.log.iter().for_each(|entry| self.check_readable(entry));
         let hard_state = self.disk.content.hard_state();
         let [mut whole, mut recovery] = [(); 2].map(|()| Recovery::new(settings.clone(), hard_state.clone()));
-        let skipped =
-            if self.supported_version >= 2 { self.disk.content.restore_snapshot(&mut recovery) } else { 0 };
+        let skipped = self.disk.content.restore_snapshot(&mut recovery);
         // The real views are on the disk as well, and a starting servidor adds what they lack in the same way.
         let replayed = self.disk.content.log.iter().filter_map(|entry| whole.replay(entry.clone()));
         let replayed: Vec<_> = replayed.collect();

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use papo_core::chat::operation::Requester;
 use papo_core::chat::{ChatState, ConversationName, Operation, Record};
 use papo_core::clock::{WallTime, timestamp};
 use papo_core::log::NameKind;
@@ -55,7 +56,8 @@ impl<'a> Author<'a> {
                 others[rng.usize(..others.len())]
             }
         };
-        if Operation::requester_of(service).is_some() && service != "add_preview" {
+        let requester = Operation::facts_of(service).map(|facts| facts.requester);
+        if matches!(requester, Some(Requester::Gateway | Requester::Servidor)) && service != "add_preview" {
             return self.draw(rng, log, text);
         }
         let mut pick = |names: &[&str]| names[rng.usize(..names.len())].to_owned();
@@ -101,8 +103,8 @@ impl<'a> Author<'a> {
         keys["place"] = "/mnt/papo".into();
         keys["secret"] = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ".into();
         keys["remind_at"] = timestamp::format(log.chat.time()).into();
-        keys["also_to_channel"] = (log.chat.cluster_version() >= 3 && rng.u8(..4) == 0).into();
-        if service == "edit" && log.chat.cluster_version() >= 3 {
+        keys["also_to_channel"] = (rng.u8(..4) == 0).into();
+        if service == "edit" {
             keys["color"] = [None, Some("good"), Some("")][log.last() as usize % 3].into();
         }
         if text.starts_with('@') {
@@ -190,9 +192,7 @@ impl<'a> Author<'a> {
             17 => ("transfer", json!({"channel": joined, "user": user})),
             18 | 19 => ("leave", json!({"channel": joined})),
             20 => ("forget", json!({"user": self.name})),
-            21 if chat.cluster_version() >= 4 && log.last().is_multiple_of(2) => {
-                ("make_public", json!({"channel": joined}))
-            }
+            21 if log.last().is_multiple_of(2) => ("make_public", json!({"channel": joined})),
             _ => ("role", json!({"user": self.users[0], "admin": rng.u8(..6) > 0})),
         };
         let operation = Operation::read(service, keys).expect("its keys").expect("it is in the list");

@@ -36,10 +36,10 @@ impl Content {
 }
 
 impl Cluster {
-    /// Takes a snapshot if one is due, and all erasures are durable. The release before has none.
+    /// Takes a snapshot if one is due, and all erasures are durable.
     pub(super) fn take_snapshot(&mut self, node: usize) {
         let process = &mut self.nodes[node];
-        let Some(replica) = process.replica.as_ref().filter(|_| process.supported_version >= 2) else {
+        let Some(replica) = process.replica.as_ref() else {
             return;
         };
         let (applied, disk) = (replica.chat().last_applied(), &mut process.disk);

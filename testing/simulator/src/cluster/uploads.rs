@@ -37,7 +37,7 @@ impl Author<'_> {
             log.files.all().filter(|(_, it)| is_careless || Some(it.owner) == me && it.ended.is_none());
         let (unsent, sent): (Vec<_>, Vec<_>) = usable.partition(|(_, file)| file.place.0 == Place::Unsent);
         if let Some((id, file)) = rng.choice(sent).filter(|_| rng.u8(..8) == 0) {
-            if log.chat.cluster_version() >= 3 && rng.bool() {
+            if rng.bool() {
                 return DetachFile::new(file.place.1, id).into();
             }
             return DeleteMessage::new(file.place.1).into();

@@ -113,7 +113,7 @@ fn a_founder_that_lost_its_disk_founds_no_second_cluster() {
     assert_eq!(cluster.status(0).cluster, first);
 }
 
-/// Returns a log as long as that of a cluster that has been in use for a while.
+/// Returns a log as long as that of a cluster that has been in use for a while. It is of the first version, which the coordinator raises.
 fn long_log(cluster: &Cluster, length: u64) -> Vec<Arc<Entry>> {
     let voter = |(node, rank): (usize, u64)| {
         let node = &cluster.nodes[node];

@@ -1,10 +1,12 @@
 //! Builds of two cluster versions run side by side. The cluster checks that none ever meets an entry that it cannot read.
 
-use papo_core::chat::CLUSTER_VERSION as NEW;
+use papo_core::chat::{CLUSTER_VERSION as NEW, OLDEST_SERVED_VERSION};
+use papo_core::replica::{Answer, Role};
 use papo_simulator::cluster::Cluster;
 use papo_simulator::cluster::time::{MS, S};
 
 const OLD: u32 = NEW - 1;
+const UNSERVED: u32 = OLDEST_SERVED_VERSION - 1;
 
 fn founded_by(builds: &[u32], seed: u64) -> Cluster {
     let mut cluster = Cluster::new(builds.len(), seed);
@@ -96,5 +98,75 @@ fn upgrades_rollbacks_and_an_interrupted_finish_keep_all_promises() {
         cluster.until("all clients have their answers", 120 * S, Cluster::clients_are_done);
         assert_version(&mut cluster, NEW);
         cluster.reference_log.check_end();
+    }
+}
+
+/// The versions to which the log of this servidor was raised.
+fn raises(cluster: &Cluster, node: usize) -> Vec<u32> {
+    let after_founding = cluster.nodes[node].disk.content.log.iter().skip(1);
+    after_founding.filter_map(|entry| entry.payload.sets_version()).collect()
+}
+
+#[test]
+fn the_first_coordinator_raises_an_old_log_once_and_no_further_before_anybody_serves() {
+    for running in [&[0, 1, 2][..], &[0, 1], &[1, 2]] {
+        let mut cluster = founded_by(&[UNSERVED; 3], 1);
+        cluster.logged_in(0, "ana");
+        cluster.settle();
+        (0..3).for_each(|node| cluster.crash(node));
+        cluster.pass(S);
+        running.iter().for_each(|node| cluster.install(*node, NEW));
+
+        cluster.until("the new build serves", 60 * S, |cluster| {
+            for &node in running.iter().filter(|node| cluster.serves(**node)) {
+                assert_eq!(
+                    cluster.status(node).cluster_version,
+                    OLDEST_SERVED_VERSION,
+                    "{}",
+                    cluster.describe()
+                );
+            }
+            cluster.is_settled()
+        });
+        cluster.logged_in(running[0], "bia");
+
+        // Neither the voter that was down nor a later coordinator raises it again.
+        (0..3).for_each(|node| cluster.install(node, NEW));
+        assert_version(&mut cluster, OLDEST_SERVED_VERSION);
+        for node in 0..3 {
+            assert_eq!(raises(&cluster, node), [OLDEST_SERVED_VERSION], "{running:?}");
+        }
+    }
+}
+
+#[test]
+fn a_new_build_only_follows_an_old_log_until_the_earlier_build_has_finished_its_upgrade() {
+    // The last servidor has the highest rank, and the last two are a majority.
+    for new in [&[2][..], &[2, 1]] {
+        let mut cluster = founded_by(&[UNSERVED; 3], 1);
+        (0..3).for_each(|node| cluster.install(node, OLDEST_SERVED_VERSION));
+        cluster.settle_under(2);
+        for (done, &node) in new.iter().enumerate() {
+            cluster.install(node, NEW);
+            let end = cluster.now + 20 * S;
+            while cluster.now < end {
+                for &node in &new[..=done] {
+                    assert_ne!(cluster.status(node).role, Role::Coordinator, "{}", cluster.describe());
+                    assert!(!cluster.serves(node), "{}", cluster.describe());
+                }
+                cluster.pass(10 * MS);
+            }
+        }
+
+        let refused = cluster.log_in(2, "ana", S);
+        assert_eq!(cluster.answer_within(refused, 2 * S), Answer::NotServing);
+        cluster.logged_in(0, "bia");
+        assert!(raises(&cluster, 0).is_empty());
+
+        cluster.finish_upgrade();
+        assert_version(&mut cluster, OLDEST_SERVED_VERSION);
+        cluster.settle_under(2);
+        cluster.logged_in(2, "caio");
+        assert_eq!(raises(&cluster, 2), [OLDEST_SERVED_VERSION]);
     }
 }

@@ -2,43 +2,17 @@
 
 use papo_bucket::BucketError;
 use papo_core::chat::query::{FilePart, Query, QueryReply};
-use papo_core::chat::views::Tables;
 use papo_core::chat::{ChunkAddress, ChunkId, Refusal};
 use papo_core::clock::Now;
-use papo_core::log::{Blob, Index};
+use papo_core::log::Blob;
 use papo_core::replica::{Replica, RequestToken};
 use papo_wire::request::Body;
 
 use super::uploads::RETRY_AFTER;
-use super::{BucketAction, BucketJob, Purpose};
 use crate::bucket::is_loss;
+use crate::lookup::Chunk;
 use crate::requests::{ClientRequests, Outgoing};
-
-/// What the disk has of a chunk.
-pub(in crate::requests) enum Chunk {
-    Bytes(Blob),
-    /// The key of its object in the bucket.
-    Key([u8; 32]),
-    Erased,
-    Damaged,
-}
-
-/// Omits the key.
-impl std::fmt::Debug for Chunk {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("Chunk(..)")
-    }
-}
-
-pub(in crate::requests) fn read_chunk(tables: &dyn Tables, index: Index) -> Chunk {
-    let Some(entry) = tables.entry(index) else { return Chunk::Damaged };
-    let found = match entry.chunk().filter(|chunk| chunk.seal.as_str().is_some()) {
-        None => Some(Chunk::Erased),
-        Some(chunk) if chunk.in_bucket => chunk.bucket_key().map(Chunk::Key),
-        Some(_) => tables.bytes(&entry).map(Chunk::Bytes),
-    };
-    found.unwrap_or(Chunk::Damaged)
-}
+use crate::storage::{BucketAction, BucketJob, Purpose};
 
 impl<B> ClientRequests<B> {
     pub(in crate::requests) fn chunk_is_read(
@@ -51,7 +25,7 @@ impl<B> ClientRequests<B> {
         let ChunkAddress { file, entry, skip } = at;
         // A backup takes what is left of a lost file. Others should learn of the loss before they have a part.
         let is_backup = matches!(&self.pending.get(&token)?.request.body, Body::Read(Query::Download(asked)) if asked.backup);
-        if let Some(lost) = self.mender().lost_chunk(file).filter(|_| !is_backup) {
+        if let Some(lost) = self.workers.repair.mender().lost_chunk(file).filter(|_| !is_backup) {
             self.hold_download(now, replica, token, lost, None);
             return None;
         }
@@ -61,14 +35,14 @@ impl<B> ClientRequests<B> {
             }
             Chunk::Erased => self.answer(now, replica, token, Err(Refusal::NoSuchFile.into())),
             Chunk::Bytes(Blob(bytes)) => self.send_part(now, replica, token, bytes.get(skip..)),
-            Chunk::Key(_) if !self.files.has_bucket || self.files.gets.is_stuck(now.instant) => {
+            Chunk::Key(_) if !self.storage.has_bucket || self.storage.gets.is_stuck(now.instant) => {
                 self.fail_for_bucket(now, replica, token)
             }
-            Chunk::Key(_) if self.files.gets.is_full() => self.turn_away(now, replica, token, RETRY_AFTER),
+            Chunk::Key(_) if self.storage.gets.is_full() => self.turn_away(now, replica, token, RETRY_AFTER),
             Chunk::Key(key) => {
                 let (folder, action) = (replica.chat().folder_of(file), BucketAction::Get { key });
-                self.files.gets.begin(now.instant, token, file);
-                self.files.bucket_jobs.push(BucketJob {
+                self.storage.gets.begin(now.instant, token, file);
+                self.storage.bucket_jobs.push(BucketJob {
                     folder,
                     action,
                     purpose: Purpose::Download { token, at },

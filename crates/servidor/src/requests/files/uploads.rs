@@ -10,9 +10,9 @@ use papo_core::log::{Blob, NameKind};
 use papo_core::replica::{Replica, RequestToken};
 use papo_wire::request::Body;
 
-use super::{BucketAction, BucketJob, Purpose};
 use crate::bugs::{contain, decoding};
 use crate::requests::{ClientRequests, Outgoing, Pending};
+use crate::storage::{BucketAction, BucketJob, Purpose};
 
 /// When a chunk that found the queue full should come again.
 pub(super) const RETRY_AFTER: Duration = Duration::from_millis(200);
@@ -34,18 +34,18 @@ impl<B> ClientRequests<B> {
     }
 
     fn admit_upload(&mut self, now: Now, replica: &mut Replica, token: RequestToken) -> Option<Outgoing<B>> {
-        let (chat, room) = (replica.chat(), self.own_room(replica.chat()).unwrap_or(u64::MAX));
+        let (chat, room) = (replica.chat(), self.storage.own_room(replica.chat()).unwrap_or(u64::MAX));
         let Pending { request, fallback, .. } = self.pending.get_mut(&token)?;
         let author = request.author.as_ref().and_then(|author| chat.id_of(NameKind::User, author));
         let (user, is_restored) = (author.unwrap_or(0), matches!(request.body, Body::Restore(_)));
         let service = request.service();
         let check = || match request.body.operation_mut() {
             Some(Operation::StartUpload(upload)) => {
-                upload.in_bucket = self.files.has_bucket;
+                upload.in_bucket = self.storage.has_bucket;
                 if !is_restored {
-                    upload.limits = self.files.settings.limits();
+                    upload.limits = self.storage.settings.limits();
                 }
-                let is_full = self.files.memory.is_some_and(|most| chat.file_memory() >= most);
+                let is_full = self.transfers.memory.is_some_and(|most| chat.file_memory() >= most);
                 let memory = if is_full { Err(Refusal::TooManyFiles) } else { Ok(()) };
                 (chat.check_upload(user, upload, room).and(memory), None)
             }
@@ -61,18 +61,20 @@ impl<B> ClientRequests<B> {
             _ if is_retry => self.order(now, replica, token),
             (Err(refusal), _) => self.answer(now, replica, token, Err(refusal.into())),
             (Ok(()), None) => self.order(now, replica, token),
-            (Ok(()), Some((file, _))) if chat.is_in_bucket(file) && self.files.puts.is_stuck(now.instant) => {
+            (Ok(()), Some((file, _)))
+                if chat.is_in_bucket(file) && self.storage.puts.is_stuck(now.instant) =>
+            {
                 self.fail_for_bucket(now, replica, token)
             }
-            (Ok(()), Some(_)) if self.files.gate.is_full() => {
+            (Ok(()), Some(_)) if self.transfers.gate.is_full() => {
                 self.turn_away(now, replica, token, RETRY_AFTER)
             }
-            (Ok(()), Some((file, _))) if chat.is_in_bucket(file) && !self.files.has_bucket => {
+            (Ok(()), Some((file, _))) if chat.is_in_bucket(file) && !self.storage.has_bucket => {
                 self.fail_for_bucket(now, replica, token)
             }
             // No quota counts the object of a chunk that the log refuses.
             (Ok(()), Some((file, offset)))
-                if chat.is_in_bucket(file) && self.files.gate.has(file, offset) =>
+                if chat.is_in_bucket(file) && self.transfers.gate.has(file, offset) =>
             {
                 self.turn_away(now, replica, token, RETRY_AFTER)
             }
@@ -90,7 +92,9 @@ impl<B> ClientRequests<B> {
 
     fn is_next(&self, chat: &ChatState, file: FileId, offset: u64) -> bool {
         chat.file_progress(file).is_some_and(|(received, _)| received == offset)
-            || offset.checked_sub(CHUNK_BYTES as u64).is_some_and(|before| self.files.gate.has(file, before))
+            || offset
+                .checked_sub(CHUNK_BYTES as u64)
+                .is_some_and(|before| self.transfers.gate.has(file, before))
     }
 
     fn queue_chunk(&mut self, now: Now, chat: &ChatState, token: RequestToken) {
@@ -105,13 +109,13 @@ impl<B> ClientRequests<B> {
         *in_bucket = chat.is_in_bucket(*file) && data.is_some();
         if let Some(Blob(bytes)) = data.take_if(|_| *in_bucket) {
             let mut key = [0; 32];
-            key.chunks_mut(16).for_each(|half| half.copy_from_slice(&(self.salts)().0));
+            key.chunks_mut(16).for_each(|half| half.copy_from_slice(&self.submitter.salt().0));
             *seal = blake3::Hash::from_bytes(key).to_hex().as_str().into();
             let (folder, action) = (chat.folder_of(*file), BucketAction::Put { key, bytes });
-            self.files.bucket_jobs.push(BucketJob { folder, action, purpose: Purpose::Upload(token) });
-            self.files.puts.begin(now.instant, token, *file);
+            self.storage.bucket_jobs.push(BucketJob { folder, action, purpose: Purpose::Upload(token) });
+            self.storage.puts.begin(now.instant, token, *file);
         }
-        self.files.gate.add(token, (*file, *offset), !*in_bucket);
+        self.transfers.gate.add(token, (*file, *offset), !*in_bucket);
     }
 
     pub(super) fn chunk_is_put(
@@ -121,19 +125,19 @@ impl<B> ClientRequests<B> {
         token: RequestToken,
         is_ok: bool,
     ) -> Option<Outgoing<B>> {
-        self.files.puts.end(now.instant, token, is_ok);
+        self.storage.puts.end(now.instant, token, is_ok);
         if !is_ok {
             return self.fail_for_bucket(now, replica, token);
         }
-        self.files.gate.set_ready(token);
+        self.transfers.gate.set_ready(token);
         None
     }
 
     /// Orders the chunks whose turn it is. Returns the answers to those that meet a bug.
     pub(in crate::requests) fn order_chunks(&mut self, now: Now, replica: &mut Replica) -> Vec<Outgoing<B>> {
         let mut answers = Vec::new();
-        self.files.gate.retain(now.instant, |token| self.pending.contains_key(&token));
-        while let Some(token) = self.files.gate.next(now.instant) {
+        self.transfers.gate.retain(now.instant, |token| self.pending.contains_key(&token));
+        while let Some(token) = self.transfers.gate.next(now.instant) {
             answers.extend(self.order(now, replica, token));
         }
         answers
@@ -146,8 +150,10 @@ impl<B> ClientRequests<B> {
         replica: &Replica,
         token: RequestToken,
     ) -> Option<Outgoing<B>> {
-        if !self.files.has_bucket {
-            self.bucket_failures.happened("bucket", "a file is in a bucket, and --files-bucket is not set");
+        if !self.storage.has_bucket {
+            self.storage
+                .bucket_failures
+                .happened("bucket", "a file is in a bucket, and --files-bucket is not set");
         }
         let file = self.pending.get(&token)?.request.body.file();
         let is_ended = file.is_some_and(|file| replica.chat().file_info(file).is_none());

@@ -86,6 +86,26 @@ impl Views for Disk<'_> {
     }
 }
 
+/// Returns the reply to a direct request, after the reads that it waits for.
+pub(super) fn reply_after_reads(
+    requests: &mut ClientRequests<()>,
+    replica: &mut Replica,
+    chat: &MemoryChat,
+    mut answer: Option<Outgoing<()>>,
+) -> Vec<u8> {
+    while answer.is_none() {
+        let (done, found) = mpsc::channel();
+        requests.start_jobs(NOW, replica, |job| {
+            let (Job::Read(lookup), done) = (job, done.clone()) else { panic!("nobody sent a password") };
+            lookup.run(&Disk(chat), move |read| done.send(read).expect("the test goes on"));
+        });
+        answer =
+            requests.job_done(NOW, replica, JobDone::Read(found.try_recv().expect("a read was waiting")));
+    }
+    let Some(Outgoing::Direct { payload, .. }) = answer else { panic!("nobody asked through a broker") };
+    payload
+}
+
 /// Bia asks about the private channel, and `meanwhile` happens before the disk is read. Returns whether the answer has its secret.
 fn reveals_the_secret(service: &str, meanwhile: (&str, &str, Value)) -> bool {
     let mut chat = MemoryChat::new(TIME);
@@ -102,26 +122,13 @@ fn reveals_the_secret(service: &str, meanwhile: (&str, &str, Value)) -> bool {
     let request = Request { session, ..Request::new(Body::Read(query.expect("its keys").expect("a query"))) };
     let metrics = Metrics::new(&Registry::new("servidor", "0"));
     let mut requests = ClientRequests::<()>::new(About::default(), RegistrationRule::Open, salts(), metrics);
-    let mut answer = requests.asked_directly(NOW, &mut coordinator(&chat), Vec::new(), &[request.encode()]);
+    let answer = requests.asked_directly(NOW, &mut coordinator(&chat), Vec::new(), &[request.encode()]);
     assert!(answer.is_none(), "{service} waits for the disk: {answer:?}");
 
     // That coordinator began its epoch with this.
     chat.append(None, false, None, Payload::Noop).expect("it is never refused");
     chat.must(meanwhile.0, meanwhile.1, meanwhile.2);
-    let mut replica = coordinator(&chat);
-    while answer.is_none() {
-        let (done, found) = mpsc::channel();
-        requests.start_jobs(NOW, &replica, |job| {
-            let (Job::Read(lookup), done) = (job, done.clone()) else { panic!("nobody sent a password") };
-            lookup.run(&Disk(&chat), move |read| done.send(read).expect("the test goes on"));
-        });
-        answer = requests.job_done(
-            NOW,
-            &mut replica,
-            JobDone::Read(found.try_recv().expect("a read was waiting")),
-        );
-    }
-    let Some(Outgoing::Direct { payload, .. }) = answer else { panic!("nobody asked through a broker") };
+    let payload = reply_after_reads(&mut requests, &mut coordinator(&chat), &chat, answer);
     String::from_utf8_lossy(&payload).contains("segredo")
 }
 

@@ -7,6 +7,7 @@ use papo_fuzz::samples::{TIME, name};
 
 use super::lost_access::{NOW, coordinator};
 use super::*;
+use crate::submitter::repeats;
 
 const TOKEN: RequestToken = 1;
 
@@ -55,12 +56,12 @@ fn a_request_that_keeps_coming_back_is_given_up_although_no_time_passes() {
 }
 
 #[test]
-fn a_prelude_without_effect_ends_its_request_for_good() {
+fn a_preliminary_write_without_effect_ends_its_request_for_good() {
     let (mut requests, mut replica) = waiting_login();
     let invitation = Received::from(Request::new(Body::Invitation { user: None, is_admin: false }));
     let answers = [1, 2, 3].map(|random| {
         let note = invitation.audit_note(replica.chat(), random).expect("invitations are noted");
-        requests.log_prelude(NOW, &mut replica, TOKEN, TOKEN, note).and_then(failure)
+        requests.log_preliminary(NOW, &mut replica, TOKEN, TOKEN, note).and_then(failure)
     });
     assert_eq!(answers, [None, None, Some(BUG)]);
     assert!(requests.pending.is_empty() && !BUG.is_worth_a_retry());
@@ -71,9 +72,12 @@ fn a_servidor_pauses_an_own_write_that_it_keeps_logging() {
     let (mut requests, mut replica) = waiting_login();
     requests.pending.clear();
     let mut is_submitted = |now, channel, verdict| {
-        let token = requests.submit(now, &mut replica, None, Payload::Purge { channel, entries: Vec::new() });
+        let token = requests
+            .submitter
+            .at(now, &mut replica)
+            .write(None, Payload::Purge { channel, entries: Vec::new() });
         requests.decided(now, &mut replica, token, verdict);
-        requests.repeats.held.pop().is_none()
+        requests.submitter.take_held().is_empty()
     };
     let logged = Verdict::Written { outcome: Outcome::Done, index: 3 };
     assert!((0..100).all(|_| is_submitted(NOW, 7, Verdict::TimedOut)), "only entries count");

@@ -300,14 +300,13 @@ fn let_upkeep_run(servidor: &mut Servidor) {
 
 fn review(servidor: &mut Servidor, user: &str) -> Vec<Value> {
     let mut items = Vec::new();
-    while servidor.chat().cluster_version() >= 5 {
+    loop {
         let page = must(servidor, "review", json!({"person": user, "offset": items.len()}));
         items.extend_from_slice(page["items"].as_array().expect("a review has items"));
         if page["total"] == items.len() {
-            break;
+            return items;
         }
     }
-    items
 }
 
 /// Gives the name a password with an operator's invitation, and returns the session.

@@ -28,7 +28,7 @@ impl Cluster {
     pub fn copies(&mut self, chunk: ChunkId) -> Vec<CopyState> {
         let running: Vec<usize> = self.running().collect();
         let state = |node: usize| {
-            Some(if self.process(node).1.mender().is_lost(chunk) {
+            Some(if self.process(node).1.workers.repair.mender().is_lost(chunk) {
                 CopyState::NamedLost
             } else if self.nodes[node].disk.content.log.get(at(chunk.entry))?.bytes().is_some() {
                 CopyState::Good

@@ -24,7 +24,7 @@ impl Cluster {
         let bookmark = content.bookmark.clone();
         let mut in_memory = content.log.clone();
         let (now, requests, replica) = self.process(node);
-        requests.resume_mending(now, bookmark);
+        requests.workers.repair.resume(now, bookmark);
         in_memory.retain(|entry| replica.recent_entry(entry.index).is_some());
         self.suspect(node, &in_memory);
         self.mender_ticks(node, self.nodes[node].generation);
@@ -32,7 +32,7 @@ impl Cluster {
 
     pub(super) fn mender_ticks(&mut self, node: usize, generation: u64) {
         if self.is_current(node, generation) {
-            self.nodes[node].disk.content.bookmark = self.process(node).1.mender().bookmark();
+            self.nodes[node].disk.content.bookmark = self.process(node).1.workers.repair.mender().bookmark();
             self.deliver(node, Incoming::Mending(Input::Tick));
             self.at(TICK, ServiceEvent::MenderTicks { node, generation });
         }
@@ -51,13 +51,13 @@ impl Cluster {
 
     pub(in crate::cluster) fn tell_mender(&mut self, node: usize, input: Input) {
         let (now, requests, replica) = self.process(node);
-        requests.mend(now, replica, input);
+        requests.workers.repair.handle(now, replica, input);
         self.mender_acts(node);
     }
 
     /// Carries out the mender's outputs.
     pub(in crate::cluster) fn mender_acts(&mut self, node: usize) {
-        while let Some(output) = self.process(node).1.poll_mending() {
+        while let Some(output) = self.process(node).1.workers.repair.poll_output() {
             self.tell(|| format!("{}: {output:?}", self.nodes[node].name));
             match output {
                 Output::Send { to, message } => self.send_mending(node, to, message),

@@ -112,7 +112,7 @@ impl Cluster {
         for answer in requests.keep_up(now, replica) {
             self.send_answer(node, Some(answer));
         }
-        if let Some(mail) = self.process(node).1.take_mail() {
+        if let Some(mail) = self.process(node).1.workers.mail.take_outgoing() {
             self.coverage.count(Happening::Mailed);
             let result = self.reference_log.mail_server.take(&mail, self.rng.u8(..3) == 0);
             let (now, requests, replica) = self.process(node);

@@ -11,8 +11,8 @@ use papo_core::log::{Index, Payload};
 use papo_core::replica::{Answer as Verdict, RequestToken};
 
 /// How often the same write is logged within [`WINDOW`]. People can cause a few equal ones, such as notes about test mails.
-pub(super) const MOST_REPEATS: u32 = 32;
-pub(super) const WINDOW: Duration = Duration::from_mins(10);
+pub(crate) const MOST_REPEATS: u32 = 32;
+pub(crate) const WINDOW: Duration = Duration::from_mins(10);
 /// With more different writes than this, the count begins again. That bounds its memory.
 const MOST_COUNTED: usize = 4096;
 

@@ -18,46 +18,46 @@ const MOST: usize = 48;
 
 /// The chunks on their way to the bucket, or those on their way from it. Their requests may be answered already.
 #[derive(Debug, Default)]
-pub(super) struct Waits {
+pub(crate) struct Waits {
     open: Vec<(RequestToken, FileId, Instant)>,
     /// Since when chunks have waited, and none has got through.
     since: Instant,
 }
 
 impl Waits {
-    pub(super) fn begin(&mut self, now: Instant, token: RequestToken, file: FileId) {
+    pub(crate) fn begin(&mut self, now: Instant, token: RequestToken, file: FileId) {
         if self.is_empty() {
             self.since = now;
         }
         self.open.push((token, file, now));
     }
 
-    pub(super) fn end(&mut self, now: Instant, token: RequestToken, is_ok: bool) {
+    pub(crate) fn end(&mut self, now: Instant, token: RequestToken, is_ok: bool) {
         self.open.retain(|(open, ..)| *open != token);
         if is_ok {
             self.since = now;
         }
     }
 
-    pub(super) const fn is_empty(&self) -> bool {
+    pub(crate) const fn is_empty(&self) -> bool {
         self.open.is_empty()
     }
 
-    pub(super) const fn is_full(&self) -> bool {
+    pub(crate) const fn is_full(&self) -> bool {
         self.open.len() >= MOST
     }
 
     /// Whether the bucket's silence has filled it.
-    pub(super) fn is_stuck(&self, now: Instant) -> bool {
+    pub(crate) fn is_stuck(&self, now: Instant) -> bool {
         self.is_full() && now >= self.since + SILENCE
     }
 
-    pub(super) fn has(&self, file: FileId) -> bool {
+    pub(crate) fn has(&self, file: FileId) -> bool {
         self.open.iter().any(|(_, of, _)| *of == file)
     }
 
     /// The requests that should wait no longer.
-    pub(super) fn overdue(&self, now: Instant) -> impl Iterator<Item = RequestToken> {
+    pub(crate) fn overdue(&self, now: Instant) -> impl Iterator<Item = RequestToken> {
         let is_silent = now >= self.since + SILENCE;
         self.open.iter().take_while(move |(.., began)| is_silent && now >= *began + CHANCE).map(|it| it.0)
     }

@@ -10,7 +10,7 @@ use papo_core::clock::Instant;
 
 /// The next job, and what to do with it.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) enum Next<T> {
+pub(crate) enum Next<T> {
     /// Do it, and then call [`Queue::finished`].
     Do(T),
     /// Drop it: its deadline has passed.
@@ -19,7 +19,7 @@ pub(super) enum Next<T> {
 
 /// Waiting jobs, and the number of those in progress.
 #[derive(Debug)]
-pub(super) struct Queue<T> {
+pub(crate) struct Queue<T> {
     waiting: VecDeque<(Instant, T)>,
     handed: usize,
     at_a_time: usize,
@@ -28,22 +28,22 @@ pub(super) struct Queue<T> {
 
 impl<T> Queue<T> {
     /// Creates a queue of which `at_a_time` jobs may be in progress and `most` may wait.
-    pub(super) const fn new(at_a_time: usize, most: usize) -> Self {
+    pub(crate) const fn new(at_a_time: usize, most: usize) -> Self {
         Self { waiting: VecDeque::new(), handed: 0, at_a_time, most }
     }
 
     /// Returns whether no more jobs may wait.
-    pub(super) fn is_full(&self) -> bool {
+    pub(crate) fn is_full(&self) -> bool {
         self.waiting.len() >= self.most
     }
 
     /// Adds a job, to be started before `deadline`.
-    pub(super) fn add(&mut self, deadline: Instant, work: T) {
+    pub(crate) fn add(&mut self, deadline: Instant, work: T) {
         self.waiting.push_back((deadline, work));
     }
 
     /// Returns the next job, unless enough of them are in progress.
-    pub(super) fn next(&mut self, now: Instant) -> Option<Next<T>> {
+    pub(crate) fn next(&mut self, now: Instant) -> Option<Next<T>> {
         if self.handed >= self.at_a_time {
             return None;
         }
@@ -56,12 +56,12 @@ impl<T> Queue<T> {
     }
 
     /// Notes that a job is finished.
-    pub(super) fn finished(&mut self) {
+    pub(crate) fn finished(&mut self) {
         self.handed -= 1;
     }
 
     /// Returns whether no job waits or is in progress.
-    pub(super) fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.waiting.is_empty() && self.handed == 0
     }
 }

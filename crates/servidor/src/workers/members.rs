@@ -1,81 +1,81 @@
 //! Operators' requests about the members, on the port for servidores.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashMap};
 use std::time::Duration;
 
 use papo_core::chat::CLUSTER_VERSION;
-use papo_core::clock::Now;
 use papo_core::log::RequestId;
-use papo_core::replica::{self, ClientRequest, Input, PeerStatus, Replica, Status, WriteRequest};
+use papo_core::replica::{Answer as Verdict, Input, PeerStatus, RequestToken, Status};
 use papo_transport::Frames;
 use papo_wire::admin::{AdminReply, AdminRequest, MemberStatus, Membership};
 
-use super::{About, ClientRequests, Outgoing};
+use crate::about::About;
+use crate::submitter::Context;
 
 /// How long a change may take to be committed, before the operator is answered with an error.
 const PATIENCE: Duration = Duration::from_secs(4);
 
-/// An operator's request for a change that is not committed yet.
+/// The operators who wait until their change of the members is committed.
+#[derive(Debug, Default)]
+pub(crate) struct Members {
+    changes: HashMap<RequestToken, Asker>,
+}
+
 #[derive(Debug)]
-pub(super) struct PendingChange {
+struct Asker {
     envelope: Frames,
     service: &'static str,
 }
 
-impl<B> ClientRequests<B> {
-    /// Handles a request from an operator.
-    pub(super) fn asked_about_members(
+/// A reply, with the routing frames of its request.
+pub(crate) struct OperatorReply {
+    pub(crate) envelope: Frames,
+    pub(crate) payload: Vec<u8>,
+}
+
+impl Members {
+    /// Handles a request from an operator. A change is answered once it is [decided](Members::decided).
+    pub(crate) fn ask(
         &mut self,
-        now: Now,
-        replica: &mut Replica,
+        cx: &mut Context<'_>,
+        about: &About,
         envelope: Frames,
         request: AdminRequest,
-    ) -> Option<Outgoing<B>> {
-        super::audit::tell_of_operator(&request);
-        let service = request.service();
-        if request == AdminRequest::FinishUpgrade {
-            tracing::info!("an operator asks to finish the upgrade");
-            replica.handle(now, Input::FinishUpgrade);
-        }
-        let (request_id, change) = match request {
-            AdminRequest::Members | AdminRequest::FinishUpgrade => {
-                let membership = membership(&replica.status(now), &self.about);
-                let reply = AdminReply::Members(Box::new(membership));
-                return Some(self.told_about_members(
-                    now,
-                    replica,
-                    PendingChange { envelope, service },
-                    &reply,
-                ));
+    ) -> Option<OperatorReply> {
+        let asker = Asker { envelope, service: request.service() };
+        match request {
+            AdminRequest::Change { request_id, change } => {
+                tracing::info!(?change, request_id, "an operator asks for a change of the members");
+                let deadline = cx.now.instant + PATIENCE;
+                let token = cx.write_under(RequestId::Operator(request_id), deadline, None, change.into());
+                self.changes.insert(token, asker);
+                return None;
             }
-            AdminRequest::Change { request_id, change } => (request_id, change),
-        };
-        tracing::info!(?change, request_id, "an operator asks for a change of the members");
-        let token = self.token();
-        self.changes.insert(token, PendingChange { envelope, service });
-        let write = Box::new(WriteRequest {
-            author: None,
-            authenticated_user: None,
-            request_id: RequestId::Operator(request_id),
-            payload: change.into(),
-            lamport: self.clock,
-            salt: (self.salts)(),
-        });
-        let (deadline, request) = (now.instant + PATIENCE, ClientRequest::Write(write));
-        replica.handle(now, Input::Request(replica::ReplicaRequest { token, deadline, request }));
-        None
+            AdminRequest::FinishUpgrade => {
+                tracing::info!("an operator asks to finish the upgrade");
+                cx.replica.handle(cx.now, Input::FinishUpgrade);
+            }
+            AdminRequest::Members => {}
+        }
+        let membership = membership(&cx.replica.status(cx.now), about);
+        Some(asker.reply(cx, &AdminReply::Members(Box::new(membership))))
     }
 
-    pub(super) fn told_about_members(
+    /// Returns the reply that has waited for this write, if there is one.
+    pub(crate) fn decided(
         &mut self,
-        now: Now,
-        replica: &Replica,
-        asked: PendingChange,
-        reply: &AdminReply,
-    ) -> Outgoing<B> {
-        let (time, clock) = self.stamps(now, replica);
-        let payload = reply.encode(asked.service, time, clock);
-        Outgoing::Direct { envelope: asked.envelope, payload }
+        cx: &mut Context<'_>,
+        token: RequestToken,
+        verdict: Verdict,
+    ) -> Option<OperatorReply> {
+        Some(self.changes.remove(&token)?.reply(cx, &verdict.into()))
+    }
+}
+
+impl Asker {
+    fn reply(self, cx: &mut Context<'_>, reply: &AdminReply) -> OperatorReply {
+        let (time, clock) = cx.stamps();
+        OperatorReply { envelope: self.envelope, payload: reply.encode(self.service, time, clock) }
     }
 }
 
@@ -155,7 +155,7 @@ mod tests {
             me: id("s1", 1),
             rank: 1,
             cluster: None,
-            role: replica::Role::Coordinator,
+            role: papo_core::replica::Role::Coordinator,
             epoch: 1,
             coordinator: Some("s1".to_owned()),
             coordinator_since: None,

@@ -1,6 +1,6 @@
-//! Logs the [`Prelude`] of a request, and goes on with the request once that is applied.
+//! Logs the [`PreliminaryWrite`] of a request, and goes on with the request once that is applied.
 
-use papo_access::Prelude;
+use papo_access::PreliminaryWrite;
 use papo_core::chat::{Outcome, Refusal};
 use papo_core::clock::Now;
 use papo_core::replica::{Answer as Verdict, ClientRequest, Input, Replica, ReplicaRequest, RequestToken};
@@ -9,35 +9,38 @@ use papo_wire::reply::Reason;
 use super::{ClientRequests, Outgoing};
 use crate::bugs::{BUG, contain};
 
-/// How often one request may log the same prelude. Somebody may have undone the first one, but a third shows that it has no effect.
+/// How often one request may log the same preliminary write. Somebody may have undone the first one, but a third shows that it has no effect.
 const MOST_REPEATS: usize = 2;
 
 impl<B> ClientRequests<B> {
     /// The core answers under `answer_to`. If that is the request's own token, the request waits.
     ///
-    /// Returns the answer to the request if the prelude has met a bug.
-    pub(super) fn log_prelude(
+    /// Returns the answer to the request if the preliminary write has met a bug.
+    pub(super) fn log_preliminary(
         &mut self,
         now: Now,
         replica: &mut Replica,
         token: RequestToken,
         answer_to: RequestToken,
-        prelude: Prelude,
+        preliminary: PreliminaryWrite,
     ) -> Option<Outgoing<B>> {
         let pending = self.pending.get_mut(&token)?;
-        pending.after_prelude = (answer_to == token).then(|| prelude.refusal.map_or(Ok(()), Err));
+        pending.after_preliminary = (answer_to == token).then(|| preliminary.refusal.map_or(Ok(()), Err));
         let service = pending.request.service();
-        let salt = (self.salts)();
-        let write = || pending.request.prelude_write(replica.chat(), prelude, &pending.fallback, salt);
+        let salt = self.submitter.salt();
+        let write =
+            || pending.request.preliminary_request(replica.chat(), preliminary, &pending.fallback, salt);
         let Ok(write) = contain("order", service, write) else {
             return self.answer(now, replica, token, Err(BUG));
         };
         if answer_to == token {
-            if pending.preludes.iter().filter(|earlier| **earlier == write.payload).count() >= MOST_REPEATS {
+            if pending.preliminaries.iter().filter(|earlier| **earlier == write.payload).count()
+                >= MOST_REPEATS
+            {
                 tracing::error!(%service, "a request keeps writing the same entry: report this bug");
                 return self.answer(now, replica, token, Err(BUG));
             }
-            pending.preludes.push(write.payload.clone());
+            pending.preliminaries.push(write.payload.clone());
         }
         let request = ClientRequest::Write(Box::new(write));
         replica.handle(
@@ -47,7 +50,7 @@ impl<B> ClientRequests<B> {
         None
     }
 
-    pub(super) fn prelude_decided(
+    pub(super) fn preliminary_decided(
         &mut self,
         now: Now,
         replica: &mut Replica,

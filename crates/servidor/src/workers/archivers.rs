@@ -5,15 +5,13 @@ use std::time::Duration;
 
 use papo_core::chat::operation::RecordArchive;
 use papo_core::chat::{ChatState, MAX_PLACES, Operation, PLACE_BYTES};
-use papo_core::clock::{Instant, Now};
+use papo_core::clock::Instant;
 use papo_core::log::Index;
-use papo_core::replica::Replica;
-use papo_status::{Place, Servidor};
+use papo_status::Place;
 use papo_wire::archive::LogRequest;
 use papo_wire::reply::{ArchiveStatus, ArchiverReport};
-use papo_wire::request::Sender;
 
-use super::{ClientRequests, answers};
+use crate::submitter::Context;
 
 const MAX_REPORTS: usize = 4 * MAX_PLACES;
 const PROBLEM_BYTES: usize = 2048;
@@ -52,12 +50,33 @@ impl Report {
 }
 
 impl Archivers {
-    pub(super) fn reports(&self, now: Instant, chat: &ChatState) -> Vec<ArchiverReport> {
+    pub(crate) fn reports(&self, now: Instant, chat: &ChatState) -> Vec<ArchiverReport> {
         let valid = self.0.iter().filter(|((place, _), it)| !chat.is_retired_after(place, it.last_applied));
         valid.map(|(key, report)| report.shown(now, key)).collect()
     }
 
-    fn hear(
+    /// Notes the report in an archiver's request. Returns whether its place is [known](ChatState::is_known_place).
+    pub(crate) fn hear(&mut self, cx: &mut Context<'_>, request: LogRequest) -> bool {
+        let LogRequest { mut archive, mut place, archiver, .. } = request;
+        place.truncate(place.floor_char_boundary(PLACE_BYTES));
+        archive.problem.truncate(archive.problem.floor_char_boundary(PROBLEM_BYTES));
+        let (now, chat) = (cx.now.instant, cx.replica.chat());
+        let is_known = chat.is_known_place(&place);
+        let is_due = is_success(&archive) && cx.replica.coordinates() && chat.may_record_place(&place);
+        let report = self.update(now, chat, (place.clone(), archiver), archive);
+        if is_due && report.submitted.is_none_or(|at| at + RECORD_AGAIN <= now) {
+            report.submitted = Some(now);
+            cx.write(None, Operation::from(RecordArchive::new(place)));
+        }
+        is_known
+    }
+
+    /// Forgets the reports of all other places.
+    pub(crate) fn keep_only(&mut self, places: &[Place]) {
+        self.0.retain(|(name, _), _| places.iter().any(|place| place.name == *name));
+    }
+
+    fn update(
         &mut self,
         now: Instant,
         chat: &ChatState,
@@ -93,31 +112,4 @@ impl Archivers {
 
 const fn is_success(archive: &ArchiveStatus) -> bool {
     archive.index > 0 && archive.problem.is_empty()
-}
-
-impl<B> ClientRequests<B> {
-    /// Notes the report in an archiver's request. Returns whether its place is [known](ChatState::is_known_place).
-    pub(crate) fn hear_archiver(&mut self, now: Now, replica: &mut Replica, request: LogRequest) -> bool {
-        let LogRequest { mut archive, mut place, archiver, .. } = request;
-        place.truncate(place.floor_char_boundary(PLACE_BYTES));
-        archive.problem.truncate(archive.problem.floor_char_boundary(PROBLEM_BYTES));
-        let chat = replica.chat();
-        let is_known = chat.is_known_place(&place);
-        let is_due = is_success(&archive) && replica.coordinates() && chat.may_record_place(&place);
-        let report = self.about.archivers.hear(now.instant, chat, (place.clone(), archiver), archive);
-        if is_due && report.submitted.is_none_or(|at| at + RECORD_AGAIN <= now.instant) {
-            report.submitted = Some(now.instant);
-            self.submit(now, replica, None, Operation::from(RecordArchive::new(place)).into());
-        }
-        is_known
-    }
-
-    /// Returns the places as this servidor alone sees them, and forgets the reports that no longer count.
-    pub(crate) fn review_places(&mut self, now: Now, replica: &Replica) -> Vec<Place> {
-        let status = answers::status(now, replica, &self.about, Sender::Operator);
-        let details = answers::details(now, replica, &self.live, &self.about);
-        let places = papo_status::places(&[Servidor::new(&status, Some(&details))]);
-        self.about.archivers.0.retain(|(name, _), _| places.iter().any(|place| place.name == *name));
-        places
-    }
 }

@@ -1,7 +1,7 @@
 //! Writes that a servidor makes for a request, before it goes on with that.
 
 use papo_core::chat::operation::AuditNote;
-use papo_core::chat::query::{Query, Takeout};
+use papo_core::chat::query::Query;
 use papo_core::chat::{AuditAction, ChatState, Operation, Refusal};
 use papo_core::log::{Index, RequestId, Salt};
 use papo_core::replica::WriteRequest;
@@ -9,11 +9,11 @@ use papo_wire::Secret;
 use papo_wire::reply::Reason;
 use papo_wire::request::Body;
 
-use crate::{Received, Step};
+use crate::{Moment, Received, Step};
 
 /// A write that comes first, such as the use of a code, or a note for the audit trail.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Prelude {
+pub struct PreliminaryWrite {
     pub(crate) author: Option<Index>,
     pub(crate) operation: Operation,
     /// What must be the same, besides the request's id, for another attempt to count as a retry.
@@ -22,7 +22,7 @@ pub struct Prelude {
     pub refusal: Option<Refusal>,
 }
 
-impl Prelude {
+impl PreliminaryWrite {
     /// A write that follows from the present state. A request may have several, and a retry finds those that are done.
     pub(crate) fn step(
         chat: &ChatState,
@@ -31,45 +31,46 @@ impl Prelude {
         refusal: Option<Refusal>,
     ) -> Step {
         let subject = chat.last_applied().to_string().into();
-        Step::Prelude(Box::new(Self { author, operation, subject, refusal }))
+        Step::PreliminaryWrite(Box::new(Self { author, operation, subject, refusal }))
     }
 }
 
 impl Received {
     /// Returns the write, under an id that all attempts of this request share. Backups do not hold that id.
-    pub fn prelude_write(
+    pub fn preliminary_request(
         &self,
         chat: &ChatState,
-        prelude: Prelude,
+        preliminary: PreliminaryWrite,
         fallback: &RequestId,
         salt: Salt,
     ) -> WriteRequest {
         let attempt = format!("{} {:?} {:?}", self.service(), self.id(fallback), self.session);
-        let id = chat.derive_token("", prelude.subject.reveal().as_bytes(), attempt.as_bytes());
+        let id = chat.derive_token("", preliminary.subject.reveal().as_bytes(), attempt.as_bytes());
         // An authenticated sign-on would connect its identity again, if that was disconnected meanwhile.
-        let is_sign_on = matches!(prelude.operation, Operation::SingleSignOn(_));
+        let is_sign_on = matches!(preliminary.operation, Operation::SingleSignOn(_));
         WriteRequest {
-            author: prelude.author.map(|user| chat.account_name(user)),
-            authenticated_user: prelude.author.filter(|_| !is_sign_on),
+            author: preliminary.author.map(|user| chat.account_name(user)),
+            authenticated_user: preliminary.author.filter(|_| !is_sign_on),
             request_id: RequestId::Operator(id.unwrap_or_default()),
-            payload: prelude.operation.into(),
+            payload: preliminary.operation.into(),
             lamport: self.clock,
             salt,
         }
     }
 
     /// Returns the note that must be logged before an export in another format begins. Unlike a backup, that can wait.
-    pub(crate) fn before_takeout(&self, chat: &ChatState, takeout: &Takeout) -> Result<Option<Step>, Reason> {
+    pub(crate) fn before_takeout(&mut self, chat: &ChatState, _: &Moment) -> Result<Option<Step>, Reason> {
+        let Body::Read(Query::Takeout(takeout)) = &self.body else { return Ok(None) };
         let Some(note) = takeout.note(chat).filter(|_| !self.has_had_prelude) else { return Ok(None) };
         // A read is not refused for reusing a request id, so an export with other limits needs a note of its own.
         let subject = format!("{note:?}").into();
-        let prelude = Prelude { author: None, operation: note.into(), subject, refusal: None };
-        Ok(Some(Step::Prelude(Box::new(prelude))))
+        let preliminary = PreliminaryWrite { author: None, operation: note.into(), subject, refusal: None };
+        Ok(Some(Step::PreliminaryWrite(Box::new(preliminary))))
     }
 
     /// Returns the note, if the request is an act that writes nothing else. Imports and checks read the log as an export does,
     /// but give no request id.
-    pub fn audit_note(&self, chat: &ChatState, random: u64) -> Option<Prelude> {
+    pub fn audit_note(&self, chat: &ChatState, random: u64) -> Option<PreliminaryWrite> {
         let (action, user, subject) = match &self.body {
             _ if self.has_had_prelude => return None,
             // Each attempt makes another invitation.
@@ -82,7 +83,7 @@ impl Received {
         // The log has no place for a name that nobody has.
         let user = user.filter(|user| chat.user(user).is_some());
         let operation = AuditNote { action, user: user.map(Into::into) }.into();
-        Some(Prelude {
+        Some(PreliminaryWrite {
             author: self.authenticated_user,
             operation,
             subject: subject.to_string().into(),

@@ -25,7 +25,7 @@ pub(crate) struct FileSettings {
 
     /// After this long without a new chunk, an upload that is in no message is erased
     #[arg(long, value_name = "TIME", default_value = "6h", value_parser = papo_service::duration)]
-    pub(super) upload_expiry: Duration,
+    pub(crate) upload_expiry: Duration,
 
     /// The address at which people open the web app. Links to files begin with it
     #[arg(long, value_name = "URL", value_parser = page_url)]
@@ -41,7 +41,7 @@ impl Default for FileSettings {
 }
 
 impl FileSettings {
-    pub(super) fn limits(&self) -> FileLimits {
+    pub(crate) fn limits(&self) -> FileLimits {
         let quota = |bytes| Some(bytes).filter(|bytes| *bytes > 0);
         FileLimits {
             file: Some(self.max_file_size),
@@ -50,7 +50,7 @@ impl FileSettings {
         }
     }
 
-    pub(super) fn reserve(&self, disk: DiskUsage) -> u64 {
+    pub(crate) fn reserve(&self, disk: DiskUsage) -> u64 {
         self.message_reserve.of(disk.size)
     }
 

@@ -1,24 +1,22 @@
-//! The reads from the disk that requests wait for.
+//! The reads from the disk that requests and workers wait for.
+
+mod chunk;
+mod own;
 
 use papo_access::EarlierImport;
 use papo_core::chat::query::{Finish, PageRange, SearchRead, SyncTopics, TableRead};
 use papo_core::chat::search::{NoIndex, SearchIndex};
-use papo_core::chat::views::{ALL, List, Order, Tables, present_with_mentions, was_accepted};
-use papo_core::chat::{
-    BulkDeletion, ChunkAddress, DueMessage, DueRead, MailRead, MailReadDone, Operation, Refusal, SweepRead,
-    SweepReadDone, Timeline,
-};
+use papo_core::chat::views::{Tables, present_with_mentions, was_accepted};
+use papo_core::chat::{ChunkAddress, Operation, Refusal};
 use papo_core::log::{Entry, Index};
 use papo_core::replica::RequestToken;
 use papo_store::{PageQuery, ReadError, Records, RecordsQuery, Since, SinceQuery, TimelinePage};
 use papo_wire::Service;
 
-use super::bulk_deletion::Deletions;
-use super::files::{Chunk, read_chunk};
+pub(crate) use self::chunk::Chunk;
+use self::chunk::read_chunk;
+pub(crate) use self::own::{Deletions, OwnFound, OwnRead};
 use crate::bugs::reading;
-
-/// How many texts of a deleted channel one entry erases. Messages wait for the disk meanwhile.
-const PURGE_BATCH: usize = 256;
 
 /// The history, as the store or a simulator provides it. Each method calls `reply` with the result, at once or later.
 pub trait Views {
@@ -77,12 +75,12 @@ impl Views for papo_store::Views {
 /// A read from the disk that a request waits for.
 #[derive(Debug)]
 pub struct Lookup {
-    pub(super) token: RequestToken,
-    pub(super) read: Read,
+    pub(crate) token: RequestToken,
+    pub(crate) read: Read,
 }
 
 #[derive(Debug)]
-pub(super) enum Read {
+pub(crate) enum Read {
     Page {
         query: PageQuery,
         asked: PageRange,
@@ -96,8 +94,6 @@ pub(super) enum Read {
     Tables(Service, TableRead),
     Search(Service, SearchRead),
     Chunk(ChunkAddress),
-    /// The first chunk of a file whose text is to be logged.
-    FileText(Index),
     Import(EarlierImport),
     /// The entry that a write refers to.
     Target {
@@ -105,45 +101,31 @@ pub(super) enum Read {
         operation: Box<Operation>,
         author: Index,
     },
-    /// The oldest entries of a deleted channel that are not erased yet.
-    Purge(Index),
-    /// The next messages that have reached their age.
-    Sweep(SweepRead),
-    /// The next messages of somebody whose messages are all deleted.
-    Deletions(BulkDeletion),
-    /// The scheduled messages whose time has come.
-    Due(DueRead),
-    /// What some people have not read.
-    Mail(MailRead),
+    Own(OwnRead),
 }
 
 /// The result of a [`Lookup`].
 #[derive(Debug)]
 pub struct ReadDone {
-    pub(super) token: RequestToken,
-    pub(super) is_search: bool,
-    pub(super) found: Result<Found, ReadError>,
+    pub(crate) token: RequestToken,
+    pub(crate) is_search: bool,
+    pub(crate) found: Result<Found, ReadError>,
 }
 
 #[derive(Debug)]
-pub(super) enum Found {
+pub(crate) enum Found {
     Answer(Material),
     /// The entry that a write refers to, and whether the write is within its limits.
     Target(Option<Box<Entry>>, Result<(), Refusal>),
-    Purge(Index, Vec<Index>),
-    Sweep(SweepReadDone),
-    Deletions(Deletions),
-    Due(Vec<DueMessage>),
-    Mail(MailReadDone),
+    Own(OwnFound),
     Chunk(ChunkAddress, Chunk),
-    FileText(Chunk),
     /// The index at which the message was imported before.
     Import(Option<Index>),
 }
 
 /// What an answer is made of.
 #[derive(Debug)]
-pub(super) enum Material {
+pub(crate) enum Material {
     Page {
         page: TimelinePage,
         asked: PageRange,
@@ -193,9 +175,6 @@ impl Lookup {
             Read::Chunk(at) => {
                 views.tables(move |tables| Found::Chunk(at, read_chunk(tables, at.entry)), reply);
             }
-            Read::FileText(entry) => {
-                views.tables(move |tables| Found::FileText(read_chunk(tables, entry)), reply);
-            }
             Read::Import(earlier) => views.tables(move |tables| Found::Import(earlier.find(tables)), reply),
             Read::Target { index, operation, author } => views.tables(
                 move |tables| {
@@ -213,26 +192,7 @@ impl Lookup {
                 },
                 reply,
             ),
-            Read::Sweep(read) => views.tables(move |tables| Found::Sweep(read.run(tables)), reply),
-            Read::Deletions(read) => views.tables(move |tables| Found::Deletions(read.run(tables)), reply),
-            Read::Due(read) => views.tables(move |tables| Found::Due(read.run(tables)), reply),
-            Read::Mail(read) => views.tables(move |tables| Found::Mail(read.run(tables)), reply),
-            Read::Purge(channel) => views.tables(
-                move |tables| {
-                    let mut entries = Vec::new();
-                    tables.scan(
-                        List::Timeline(Timeline::Channel(channel)),
-                        ALL,
-                        Order::Ascending,
-                        &mut |row| {
-                            entries.push(row.index);
-                            entries.len() < PURGE_BATCH
-                        },
-                    );
-                    Found::Purge(channel, entries)
-                },
-                reply,
-            ),
+            Read::Own(read) => views.tables(move |tables| Found::Own(read.run(tables)), reply),
         }
     }
 }

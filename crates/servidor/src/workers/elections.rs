@@ -6,8 +6,6 @@ use papo_core::clock::{Now, timestamp};
 use papo_core::log::Epoch;
 use papo_core::replica::{Notice, Replica, StepDownReason};
 
-use super::ClientRequests;
-
 /// The recent elections.
 #[derive(Clone, Debug, Default)]
 pub struct Elections {
@@ -18,11 +16,11 @@ pub struct Elections {
 }
 
 impl Elections {
-    pub(super) fn recent(&self) -> &[Election] {
+    pub(crate) fn recent(&self) -> &[Election] {
         &self.recent
     }
 
-    pub(super) fn learn(&mut self, others: &[Election]) {
+    pub(crate) fn learn(&mut self, others: &[Election]) {
         self.recent = papo_status::merge_elections(self.recent.iter().chain(others));
     }
 
@@ -39,19 +37,16 @@ impl Elections {
         election.failover = failover;
         self.learn(&[election]);
     }
-}
 
-impl<B> ClientRequests<B> {
     /// Notes what a notice of the core says about elections.
-    pub(crate) fn note_elections(&mut self, now: Now, replica: &Replica, notice: &Notice) {
-        let elections = &mut self.about.elections;
+    pub(crate) fn note(&mut self, now: Now, replica: &Replica, notice: &Notice) {
         let time = || timestamp::format(replica.wall_time(now));
         match notice {
             Notice::Suspected | Notice::SteppedDown(StepDownReason::NoMajority) => {
-                elections.has_lost_coordinator = true;
+                self.has_lost_coordinator = true;
             }
-            Notice::Coordinates(epoch) => elections.note_winner(&replica.me().name, *epoch, time()),
-            Notice::Follows(coordinator, epoch) => elections.note_winner(&coordinator.name, *epoch, time()),
+            Notice::Coordinates(epoch) => self.note_winner(&replica.me().name, *epoch, time()),
+            Notice::Follows(coordinator, epoch) => self.note_winner(&coordinator.name, *epoch, time()),
             _ => {}
         }
     }

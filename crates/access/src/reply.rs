@@ -1,0 +1,71 @@
+//! Builds the reply to a write.
+
+use papo_core::chat::operation::OperationReply;
+use papo_core::chat::{CHUNK_BYTES, ChatState, Operation, Outcome, Refusal};
+use papo_core::log::NameKind;
+use papo_core::replica::Answer as Verdict;
+use papo_wire::reply::{Answer, Reason};
+use papo_wire::request::Body;
+
+use crate::mentions::{uncalled, uncalled_if_sent};
+use crate::{Moment, Received};
+
+impl Received {
+    /// Converts the core's answer into the one for the author.
+    ///
+    /// # Errors
+    /// Returns why the request did not succeed.
+    pub fn told(&self, chat: &ChatState, at: &Moment, verdict: Verdict) -> Result<Answer, Reason> {
+        Err(match verdict {
+            Verdict::Written { outcome: Outcome::Done, index } => {
+                let mut done = self.reply(chat, at);
+                if matches!(self.body, Body::Write(Operation::CreateInvitationLink(_))) {
+                    done.invitation = chat.invitation_link_at(index);
+                }
+                if matches!(self.body, Body::Write(Operation::StartUpload(_))) {
+                    (done.file, done.chunk_bytes) =
+                        (Some(chat.file_started_at(index)), Some(CHUNK_BYTES as u32));
+                }
+                let is_sign_on = matches!(self.body, Body::Write(Operation::SingleSignOn(_)));
+                done.registered = is_sign_on && chat.id_of(NameKind::User, &self.author()) == Some(index);
+                self.show_token(chat, &mut done);
+                return Ok(Answer::Done(self.service(), done));
+            }
+            Verdict::Written { outcome: Outcome::Refused(refusal), .. } => refusal.into(),
+            Verdict::IdReused => Reason::IdReused,
+            Verdict::Overloaded => Reason::RateLimited,
+            Verdict::Unknown => Reason::Unknown,
+            Verdict::UnsupportedByCluster => Reason::UpgradeUnfinished,
+            Verdict::TimedOut if self.service().is_write() => Reason::NotOrdered,
+            // The client has seen nothing that the log lacks, so only its target is beyond it.
+            Verdict::BeyondLog { last } if self.seen <= last && self.target_entry() > Some(last) => {
+                Refusal::NoSuchMessage.into()
+            }
+            Verdict::BeyondLog { .. } => Reason::Ahead,
+            Verdict::TimedOut | Verdict::NotServing | Verdict::Readable => Reason::Unavailable,
+        })
+    }
+
+    pub(crate) fn done(&self, chat: &ChatState, at: &Moment) -> Answer {
+        Answer::Done(self.service(), self.reply(chat, at))
+    }
+
+    fn reply(&self, chat: &ChatState, at: &Moment) -> OperationReply {
+        let author = self.author();
+        let mut done = self.rule().map_or_else(OperationReply::default, |rule| rule.answer(chat, &author));
+        self.list_ended_tokens(chat, &mut done);
+        for topic in done.topic.iter_mut().chain(&mut done.inbox) {
+            self.give_pass(chat, topic);
+        }
+        self.give_session(chat, at, &mut done);
+        if let Body::Write(operation) = &self.body
+            && operation.may_mention()
+        {
+            done.uncalled = uncalled(chat, &author, operation.clone());
+        }
+        if let Body::Write(Operation::ScheduleMessage(scheduled)) = &self.body {
+            done.uncalled = uncalled_if_sent(chat, &author, &scheduled.0);
+        }
+        done
+    }
+}
