@@ -248,7 +248,7 @@ impl<S: StateMachine> SharedState<S> {
             && self.is_voter()
             && !self.stopping
             && !self.disk_is_unavailable(now)
-            && !self.awaits_finish(now)
+            && !self.must_not_raise(now)
     }
 
     /// The rank used in elections. 0 if this servidor is to be removed, so that every other voter is

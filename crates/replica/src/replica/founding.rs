@@ -241,7 +241,7 @@ pub(super) struct Founding<S: StateMachine> {
     /// Distinguishes this process from earlier ones on the same disk.
     incarnation: u64,
     /// When this process started to listen.
-    since: Instant,
+    pub(super) since: Instant,
     /// Since when every configured founder has been running with an empty disk.
     all_founders_ready_since: Option<Instant>,
     /// The bootstrap entry, while it is in memory. It is sent again to every servidor that it names and that

@@ -6,6 +6,8 @@
 //! A log that is older than the oldest version served is raised to that one by the first coordinator. That too ends a way back, so it
 //! does not happen while a voter runs an earlier build: this servidor then only follows, and serves nobody.
 
+use std::time::Duration;
+
 use super::coordinator_state::Coordinator;
 use super::{Notice, Replica, SharedState};
 use crate::StateMachine;
@@ -50,10 +52,22 @@ impl<S: StateMachine> SharedState<S> {
         self.cluster_version() >= self.oldest_served_version
     }
 
-    pub(super) fn awaits_finish(&self, now: Instant) -> bool {
-        let is_earlier = |id| self.version_of_peer(id, now).is_some_and(|it| it < self.supported_version);
+    /// Whether this servidor must not coordinate, because it would raise the version. Just after its start, it cannot tell a voter
+    /// that is down from one whose greeting has yet to come.
+    pub(super) fn must_not_raise(&self, now: Instant) -> bool {
+        let is_starting = now.duration_since(self.founding.since) < self.greeting_lifetime();
+        self.would_raise_against(now, |version| version.map_or(is_starting, |it| it < self.supported_version))
+    }
+
+    fn awaits_finish(&self, now: Instant) -> bool {
+        self.would_raise_against(now, |version| version.is_some_and(|it| it < self.supported_version))
+    }
+
+    /// Whether the log needs the raise, and another voter `objects` by the version that it supports.
+    fn would_raise_against(&self, now: Instant, objects: impl Fn(Option<u32>) -> bool) -> bool {
+        let mut others = self.voters().iter().filter(|voter| voter.id != self.me);
         !self.has_served_version()
-            && self.voters().iter().any(|voter| is_earlier(&voter.id))
+            && others.any(|voter| objects(self.version_of_peer(&voter.id, now)))
             && self.logged_version() < self.oldest_served_version
     }
 
@@ -79,8 +93,11 @@ impl<S: StateMachine> SharedState<S> {
 
     /// The newest version that a servidor supports, while it is alive.
     fn version_of_peer(&self, id: &ServerId, now: Instant) -> Option<u32> {
-        let peer =
-            self.peers.get(id).filter(|peer| peer.heard_within(now, self.settings.timing.hello * 3))?;
+        let peer = self.peers.get(id).filter(|peer| peer.heard_within(now, self.greeting_lifetime()))?;
         peer.hello.as_ref().map(|hello| hello.cluster_version)
+    }
+
+    fn greeting_lifetime(&self) -> Duration {
+        self.settings.timing.hello * 3
     }
 }
