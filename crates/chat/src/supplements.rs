@@ -4,6 +4,8 @@
 
 use std::collections::BTreeMap;
 
+use papo_protocol::query::PAGE_BYTES;
+use papo_protocol::wire::reply::{ExportPage, size_bound};
 use papo_protocol::accounts::roles::OPERATOR;
 use papo_protocol::log::{Entry, Index, NameKind, NameRef, Payload, RequestId};
 use papo_protocol::operation::{Ban, ConversationRef, Operation, PastAct, PastActFields, PastCalls};
@@ -165,4 +167,27 @@ fn supplement(entry: &Entry, author: Index, operation: Operation) -> Entry {
         request_id: None,
         payload: Payload::Chat(operation),
     }
+}
+
+/// The page of an export with these accepted entries. It is cut if it is too long for a reply.
+pub fn export_page(chat: &ChatState, entries: &[Entry], found: &Supplements, more: bool, upto: Index) -> ExportPage {
+    let mut page = ExportPage { more, upto, ..ExportPage::default() };
+    let mut bytes = 0;
+    for entry in entries {
+        let own = chat.exported(entry);
+        let mut others = chat.supplements(entry, own.is_some(), found);
+        others.extend(own.is_none().then(|| chat.remnant(entry)).flatten());
+        let size: usize = own.iter().chain(&others).map(|(record, _)| size_bound(record)).sum();
+        if bytes > 0 && bytes + size > PAGE_BYTES {
+            (page.more, page.upto) = (true, entry.index - 1);
+            break;
+        }
+        bytes += size;
+        page.remnants.append(&mut others);
+        if let Some((record, provenance)) = own {
+            page.entries.push(record);
+            page.provenance.push(provenance);
+        }
+    }
+    page
 }

@@ -73,7 +73,7 @@ impl Trial {
             }
             Body::Export { after, .. } => {
                 let next = self.kept.get(&(after + 1)).cloned();
-                Ok(Answer::Export(ExportPage::of(
+                Ok(Answer::Export(papo_chat::export_page(
                     &self.state,
                     next.as_slice(),
                     &Supplements::default(),

@@ -79,7 +79,7 @@ impl RescuedChat {
             let upto = entries.last().filter(|_| more).map_or(self.state.last_applied(), |last| last.index);
             let found =
                 self.copy.tables(|tables| Supplements::read(tables, &entries)).map_err(Failure::disk)?;
-            Ok(ExportPage::of(&self.state, &entries, &found, more, upto))
+            Ok(papo_chat::export_page(&self.state, &entries, &found, more, upto))
         };
         contain_panic("export", AssertUnwindSafe(read)).unwrap_or_else(|| {
             let first = query.after + 1;

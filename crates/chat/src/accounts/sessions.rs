@@ -1,7 +1,7 @@
 use std::borrow::Cow;
 use std::fmt;
 
-use papo_protocol::accounts::sessions::hex;
+use data_encoding::HEXLOWER;
 use papo_protocol::clock::WallTime;
 use papo_protocol::log::{ClusterId, Index};
 use papo_protocol::{ConversationId, INVITATION_PREFIX, SessionClaims};
@@ -63,7 +63,7 @@ impl SessionKey {
         };
         let secret =
             self.mac(&self.purpose_at("topic", topic_set_at), &format!("{kind}.{id}.{topic_set_at}"));
-        hex(&secret.as_bytes()[..16])
+        HEXLOWER.encode(&secret.as_bytes()[..16])
     }
 
     /// Signs an invitation. `version` is the entry that last replaced the account that it is for, 0 for none.
@@ -87,7 +87,7 @@ impl SessionKey {
         issuer: Option<Index>,
     ) -> String {
         let Invitation { id, until, user, .. } = invitation;
-        let user = hex(user.as_deref().unwrap_or_default().as_bytes());
+        let user = HEXLOWER.encode(user.as_deref().unwrap_or_default().as_bytes());
         let issuer = issuer.map(|issuer| format!(".{issuer}")).unwrap_or_default();
         let signed_part =
             format!("{INVITATION_PREFIX}.{id:x}.{}.{role}.{user}.{version}{issuer}", until.as_nanos());

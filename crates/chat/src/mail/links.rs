@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use papo_protocol::Refusal;
-use papo_protocol::accounts::sessions::hex;
+use data_encoding::HEXLOWER;
 use papo_protocol::clock::WallTime;
 use papo_protocol::log::Index;
 
@@ -35,7 +35,7 @@ impl ChatState {
     ) -> Option<String> {
         let until = now.plus(LETTER_LIFETIME).as_nanos();
         let signed_part =
-            format!("{}.{}.{invitation}.{until}.{}", id.entry, id.user, hex(address.as_bytes()));
+            format!("{}.{}.{invitation}.{until}.{}", id.entry, id.user, HEXLOWER.encode(address.as_bytes()));
         Some(self.session_key()?.sign_code(CONFIRM, &signed_part))
     }
 

@@ -5,7 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::Hasher;
 
-use papo_protocol::accounts::sessions::hex;
+use data_encoding::HEXLOWER;
 use papo_protocol::clock::WallTime;
 use papo_protocol::log::{ErasableData, Index, Name};
 use papo_protocol::{SessionClaims, TOKEN_PREFIX, TokenDigest};
@@ -118,7 +118,7 @@ impl ChatState {
         let key = blake3::derive_key("papo token", self.session_key()?.secret());
         let mut hasher = blake3::Hasher::new_keyed(&key);
         let token = hasher.update(blake3::hash(secret).as_bytes()).update(request_id).finalize();
-        Some(format!("{prefix}{}", hex(&token.as_bytes()[..20])))
+        Some(format!("{prefix}{}", HEXLOWER.encode(&token.as_bytes()[..20])))
     }
 
     /// The id of a valid token of either kind.

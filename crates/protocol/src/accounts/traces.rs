@@ -1,4 +1,4 @@
-use super::sessions::hex;
+use data_encoding::HEXLOWER;
 
 /// What a trace is made of.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -23,7 +23,7 @@ impl Trace {
             Self::ExternalId | Self::DisplayName => value.to_owned(),
         };
         let hash = blake3::derive_key("papo trace", value.as_bytes());
-        format!("{}{}", self.prefix(), hex(&hash[..16]))
+        format!("{}{}", self.prefix(), HEXLOWER.encode(&hash[..16]))
     }
 
     /// The traces of several values, as they are stored.

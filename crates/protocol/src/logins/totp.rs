@@ -3,7 +3,7 @@
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use totp_rs::{Builder, Secret};
 
-use crate::accounts::sessions::hex;
+use data_encoding::HEXLOWER;
 use crate::clock::WallTime;
 use crate::operation::UseCode;
 
@@ -36,7 +36,7 @@ impl Totp {
         let key = blake3::derive_key("papo recovery codes", self.0.secret().as_bytes());
         (0..RECOVERY_CODES).map(move |number| {
             let bytes = blake3::keyed_hash(&key, &[number]);
-            bytes.as_bytes().chunks(2).take(4).map(hex).collect::<Vec<_>>().join("-")
+            bytes.as_bytes().chunks(2).take(4).map(|pair| HEXLOWER.encode(pair)).collect::<Vec<_>>().join("-")
         })
     }
 

@@ -132,10 +132,15 @@ impl<S: StateMachine> Recovery<S> {
         (self.voter_history, self.state) = (checkpoint.voter_history, state);
     }
 
-    /// Makes the replica greet, found and upgrade like an older build. Simulations mix releases with it.
+    /// Makes the replica greet, found and upgrade like an older build. Such a build serves at every version that it supports.
+    /// Simulations mix releases with it.
     #[must_use]
     pub fn supporting_at_most(self, version: u32) -> Self {
-        Self { supported_version: version.min(self.supported_version), ..self }
+        if version < self.supported_version {
+            Self { oldest_served_version: 1, supported_version: version, ..self }
+        } else {
+            self
+        }
     }
 
     /// Adds the next entry of the log. If it is known to be committed, applies it and returns the result.
@@ -236,7 +241,7 @@ pub(super) struct Founding<S: StateMachine> {
     /// Distinguishes this process from earlier ones on the same disk.
     incarnation: u64,
     /// When this process started to listen.
-    since: Instant,
+    pub(super) since: Instant,
     /// Since when every configured founder has been running with an empty disk.
     all_founders_ready_since: Option<Instant>,
     /// The bootstrap entry, while it is in memory. It is sent again to every servidor that it names and that

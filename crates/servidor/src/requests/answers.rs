@@ -70,7 +70,7 @@ pub(super) fn sync(chat: &ChatState, since: &Since, applied: Index, topics: Sync
 
 /// Returns a page of records of the log. It is cut if it is too long for a reply.
 pub(super) fn export(chat: &ChatState, records: &Records) -> Answer {
-    Answer::Export(ExportPage::of(chat, &records.entries, &records.supplements, records.more, records.up_to))
+    Answer::Export(papo_chat::export_page(chat, &records.entries, &records.supplements, records.more, records.up_to))
 }
 
 /// Returns the status of this servidor. `about` has what the replica does not know.
@@ -279,4 +279,9 @@ mod tests {
         let page = page(12, 10, None);
         assert_eq!((page.messages.len(), page.upto, page.more), (2, 10, false));
     }
+}
+
+/// The status as an operator gets it.
+pub(super) fn full_status(now: Now, replica: &Replica, live: &Live, about: &About) -> Status {
+    Status { details: Some(details(now, replica, live, about)), ..status(now, replica, about, Sender::Operator) }
 }

@@ -1,4 +1,4 @@
-use papo_protocol::accounts::sessions::hex;
+use data_encoding::HEXLOWER;
 use papo_protocol::clock::WallTime;
 use papo_protocol::log::{NameRef, Text};
 use papo_protocol::operation::Subscribe;
@@ -12,7 +12,7 @@ use crate::operation::{ApplyContext, Rule};
 
 impl Rule for Subscribe {
     fn use_state(&mut self, chat: &ChatState) {
-        self.0.signing_key = hex(&chat.push_signing_key().unwrap_or_default()).into();
+        self.0.signing_key = HEXLOWER.encode(&chat.push_signing_key().unwrap_or_default()).into();
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {

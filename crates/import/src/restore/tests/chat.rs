@@ -371,7 +371,7 @@ impl MemoryChat {
                 let entries: Vec<_> = page.iter().filter_map(|index| self.tables.present(*index)).collect();
                 let (more, upto) = (page.len() == limit, page.last().copied().unwrap_or(index));
                 let found = Supplements::read(&self.tables, &entries);
-                let page = ExportPage::of(&self.state, &entries, &found, more, upto);
+                let page = papo_chat::export_page(&self.state, &entries, &found, more, upto);
                 meanwhile(self);
                 Ok(Answer::Export(page))
             }

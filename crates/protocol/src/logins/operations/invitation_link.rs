@@ -3,7 +3,7 @@ use std::hash::{Hash, Hasher};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::accounts::sessions::hex;
+use data_encoding::HEXLOWER;
 use crate::consequences::{AuditDetails, Effects, Matter, Ruling};
 use crate::log::{NameKind, NameRef, Salt, Text};
 use crate::operation::invalid::{InvalidKey, normalize_time, require};
@@ -88,7 +88,7 @@ impl OperationHandler for CreateInvitationLink {
         let id = u64::from_le_bytes(*draw("papo invitation id").first_chunk().expect("a key is longer"));
         // Pages read numbers as floats, which keep 52 bits exact.
         self.id = id >> 12;
-        self.secret = Some(hex(&draw("papo invitation secret")[..16]).into());
+        self.secret = Some(HEXLOWER.encode(&draw("papo invitation secret")[..16]).into());
     }
 
     fn effects(&self, author: &NameRef) -> Effects {
