@@ -13,7 +13,7 @@ image:
   pullSecrets: []
 
 log:
-  # -- Log level: error, warn, info, debug or trace, optionally per module (`info,papo_core=debug`)
+  # -- Log level: error, warn, info, debug or trace, optionally per module (`info,papo_servidor=debug`)
   level: info
   # -- Log format: `json` for log collectors, `human` for reading with `kubectl logs`
   format: json

@@ -77,7 +77,7 @@ def the_image(check, scene):
     check.that("no build tool is in it", not tools, tools)
     listed = subprocess.run([ROOT / "scripts" / "sbom", scene.stack.image], check=True, stdout=subprocess.PIPE).stdout
     names = {component["name"] for component in json.loads(listed)["components"]}
-    check.that("it says what it consists of: crates and packages", {"papo-core", "tokio", "libzmq5", "livekit-client"} <= names, names)
+    check.that("it says what it consists of: crates and packages", {"papo-chat", "tokio", "libzmq5", "livekit-client"} <= names, names)
 
 
 def everything_comes_up(check, scene):

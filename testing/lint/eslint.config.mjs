@@ -8,7 +8,7 @@ export default [
   require('@eslint/js').configs.recommended,
   { rules: { eqeqeq: ['error', 'smart'], 'no-var': 'error', 'prefer-const': 'error' } },
   {
-    files: ['crates/gateway/page/**'],
+    files: ['crates/web-app/page/**'],
     rules: {
       'no-restricted-syntax': ['error', {
         selector: String.raw`TemplateElement[value.raw=/\n(\s|\x2F[\x2F*])/]`,
@@ -18,5 +18,5 @@ export default [
   },
   // Tests have functions that run in the browser, too.
   { languageOptions: { globals: browser } },
-  { ignores: ['crates/gateway/page/**'], languageOptions: { globals: node } },
+  { ignores: ['crates/web-app/page/**'], languageOptions: { globals: node } },
 ];

@@ -87,15 +87,15 @@ class Plan(unittest.TestCase):
     def test_a_format_or_the_servidor_requires_the_upgrade_and_the_page_does_not(self):
         for path in ["core/src/chat/messages/operations/pin.rs", "store/src/meta.rs", "archive/src/format.rs", "servidor/src/lib.rs"]:
             self.assertEqual(plan_for(f"crates/{path}")["required"], ["upgrade"], path)
-        self.assertEqual(plan_for("crates/gateway/page/dom.js")["required"], [])
+        self.assertEqual(plan_for("crates/web-app/page/dom.js")["required"], [])
 
     def test_the_chart_requires_its_tests(self):
         self.assertEqual(plan_for("helm/papo/values.yaml")["required"], ["chart"])
 
     def test_the_story_of_a_changed_feature_is_played(self):
         for path, story in [
-            ("crates/gateway/page/elements/forward.js", "forwarding"),
-            ("crates/gateway/page/logic/outbox.js", "waiting"),
+            ("crates/web-app/page/elements/forward.js", "forwarding"),
+            ("crates/web-app/page/logic/outbox.js", "waiting"),
             ("crates/https/src/client.rs", "sso"),
             ("testing/web/stories/polls.mjs", "polls"),
         ]:

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { deleteInOrder } from '../../crates/gateway/page/logic/account-deletion.js';
+import { deleteInOrder } from '../../crates/web-app/page/logic/account-deletion.js';
 import { Session } from './session.mjs';
 
 const STORED = { event: 'answer', outcome: 'stored' };

@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { AuditTrail } from '../../crates/gateway/page/logic/audit.js';
-import audit from '../../crates/gateway/page/texts/audit/en.js';
+import { AuditTrail } from '../../crates/web-app/page/logic/audit.js';
+import audit from '../../crates/web-app/page/texts/audit/en.js';
 import { Session } from './session.mjs';
 import { Shelf } from './stand-ins.mjs';
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { BotSettings } from '../../crates/gateway/page/logic/bots/settings.js';
+import { BotSettings } from '../../crates/web-app/page/logic/bots/settings.js';
 import { Session } from './session.mjs';
 
 test('a status stays in its thread for two minutes, or until its bot writes there', async () => {

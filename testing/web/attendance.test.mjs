@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { beforeEach, test } from 'node:test';
-import { Attendance, ATTENTION } from '../../crates/gateway/page/logic/attendance.js';
-import { Drawer } from '../../crates/gateway/page/logic/drawer.js';
+import { Attendance, ATTENTION } from '../../crates/web-app/page/logic/attendance.js';
+import { Drawer } from '../../crates/web-app/page/logic/drawer.js';
 import { Clock, Shelf } from './stand-ins.mjs';
 
 const MINUTE = 60_000;

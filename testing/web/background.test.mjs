@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setImmediate as settle } from 'node:timers/promises';
-import { Client } from '../../crates/gateway/page/logic/client.js';
+import { Client } from '../../crates/web-app/page/logic/client.js';
 import { Clock, Gateway, Shelf } from './stand-ins.mjs';
 
 /** A page without a connection, in which two messages wait. */

@@ -1,9 +1,9 @@
 /** What people enter into the blocks of bots. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Form } from '../../crates/gateway/page/logic/blocks/form.js';
-import { fieldsOf, partsOf } from '../../crates/gateway/page/logic/blocks/layout.js';
-import { Suggestions } from '../../crates/gateway/page/logic/blocks/suggestions.js';
+import { Form } from '../../crates/web-app/page/logic/blocks/form.js';
+import { fieldsOf, partsOf } from '../../crates/web-app/page/logic/blocks/layout.js';
+import { Suggestions } from '../../crates/web-app/page/logic/blocks/suggestions.js';
 
 const options = (...values) => values.map((value) => ({ label: value, value }));
 const input = (block_id, element, keys) => ({ type: 'input', block_id, label: block_id, element: { action_id: 'a', ...element }, ...keys });

@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { botCommandIn, WORDS } from '../../crates/gateway/page/logic/commands.js';
-import { begunIn } from '../../crates/gateway/page/logic/completion.js';
-import { rowsOf } from '../../crates/gateway/page/logic/rows.js';
+import { botCommandIn, WORDS } from '../../crates/web-app/page/logic/commands.js';
+import { begunIn } from '../../crates/web-app/page/logic/completion.js';
+import { rowsOf } from '../../crates/web-app/page/logic/rows.js';
 import { Session } from './session.mjs';
 import { Shelf } from './stand-ins.mjs';
 

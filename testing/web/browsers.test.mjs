@@ -2,16 +2,16 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { Client } from '../../crates/gateway/page/logic/client.js';
-import { Diagnosis } from '../../crates/gateway/page/logic/diagnosis.js';
-import { Drawer } from '../../crates/gateway/page/logic/drawer.js';
-import { chooseLanguage } from '../../crates/gateway/page/logic/language.js';
-import en from '../../crates/gateway/page/texts/en.js';
-import pt from '../../crates/gateway/page/texts/pt-BR.js';
+import { Client } from '../../crates/web-app/page/logic/client.js';
+import { Diagnosis } from '../../crates/web-app/page/logic/diagnosis.js';
+import { Drawer } from '../../crates/web-app/page/logic/drawer.js';
+import { chooseLanguage } from '../../crates/web-app/page/logic/language.js';
+import en from '../../crates/web-app/page/texts/en.js';
+import pt from '../../crates/web-app/page/texts/pt-BR.js';
 import { Clock, Gateway, Shelf } from './stand-ins.mjs';
 
 /** @param {URL} folder @returns {[string, string][]} the page's source files, each with its text */
-const sources = (folder = new URL('../../crates/gateway/page/', import.meta.url)) => readdirSync(folder, { withFileTypes: true }).flatMap((file) => {
+const sources = (folder = new URL('../../crates/web-app/page/', import.meta.url)) => readdirSync(folder, { withFileTypes: true }).flatMap((file) => {
   if (file.isDirectory()) return sources(new URL(`${file.name}/`, folder));
   return /\.(js|css|html|webmanifest)$/.test(file.name) ? [[file.name, readFileSync(new URL(file.name, folder), 'utf8')]] : [];
 });

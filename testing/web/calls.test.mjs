@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Publisher } from '../../crates/gateway/page/livekit/publisher.js';
-import { mediaProblemOf } from '../../crates/gateway/page/logic/calls/media-problem.js';
-import { Participation } from '../../crates/gateway/page/logic/calls/participation.js';
-import { callService } from '../../crates/gateway/page/logic/calls/service.js';
-import { TestCall } from '../../crates/gateway/page/logic/calls/test-call.js';
+import { Publisher } from '../../crates/web-app/page/livekit/publisher.js';
+import { mediaProblemOf } from '../../crates/web-app/page/logic/calls/media-problem.js';
+import { Participation } from '../../crates/web-app/page/logic/calls/participation.js';
+import { callService } from '../../crates/web-app/page/logic/calls/service.js';
+import { TestCall } from '../../crates/web-app/page/logic/calls/test-call.js';
 import { Session } from './session.mjs';
 
 const FEATURES = { cluster_version: 5, supported_version: 5 };

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Client } from '../../crates/gateway/page/logic/client.js';
+import { Client } from '../../crates/web-app/page/logic/client.js';
 import { Session } from './session.mjs';
 import { Clock, Gateway, Shelf } from './stand-ins.mjs';
 

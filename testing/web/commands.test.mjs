@@ -1,14 +1,14 @@
 /** The arguments of Slack's everyday commands. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { botCommandIn, commandIn, SHARED_WORDS } from '../../crates/gateway/page/logic/commands.js';
-import { begunIn } from '../../crates/gateway/page/logic/completion.js';
-import { catalogOf } from '../../crates/gateway/page/logic/emoji.js';
-import { reactionIn, withEmoji } from '../../crates/gateway/page/logic/typed/emoji.js';
-import { reminderIn } from '../../crates/gateway/page/logic/typed/reminder.js';
-import { endOf, momentOf } from '../../crates/gateway/page/logic/typed/times.js';
-import en from '../../crates/gateway/page/texts/en.js';
-import pt from '../../crates/gateway/page/texts/pt-BR.js';
+import { botCommandIn, commandIn, SHARED_WORDS } from '../../crates/web-app/page/logic/commands.js';
+import { begunIn } from '../../crates/web-app/page/logic/completion.js';
+import { catalogOf } from '../../crates/web-app/page/logic/emoji.js';
+import { reactionIn, withEmoji } from '../../crates/web-app/page/logic/typed/emoji.js';
+import { reminderIn } from '../../crates/web-app/page/logic/typed/reminder.js';
+import { endOf, momentOf } from '../../crates/web-app/page/logic/typed/times.js';
+import en from '../../crates/web-app/page/texts/en.js';
+import pt from '../../crates/web-app/page/texts/pt-BR.js';
 import { randomTexts } from './random-texts.mjs';
 
 process.env.TZ = 'America/New_York';

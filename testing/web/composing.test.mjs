@@ -1,9 +1,9 @@
 /** Formatting, pasting and quoting. In these texts, ‹ and › mark the selection. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { FORMAT_NAMES, formatOf, FORMATS } from '../../crates/gateway/page/logic/formatting.js';
-import { partToAttach, pasted, squeeze } from '../../crates/gateway/page/logic/pasting.js';
-import { quotation } from '../../crates/gateway/page/logic/quotation.js';
+import { FORMAT_NAMES, formatOf, FORMATS } from '../../crates/web-app/page/logic/formatting.js';
+import { partToAttach, pasted, squeeze } from '../../crates/web-app/page/logic/pasting.js';
+import { quotation } from '../../crates/web-app/page/logic/quotation.js';
 
 /** @param {string} marked */
 const draftOf = (marked) => ({ text: marked.replace(/[‹›]/g, ''), start: marked.indexOf('‹'), end: marked.indexOf('›') - 1 });

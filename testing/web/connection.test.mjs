@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { beforeEach, test } from 'node:test';
-import { Connection, UNDERSTANDS } from '../../crates/gateway/page/logic/connection.js';
-import { Drawer } from '../../crates/gateway/page/logic/drawer.js';
+import { Connection, UNDERSTANDS } from '../../crates/web-app/page/logic/connection.js';
+import { Drawer } from '../../crates/web-app/page/logic/drawer.js';
 import { Clock, Gateway, Shelf } from './stand-ins.mjs';
 
 let clock, gateway, shelf, events;

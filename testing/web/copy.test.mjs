@@ -2,11 +2,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setImmediate as settle } from 'node:timers/promises';
-import { Client } from '../../crates/gateway/page/logic/client.js';
-import { MOST_RECENT } from '../../crates/gateway/page/logic/offline/recent.js';
-import { LIFETIME, MOST_CHARACTERS, readRows } from '../../crates/gateway/page/logic/offline/rows.js';
-import { ActivityList, PagedList } from '../../crates/gateway/page/logic/paged-list.js';
-import { ThreadList } from '../../crates/gateway/page/logic/thread-list.js';
+import { Client } from '../../crates/web-app/page/logic/client.js';
+import { MOST_RECENT } from '../../crates/web-app/page/logic/offline/recent.js';
+import { LIFETIME, MOST_CHARACTERS, readRows } from '../../crates/web-app/page/logic/offline/rows.js';
+import { ActivityList, PagedList } from '../../crates/web-app/page/logic/paged-list.js';
+import { ThreadList } from '../../crates/web-app/page/logic/thread-list.js';
 import { happened, posted } from './events.mjs';
 import { Clock, Gateway, lookAt, Shelf } from './stand-ins.mjs';
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { CustomEmoji } from '../../crates/gateway/page/logic/custom-emoji.js';
+import { CustomEmoji } from '../../crates/web-app/page/logic/custom-emoji.js';
 
 /** A chat that lists two emoji a page. @param {string[]} names */
 async function listOf(names) {

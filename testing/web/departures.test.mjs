@@ -1,8 +1,8 @@
 /** What the page does when somebody is removed from the chat, or deleted. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { DELETED } from '../../crates/gateway/page/logic/people.js';
-import { titleOf } from '../../crates/gateway/page/logic/store.js';
+import { DELETED } from '../../crates/web-app/page/logic/people.js';
+import { titleOf } from '../../crates/web-app/page/logic/store.js';
 import { happened, posted } from './events.mjs';
 import { Session } from './session.mjs';
 import { Shelf } from './stand-ins.mjs';

@@ -1,8 +1,8 @@
 /** The controls of bots' messages. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { controlsOf } from '../../crates/gateway/page/logic/bots/controls.js';
-import { afterEvent } from '../../crates/gateway/page/logic/entry.js';
+import { controlsOf } from '../../crates/web-app/page/logic/bots/controls.js';
+import { afterEvent } from '../../crates/web-app/page/logic/entry.js';
 import { Session } from './session.mjs';
 
 const buttons = () => [{ action_id: 'yes', block_id: 'b', label: 'Approve' }];

@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setImmediate as settle } from 'node:timers/promises';
-import { Device } from '../../crates/gateway/page/logic/device.js';
-import { Drawer } from '../../crates/gateway/page/logic/drawer.js';
+import { Device } from '../../crates/web-app/page/logic/device.js';
+import { Drawer } from '../../crates/web-app/page/logic/drawer.js';
 import { Clock, Shelf } from './stand-ins.mjs';
 
 const DAY = 24 * 3600_000;

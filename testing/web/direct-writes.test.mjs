@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { runSubmission, slowWrites } from '../../crates/gateway/page/logic/direct-writes.js';
-import { deliveryOf, isDirectCall, READS } from '../../crates/gateway/page/logic/services.js';
+import { runSubmission, slowWrites } from '../../crates/web-app/page/logic/direct-writes.js';
+import { deliveryOf, isDirectCall, READS } from '../../crates/web-app/page/logic/services.js';
 import { Session } from './session.mjs';
 
 const CRATES = new URL('../../crates/', import.meta.url);
@@ -45,8 +45,8 @@ test('of the chat’s operations, only those that are harmless when late may wai
 });
 
 test('each read that the page asks for is listed as one', () => {
-  const files = readdirSync(new URL('gateway/page', CRATES), { recursive: true }).filter((file) => file.endsWith('.js'));
-  const asked = files.flatMap((file) => [...source(`gateway/page/${file}`).matchAll(/\bask(?:Once)?\('(\w+)'/g)].map(([, service]) => service));
+  const files = readdirSync(new URL('web-app/page', CRATES), { recursive: true }).filter((file) => file.endsWith('.js'));
+  const asked = files.flatMap((file) => [...source(`web-app/page/${file}`).matchAll(/\bask(?:Once)?\('(\w+)'/g)].map(([, service]) => service));
   const reads = servicesOf('query').filter((service) => asked.includes(service));
   assert.ok(reads.length > READS.size / 2);
   assert.deepEqual(reads.filter((service) => deliveryOf(service) !== 'patient'), []);

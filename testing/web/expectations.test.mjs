@@ -1,7 +1,7 @@
 /** What the page's requests say about what the user saw. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { withChanges } from '../../crates/gateway/page/logic/pending.js';
+import { withChanges } from '../../crates/web-app/page/logic/pending.js';
 import { Session } from './session.mjs';
 import { Shelf } from './stand-ins.mjs';
 

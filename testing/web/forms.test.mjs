@@ -1,8 +1,8 @@
 /** The modals and Home tabs of bots. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { fieldsOf } from '../../crates/gateway/page/logic/blocks/layout.js';
-import en from '../../crates/gateway/page/texts/en.js';
+import { fieldsOf } from '../../crates/web-app/page/logic/blocks/layout.js';
+import en from '../../crates/web-app/page/texts/en.js';
 import { Session } from './session.mjs';
 import { Shelf } from './stand-ins.mjs';
 

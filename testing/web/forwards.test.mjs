@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { copyTexts, limitOf, literalName } from '../../crates/gateway/page/logic/copies.js';
-import { forwardText, referencesOf } from '../../crates/gateway/page/logic/forwards.js';
+import { copyTexts, limitOf, literalName } from '../../crates/web-app/page/logic/copies.js';
+import { forwardText, referencesOf } from '../../crates/web-app/page/logic/forwards.js';
 import { Session } from './session.mjs';
 
 const addressOf = (link) => `https://chat.example/#/m/${link}`;

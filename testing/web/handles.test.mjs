@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Notifier } from '../../crates/gateway/page/logic/notifier.js';
-import { isMention } from '../../crates/gateway/page/logic/progress.js';
+import { Notifier } from '../../crates/web-app/page/logic/notifier.js';
+import { isMention } from '../../crates/web-app/page/logic/progress.js';
 import { Session } from './session.mjs';
 import { Shelf } from './stand-ins.mjs';
 

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { setImmediate as turn } from 'node:timers/promises';
-import { Health } from '../../crates/gateway/page/logic/health.js';
-import texts from '../../crates/gateway/page/texts/health/en.js';
+import { Health } from '../../crates/web-app/page/logic/health.js';
+import texts from '../../crates/web-app/page/texts/health/en.js';
 import { Clock } from './stand-ins.mjs';
 
 const MISSING = { kind: 'missing', servidor: 'servidor-3' };

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { colourOf, initialsOf } from '../../crates/gateway/page/logic/initials.js';
-import { groupCalls } from '../../crates/gateway/page/logic/items.js';
+import { colourOf, initialsOf } from '../../crates/web-app/page/logic/initials.js';
+import { groupCalls } from '../../crates/web-app/page/logic/items.js';
 
 /** @param {number} index @param {string} id @param {{call?: string, reply_to?: number, day?: number}} [keys] */
 function line(index, id, { call = 'private', reply_to, day = 1 } = {}) {

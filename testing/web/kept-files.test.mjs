@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { File } from 'node:buffer';
 import { test } from 'node:test';
-import { addToDraft, isFresh, shareOf } from '../../crates/gateway/page/logic/files/share.js';
-import { PART } from '../../crates/gateway/page/logic/files/transfer.js';
+import { addToDraft, isFresh, shareOf } from '../../crates/web-app/page/logic/files/share.js';
+import { PART } from '../../crates/web-app/page/logic/files/transfer.js';
 import { Shelf } from './stand-ins.mjs';
 import { fileOf, ID, open, refused, ROOM, stored } from './uploading.mjs';
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { shortcutOf } from '../../crates/gateway/page/logic/keys.js';
+import { shortcutOf } from '../../crates/web-app/page/logic/keys.js';
 
 test('shortcuts work on a Mac and in other alphabets, and take no key that types', () => {
   const shifted = (key, modifiers, isMac, isTyping) => shortcutOf({ key, code: 'KeyA', shiftKey: true, ...modifiers }, isMac, isTyping);

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { Keywords } from '../../crates/gateway/page/logic/keywords.js';
-import { Notifier } from '../../crates/gateway/page/logic/notifier.js';
-import { Progress } from '../../crates/gateway/page/logic/progress.js';
+import { Keywords } from '../../crates/web-app/page/logic/keywords.js';
+import { Notifier } from '../../crates/web-app/page/logic/notifier.js';
+import { Progress } from '../../crates/web-app/page/logic/progress.js';
 import { Session } from './session.mjs';
 
 /** @param {object} preferences @returns {Promise<Session>} */

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { memberCountOf } from '../../crates/gateway/page/logic/members.js';
+import { memberCountOf } from '../../crates/web-app/page/logic/members.js';
 import { Session } from './session.mjs';
 import { Shelf } from './stand-ins.mjs';
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { beforeEach, test } from 'node:test';
-import { Connection } from '../../crates/gateway/page/logic/connection.js';
-import { Drawer } from '../../crates/gateway/page/logic/drawer.js';
+import { Connection } from '../../crates/web-app/page/logic/connection.js';
+import { Drawer } from '../../crates/web-app/page/logic/drawer.js';
 import { Clock, Shelf } from './stand-ins.mjs';
 
 let clock, network, connection;

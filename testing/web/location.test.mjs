@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { deflateSync } from 'node:zlib';
-import { withoutLocation } from '../../crates/gateway/page/logic/files/location.js';
+import { withoutLocation } from '../../crates/web-app/page/logic/files/location.js';
 import { box, bytes, chunk, exif, exifSegment, heif, jpeg, motion, png, riff, SECONDS, segment, webp, xmp, xmpSegment } from './photos.mjs';
 
 const PLACE = { gps: 'place' };

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Notifier } from '../../crates/gateway/page/logic/notifier.js';
+import { Notifier } from '../../crates/web-app/page/logic/notifier.js';
 import { Session } from './session.mjs';
 
 test('only the first part of a long answer notifies', async () => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { addressesIn } from '../../crates/gateway/page/logic/mail/addresses.js';
+import { addressesIn } from '../../crates/web-app/page/logic/mail/addresses.js';
 import { randomTexts } from './random-texts.mjs';
 import { Session } from './session.mjs';
 import { Shelf } from './stand-ins.mjs';

@@ -1,7 +1,7 @@
 /** Compares the formatting that a field shows with the gateway's tree of the same text, and with the field's caret. */
 import assert from 'node:assert/strict';
-import { styledLines } from '../../crates/gateway/page/logic/markup/styled-lines.js';
-import { tidy } from '../../crates/gateway/page/logic/outgoing.js';
+import { styledLines } from '../../crates/web-app/page/logic/markup/styled-lines.js';
+import { tidy } from '../../crates/web-app/page/logic/outgoing.js';
 import { randomTexts } from './random-texts.mjs';
 
 export const NAMES = ['qa', 'qa qu'];

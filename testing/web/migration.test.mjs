@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Drawer } from '../../crates/gateway/page/logic/drawer.js';
-import { migrate } from '../../crates/gateway/page/logic/migration.js';
+import { Drawer } from '../../crates/web-app/page/logic/drawer.js';
+import { migrate } from '../../crates/web-app/page/logic/migration.js';
 import { storedBrowser, USER } from './stored-browser.mjs';
 
 /** @param {import('./stand-ins.mjs').Shelf} shelf @returns {string[]} the keys that a migration writes */

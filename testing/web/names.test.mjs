@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { test } from 'node:test';
-import { isLoopback, shellWord } from '../../crates/gateway/page/logic/addresses.js';
-import { channelIn, isolate, labelsOf, personIn } from '../../crates/gateway/page/logic/names.js';
+import { isLoopback, shellWord } from '../../crates/web-app/page/logic/addresses.js';
+import { channelIn, isolate, labelsOf, personIn } from '../../crates/web-app/page/logic/names.js';
 
 /** @param {number} seed @param {string[]} parts @returns {() => string} makes random texts of up to six parts */
 function textsOf(seed, parts) {

@@ -1,8 +1,8 @@
 /** When an open page notifies, and when it closes notifications. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Notifier } from '../../crates/gateway/page/logic/notifier.js';
-import { secondsUntilMorning } from '../../crates/gateway/page/logic/preferences.js';
+import { Notifier } from '../../crates/web-app/page/logic/notifier.js';
+import { secondsUntilMorning } from '../../crates/web-app/page/logic/preferences.js';
 import { counted, posted } from './events.mjs';
 import { Session } from './session.mjs';
 

@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { createRequire } from 'node:module';
 import { setTimeout as pause } from 'node:timers/promises';
-import en from '../../crates/gateway/page/texts/en.js';
-import pt from '../../crates/gateway/page/texts/pt-BR.js';
+import en from '../../crates/web-app/page/texts/en.js';
+import pt from '../../crates/web-app/page/texts/pt-BR.js';
 
 const { PACKAGES, CHROMIUM } = process.env;
 export const require = createRequire(`${PACKAGES}/node_modules/`);

@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { ACTIVITY, CLUSTER } from '../../crates/gateway/page/route.js';
+import { ACTIVITY, CLUSTER } from '../../crates/web-app/page/route.js';
 import * as chat from './chat.mjs';
 import { revive, stageFailover } from './outages.mjs';
 import { enter, go, join, request, settled } from './people.mjs';

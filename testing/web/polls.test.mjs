@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { optionsIn, readPollCommand } from '../../crates/gateway/page/logic/polls/command.js';
-import { changesQuestion, changesVotes, NUMBERS, pollOf, pollText, repeatedIn, votersOf, withEarlierNumbers, withoutVotes } from '../../crates/gateway/page/logic/polls/poll.js';
-import { withReaction } from '../../crates/gateway/page/logic/reactions.js';
+import { optionsIn, readPollCommand } from '../../crates/web-app/page/logic/polls/command.js';
+import { changesQuestion, changesVotes, NUMBERS, pollOf, pollText, repeatedIn, votersOf, withEarlierNumbers, withoutVotes } from '../../crates/web-app/page/logic/polls/poll.js';
+import { withReaction } from '../../crates/web-app/page/logic/reactions.js';
 import { randomTexts } from './random-texts.mjs';
 
 const text = pollText('Lunch?', ['Pizza', 'Sushi']);

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { firstLinkIn, hostOf, isComplete } from '../../crates/gateway/page/logic/previews/links.js';
+import { firstLinkIn, hostOf, isComplete } from '../../crates/web-app/page/logic/previews/links.js';
 
 test('a typed link is complete only after a space, and a pasted one at once', () => {
   const whole = 'see `http://code.example` https://example.com.br/a ';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { groupsOf, mostUsed, toggleReaction, withReaction, withTone } from '../../crates/gateway/page/logic/reactions.js';
+import { groupsOf, mostUsed, toggleReaction, withReaction, withTone } from '../../crates/web-app/page/logic/reactions.js';
 
 const entry = {
   index: 7, reactions: { '👍': ['ana', 'bia'], '👍🏽': ['ana'], '🎉': ['ana'] },

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Store } from '../../crates/gateway/page/logic/store.js';
+import { Store } from '../../crates/web-app/page/logic/store.js';
 
 test('a channel that was refused is fetched again once its user is back, though the page never heard them leave', async () => {
   for (const event of [{ event: 'joined' }, { event: 'happened', service: 'invite', user: 'ana', index: 5 }]) {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setImmediate as turn } from 'node:timers/promises';
-import { Recording, RESERVE } from '../../crates/gateway/page/logic/files/recording.js';
+import { Recording, RESERVE } from '../../crates/web-app/page/logic/files/recording.js';
 
 /** Records in a browser that claims MP4 and WebM. `deliver` returns the bytes of one, or nothing if its encoder fails. */
 function record(deliver) {

@@ -1,10 +1,10 @@
 /** Today's page opens what the page of release 2a59ace stored in Chromium. `testing/releases/2a59ace/README.md` describes it. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { UnfinishedEdits } from '../../crates/gateway/page/logic/edits.js';
-import { draftOf } from '../../crates/gateway/page/logic/files/held.js';
-import { mostUsed, toggleReaction } from '../../crates/gateway/page/logic/reactions.js';
-import { titleOf } from '../../crates/gateway/page/logic/store.js';
+import { UnfinishedEdits } from '../../crates/web-app/page/logic/edits.js';
+import { draftOf } from '../../crates/web-app/page/logic/files/held.js';
+import { mostUsed, toggleReaction } from '../../crates/web-app/page/logic/reactions.js';
+import { titleOf } from '../../crates/web-app/page/logic/store.js';
 import { Session } from './session.mjs';
 import { installBrowser, storedBrowser, USER } from './stored-browser.mjs';
 
@@ -65,6 +65,6 @@ test('the sidebar, the level of notifications and the emoji of 2a59ace are kept'
 
 test('the theme of 2a59ace is kept', async () => {
   installBrowser(storage());
-  const { settings } = await import('../../crates/gateway/page/settings.js');
+  const { settings } = await import('../../crates/web-app/page/settings.js');
   assert.equal(settings.theme, 'dark');
 });

@@ -1,7 +1,7 @@
 /** Which tab makes the page's sound, and how often. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Ringer } from '../../crates/gateway/page/logic/ringer.js';
+import { Ringer } from '../../crates/web-app/page/logic/ringer.js';
 import { Clock } from './stand-ins.mjs';
 
 /** Tabs that share a storage. `sounds` has the name of the tab of each sound. */

@@ -1,8 +1,8 @@
 /** Where the back key leads, in a browser that only has a history. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Router } from '../../crates/gateway/page/logic/router.js';
-import { isTab, placeOfAddress } from '../../crates/gateway/page/route.js';
+import { Router } from '../../crates/web-app/page/logic/router.js';
+import { isTab, placeOfAddress } from '../../crates/web-app/page/route.js';
 
 /** A tab that was opened at an address of the page. As in a browser, a step through its history takes effect later. */
 class Tab {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { momentsAt, presetsAt } from '../../crates/gateway/page/logic/scheduled/times.js';
+import { momentsAt, presetsAt } from '../../crates/web-app/page/logic/scheduled/times.js';
 import { Session } from './session.mjs';
 import { Shelf } from './stand-ins.mjs';
 

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { commandIn } from '../../crates/gateway/page/logic/commands.js';
-import { nameFilter } from '../../crates/gateway/page/logic/filters.js';
-import { excerptOf, splitAtMatches } from '../../crates/gateway/page/logic/highlights.js';
+import { commandIn } from '../../crates/web-app/page/logic/commands.js';
+import { nameFilter } from '../../crates/web-app/page/logic/filters.js';
+import { excerptOf, splitAtMatches } from '../../crates/web-app/page/logic/highlights.js';
 import { happened } from './events.mjs';
 import { Session } from './session.mjs';
 import { Clock, Shelf } from './stand-ins.mjs';

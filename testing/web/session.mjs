@@ -1,7 +1,7 @@
 /** A logged-in page without a browser, whose gateway answers when the test says so. */
 import assert from 'node:assert/strict';
 import { setImmediate as settle } from 'node:timers/promises';
-import { Client } from '../../crates/gateway/page/logic/client.js';
+import { Client } from '../../crates/web-app/page/logic/client.js';
 import { Clock, Gateway, Shelf } from './stand-ins.mjs';
 
 export class Session {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { addressForOthers, isRefusedName, reachableLink } from '../../crates/gateway/page/logic/addresses.js';
+import { addressForOthers, isRefusedName, reachableLink } from '../../crates/web-app/page/logic/addresses.js';
 
 test('the address for others keeps what was not typed, and is never one that only this computer can open', () => {
   const typed = (text) => addressForOthers(text, 'http://127.0.0.1:8080/chat/');

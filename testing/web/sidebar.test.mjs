@@ -1,7 +1,7 @@
 /** What the sidebar lists, and what ends by the clock while somebody is away. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { neighbour, sectionsOf, visibleRows } from '../../crates/gateway/page/logic/sections.js';
+import { neighbour, sectionsOf, visibleRows } from '../../crates/web-app/page/logic/sections.js';
 import { counted } from './events.mjs';
 import { Session } from './session.mjs';
 

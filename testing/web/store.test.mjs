@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Store } from '../../crates/gateway/page/logic/store.js';
+import { Store } from '../../crates/web-app/page/logic/store.js';
 import { counted, posted } from './events.mjs';
 
 const said = (index, text, keys) => posted({ index, from: 'Caio', channel: 'geral', text, timestamp: '2026-12-21T10:00:00Z', ...keys });

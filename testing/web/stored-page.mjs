@@ -1,12 +1,12 @@
 /** Today's page and worker open what a release stored in Chromium. From f5c4fc9 on, each release has stored the same story. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Client } from '../../crates/gateway/page/logic/client.js';
-import { UnfinishedEdits } from '../../crates/gateway/page/logic/edits.js';
-import { draftOf } from '../../crates/gateway/page/logic/files/held.js';
-import { isFresh, SHARE } from '../../crates/gateway/page/logic/files/share.js';
-import { mostUsed } from '../../crates/gateway/page/logic/reactions.js';
-import { titleOf } from '../../crates/gateway/page/logic/store.js';
+import { Client } from '../../crates/web-app/page/logic/client.js';
+import { UnfinishedEdits } from '../../crates/web-app/page/logic/edits.js';
+import { draftOf } from '../../crates/web-app/page/logic/files/held.js';
+import { isFresh, SHARE } from '../../crates/web-app/page/logic/files/share.js';
+import { mostUsed } from '../../crates/web-app/page/logic/reactions.js';
+import { titleOf } from '../../crates/web-app/page/logic/store.js';
 import { Session } from './session.mjs';
 import { Clock, Gateway } from './stand-ins.mjs';
 import { cachesOf, indexedDbOf, installBrowser, storedBrowser, USER } from './stored-browser.mjs';
@@ -23,9 +23,9 @@ export async function testStoredPage(release, waiting) {
   const NOW = browser.time + 10 * 60_000;
 
   installBrowser(storage(), indexedDbOf(browser.indexedDB));
-  const { deviceOf, loadCopy } = await import('../../crates/gateway/page/device-copy.js');
-  const { fileToolsOf, shares } = await import('../../crates/gateway/page/kept-files.js');
-  const { settings } = await import('../../crates/gateway/page/settings.js');
+  const { deviceOf, loadCopy } = await import('../../crates/web-app/page/device-copy.js');
+  const { fileToolsOf, shares } = await import('../../crates/web-app/page/kept-files.js');
+  const { settings } = await import('../../crates/web-app/page/settings.js');
 
   /** Opens the page with a connection. @param {object} [fileTools] */
   async function open(fileTools) {

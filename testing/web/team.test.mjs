@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { CustomEmoji } from '../../crates/gateway/page/logic/custom-emoji.js';
-import { ofHappening } from '../../crates/gateway/page/logic/entry.js';
-import { rowsOf, rowStarts } from '../../crates/gateway/page/logic/rows.js';
-import { splitStatus } from '../../crates/gateway/page/logic/status.js';
-import { titleOf } from '../../crates/gateway/page/logic/store.js';
-import en from '../../crates/gateway/page/texts/en.js';
+import { CustomEmoji } from '../../crates/web-app/page/logic/custom-emoji.js';
+import { ofHappening } from '../../crates/web-app/page/logic/entry.js';
+import { rowsOf, rowStarts } from '../../crates/web-app/page/logic/rows.js';
+import { splitStatus } from '../../crates/web-app/page/logic/status.js';
+import { titleOf } from '../../crates/web-app/page/logic/store.js';
+import en from '../../crates/web-app/page/texts/en.js';
 import { counted, posted } from './events.mjs';
 import { Session } from './session.mjs';
 

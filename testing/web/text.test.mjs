@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { catalogOf, findEmoji, inTone } from '../../crates/gateway/page/logic/emoji.js';
-import { rowsOf } from '../../crates/gateway/page/logic/rows.js';
-import { nearly, search, searchLoosely } from '../../crates/gateway/page/logic/text.js';
+import { catalogOf, findEmoji, inTone } from '../../crates/web-app/page/logic/emoji.js';
+import { rowsOf } from '../../crates/web-app/page/logic/rows.js';
+import { nearly, search, searchLoosely } from '../../crates/web-app/page/logic/text.js';
 
 test('search ignores accents, and prefers beginnings', () => {
   const names = ['Maria João', 'Angela', 'joão', 'anjo'];

@@ -1,11 +1,11 @@
 /** Tokens in texts and commands, and the marks of bots. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { isSecret } from '../../crates/gateway/page/logic/commands.js';
-import { People } from '../../crates/gateway/page/logic/people.js';
-import { awaitedIn } from '../../crates/gateway/page/logic/pending.js';
-import { rowsOf } from '../../crates/gateway/page/logic/rows.js';
-import { addressOfHook, addressOfMcp, curlForToken, slackVariables } from '../../crates/gateway/page/logic/tokens.js';
+import { isSecret } from '../../crates/web-app/page/logic/commands.js';
+import { People } from '../../crates/web-app/page/logic/people.js';
+import { awaitedIn } from '../../crates/web-app/page/logic/pending.js';
+import { rowsOf } from '../../crates/web-app/page/logic/rows.js';
+import { addressOfHook, addressOfMcp, curlForToken, slackVariables } from '../../crates/web-app/page/logic/tokens.js';
 
 const DIGITS = '0123456789'.repeat(3) + 'abcdef0123';
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { isTable, plainText, splitAtAddresses, withDisplayNames } from '../../crates/gateway/page/logic/tree.js';
+import { isTable, plainText, splitAtAddresses, withDisplayNames } from '../../crates/web-app/page/logic/tree.js';
 
 const CALLED = [{ user: 'bs', display_name: 'Bia Souza' }, { user: 'tb', display_name: 'Tom Baker' }, { user: 'tj', display_name: 'Tom Jones' }, { user: 'eva' }];
 const mention = (user) => ({ type: 'mention', user });

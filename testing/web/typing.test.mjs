@@ -1,9 +1,9 @@
 /** Lists that continue, and the formatting that a field shows. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { breakLine, nestItem, withoutEmptyItem } from '../../crates/gateway/page/logic/lists.js';
-import { styledLines } from '../../crates/gateway/page/logic/markup/styled-lines.js';
-import { mentionableNames } from '../../crates/gateway/page/logic/mentions.js';
+import { breakLine, nestItem, withoutEmptyItem } from '../../crates/web-app/page/logic/lists.js';
+import { styledLines } from '../../crates/web-app/page/logic/markup/styled-lines.js';
+import { mentionableNames } from '../../crates/web-app/page/logic/mentions.js';
 import { randomTexts } from './random-texts.mjs';
 
 /** Each case is a text with a bar for its cursor, and what it becomes, if anything. @param {Function} change @param {string[][]} cases */

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { UnreadList } from '../../crates/gateway/page/logic/unread-list.js';
+import { UnreadList } from '../../crates/web-app/page/logic/unread-list.js';
 import { Session } from './session.mjs';
 
 const range = (first, last) => Array.from({ length: last - first + 1 }, (_, n) => first + n);

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { titleOf } from '../../crates/gateway/page/logic/store.js';
+import { titleOf } from '../../crates/web-app/page/logic/store.js';
 import { counted, happened, posted } from './events.mjs';
 import { Session } from './session.mjs';
 import { Shelf } from './stand-ins.mjs';

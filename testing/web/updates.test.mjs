@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setImmediate as settle } from 'node:timers/promises';
-import { Drawer } from '../../crates/gateway/page/logic/drawer.js';
-import { Reloader } from '../../crates/gateway/page/logic/reloader.js';
+import { Drawer } from '../../crates/web-app/page/logic/drawer.js';
+import { Reloader } from '../../crates/web-app/page/logic/reloader.js';
 import { counted, posted } from './events.mjs';
 import { Session } from './session.mjs';
 import { Clock, Shelf, lookAt } from './stand-ins.mjs';

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { boxOf, fittingName, inlineId, sizeText, summaryOf } from '../../crates/gateway/page/logic/files/display.js';
-import { PART } from '../../crates/gateway/page/logic/files/transfer.js';
-import { awaitedIn, unsentElsewhere } from '../../crates/gateway/page/logic/pending.js';
-import { rowsOf } from '../../crates/gateway/page/logic/rows.js';
+import { boxOf, fittingName, inlineId, sizeText, summaryOf } from '../../crates/web-app/page/logic/files/display.js';
+import { PART } from '../../crates/web-app/page/logic/files/transfer.js';
+import { awaitedIn, unsentElsewhere } from '../../crates/web-app/page/logic/pending.js';
+import { rowsOf } from '../../crates/web-app/page/logic/rows.js';
 import { happened, posted } from './events.mjs';
 import { Shelf } from './stand-ins.mjs';
 import { fileOf, ID, open, refused, ROOM, stored } from './uploading.mjs';

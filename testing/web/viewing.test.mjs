@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { boxOf } from '../../crates/gateway/page/logic/files/display.js';
-import { decodeText, excerptOf, linesIn, mayBeText } from '../../crates/gateway/page/logic/files/text.js';
-import { chooseLocale, withoutDayPeriod } from '../../crates/gateway/page/logic/language.js';
+import { boxOf } from '../../crates/web-app/page/logic/files/display.js';
+import { decodeText, excerptOf, linesIn, mayBeText } from '../../crates/web-app/page/logic/files/text.js';
+import { chooseLocale, withoutDayPeriod } from '../../crates/web-app/page/logic/language.js';
 import { noise } from './attaching.mjs';
 import { bytes } from './photos.mjs';
 

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { createContext, runInContext } from 'node:vm';
 
-const ENTRY = new URL('../../crates/gateway/page/worker.js', import.meta.url);
+const ENTRY = new URL('../../crates/web-app/page/worker.js', import.meta.url);
 
 /** Starts the worker anew. `import` would run each of its modules only once. @param {object} globals stand-ins for the browser's */
 export function runWorker(globals) {

@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { runWorker } from './worker-script.mjs';
 
-const PAGE = new URL('../../crates/gateway/page/', import.meta.url);
+const PAGE = new URL('../../crates/web-app/page/', import.meta.url);
 const ROOT = 'https://chat.example/';
 
 /** A gateway at which `user` is logged in. Its first connections break, and then its first writes fail. */

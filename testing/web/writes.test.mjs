@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { awaitedIn, withChanges } from '../../crates/gateway/page/logic/pending.js';
+import { awaitedIn, withChanges } from '../../crates/web-app/page/logic/pending.js';
 import { happened, posted } from './events.mjs';
 import { Session } from './session.mjs';
 

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { splitAtChannels } from '../../crates/gateway/page/logic/channels.js';
-import { addressees, commandIn, correct, emote } from '../../crates/gateway/page/logic/commands.js';
-import { begunIn, complete, endsInDoubtfulEmoji } from '../../crates/gateway/page/logic/completion.js';
-import { codeIn, readInvitation } from '../../crates/gateway/page/logic/invitation.js';
-import { callToAll, endsInBlock, flawOf, tidy, withoutControls } from '../../crates/gateway/page/logic/outgoing.js';
-import { withDisplayNames } from '../../crates/gateway/page/logic/tree.js';
+import { splitAtChannels } from '../../crates/web-app/page/logic/channels.js';
+import { addressees, commandIn, correct, emote } from '../../crates/web-app/page/logic/commands.js';
+import { begunIn, complete, endsInDoubtfulEmoji } from '../../crates/web-app/page/logic/completion.js';
+import { codeIn, readInvitation } from '../../crates/web-app/page/logic/invitation.js';
+import { callToAll, endsInBlock, flawOf, tidy, withoutControls } from '../../crates/web-app/page/logic/outgoing.js';
+import { withDisplayNames } from '../../crates/web-app/page/logic/tree.js';
 
 const FENCE = '```';
 

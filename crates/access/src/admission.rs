@@ -1,15 +1,16 @@
 //! How far a sender is let in, by its key, the flags of the services and the chat's own rules.
 
-use papo_core::chat::operation::SetAdmission;
-use papo_core::chat::query::Query;
-use papo_core::chat::{
-    ChatState, ConversationId, ConversationName, ConversationTopic, Operation, Refusal, RegistrationRule,
+use papo_chat::ChatState;
+use papo_protocol::log::NameKind;
+use papo_protocol::operation::SetAdmission;
+use papo_protocol::query::Query;
+use papo_protocol::wire::envelope::Trust;
+use papo_protocol::wire::names;
+use papo_protocol::wire::reply::{Failure, Reason};
+use papo_protocol::wire::request::{Access, Body, Registration, Sender};
+use papo_protocol::{
+    ConversationId, ConversationName, ConversationTopic, Operation, Refusal, RegistrationRule,
 };
-use papo_core::log::NameKind;
-use papo_wire::envelope::Trust;
-use papo_wire::names;
-use papo_wire::reply::{Failure, Reason};
-use papo_wire::request::{Access, Body, Registration, Sender};
 
 use crate::Received;
 

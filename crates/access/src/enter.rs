@@ -8,12 +8,13 @@
 //! An invitation lets a new user register, or an existing user set a new password. A retry finds that the invitation is
 //! used and the password is set, and continues like any login.
 
-use papo_core::chat::operation::{Field, KeepInvitedEmail};
-use papo_core::chat::{ChatState, InvitationGrant, Operation, Password, PasswordHash, Refusal};
-use papo_core::clock::WallTime;
-use papo_core::log::{Name, NameKind};
-use papo_wire::reply::Reason;
-use papo_wire::request::{Body, Registration};
+use papo_chat::{ChatState, Password, invited_email_to_keep};
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::{Name, NameKind};
+use papo_protocol::operation::Field;
+use papo_protocol::wire::reply::Reason;
+use papo_protocol::wire::request::{Body, Registration};
+use papo_protocol::{InvitationGrant, Operation, PasswordHash, Refusal};
 
 use crate::{Moment, PreliminaryWrite, Received, Step};
 
@@ -113,7 +114,7 @@ impl Received {
     /// The last steps of a login whose password is right.
     fn let_in(&self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
         let author = chat.id_of(NameKind::User, &self.author());
-        let next = match author.and_then(|user| KeepInvitedEmail::after_login(chat, user)) {
+        let next = match author.and_then(|user| invited_email_to_keep(chat, user)) {
             Some(keep) => {
                 // All attempts share one entry.
                 let subject = "invited address".to_owned().into();

@@ -1,12 +1,16 @@
 //! The requests that decide who somebody is, or whose effect depends on that. The core says what must be written first.
 
-use papo_core::chat::operation::{
-    Ban, ConnectLogin, Deactivate, DeleteAccount, DirectoryStatus, KeepTraces, Reinstate, SetEmail,
+use papo_chat::{
+    ChatState, address_gives_away, is_repeated_status, limits_to_carry_over, missed_deactivation,
+    traces_before_deleting, traces_before_erasing_address,
 };
-use papo_core::chat::{ChatState, Operation, Refusal};
-use papo_core::log::{Index, NameKind, NameRef, Text};
-use papo_wire::reply::Reason;
-use papo_wire::request::Body;
+use papo_protocol::log::{Index, NameKind, NameRef, Text};
+use papo_protocol::operation::{
+    Ban, ConnectLogin, Deactivate, DeleteAccount, DirectoryStatus, Reinstate, SetEmail,
+};
+use papo_protocol::wire::reply::Reason;
+use papo_protocol::wire::request::Body;
+use papo_protocol::{Operation, Refusal};
 
 use crate::{Moment, PreliminaryWrite, Received, Step};
 
@@ -55,7 +59,7 @@ impl Received {
             Operation::Ban(Ban { user, .. }) if !user.name().is_some_and(|name| chat.is_admin(name)) => {
                 twin(user)
             }
-            Operation::SetDirectoryStatus(status) if status.is_repeated(chat, author)? => {
+            Operation::SetDirectoryStatus(status) if is_repeated_status(status, chat, author)? => {
                 return Ok(Step::Answer(self.done(chat, at)));
             }
             Operation::SetDirectoryStatus(status) if status.state != DirectoryStatus::Active => {
@@ -63,9 +67,9 @@ impl Received {
             }
             Operation::SetEmail(change) => self.before_address(chat, change)?,
             Operation::DeleteAccount(DeleteAccount { user }) if self.whose(chat, user.as_ref()) == author => {
-                author.and_then(|user| KeepTraces::before_deleting(chat, user)).map(Operation::from)
+                author.and_then(|user| traces_before_deleting(chat, user)).map(Operation::from)
             }
-            Operation::SetTwin(twin) => twin.missed_deactivation(chat).map(Operation::from),
+            Operation::SetTwin(twin) => missed_deactivation(twin, chat).map(Operation::from),
             Operation::ConnectLogin(ConnectLogin { user, .. })
             | Operation::Reinstate(Reinstate { user, .. }) => {
                 self.require_right_to_connect(chat, user)?;
@@ -74,7 +78,7 @@ impl Received {
             Operation::KeepAccount(keep) => {
                 self.require_right_to_connect(chat, &keep.user)?;
                 self.require_right_to_invite(chat, id_of(chat, &keep.other))?;
-                keep.limits_to_carry_over(chat).map(Operation::from)
+                limits_to_carry_over(keep, chat).map(Operation::from)
             }
             // The others only need a state that is up to date.
             _ => None,
@@ -85,12 +89,12 @@ impl Received {
     fn before_address(&self, chat: &ChatState, change: &SetEmail) -> Result<Option<Operation>, Refusal> {
         let Some(user) = self.whose(chat, change.user.as_ref()) else { return Ok(None) };
         let is_own = Some(user) == self.authenticated_user;
-        if !is_own && change.gives_away(chat, user) {
+        if !is_own && address_gives_away(change, chat, user) {
             self.require_right_to_invite(chat, Some(user))?;
         }
         chat.require_unsuspended_address(user, change.email.as_ref().and_then(Text::as_str))?;
         let erases_own = is_own && change.email.is_none();
-        Ok(KeepTraces::before_erasing_address(chat, user).filter(|_| erases_own).map(Operation::from))
+        Ok(traces_before_erasing_address(chat, user).filter(|_| erases_own).map(Operation::from))
     }
 
     fn require_right_to_connect(&self, chat: &ChatState, user: &NameRef) -> Result<(), Refusal> {

@@ -3,12 +3,13 @@
 //! An importer reads the log, sends only what is missing, and says how far it has read. The chat must remember all imports
 //! after that. Importers of release 2ec15c8 do not say it, so their messages are looked up in the views.
 
-use papo_core::chat::views::{ALL, List, Order, Tables};
-use papo_core::chat::{ChatState, RestoreStep};
-use papo_core::clock::{Lamport, WallTime};
-use papo_core::log::{Index, RequestId};
-use papo_wire::reply::Reason;
-use papo_wire::request::Body;
+use papo_chat::ChatState;
+use papo_chat::views::{ALL, List, Order, Tables};
+use papo_protocol::RestoreStep;
+use papo_protocol::clock::{Lamport, WallTime};
+use papo_protocol::log::{Index, RequestId};
+use papo_protocol::wire::reply::Reason;
+use papo_protocol::wire::request::Body;
 
 use crate::{Received, Step};
 
@@ -75,7 +76,7 @@ impl Received {
 mod tests {
     use papo_fuzz::MemoryChat;
     use papo_fuzz::samples::{TIME, name, operation};
-    use papo_wire::request::Request;
+    use papo_protocol::wire::request::Request;
 
     use super::*;
 

@@ -1,11 +1,10 @@
 //! Who may invite whom, and how an invitation is made.
 
-use papo_core::chat::{
-    ChatState, INVITATION_LIFETIME, Invitation, InvitationGrant, Operation, Refusal, RegistrationRule,
-};
-use papo_core::log::{Index, Name, NameKind};
-use papo_wire::reply::{Answer, Reason};
-use papo_wire::request::{Body, Registration};
+use papo_chat::{ChatState, Invitation};
+use papo_protocol::log::{Index, Name, NameKind};
+use papo_protocol::wire::reply::{Answer, Reason};
+use papo_protocol::wire::request::{Body, Registration};
+use papo_protocol::{INVITATION_LIFETIME, InvitationGrant, Operation, Refusal, RegistrationRule};
 
 use crate::{Moment, PreliminaryWrite, Received, Step};
 

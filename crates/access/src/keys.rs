@@ -1,7 +1,7 @@
 //! Which requests need a key.
 
-use papo_core::chat::operation::Requester;
-use papo_wire::request::{Body, Sender};
+use papo_protocol::operation::Requester;
+use papo_protocol::wire::request::{Body, Sender};
 
 use crate::Received;
 

@@ -37,8 +37,8 @@ pub use serve::{Checked, Moment, Step};
 
 use std::ops::{Deref, DerefMut};
 
-use papo_core::log::Index;
-use papo_wire::request::Request;
+use papo_protocol::log::Index;
+use papo_protocol::wire::request::Request;
 
 /// A request that a servidor has received, and has not answered yet.
 #[derive(Debug)]

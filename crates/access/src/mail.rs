@@ -1,11 +1,13 @@
 //! The requests that concern e-mail.
 
-use papo_core::chat::operation::{KeepTraces, NoteMail};
-use papo_core::chat::query::Query;
-use papo_core::chat::{ChatState, Operation, Refusal};
-use papo_wire::names;
-use papo_wire::reply::Reason;
-use papo_wire::request::Body;
+use papo_chat::{
+    ChatState, choice_to_stop_mail, note_before_reading, reset_note, traces_before_erasing_address,
+};
+use papo_protocol::query::Query;
+use papo_protocol::wire::names;
+use papo_protocol::wire::reply::Reason;
+use papo_protocol::wire::request::Body;
+use papo_protocol::{Operation, Refusal};
 
 use crate::{Moment, PreliminaryWrite, Received, Step};
 
@@ -46,7 +48,7 @@ impl Received {
     fn preliminary_write(&self, chat: &ChatState, at: &Moment, query: &Query) -> Option<Step> {
         if let Query::ForgotPassword(forgot) = query {
             let name = names::refer(forgot.account.trim()).ok();
-            let operation = forgot.note(chat, name.as_ref(), at.now)?.into();
+            let operation = reset_note(forgot, chat, name.as_ref(), at.now)?.into();
             // All attempts share one note, and so one mail.
             let subject = format!("{operation:?}").into();
             Some(Step::PreliminaryWrite(Box::new(PreliminaryWrite {
@@ -56,10 +58,10 @@ impl Received {
                 refusal: None,
             })))
         } else if let Query::StopMail(stop) = query {
-            let (user, choice) = stop.choice(chat)?;
+            let (user, choice) = choice_to_stop_mail(stop, chat)?;
             Some(PreliminaryWrite::step(chat, Some(user), choice.into(), None))
         } else if let Query::MarkRead(_) = query {
-            let note = NoteMail::before_reading(chat, self.authenticated_user?)?;
+            let note = note_before_reading(chat, self.authenticated_user?)?;
             Some(PreliminaryWrite::step(chat, None, note.into(), None))
         } else {
             None
@@ -73,7 +75,7 @@ impl Received {
         let Some(address) = chat.confirmed_address(user, code.reveal(), at.now)? else {
             return Ok(Step::Answer(self.done(chat, at)));
         };
-        if let Some(traces) = KeepTraces::before_erasing_address(chat, user) {
+        if let Some(traces) = traces_before_erasing_address(chat, user) {
             return Ok(PreliminaryWrite::step(chat, Some(user), traces.into(), None));
         }
         if let Body::Write(Operation::ConfirmEmail(confirm)) = &mut self.body {

@@ -3,7 +3,7 @@
 use std::io::Cursor;
 
 use infer::{audio, image, video};
-use papo_core::chat::Media;
+use papo_protocol::Media;
 
 type Matcher = fn(&[u8]) -> bool;
 

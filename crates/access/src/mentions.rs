@@ -2,11 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use papo_core::chat::operation::{Mentions, ScheduleFields, SendMessage, SendToChannel, Uncalled};
-use papo_core::chat::{ChatState, ConversationId, Operation, Record, Refusal};
-use papo_core::log::{Entry, Index, Name, NameKind, NameRef};
+use papo_chat::ChatState;
 use papo_markup::{Crowd, MAX_MENTIONS};
-use papo_wire::names;
+use papo_protocol::log::{Entry, Index, Name, NameKind, NameRef};
+use papo_protocol::operation::{Mentions, ScheduleFields, SendMessage, SendToChannel, Uncalled};
+use papo_protocol::wire::names;
+use papo_protocol::{ConversationId, Operation, Record, Refusal};
 
 /// The most mentions that an author is warned of. A pasted log may have hundreds.
 const MAX_UNCALLED: usize = 10;

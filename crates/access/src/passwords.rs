@@ -1,9 +1,10 @@
 //! Enforces the chat's rules for passwords.
 
-use papo_core::chat::{ChatState, Operation, Refusal, SessionKind, check_new_password};
-use papo_core::log::NameKind;
-use papo_wire::reply::Reason;
-use papo_wire::request::Body;
+use papo_chat::ChatState;
+use papo_protocol::log::NameKind;
+use papo_protocol::wire::reply::Reason;
+use papo_protocol::wire::request::Body;
+use papo_protocol::{Operation, Refusal, SessionKind, check_new_password};
 
 use crate::{Moment, Received, Step};
 

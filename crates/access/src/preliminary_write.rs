@@ -1,13 +1,13 @@
 //! Writes that a servidor makes for a request, before it goes on with that.
 
-use papo_core::chat::operation::AuditNote;
-use papo_core::chat::query::Query;
-use papo_core::chat::{AuditAction, ChatState, Operation, Refusal};
-use papo_core::log::{Index, RequestId, Salt};
-use papo_core::replica::WriteRequest;
-use papo_wire::Secret;
-use papo_wire::reply::Reason;
-use papo_wire::request::Body;
+use papo_chat::{ChatState, export_note};
+use papo_protocol::log::{Index, RequestId, Salt, WriteRequest};
+use papo_protocol::operation::AuditNote;
+use papo_protocol::query::Query;
+use papo_protocol::wire::Secret;
+use papo_protocol::wire::reply::Reason;
+use papo_protocol::wire::request::Body;
+use papo_protocol::{AuditAction, Operation, Refusal};
 
 use crate::{Moment, Received, Step};
 
@@ -61,7 +61,9 @@ impl Received {
     /// Returns the note that must be logged before an export in another format begins. Unlike a backup, that can wait.
     pub(crate) fn before_takeout(&mut self, chat: &ChatState, _: &Moment) -> Result<Option<Step>, Reason> {
         let Body::Read(Query::Takeout(takeout)) = &self.body else { return Ok(None) };
-        let Some(note) = takeout.note(chat).filter(|_| !self.has_had_prelude) else { return Ok(None) };
+        let Some(note) = export_note(takeout, chat).filter(|_| !self.has_had_prelude) else {
+            return Ok(None);
+        };
         // A read is not refused for reusing a request id, so an export with other limits needs a note of its own.
         let subject = format!("{note:?}").into();
         let preliminary = PreliminaryWrite { author: None, operation: note.into(), subject, refusal: None };

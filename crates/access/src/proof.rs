@@ -1,12 +1,13 @@
 //! Whether the author of a request must be proven, and the proof.
 
-use papo_core::chat::operation::Requester;
-use papo_core::chat::query::{Audience, Query};
-use papo_core::chat::{ChatState, SessionClaims};
-use papo_core::clock::WallTime;
-use papo_core::log::{Index, Name, NameKind};
-use papo_wire::reply::Reason;
-use papo_wire::request::{Body, Sender};
+use papo_chat::ChatState;
+use papo_protocol::SessionClaims;
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::{Index, Name, NameKind};
+use papo_protocol::operation::Requester;
+use papo_protocol::query::{Audience, Query};
+use papo_protocol::wire::reply::Reason;
+use papo_protocol::wire::request::{Body, Sender};
 
 use crate::Received;
 

@@ -1,11 +1,12 @@
 //! Builds the reply to a write.
 
-use papo_core::chat::operation::OperationReply;
-use papo_core::chat::{CHUNK_BYTES, ChatState, Operation, Outcome, Refusal};
-use papo_core::log::NameKind;
-use papo_core::replica::Answer as Verdict;
-use papo_wire::reply::{Answer, Reason};
-use papo_wire::request::Body;
+use papo_chat::ChatState;
+use papo_chat::replica::Answer as Verdict;
+use papo_protocol::log::NameKind;
+use papo_protocol::operation::OperationReply;
+use papo_protocol::wire::reply::{Answer, Reason};
+use papo_protocol::wire::request::Body;
+use papo_protocol::{CHUNK_BYTES, Operation, Outcome, Refusal};
 
 use crate::mentions::{uncalled, uncalled_if_sent};
 use crate::{Moment, Received};

@@ -1,9 +1,10 @@
 //! Recognises a write that the log has already, by its request id.
 
-use papo_core::chat::{ChatState, RequestKey};
-use papo_core::log::{Index, RequestId};
-use papo_core::replica::Answer as Verdict;
-use papo_wire::request::Body;
+use papo_chat::ChatState;
+use papo_chat::replica::Answer as Verdict;
+use papo_protocol::RequestKey;
+use papo_protocol::log::{Index, RequestId};
+use papo_protocol::wire::request::Body;
 
 use crate::Received;
 

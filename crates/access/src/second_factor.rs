@@ -1,11 +1,12 @@
 //! Which requests need a code of the second factor, and what a session may do while it lacks a required one.
 
-use papo_core::chat::operation::UseCode;
-use papo_core::chat::query::Query;
-use papo_core::chat::{ChatState, Operation, Refusal, SessionKind};
-use papo_core::log::{Index, NameKind, NameRef};
-use papo_wire::reply::Reason;
-use papo_wire::request::Body;
+use papo_chat::ChatState;
+use papo_protocol::log::{Index, NameKind, NameRef};
+use papo_protocol::operation::UseCode;
+use papo_protocol::query::Query;
+use papo_protocol::wire::reply::Reason;
+use papo_protocol::wire::request::Body;
+use papo_protocol::{Operation, Refusal, SessionKind};
 
 use crate::{Moment, PreliminaryWrite, Received, Step};
 

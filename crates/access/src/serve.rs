@@ -1,13 +1,14 @@
 //! The stages between the arrival of a request and its write or its answer.
 
-use papo_core::chat::query::{Audience, Query};
-use papo_core::chat::{ChatState, Operation, Password, Refusal};
-use papo_core::clock::WallTime;
-use papo_core::log::{Index, RequestId, Salt};
-use papo_core::replica::{ClientRequest, WriteRequest};
-use papo_wire::Secret;
-use papo_wire::reply::{Answer, Features, Reason};
-use papo_wire::request::{Body, Sender};
+use papo_chat::replica::ClientRequest;
+use papo_chat::{ChatState, Password};
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::{Index, RequestId, Salt, WriteRequest};
+use papo_protocol::query::{Audience, Query};
+use papo_protocol::wire::Secret;
+use papo_protocol::wire::reply::{Answer, Features, Reason};
+use papo_protocol::wire::request::{Body, Sender};
+use papo_protocol::{Operation, Refusal};
 
 use crate::{EarlierImport, IsOnline, PreliminaryWrite, Received};
 

@@ -2,12 +2,13 @@
 
 use std::time::Duration;
 
-use papo_core::chat::operation::OperationReply;
-use papo_core::chat::query::Query;
-use papo_core::chat::{ChatState, Operation, SessionClaims, SessionKind};
-use papo_core::log::{NameKind, RequestId};
-use papo_wire::reply::Reason;
-use papo_wire::request::Body;
+use papo_chat::{ChatState, is_repeated_logout};
+use papo_protocol::log::{NameKind, RequestId};
+use papo_protocol::operation::OperationReply;
+use papo_protocol::query::Query;
+use papo_protocol::wire::reply::Reason;
+use papo_protocol::wire::request::Body;
+use papo_protocol::{Operation, SessionClaims, SessionKind};
 
 use crate::{Moment, Received, Step};
 
@@ -28,7 +29,9 @@ impl Received {
             }
             Body::Write(Operation::Logout(logout)) => {
                 let attempt = self.session.as_ref().zip(self.request_id.clone());
-                attempt.is_some_and(|(session, id)| logout.is_repeated(chat, session, &RequestId::Client(id)))
+                attempt.is_some_and(|(session, id)| {
+                    is_repeated_logout(logout, chat, session, &RequestId::Client(id))
+                })
             }
             _ => false,
         };

@@ -1,9 +1,10 @@
 //! The requests that make and use a setup link.
 
-use papo_core::chat::query::Query;
-use papo_core::chat::{ChatState, Operation, Refusal};
-use papo_wire::reply::Reason;
-use papo_wire::request::Body;
+use papo_chat::ChatState;
+use papo_protocol::query::Query;
+use papo_protocol::wire::reply::Reason;
+use papo_protocol::wire::request::Body;
+use papo_protocol::{Operation, Refusal};
 
 use crate::{Moment, Received, Step};
 

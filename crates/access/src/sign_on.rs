@@ -1,8 +1,9 @@
 //! What a gateway reports from a provider of single sign-on. Its key stands for a session.
 
-use papo_core::chat::{ChatState, Operation, Refusal};
-use papo_wire::reply::Reason;
-use papo_wire::request::{Body, Registration};
+use papo_chat::{ChatState, provider_dismissal};
+use papo_protocol::wire::reply::Reason;
+use papo_protocol::wire::request::{Body, Registration};
+use papo_protocol::{Operation, Refusal};
 
 use crate::{Moment, PreliminaryWrite, Received, Step};
 
@@ -11,7 +12,7 @@ impl Received {
         Ok(Some(match &self.body {
             Body::Write(Operation::SingleSignOn(_)) => self.sign_on(chat, at)?,
             Body::Write(Operation::SsoClaims(_)) => self.weigh_claims(chat, at)?,
-            Body::Write(Operation::SsoDismiss(told)) => match told.dismissal(chat) {
+            Body::Write(Operation::SsoDismiss(told)) => match provider_dismissal(told, chat) {
                 Some((user, write)) => PreliminaryWrite::step(chat, Some(user), write, None),
                 None => Step::Answer(self.done(chat, at)),
             },

@@ -3,11 +3,12 @@
 //! A token is derived from its request and the session key. Only its hash is stored, yet a retry at another servidor must return the same
 //! token.
 
-use papo_core::chat::operation::OperationReply;
-use papo_core::chat::{ChatState, HOOK_PREFIX, Operation, Refusal, TOKEN_PREFIX, TokenDigest};
-use papo_core::log::{NameKind, RequestId, Salt};
-use papo_wire::reply::Reason;
-use papo_wire::request::{Body, Request};
+use papo_chat::ChatState;
+use papo_protocol::log::{NameKind, RequestId, Salt};
+use papo_protocol::operation::OperationReply;
+use papo_protocol::wire::reply::Reason;
+use papo_protocol::wire::request::{Body, Request};
+use papo_protocol::{HOOK_PREFIX, Operation, Refusal, TOKEN_PREFIX, TokenDigest};
 
 use crate::{Moment, Received, Step};
 

@@ -1,11 +1,11 @@
 //! Builds the write that the core orders, and checks it against the entry that it refers to.
 
-use papo_core::chat::operation::Rule;
-use papo_core::chat::{ChatState, Operation, Refusal};
-use papo_core::log::{Entry, Index, MessageExtras, Payload, RequestId, Salt};
-use papo_core::replica::WriteRequest;
-use papo_wire::reply::Reason;
-use papo_wire::request::{Body, Request};
+use papo_chat::ChatState;
+use papo_chat::operation::{Rule, WithRule};
+use papo_protocol::log::{Entry, Index, MessageExtras, Payload, RequestId, Salt, WriteRequest};
+use papo_protocol::wire::reply::Reason;
+use papo_protocol::wire::request::{Body, Request};
+use papo_protocol::{Operation, Refusal};
 
 use crate::{IsOnline, Moment, Received, Step, find_mentions};
 

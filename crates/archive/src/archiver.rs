@@ -20,9 +20,9 @@ mod upkeep;
 use std::io;
 use std::time::Duration;
 
-use papo_core::clock::WallTime;
-use papo_core::log::Index;
-use papo_wire::archive::LogPage;
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::Index;
+use papo_protocol::wire::archive::LogPage;
 
 use self::clock::Clock;
 use self::fetch::{Fetched, fetch};

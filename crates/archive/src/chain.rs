@@ -2,8 +2,8 @@
 
 use std::cmp::Reverse;
 
-use papo_core::chat::ForkStep;
-use papo_core::log::{Index, Payload};
+use papo_protocol::ForkStep;
+use papo_protocol::log::{Index, Payload};
 
 use crate::format::{Head, LastEntry, Piece, PieceRef, take_entry};
 use crate::objects::or_damage;

@@ -1,5 +1,5 @@
-use papo_core::clock::{WallTime, timestamp};
-use papo_core::log::Index;
+use papo_protocol::clock::{WallTime, timestamp};
+use papo_protocol::log::Index;
 
 /// An object that cannot be used.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]

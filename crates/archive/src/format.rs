@@ -6,10 +6,10 @@ use std::io::{Read, Write};
 use flate2::Compression;
 use flate2::read::GzDecoder;
 use flate2::write::GzEncoder;
-use papo_core::chat::{CLUSTER_VERSION, FileId, HistoryDigest};
-use papo_core::clock::WallTime;
-use papo_core::log::{ClusterId, Entry, Epoch, Index};
-use papo_wire::archive::decode_entry;
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::{ClusterId, Entry, Epoch, Index};
+use papo_protocol::wire::archive::decode_entry;
+use papo_protocol::{CLUSTER_VERSION, FileId, HistoryDigest};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
@@ -211,7 +211,7 @@ pub(crate) fn decode<T: DeserializeOwned>(content: &[u8]) -> Result<T, Error> {
 #[cfg(test)]
 mod tests {
     use papo_fuzz::{corrupted, corruptions};
-    use papo_wire::archive::{LogPage, LogRequest, encode_entry};
+    use papo_protocol::wire::archive::{LogPage, LogRequest, encode_entry};
     use proptest::prelude::*;
 
     use super::*;
@@ -235,7 +235,7 @@ mod tests {
         ) {
             let mut piece = Piece::default();
             entries.iter().for_each(|entry| encode_entry(entry, &mut piece.entries));
-            let page = LogPage { entries: papo_core::log::Blob(piece.entries.clone().into()), ..LogPage::default() };
+            let page = LogPage { entries: papo_protocol::log::Blob(piece.entries.clone().into()), ..LogPage::default() };
             prop_assert_eq!(&LogPage::decode(&page.encode()).unwrap(), &page);
             let mut rest = &decode::<Piece>(&encode(&piece)).unwrap().entries[..];
             for entry in &entries {

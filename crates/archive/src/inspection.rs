@@ -6,8 +6,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
 
-use papo_core::clock::WallTime;
-use papo_core::log::{ErasableData, Index};
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::{ErasableData, Index};
 
 use crate::archiver::FULL_PIECE;
 use crate::archiver::fetch::fetch;

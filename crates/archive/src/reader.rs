@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use papo_core::chat::{ChatState, HistoryDigest};
-use papo_core::log::{Entry, Index};
+use papo_chat::ChatState;
+use papo_protocol::HistoryDigest;
+use papo_protocol::log::{Entry, Index};
 
 use crate::chain::holders;
 use crate::format::{Head, LastEntry, PieceRef, take_entry};

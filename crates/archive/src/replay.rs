@@ -1,8 +1,8 @@
 //! Applies entries to find out what they erase, and when.
 
-use papo_core::chat::ChatState;
-use papo_core::clock::LARGE_STEP_NANOS;
-use papo_core::log::{Entry, ErasableData, Index};
+use papo_chat::ChatState;
+use papo_protocol::clock::LARGE_STEP_NANOS;
+use papo_protocol::log::{Entry, ErasableData, Index};
 
 pub(crate) struct Replay {
     pub(crate) chat: ChatState,

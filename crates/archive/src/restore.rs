@@ -8,10 +8,11 @@ mod uploads;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use papo_core::chat::consequences::Ruling;
-use papo_core::chat::{ApplyResult, ChatState, FileId, ForkStep, HistoryDigest, Operation, Outcome};
-use papo_core::clock::WallTime;
-use papo_core::log::{Blob, ClusterId, Entry, ErasableData, Index, Payload};
+use papo_chat::{ApplyResult, ChatState};
+use papo_protocol::clock::WallTime;
+use papo_protocol::consequences::Ruling;
+use papo_protocol::log::{Blob, ClusterId, Entry, ErasableData, Index, Payload};
+use papo_protocol::{FileId, ForkStep, HistoryDigest, Operation, Outcome};
 
 use self::disk::{Disk, failed};
 pub use self::downloads::Downloads;

@@ -14,10 +14,10 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use papo_core::clock::{Instant, Now};
+use papo_protocol::clock::{Instant, Now};
+use papo_protocol::wire::limits::{Limits, REFUSED_BYTES};
 use papo_service::{Clock, Failure, Health, Pulse, Shutdown, listen};
 use papo_transport::{Kind, Net, SendError, SocketId, SocketOptions};
-use papo_wire::limits::{Limits, REFUSED_BYTES};
 use tracing::{info, warn};
 
 use crate::dispatcher::{Action, Dispatcher, Unsent};

@@ -14,11 +14,8 @@ use std::collections::VecDeque;
 use std::time::Duration;
 
 use papo_protocol::Refusal;
-use papo_protocol::clock::WallTime;
-use papo_protocol::clock::{Instant, Now};
-use papo_protocol::log::ClusterId;
-use papo_protocol::log::WriteRequest;
-use papo_protocol::log::{Entry, Epoch, Index};
+use papo_protocol::clock::{Instant, Now, WallTime};
+use papo_protocol::log::{ClusterId, Entry, Epoch, Index, WriteRequest};
 use papo_protocol::voters::{ServerId, VoterHistory};
 use papo_replica::replica as generic;
 

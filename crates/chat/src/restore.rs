@@ -3,17 +3,16 @@
 //! A backup is restored by applying its operations again, in order. They were allowed when they happened, so their authors'
 //! rights are not checked a second time.
 
-use crate::handles::operations::free_handle::freeing_for_backup;
-use crate::logins::invitations::grant_for_backup;
-use crate::logins::operations::admission::is_admission_in_force;
 use papo_protocol::accounts::roles::OPERATOR;
 use papo_protocol::log::{Entry, NameKind, NameRef, Payload, Text};
 use papo_protocol::operation::{Field, Operation, Provision, SetDirectoryEntry};
 use papo_protocol::{Provenance, Record, Refusal, Reservation, RestoreStep};
-use serde::{Deserialize, Serialize};
 
 use super::operation::ApplyContext;
 use super::state::ChatState;
+use crate::handles::operations::free_handle::freeing_for_backup;
+use crate::logins::invitations::grant_for_backup;
+use crate::logins::operations::admission::is_admission_in_force;
 use crate::operation::WithRule;
 use crate::query::WithQueryRule;
 

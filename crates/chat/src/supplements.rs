@@ -4,11 +4,11 @@
 
 use std::collections::BTreeMap;
 
-use papo_protocol::query::PAGE_BYTES;
-use papo_protocol::wire::reply::{ExportPage, size_bound};
 use papo_protocol::accounts::roles::OPERATOR;
 use papo_protocol::log::{Entry, Index, NameKind, NameRef, Payload, RequestId};
 use papo_protocol::operation::{Ban, ConversationRef, Operation, PastAct, PastActFields, PastCalls};
+use papo_protocol::query::PAGE_BYTES;
+use papo_protocol::wire::reply::{ExportPage, size_bound};
 use papo_protocol::{Provenance, Record};
 
 use super::ChatState;
@@ -170,7 +170,13 @@ fn supplement(entry: &Entry, author: Index, operation: Operation) -> Entry {
 }
 
 /// The page of an export with these accepted entries. It is cut if it is too long for a reply.
-pub fn export_page(chat: &ChatState, entries: &[Entry], found: &Supplements, more: bool, upto: Index) -> ExportPage {
+pub fn export_page(
+    chat: &ChatState,
+    entries: &[Entry],
+    found: &Supplements,
+    more: bool,
+    upto: Index,
+) -> ExportPage {
     let mut page = ExportPage { more, upto, ..ExportPage::default() };
     let mut bytes = 0;
     for entry in entries {

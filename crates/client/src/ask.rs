@@ -1,13 +1,13 @@
 //! The requests that an application can make.
 
-use papo_core::chat::operation::{Login, Requester, SetPassword};
-use papo_core::chat::query::{About, Audience, Channels, Query, Users};
-use papo_core::chat::{ConversationName, Operation};
-use papo_core::log::NameKind;
-use papo_wire::check::{self, BadPart, Origin};
-use papo_wire::reply::{Failure, Reason};
-use papo_wire::request::{Body, Conversation, PageRange};
-use papo_wire::{Secret, Service};
+use papo_protocol::log::NameKind;
+use papo_protocol::operation::{Login, Requester, SetPassword};
+use papo_protocol::query::{About, Audience, Channels, Query, Users};
+use papo_protocol::wire::check::{self, BadPart, Origin};
+use papo_protocol::wire::reply::{Failure, Reason};
+use papo_protocol::wire::request::{Body, Conversation, PageRange};
+use papo_protocol::wire::{Secret, Service};
+use papo_protocol::{ConversationName, Operation};
 
 use crate::Saved;
 use crate::session::Effect;

@@ -6,11 +6,11 @@ use std::sync::mpsc::{self, Receiver, RecvTimeoutError, Sender, TryRecvError};
 use std::thread::{self, JoinHandle};
 use std::time::Duration;
 
+use papo_protocol::wire::Secret;
+use papo_protocol::wire::gateway::GatewayReport;
+use papo_protocol::wire::reply::Reply;
+use papo_protocol::wire::request::{Request, RequestExtras};
 use papo_transport::{Lookup, Net, OpenError, Resolver, Waker, ZmqContext, ZmqNet};
-use papo_wire::Secret;
-use papo_wire::gateway::GatewayReport;
-use papo_wire::reply::Reply;
-use papo_wire::request::{Request, RequestExtras};
 use thiserror::Error;
 
 use crate::driver::{Command, Driver, OnEvent};

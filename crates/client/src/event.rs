@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use papo_core::chat::{ConversationName, Record, Signal};
-use papo_core::log::Index;
-use papo_wire::Service;
-use papo_wire::reply::{Answer, Failure};
+use papo_protocol::log::Index;
+use papo_protocol::wire::Service;
+use papo_protocol::wire::reply::{Answer, Failure};
+use papo_protocol::{ConversationName, Record, Signal};
 
 use crate::Saved;
 

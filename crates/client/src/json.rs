@@ -3,10 +3,11 @@
 //! An event has its name under `event`. A request names a [`Service`] under `service`, and has the same keys as on the
 //! wire. `cliente --help` lists the events.
 
-use papo_core::chat::Signal;
-use papo_core::chat::query::{Audience, Query};
-use papo_core::clock::timestamp;
-use papo_wire::json::Bounds;
+use papo_protocol::Signal;
+use papo_protocol::clock::timestamp;
+use papo_protocol::codec::DecodeError;
+use papo_protocol::query::{Audience, Query};
+use papo_protocol::wire::json::Bounds;
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 use thiserror::Error;
@@ -24,7 +25,10 @@ pub enum BadAsk {
     Service(String),
     /// A key is missing or has the wrong type.
     #[error("{0}")]
-    Keys(#[from] serde_json::Error),
+    Keys(#[from] DecodeError),
+    /// The text is no JSON object within the limits, or a key that all requests have is wrong.
+    #[error("{0}")]
+    Json(#[from] serde_json::Error),
 }
 
 /// The keys that all requests have.

@@ -51,14 +51,14 @@ pub use client::{Client, Events, Handle, SessionId, StartError};
 pub use event::{Answered, Event, RequestId, RequestOutcome, Shown};
 pub use mentions::mentioned;
 pub use message_list::{MessageList, posted_message};
-pub use papo_core::chat::{
+pub use papo_protocol::wire::reply::{Answer, Failure, Features, HistoryPage, Reason};
+pub use papo_protocol::wire::request::{PageRange, RequestExtras};
+pub use papo_protocol::wire::{Secret, Service};
+pub use papo_protocol::{
     ChannelInfo, ConversationName, DeviceId, DeviceLabel, DeviceProgram, DeviceSystem, Expectation,
     LastingId, MessageLink, NotifyLevel, Operation, ReactionGroup, Record, Refusal, Rights, SessionKind,
     Signal, operation, query,
 };
-pub use papo_wire::reply::{Answer, Failure, Features, HistoryPage, Reason};
-pub use papo_wire::request::{PageRange, RequestExtras};
-pub use papo_wire::{Secret, Service};
 pub use saved::Saved;
 pub use session::SessionOptions;
 pub use settings::ClientSettings;

@@ -1,5 +1,5 @@
 use papo_markup::Crowd;
-use papo_wire::names;
+use papo_protocol::wire::names;
 
 /// Returns which of the users that a message mentions is meant by a spelling after an `@`: the one with that name, or else the
 /// only one whose name begins with these words. The result is empty for a word such as `all`.

@@ -6,11 +6,11 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use papo_core::chat::operation::{ColorChange, Mentions, Operation};
-use papo_core::chat::query::{LastReply, MessagePage, Messages, PresentMessage};
-use papo_core::chat::{ConversationName, Record, Signal};
-use papo_core::clock::timestamp;
-use papo_core::log::{Index, Name};
+use papo_protocol::clock::timestamp;
+use papo_protocol::log::{Index, Name};
+use papo_protocol::operation::{ColorChange, Mentions, Operation};
+use papo_protocol::query::{LastReply, MessagePage, Messages, PresentMessage};
+use papo_protocol::{ConversationName, Record, Signal};
 
 /// Consecutive messages of one conversation, of one thread, or of a list of pins.
 ///

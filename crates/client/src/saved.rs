@@ -1,7 +1,7 @@
 use std::collections::BTreeMap;
 
-use papo_core::clock::WallTime;
-use papo_core::log::Index;
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::Index;
 use serde::{Deserialize, Serialize};
 
 /// The state from which a session in a later process resumes.

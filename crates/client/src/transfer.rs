@@ -8,11 +8,11 @@ use std::sync::mpsc::{self, RecvTimeoutError};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use papo_core::chat::operation::{CancelUpload, StartUpload, UploadChunk};
-use papo_core::chat::query::{DescribeFile, Download, FileState, QueryReply, Storage, StorageInfo};
-use papo_core::chat::{CHUNK_BYTES, FileId, Refusal};
-use papo_wire::reply::{Answer, Failure, Reason};
-use papo_wire::request::{Body, Request};
+use papo_protocol::operation::{CancelUpload, StartUpload, UploadChunk};
+use papo_protocol::query::{DescribeFile, Download, FileState, QueryReply, Storage, StorageInfo};
+use papo_protocol::wire::reply::{Answer, Failure, Reason};
+use papo_protocol::wire::request::{Body, Request};
+use papo_protocol::{CHUNK_BYTES, FileId, Refusal};
 use thiserror::Error;
 
 use crate::session::pause;

@@ -7,16 +7,15 @@ mod input;
 mod post;
 mod transfers;
 
-use std::fs;
 use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError, mpsc};
-use std::thread;
 use std::time::{Duration, Instant};
+use std::{fs, thread};
 
 use papo_client::{Client, ClientSettings, Event, Events, Handle, SessionId};
+use papo_protocol::wire::Secret;
 use papo_service::{Boot, Exit, Failure};
-use papo_wire::Secret;
 
 use self::input::Input;
 use crate::complete::complete;

@@ -1,6 +1,6 @@
 //! Tab completion.
 
-use papo_wire::names;
+use papo_protocol::wire::names;
 
 use crate::command::{self, Command, LEVELS, NEVER, OLDER, Takes, command, is_blank, quoted, split_word};
 use crate::known::KnownNames;

@@ -1,7 +1,7 @@
 //! Recognises an invitation in what people paste.
 
-use papo_core::chat::INVITATION_PREFIX;
-use papo_wire::Secret;
+use papo_protocol::INVITATION_PREFIX;
+use papo_protocol::wire::Secret;
 
 /// What precedes an invitation in the address of the page.
 pub(crate) const IN_ADDRESS: &str = "#convite=";

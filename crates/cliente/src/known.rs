@@ -7,7 +7,7 @@ mod titles;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use papo_wire::names;
+use papo_protocol::wire::names;
 
 pub(crate) use self::bots::Bots;
 pub(crate) use self::people::DisplayNames;

@@ -1,9 +1,9 @@
 use std::path::PathBuf;
 
-use papo_core::log::NameKind;
+use papo_protocol::log::NameKind;
+use papo_protocol::wire::names;
 use papo_service::{LocalChat, Mistake, Settings};
 use papo_transport::HostPort;
-use papo_wire::names;
 
 use crate::language::Language;
 use crate::token;

@@ -14,7 +14,7 @@ use std::os::unix::fs::{DirBuilderExt, OpenOptionsExt};
 use std::path::{Path, PathBuf};
 
 use papo_client::Saved;
-use papo_wire::names;
+use papo_protocol::wire::names;
 use rustix::fs::{FlockOperation, flock};
 use serde::{Deserialize, Serialize};
 

@@ -5,9 +5,9 @@ use std::fs;
 use std::ops::Range;
 use std::path::Path;
 
-use papo_core::chat::{HOOK_PREFIX, TOKEN_PREFIX, TokenDigest};
+use papo_protocol::wire::Secret;
+use papo_protocol::{HOOK_PREFIX, TOKEN_PREFIX, TokenDigest};
 use papo_service::Failure;
-use papo_wire::Secret;
 
 use crate::language::Both;
 

@@ -14,10 +14,10 @@ use std::time::{Duration, Instant};
 use papo_client::query::{Messages, Query};
 use papo_client::transfer::{self, TransferError, call_until};
 use papo_client::{Answer, Failure, Handle, Operation, Reason, Refusal};
-use papo_core::chat::{AVATAR_BYTES, FileId, FileInfo};
-use papo_core::log::{Index, Name};
-use papo_wire::Secret;
-use papo_wire::request::{Body, Request};
+use papo_protocol::log::{Index, Name};
+use papo_protocol::wire::Secret;
+use papo_protocol::wire::request::{Body, Request};
+use papo_protocol::{AVATAR_BYTES, FileId, FileInfo};
 
 use self::folder::Folder;
 pub(crate) use self::problem::Problem;

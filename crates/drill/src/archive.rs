@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use k8s_openapi::api::core::v1::{Container, PodSpec};
+use papo_protocol::wire::reply::ArchiveStatus;
 use papo_verify::{ARCHIVED_WITHIN, View};
-use papo_wire::reply::ArchiveStatus;
 use serde_json::{Value, json};
 
 use crate::stop::Stop;

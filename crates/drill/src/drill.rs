@@ -14,12 +14,12 @@ use futures::future::try_join_all;
 use http::Request;
 use k8s_openapi::api::core::v1::Pod as ApiPod;
 use kube::api::{DeleteParams, Preconditions};
-use papo_core::clock::{Lamport, WallTime};
+use papo_protocol::clock::{Lamport, WallTime};
+use papo_protocol::wire::admin::{self, AdminReply, Change};
+use papo_protocol::wire::reply::Status;
 use papo_service::print_line;
 use papo_verify::evidence::{Broken, MomentKind};
 use papo_verify::{Asker, Fixtures, Load, LoadSettings, Timeline, View, Watch};
-use papo_wire::admin::{self, AdminReply, Change};
-use papo_wire::reply::Status;
 use serde_json::Value;
 
 use crate::cluster::Cluster;

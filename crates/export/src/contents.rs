@@ -2,12 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use papo_core::chat::FileInfo;
-use papo_core::chat::query::{TakeoutChannel, TakeoutMessage, TakeoutPart, TakeoutPerson};
-use papo_core::clock::{WallTime, timestamp};
-use papo_core::log::{Index, Name};
+use papo_protocol::FileInfo;
+use papo_protocol::clock::{WallTime, timestamp};
+use papo_protocol::log::{Index, Name};
+use papo_protocol::query::{TakeoutChannel, TakeoutMessage, TakeoutPart, TakeoutPerson};
+use papo_protocol::wire::names;
 use papo_service::Failure;
-use papo_wire::names;
 
 use crate::files::Copier;
 use crate::model::{Contents, Conversation, Kind, Person};

@@ -2,8 +2,8 @@
 
 use std::io::{self, Seek, Write};
 
-use papo_core::chat::FileInfo;
 use papo_import::backup::{Downloaded, download};
+use papo_protocol::FileInfo;
 use papo_service::stage::{Stage, note};
 
 use crate::model::{File, Output};

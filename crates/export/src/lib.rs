@@ -17,11 +17,10 @@ mod target;
 mod threads;
 mod zip;
 
-use std::fmt;
-use std::io;
+use std::{fmt, io};
 
-use papo_core::chat::query::TakeoutFormat;
 use papo_import::Chat;
+use papo_protocol::query::TakeoutFormat;
 use papo_service::Failure;
 use papo_service::stage::Stage;
 

@@ -3,10 +3,10 @@
 use std::collections::{BTreeMap, HashMap};
 use std::io::{self, Write};
 
-use papo_core::chat::FileId;
-use papo_core::clock::WallTime;
-use papo_core::log::Index;
-use papo_wire::names;
+use papo_protocol::FileId;
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::Index;
+use papo_protocol::wire::names;
 use serde::{Deserialize, Serialize};
 
 use crate::restrictions::Restrictions;

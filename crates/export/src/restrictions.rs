@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use papo_core::chat::query::{TakeoutChannel, TakeoutPage, TakeoutPerson};
-use papo_core::log::Index;
+use papo_protocol::log::Index;
+use papo_protocol::query::{TakeoutChannel, TakeoutPage, TakeoutPerson};
 
 const SUSPENDED: &str =
     "These people have no address in the export, because `papo logout` has suspended theirs:";

@@ -2,16 +2,16 @@
 
 use std::io;
 
-use papo_core::chat::Refusal;
-use papo_core::chat::query::{QueryReply, Takeout, TakeoutFormat, TakeoutMessage, TakeoutPage, TakeoutPart};
-use papo_core::clock::timestamp;
-use papo_core::log::{Index, NameRef};
 use papo_import::Chat;
+use papo_protocol::Refusal;
+use papo_protocol::clock::timestamp;
+use papo_protocol::log::{Index, NameRef};
+use papo_protocol::query::{QueryReply, Takeout, TakeoutFormat, TakeoutMessage, TakeoutPage, TakeoutPart};
+use papo_protocol::wire::names;
+use papo_protocol::wire::reply::{Answer, Reason, Reply};
+use papo_protocol::wire::request::{Body, Request};
 use papo_service::Failure;
 use papo_service::stage::Stage;
-use papo_wire::names;
-use papo_wire::reply::{Answer, Reason, Reply};
-use papo_wire::request::{Body, Request};
 
 use crate::model::{Contents, Limits};
 use crate::restrictions::Restrictions;

@@ -2,10 +2,10 @@
 
 use std::io;
 
-use papo_core::chat::query::TakeoutMessage;
-use papo_core::clock::{WallTime, timestamp};
-use papo_core::log::Index;
 use papo_import_formats::sorter::Key;
+use papo_protocol::clock::{WallTime, timestamp};
+use papo_protocol::log::Index;
+use papo_protocol::query::TakeoutMessage;
 use papo_service::stage::Stage;
 use serde::{Deserialize, Serialize};
 

@@ -8,8 +8,8 @@ use std::thread::{self, JoinHandle};
 use std::time::{Duration, Instant};
 
 use papo_client::Handle;
+use papo_protocol::wire::gateway::GatewayReport;
 use papo_service::Shutdown;
-use papo_wire::gateway::GatewayReport;
 use tokio::runtime;
 
 use crate::random::random;

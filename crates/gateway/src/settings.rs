@@ -2,8 +2,8 @@ use std::net::{IpAddr, SocketAddr};
 use std::path::PathBuf;
 use std::time::Duration;
 
-use papo_core::chat::RegistrationRule;
 use papo_livekit::{LiveKitSettings, MEDIA_PORT};
+use papo_protocol::RegistrationRule;
 use papo_service::{Mistake, Settings};
 use papo_transport::HostPort;
 use url::{Host, Url};

@@ -11,10 +11,10 @@ use crate::packed::Packed;
 use crate::recognition::{self, Found};
 use crate::sorter::Sorted;
 use crate::text::label;
-use crate::timeline::Linked;
+use crate::timeline::{self, Linked};
 use crate::{
     Contents, ConversationId, DEFAULT_MAX_BYTES, Error, Format, Message, MessageId, Naming, Notes,
-    mattermost, slack, timeline,
+    mattermost, slack,
 };
 
 /// What reading may use.

@@ -6,8 +6,8 @@ use std::io::{self, BufRead, BufReader, Read};
 
 use encoding_rs::{Encoding, UTF_8};
 use encoding_rs_io::DecodeReaderBytes;
+use papo_protocol::wire::json::Bounds;
 use papo_slack::guess_encoding;
-use papo_wire::json::Bounds;
 use serde::de::{Deserializer, MapAccess, Visitor};
 use serde_json::Value;
 use serde_json::value::RawValue;

@@ -5,7 +5,7 @@
 
 use std::fmt;
 
-use papo_core::clock::WallTime;
+use papo_protocol::clock::WallTime;
 
 /// A position in [`Contents::people`].
 pub type PersonId = usize;

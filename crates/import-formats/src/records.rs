@@ -2,12 +2,12 @@
 
 use std::collections::{HashMap, HashSet};
 
-use papo_core::chat::operation::{Extensions, Pin, React, SendMessage, SendToChannel};
-use papo_core::chat::{MAX_FILES, Operation};
-use papo_core::log::{Name, NameRef};
 use papo_markup::{Crowd, write};
-use papo_wire::limits::{EMOJI_BYTES, MESSAGE_BYTES};
-use papo_wire::names;
+use papo_protocol::log::{Name, NameRef};
+use papo_protocol::operation::{Extensions, Pin, React, SendMessage, SendToChannel};
+use papo_protocol::wire::limits::{EMOJI_BYTES, MESSAGE_BYTES};
+use papo_protocol::wire::names;
+use papo_protocol::{MAX_FILES, Operation};
 
 use crate::split::split;
 use crate::{File, Message, Notes, PersonId, Role};

@@ -9,7 +9,7 @@ mod tests;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
-use papo_wire::names::key;
+use papo_protocol::wire::names::key;
 
 use crate::{Person, PersonId, Role};
 use columns::Columns;

@@ -68,5 +68,5 @@ impl Builder<'_> {
 }
 
 fn is_same(one: &str, other: &str) -> bool {
-    papo_wire::names::key(one) == papo_wire::names::key(other)
+    papo_protocol::wire::names::key(one) == papo_protocol::wire::names::key(other)
 }

@@ -4,8 +4,8 @@ use std::collections::{HashMap, HashSet};
 use std::io;
 use std::ops::ControlFlow;
 
-use papo_core::clock::WallTime;
 use papo_markup::write;
+use papo_protocol::clock::WallTime;
 use serde::{Deserialize, Serialize};
 
 use crate::builder::append;

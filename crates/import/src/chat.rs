@@ -2,13 +2,13 @@
 
 use std::collections::VecDeque;
 
-use papo_core::chat::{Provenance, Record};
-use papo_core::log::Index;
+use papo_protocol::log::Index;
+use papo_protocol::wire::limits::PAGE_ITEMS;
+use papo_protocol::wire::reply::{Answer, ExportPage, Reply};
+use papo_protocol::wire::request::{Body, Request};
+use papo_protocol::{Provenance, Record};
 use papo_service::Failure;
 use papo_service::stage::Stage;
-use papo_wire::limits::PAGE_ITEMS;
-use papo_wire::reply::{Answer, ExportPage, Reply};
-use papo_wire::request::{Body, Request};
 
 /// How many pages of the log are asked for together.
 const PAGES_IN_FLIGHT: usize = 8;
@@ -29,7 +29,7 @@ pub trait Chat {
     /// Sends requests, which may take effect in any order, and returns the reply to each.
     fn replies(&mut self, requests: Vec<Request>) -> Vec<Result<Reply, Failure>>;
 
-    /// Tries once to import records in this order, and returns what the reply to that [series](papo_wire::series) says, if one comes.
+    /// Tries once to import records in this order, and returns what the reply to that [series](papo_protocol::wire::series) says, if one comes.
     fn series(&mut self, requests: &[Request]) -> Result<Vec<Index>, Failure>;
 
     /// Sends one request.

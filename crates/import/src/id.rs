@@ -2,9 +2,9 @@
 
 use std::fmt;
 
-use papo_core::chat::{Disguise, FileId, IdOf, Operation, Provenance, Record};
-use papo_core::clock::{Lamport, WallTime};
-use papo_core::log::Index;
+use papo_protocol::clock::{Lamport, WallTime};
+use papo_protocol::log::Index;
+use papo_protocol::{Disguise, FileId, IdOf, Operation, Provenance, Record};
 use papo_service::Failure;
 
 use crate::backup::read::Saved;
@@ -54,7 +54,7 @@ impl Id {
         imported.unwrap_or_else(|| Self::of_place(record.time, record.clock, record.index, None))
     }
 
-    /// The id of a [supplement](papo_core::chat::Supplements). It is the same in every chat that has its entry.
+    /// The id of a [supplement](papo_chat::Supplements). It is the same in every chat that has its entry.
     pub(crate) fn of_supplement(operation: &Operation, time: WallTime, clock: Lamport) -> Option<Self> {
         let number = operation.supplement_number()?;
         let is_act = matches!(operation, Operation::PastAct(_));
@@ -159,9 +159,9 @@ fn digest(import: &Import, occurrence: u64) -> Id {
 
 #[cfg(test)]
 mod tests {
-    use papo_core::chat::operation::SendToChannel;
-    use papo_core::clock::{Lamport, WallTime};
-    use papo_core::log::Name;
+    use papo_protocol::clock::{Lamport, WallTime};
+    use papo_protocol::log::Name;
+    use papo_protocol::operation::SendToChannel;
 
     use super::*;
 
@@ -183,7 +183,7 @@ mod tests {
         assert_eq!(given.iter().collect::<std::collections::HashSet<_>>().len(), 3, "{given:?}");
         for id in given {
             let text = id.to_string();
-            assert!(text.len() <= papo_wire::limits::REQUEST_ID_BYTES, "{text}");
+            assert!(text.len() <= papo_protocol::wire::limits::REQUEST_ID_BYTES, "{text}");
             assert_eq!(Id::read(&text), Some(id));
         }
         assert_eq!(Id::read("r7"), None);

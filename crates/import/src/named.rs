@@ -1,9 +1,9 @@
 //! The users and channels that a record names, and what it decides about them.
 
-use papo_core::chat::Operation;
-use papo_core::chat::consequences::{Decision, Effects, Matter, Origin, Ruling, Thing};
-use papo_core::chat::operation::Field;
-use papo_core::log::{Index, NameKind, NameRef};
+use papo_protocol::Operation;
+use papo_protocol::consequences::{Decision, Effects, Matter, Origin, Ruling, Thing};
+use papo_protocol::log::{Index, NameKind, NameRef};
+use papo_protocol::operation::Field;
 
 use crate::scratch::hash;
 

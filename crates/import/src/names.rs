@@ -6,9 +6,9 @@
 
 use std::collections::{HashMap, HashSet};
 
-use papo_core::log::{Name, NameKind};
-use papo_wire::limits::NAME_BYTES;
-use papo_wire::names::{self, NameError};
+use papo_protocol::log::{Name, NameKind};
+use papo_protocol::wire::limits::NAME_BYTES;
+use papo_protocol::wire::names::{self, NameError};
 
 /// The name of a user whose own name has no valid characters.
 const NAMELESS: &str = "sem nome";

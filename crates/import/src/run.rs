@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::io::{stderr, stdout};
 
+use papo_protocol::wire::timestamp;
 use papo_service::{Failure, MessageReserve, print_line};
-use papo_wire::timestamp;
 
 use crate::backup::{Inspection, REST, read, verify};
 use crate::chat::{Chat, cluster_version};

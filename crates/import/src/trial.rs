@@ -2,13 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use papo_core::chat::operation::OperationReply;
-use papo_core::chat::{CLUSTER_VERSION, ChatState, NameResolver, Operation, Outcome, Refusal, Supplements};
-use papo_core::clock::{Lamport, WallTime};
-use papo_core::log::{Bootstrap, ClusterId, Entry, Index, Name, Payload, RequestId, Salt};
+use papo_chat::{ChatState, NameResolver, Supplements};
+use papo_protocol::clock::{Lamport, WallTime};
+use papo_protocol::log::{Bootstrap, ClusterId, Entry, Index, Name, Payload, RequestId, Salt};
+use papo_protocol::operation::OperationReply;
+use papo_protocol::wire::reply::{Answer, Failure as Refused, Reply, Status};
+use papo_protocol::wire::request::{Body, Request};
+use papo_protocol::{CLUSTER_VERSION, Operation, Outcome, Refusal};
 use papo_service::Failure;
-use papo_wire::reply::{Answer, ExportPage, Failure as Refused, Reply, Status};
-use papo_wire::request::{Body, Request};
 
 use crate::chat::Chat;
 

@@ -9,7 +9,7 @@ use std::time::Duration;
 use std::{io, thread};
 
 use futures::{StreamExt, stream};
-use papo_core::chat::{CallParticipant, CallRoom};
+use papo_protocol::{CallParticipant, CallRoom};
 use tokio::sync::mpsc::{UnboundedSender, unbounded_channel};
 use tokio::time::{Instant, timeout_at};
 

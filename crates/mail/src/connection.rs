@@ -11,7 +11,7 @@ use lettre::transport::smtp::client::SmtpConnection;
 use lettre::transport::smtp::commands::{Data, Mail, Rcpt, Rset};
 use lettre::transport::smtp::extension::{Extension, MailBodyParameter, MailParameter};
 use lettre::transport::smtp::response::Response;
-use papo_core::chat::MailFailure;
+use papo_chat::MailFailure;
 
 use crate::failure::{self, describe};
 

@@ -8,7 +8,7 @@ use std::io::{self, ErrorKind};
 
 use lettre::Address;
 use lettre::transport::smtp::Error;
-use papo_core::chat::MailFailure;
+use papo_chat::MailFailure;
 
 /// The enhanced status codes for a bad mailbox, domain or syntax, a moved mailbox, a domain without mail, and a disabled mailbox.
 const BAD_RECIPIENT_CODES: &[&str] = &["5.1.1", "5.1.2", "5.1.3", "5.1.6", "5.1.10", "5.2.1"];

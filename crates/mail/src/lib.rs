@@ -1,6 +1,6 @@
 //! E-mail: words the mails of the chat, and hands them to an SMTP server.
 //!
-//! The core's [`Mailer`](papo_core::chat::Mailer) decides who gets which mail, and when a failed one is tried again.
+//! The core's [`Mailer`](papo_chat::Mailer) decides who gets which mail, and when a failed one is tried again.
 
 mod connection;
 mod failure;

@@ -5,7 +5,7 @@ use lettre::error::Error;
 use lettre::message::header::{HeaderName, HeaderValue};
 use lettre::message::{Mailbox, MultiPart};
 use lettre::{Address, Message};
-use papo_core::chat::{Mail, MailContent};
+use papo_chat::{Mail, MailContent};
 use url::{Host, Url};
 use uuid::Uuid;
 

@@ -11,7 +11,7 @@ use std::time::{Duration, Instant};
 use std::{fmt, thread};
 
 use lettre::Address;
-use papo_core::chat::{Mail, MailContent, MailFailure};
+use papo_chat::{Mail, MailContent, MailFailure};
 
 use crate::connection::Connection;
 use crate::layout::one_line;

@@ -1,10 +1,11 @@
 //! What each mail says, in Portuguese and in English.
 
-use papo_core::chat::{AccountChange, Mail, MailContent, MailLanguage, Missed, RESET_LINK_LIFETIME};
-use papo_core::clock::{WallTime, timestamp};
+use papo_chat::{AccountChange, Mail, MailContent, Missed, RESET_LINK_LIFETIME};
+use papo_protocol::MailLanguage;
+use papo_protocol::clock::{WallTime, timestamp};
 
-use crate::layout::Block::{Button, Link, Note, Text};
-use crate::layout::{Block, Version};
+use crate::layout::Block::{self, Button, Link, Note, Text};
+use crate::layout::Version;
 
 /// Formats the Portuguese or the English text.
 macro_rules! say {

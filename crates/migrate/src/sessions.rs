@@ -5,11 +5,12 @@
 
 use caseless::Caseless;
 use hmac::{Hmac, KeyInit, Mac};
-use papo_core::chat::{ChatState, Operation};
-use papo_core::log::{Index, NameKind};
-use papo_wire::names;
-use papo_wire::reply::Answer;
-use papo_wire::request::{Body, Request};
+use papo_chat::ChatState;
+use papo_protocol::Operation;
+use papo_protocol::log::{Index, NameKind};
+use papo_protocol::wire::names;
+use papo_protocol::wire::reply::Answer;
+use papo_protocol::wire::request::{Body, Request};
 use sha2::Sha256;
 use unicode_normalization::UnicodeNormalization;
 

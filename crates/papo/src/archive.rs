@@ -13,9 +13,9 @@ use std::time::{Duration, Instant};
 
 use papo_archive::{Archiver, Error, Policy, Turn};
 use papo_bucket::S3Settings;
-use papo_core::chat::operation::SetRetention;
+use papo_protocol::operation::SetRetention;
+use papo_protocol::wire::archive::PLACE_BYTES;
 use papo_service::{Boot, Failure, Settings};
-use papo_wire::archive::PLACE_BYTES;
 
 use self::chat::Chat;
 use self::gauges::Gauges;

@@ -6,7 +6,7 @@ use std::ffi::OsString;
 use std::io::stdout;
 use std::process::ExitCode;
 
-use papo_core::chat::operation::RetireArchive;
+use papo_protocol::operation::RetireArchive;
 use papo_service::{Boot, Failure, Settings, columns, print_line};
 use papo_status::{Flaw, Place};
 use serde_json::json;

@@ -4,19 +4,18 @@
 //! id. So it takes effect once.
 
 use std::fmt::Display;
-use std::io;
 use std::net::{SocketAddr, ToSocketAddrs};
 use std::time::{Duration, Instant};
-use std::{slice, thread};
+use std::{io, slice, thread};
 
-use papo_core::chat::Refusal;
-use papo_core::log::Index;
 use papo_import::Chat;
+use papo_protocol::Refusal;
+use papo_protocol::log::Index;
+use papo_protocol::wire::reply::{Answer, Reply};
+use papo_protocol::wire::request::Request;
+use papo_protocol::wire::series;
 use papo_service::{Failure, LocalChat};
 use papo_transport::{HostPort, Kind, Net, SocketId, SocketOptions, ZmqContext, ZmqNet};
-use papo_wire::reply::{Answer, Reply};
-use papo_wire::request::Request;
-use papo_wire::series;
 
 /// How long to wait for a broker. It answers every request within five seconds, if only with an error.
 const SILENCE: Duration = Duration::from_secs(6);
@@ -251,11 +250,11 @@ mod tests {
 
     use std::sync::mpsc;
 
-    use papo_core::chat::query::Users;
-    use papo_core::clock::{Lamport, WallTime};
-    use papo_wire::Service;
-    use papo_wire::reply::{Failure as Refused, Reason};
-    use papo_wire::request::Body;
+    use papo_protocol::clock::{Lamport, WallTime};
+    use papo_protocol::query::Users;
+    use papo_protocol::wire::Service;
+    use papo_protocol::wire::reply::{Failure as Refused, Reason};
+    use papo_protocol::wire::request::Body;
 
     use super::*;
 

@@ -7,11 +7,11 @@ use std::process::ExitCode;
 
 use clap::builder::PossibleValuesParser;
 use jiff::tz::TimeZone;
-use papo_core::chat::query::{self, AuditEvent, AuditSource, ExportDetails, Limit, QueryReply};
-use papo_core::chat::{AuditAction, Refusal};
-use papo_core::log::{Index, NameRef};
+use papo_protocol::log::{Index, NameRef};
+use papo_protocol::query::{self, AuditEvent, AuditSource, ExportDetails, Limit, QueryReply};
+use papo_protocol::wire::timestamp;
+use papo_protocol::{AuditAction, Refusal};
 use papo_service::{Boot, Failure, Settings, columns, print_line};
-use papo_wire::timestamp;
 use serde_json::json;
 
 use crate::operator::{Operator, Servidores, about_account, unexpected, word};
@@ -168,7 +168,7 @@ fn table(events: &[AuditEvent]) -> String {
 
 #[cfg(test)]
 mod tests {
-    use papo_core::chat::query::AuditPage;
+    use papo_protocol::query::AuditPage;
 
     use super::*;
 

@@ -3,7 +3,7 @@
 use std::ffi::OsString;
 use std::process::ExitCode;
 
-use papo_core::chat::operation::AcceptClock;
+use papo_protocol::operation::AcceptClock;
 use papo_service::{Boot, Failure, Settings};
 
 use crate::operator::{Operator, Servidores};

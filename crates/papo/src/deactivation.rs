@@ -4,11 +4,11 @@ use std::ffi::OsString;
 use std::io::stdout;
 use std::process::ExitCode;
 
-use papo_core::chat::operation;
-use papo_core::chat::query::{Departure, Handover, QueryReply};
+use papo_protocol::operation;
+use papo_protocol::query::{Departure, Handover, QueryReply};
+use papo_protocol::wire::names;
+use papo_protocol::wire::request::Body;
 use papo_service::{Boot, Failure, Settings, print_line};
-use papo_wire::names;
-use papo_wire::request::Body;
 
 use crate::operator::{Operator, Servidores, about_account, checked, unexpected};
 use crate::{doubles, people};

@@ -5,8 +5,8 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::sync::mpsc;
 
-use papo_core::log::DiskWrite;
-use papo_core::voters::DiskId;
+use papo_protocol::log::DiskWrite;
+use papo_protocol::voters::DiskId;
 use papo_service::{Boot, Failure, Settings};
 use papo_store::{OpenError, SetAsideError, StoppedLog, Store, StoreEvent};
 

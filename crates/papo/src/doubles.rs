@@ -4,9 +4,9 @@ use std::ffi::OsString;
 use std::io::stdout;
 use std::process::ExitCode;
 
-use papo_core::chat::Refusal;
-use papo_core::chat::operation::{KeepAccount, SetTwin};
-use papo_core::chat::query::{self, Double, DoubleList, QueryReply};
+use papo_protocol::Refusal;
+use papo_protocol::operation::{KeepAccount, SetTwin};
+use papo_protocol::query::{self, Double, DoubleList, QueryReply};
 use papo_service::stage::note;
 use papo_service::{Boot, Failure, Settings, columns, print_line};
 use serde_json::json;

@@ -9,12 +9,12 @@ use std::process::ExitCode;
 use std::thread;
 use std::time::{Duration, Instant};
 
-use papo_core::chat::{FileId, LostFile};
+use papo_protocol::wire::admin::MemberStatus;
+use papo_protocol::wire::files::{FilesReport, FilesRequest, PAGE};
+use papo_protocol::{FileId, LostFile};
 use papo_service::stage::Stage;
 use papo_service::{Boot, Failure, Settings, print_line};
 use papo_transport::{HostPort, ZmqContext};
-use papo_wire::admin::MemberStatus;
-use papo_wire::files::{FilesReport, FilesRequest, PAGE};
 
 use self::summary::Summary;
 use crate::ask::Client;

@@ -4,9 +4,9 @@ use std::ffi::OsString;
 use std::io::stdout;
 use std::process::ExitCode;
 
-use papo_core::chat::Refusal;
-use papo_core::chat::operation::{MailInvitation, RevokeInvitation};
-use papo_core::chat::query::{NamedInvitation, NamedInvitations, QueryReply};
+use papo_protocol::Refusal;
+use papo_protocol::operation::{MailInvitation, RevokeInvitation};
+use papo_protocol::query::{NamedInvitation, NamedInvitations, QueryReply};
 use papo_service::{Boot, Failure, Settings, columns, print_line};
 use serde_json::json;
 

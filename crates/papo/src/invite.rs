@@ -9,12 +9,12 @@ use std::ffi::OsString;
 use std::process::ExitCode;
 use std::time::Duration;
 
-use papo_core::chat::MailLanguage;
-use papo_core::log::{Name, NameKind};
+use papo_protocol::MailLanguage;
+use papo_protocol::log::{Name, NameKind};
+use papo_protocol::wire::check;
+use papo_protocol::wire::reply::Answer;
+use papo_protocol::wire::request::{Body, Request};
 use papo_service::{Boot, Failure, Settings};
-use papo_wire::check;
-use papo_wire::reply::Answer;
-use papo_wire::request::{Body, Request};
 use uuid::Uuid;
 
 use crate::ask::Client;

@@ -24,13 +24,13 @@ use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
 use clap::builder::{PossibleValuesParser, TypedValueParser};
-use papo_core::chat::RegistrationRule;
-use papo_core::chat::query::SaveMarkersNow;
-use papo_core::voters::MAX_MEMBERS;
+use papo_protocol::RegistrationRule;
+use papo_protocol::query::SaveMarkersNow;
+use papo_protocol::voters::MAX_MEMBERS;
+use papo_protocol::wire::request::{Body, Request};
 use papo_service::keys::{self, Mode};
 use papo_service::{Boot, Failure, Mistake, Ports, Settings};
 use papo_transport::ZmqContext;
-use papo_wire::request::{Body, Request};
 use strum::VariantNames;
 
 use crate::ask::Client;

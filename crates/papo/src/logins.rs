@@ -4,9 +4,9 @@ use std::ffi::OsString;
 use std::io::stdout;
 use std::process::ExitCode;
 
-use papo_core::chat::Refusal;
-use papo_core::chat::operation::{ConnectLogin, DismissLogin};
-use papo_core::chat::query::{QueryReply, RefusedLogin, RefusedLogins};
+use papo_protocol::Refusal;
+use papo_protocol::operation::{ConnectLogin, DismissLogin};
+use papo_protocol::query::{QueryReply, RefusedLogin, RefusedLogins};
 use papo_service::{Boot, Failure, Settings, columns, print_line};
 use serde_json::json;
 

@@ -6,10 +6,10 @@ use std::io::{stderr, stdout};
 use std::process::ExitCode;
 use std::time::Duration;
 
-use papo_core::chat::Refusal;
-use papo_core::chat::operation::EndSessions;
+use papo_protocol::Refusal;
+use papo_protocol::operation::EndSessions;
+use papo_protocol::wire::admin::Change;
 use papo_service::{Boot, Failure, Settings, print_line};
-use papo_wire::admin::Change;
 
 use crate::consent::Consent;
 use crate::members::Work;

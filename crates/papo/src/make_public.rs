@@ -4,8 +4,8 @@ use std::ffi::OsString;
 use std::io::{IsTerminal, stdin};
 use std::process::ExitCode;
 
-use papo_core::chat::Refusal;
-use papo_core::chat::operation::MakePublic;
+use papo_protocol::Refusal;
+use papo_protocol::operation::MakePublic;
 use papo_service::{Boot, Failure, Settings};
 
 use crate::operator::{Operator, Servidores, done};

@@ -13,10 +13,10 @@ use std::process::ExitCode;
 use std::time::Duration;
 
 use clap::ValueEnum;
-use papo_core::voters::{MAX_MEMBERS, is_server_name};
+use papo_protocol::voters::{MAX_MEMBERS, is_server_name};
+use papo_protocol::wire::admin::{Change, Membership};
 use papo_service::{Boot, Failure, LocalChat, Mistake, Settings};
 use papo_transport::{HostPort, ZmqContext};
-use papo_wire::admin::{Change, Membership};
 
 use crate::consent::Consent;
 use crate::operator::Servidores;

@@ -2,17 +2,17 @@
 
 use std::time::{Duration, Instant};
 
-use papo_core::chat::operation::OperationReply;
-use papo_core::chat::query::{Query, QueryReply};
-use papo_core::chat::{OLDEST_SERVED_VERSION, Operation, Refusal};
-use papo_core::log::Index;
+use papo_protocol::log::Index;
+use papo_protocol::operation::OperationReply;
+use papo_protocol::query::{Query, QueryReply};
+use papo_protocol::wire::Service;
+use papo_protocol::wire::check::{self, BadPart, Origin};
+use papo_protocol::wire::limits::NAME_LETTERS;
+use papo_protocol::wire::reply::{Answer, Reason};
+use papo_protocol::wire::request::{Body, Request};
+use papo_protocol::{OLDEST_SERVED_VERSION, Operation, Refusal};
 use papo_service::{Failure, LocalChat};
 use papo_transport::{HostPort, ZmqContext};
-use papo_wire::Service;
-use papo_wire::check::{self, BadPart, Origin};
-use papo_wire::limits::NAME_LETTERS;
-use papo_wire::reply::{Answer, Reason};
-use papo_wire::request::{Body, Request};
 use uuid::Uuid;
 
 use crate::ask::Client;

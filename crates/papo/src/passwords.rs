@@ -4,8 +4,8 @@ use std::ffi::OsString;
 use std::io::stdout;
 use std::process::ExitCode;
 
-use papo_core::chat::operation::SetPasswordRules;
-use papo_core::chat::query::{LoginRules, PasswordRules, QueryReply};
+use papo_protocol::operation::SetPasswordRules;
+use papo_protocol::query::{LoginRules, PasswordRules, QueryReply};
 use papo_service::{Boot, Failure, Settings, print_line};
 
 use crate::consent::Consent;

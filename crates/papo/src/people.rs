@@ -8,13 +8,13 @@ use std::io::stdout;
 use std::process::ExitCode;
 
 use clap::ValueEnum;
-use papo_core::chat::Refusal;
-use papo_core::chat::operation::{SetGuest, SetRole};
-use papo_core::chat::query::{self, Person, QueryReply};
+use papo_protocol::Refusal;
+use papo_protocol::operation::{SetGuest, SetRole};
+use papo_protocol::query::{self, Person, QueryReply};
+use papo_protocol::wire::names;
+use papo_protocol::wire::reply::Answer;
+use papo_protocol::wire::request::Body;
 use papo_service::{Boot, Failure, Settings, columns, print_line};
-use papo_wire::names;
-use papo_wire::reply::Answer;
-use papo_wire::request::Body;
 use serde_json::{Value, json};
 
 use crate::operator::{Operator, Servidores, about_account, checked, unexpected};
@@ -182,7 +182,7 @@ fn table(people: &[Person], suspended: &Suspensions) -> String {
 
 #[cfg(test)]
 mod tests {
-    use papo_core::chat::query::PeoplePage;
+    use papo_protocol::query::PeoplePage;
 
     use super::*;
 

@@ -4,8 +4,8 @@ use std::ffi::OsString;
 use std::process::ExitCode;
 use std::time::Duration;
 
+use papo_protocol::wire::admin::Change;
 use papo_service::{Boot, Settings};
-use papo_wire::admin::Change;
 
 use crate::members::Work;
 use crate::operator::Servidores;

@@ -3,12 +3,12 @@
 use std::ffi::OsString;
 use std::process::ExitCode;
 
-use papo_core::chat::Refusal;
-use papo_core::chat::operation::SetRetention;
-use papo_core::chat::query::{QueryReply, RetentionAges, RetentionPolicy};
+use papo_protocol::Refusal;
+use papo_protocol::operation::SetRetention;
+use papo_protocol::query::{QueryReply, RetentionAges, RetentionPolicy};
+use papo_protocol::wire::reply::Answer;
+use papo_protocol::wire::request::Body;
 use papo_service::{Boot, Failure, Settings, columns};
-use papo_wire::reply::Answer;
-use papo_wire::request::Body;
 
 use crate::operator::{Operator, Servidores, checked, done, unexpected};
 

@@ -4,8 +4,8 @@ use std::ffi::OsString;
 use std::io::stdout;
 use std::process::ExitCode;
 
-use papo_core::chat::operation::Reinstate;
-use papo_core::chat::query::{Limit, PAGE_ITEMS, QueryReply, ReviewAccount, ReviewItem, ReviewPage};
+use papo_protocol::operation::Reinstate;
+use papo_protocol::query::{Limit, PAGE_ITEMS, QueryReply, ReviewAccount, ReviewItem, ReviewPage};
 use papo_service::{Boot, Failure, Settings, columns, print_line};
 use serde_json::json;
 

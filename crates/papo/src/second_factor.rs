@@ -4,7 +4,7 @@ use std::ffi::OsString;
 use std::io::stdout;
 use std::process::ExitCode;
 
-use papo_core::chat::operation::{DisableSecondFactor, RequireSecondFactor};
+use papo_protocol::operation::{DisableSecondFactor, RequireSecondFactor};
 use papo_service::{Boot, Failure, Settings, print_line};
 
 use crate::operator::{Operator, Servidores, about_account, checked};

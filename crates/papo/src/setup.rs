@@ -4,8 +4,9 @@ use std::ffi::OsString;
 use std::io::stdout;
 use std::process::ExitCode;
 
-use papo_core::chat::query::{MakeSetupLink, QueryReply};
-use papo_core::chat::{Refusal, SETUP_LINK_LIFETIME};
+use papo_chat::SETUP_LINK_LIFETIME;
+use papo_protocol::Refusal;
+use papo_protocol::query::{MakeSetupLink, QueryReply};
 use papo_service::stage::note;
 use papo_service::{Boot, Failure, Settings, print_line};
 

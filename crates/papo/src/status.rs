@@ -11,17 +11,17 @@ use std::thread;
 use std::time::{Duration, Instant, SystemTime};
 
 use papo_archive::in_parallel;
-use papo_core::chat::Refusal;
-use papo_core::chat::operation::SendToChannel;
-use papo_core::clock::{Lamport, WallTime};
-use papo_core::log::Index;
+use papo_protocol::Refusal;
+use papo_protocol::clock::{Lamport, WallTime};
+use papo_protocol::log::Index;
+use papo_protocol::operation::SendToChannel;
+use papo_protocol::wire::names;
+use papo_protocol::wire::reply::{Answer, Reason, Role, Status};
+use papo_protocol::wire::request::{Body, Request};
 use papo_service::{Boot, Failure, LocalChat, Settings};
 pub(crate) use papo_status::place_name;
 use papo_status::{Note, Place, Problem};
 use papo_transport::{HostPort, KEYS_REMEDY, ZmqContext};
-use papo_wire::names;
-use papo_wire::reply::{Answer, Reason, Role, Status};
-use papo_wire::request::{Body, Request};
 use serde::Serialize;
 use uuid::Uuid;
 

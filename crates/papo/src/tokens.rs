@@ -7,14 +7,14 @@ use std::ffi::OsString;
 use std::io::{Write, stderr, stdout};
 use std::process::ExitCode;
 
-use papo_core::chat::operation::{
+use papo_protocol::operation::{
     CreateBot, CreateHook, CreateReadToken, CreateToken, OperationReply, RevokeToken,
 };
-use papo_core::chat::query::{QueryReply, ReadTokenList, ReadTokens, TokenInfo, TokenList, Tokens};
-use papo_core::chat::{HOOK_PREFIX, Refusal, TOKEN_PREFIX, TokenDigest};
+use papo_protocol::query::{QueryReply, ReadTokenList, ReadTokens, TokenInfo, TokenList, Tokens};
+use papo_protocol::wire::reply::Answer;
+use papo_protocol::wire::request::Body;
+use papo_protocol::{HOOK_PREFIX, Refusal, TOKEN_PREFIX, TokenDigest};
 use papo_service::{Boot, Failure, Settings, columns, print_line};
-use papo_wire::reply::Answer;
-use papo_wire::request::Body;
 
 use crate::operator::{Operator, Servidores, checked, done, unexpected};
 

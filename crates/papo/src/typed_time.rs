@@ -5,7 +5,7 @@ use std::str::FromStr;
 use jiff::Timestamp;
 use jiff::civil::{DateTime, Time};
 use jiff::tz::TimeZone;
-use papo_core::clock::WallTime;
+use papo_protocol::clock::WallTime;
 use papo_service::Failure;
 
 const EXPECTED: &str = "expected a day, such as 2026-03-01, or a date and a time, such as 2026-03-01T16:00:00Z, \
@@ -102,7 +102,7 @@ pub(crate) fn period(
 
 #[cfg(test)]
 mod tests {
-    use papo_core::clock::timestamp;
+    use papo_protocol::clock::timestamp;
 
     use super::*;
 

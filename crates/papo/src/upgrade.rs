@@ -5,11 +5,11 @@ use std::io::{stderr, stdout};
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
-use papo_core::chat::{CLUSTER_VERSION, OLDEST_SERVED_VERSION};
+use papo_protocol::wire::admin::{MemberStatus, Membership};
+use papo_protocol::{CLUSTER_VERSION, OLDEST_SERVED_VERSION};
 use papo_service::{Boot, Failure, Settings, columns, print_line};
 use papo_status::OLDEST_PEER_VERSION;
 use papo_transport::{HostPort, ZmqContext};
-use papo_wire::admin::{MemberStatus, Membership};
 use serde::Serialize;
 
 use crate::members::Work;

@@ -6,7 +6,7 @@ use std::io::Read;
 use chardetng::EncodingDetector;
 use encoding_rs::Encoding;
 use flate2::bufread::GzDecoder;
-use papo_core::chat::operation::AddPreview;
+use papo_protocol::operation::AddPreview;
 use unicode_properties::{GeneralCategory, UnicodeGeneralCategory};
 use unicode_segmentation::UnicodeSegmentation;
 

@@ -14,4 +14,4 @@ mod tests;
 pub use document::{Document, Parsed, Summary};
 pub use fetch::{Fetcher, NoPreview};
 pub use guard::{Guard, Host};
-pub use papo_core::chat::first_link;
+pub use papo_protocol::first_link;

@@ -1,7 +1,6 @@
 use papo_replica::HistoryDigest;
 
-use super::outcome;
-use super::outcome::Outcome;
+use super::outcome::{self, Outcome};
 use crate::hash::hash;
 use crate::log::Entry;
 

@@ -8,12 +8,12 @@
 //!
 //! Publishers are trusted: anybody with the services' keys may publish.
 
-use papo_core::clock::WallTime;
-use papo_core::log::{Epoch, Index};
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::{Epoch, Index};
+use papo_protocol::wire::publication::Publication;
+use papo_protocol::wire::stamp::{BadStamp, Stamp};
+use papo_protocol::wire::topic::Topic;
 use papo_transport::Frames;
-use papo_wire::publication::Publication;
-use papo_wire::stamp::{BadStamp, Stamp};
-use papo_wire::topic::Topic;
 use strum::{IntoStaticStr, VariantArray};
 use thiserror::Error;
 
@@ -204,9 +204,9 @@ fn time_of(topic: &[u8], payload: &[u8]) -> Option<WallTime> {
 mod tests {
     use std::time::Duration;
 
-    use papo_core::chat::{ConversationName, ConversationTopic, Delivery, Record};
-    use papo_core::clock::Lamport;
-    use papo_wire::publication::Announcement;
+    use papo_protocol::clock::Lamport;
+    use papo_protocol::wire::publication::Announcement;
+    use papo_protocol::{ConversationName, ConversationTopic, Delivery, Record};
     use proptest::collection::vec;
     use proptest::prelude::*;
 

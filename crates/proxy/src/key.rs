@@ -1,5 +1,5 @@
-use papo_core::chat::{ConversationName, ConversationTopic};
-use papo_wire::topic::Topic;
+use papo_protocol::wire::topic::Topic;
+use papo_protocol::{ConversationName, ConversationTopic};
 
 /// Returns the key that matches publications with subscriptions: the same for all spellings of a topic, and different for
 /// different topics.

@@ -10,10 +10,10 @@
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
+use papo_protocol::wire::topic::Topic;
 use papo_service::keys::Mode;
 use papo_service::{Activity, Failure, Health, LogLimiter, LogLine, Shutdown, listen};
 use papo_transport::{Audience, Frames, Kind, Net, Share, SocketId, SocketOptions};
-use papo_wire::topic::Topic;
 use tracing::{debug, error, info, warn};
 
 use crate::fan_out::{Dropped, FanOut, is_public};

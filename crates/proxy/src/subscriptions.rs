@@ -11,10 +11,10 @@
 //! In a closed chat, a subscriber without a key needs such a secret for public topics too, which [`fan_out`](crate::fan_out) enforces.
 //! Otherwise anybody may subscribe to `user:ana` if that name has no password, as the course project's clients do.
 
-use papo_core::chat::{ConversationName, ConversationTopic};
-use papo_core::log::NameKind;
-use papo_wire::names;
-use papo_wire::topic::{REPLICATION, Topic};
+use papo_protocol::log::NameKind;
+use papo_protocol::wire::names;
+use papo_protocol::wire::topic::{REPLICATION, Topic};
+use papo_protocol::{ConversationName, ConversationTopic};
 use thiserror::Error;
 
 use crate::key::key;

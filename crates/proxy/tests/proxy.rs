@@ -12,10 +12,11 @@ use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
 use clap::Parser;
+use papo_protocol::wire::stamp::Stamp;
 use papo_proxy::{Proxy, ProxyMetrics, ProxySettings};
 use papo_service::{Exit, Metrics};
 use papo_transport::{Frames, Kind, Net, SocketId, SocketOptions, ZmqContext, ZmqNet};
-use papo_wire::stamp::Stamp;
+
 use running::{PATIENCE, Running, wait_until};
 
 #[test]

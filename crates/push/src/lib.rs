@@ -1,6 +1,6 @@
 //! Web Push: takes a notification to the push service of each browser, without a relay.
 //!
-//! The core decides who is notified and when ([`papo_core::chat::Notifier`]).
+//! The core decides who is notified and when ([`papo_chat::Notifier`]).
 //!
 //! | file | what |
 //! |---|---|

@@ -1,7 +1,7 @@
 //! What a push holds: a declarative Web Push message, which Safari shows by itself and the page's worker elsewhere.
 
 use http::Uri;
-use papo_core::chat::{Notification, Route};
+use papo_chat::{Notification, Route};
 use papo_markup::Node;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serde_json::json;

@@ -2,8 +2,8 @@
 
 use std::fmt::Display;
 
+use papo_protocol::wire::referencia::ReferenciaRequest;
 use papo_service::{LogLimiter, LogLine, Metrics};
-use papo_wire::referencia::ReferenciaRequest;
 use prometheus_client::metrics::counter::Counter;
 use prometheus_client::metrics::family::Family;
 use prometheus_client::metrics::gauge::Gauge;

@@ -16,9 +16,9 @@ use std::net::{IpAddr, SocketAddr};
 use std::process::ExitCode;
 use std::time::Duration;
 
+use papo_protocol::wire::limits::REFUSED_BYTES;
 use papo_service::{Boot, Failure, Settings, listen};
 use papo_transport::{Kind, Net, SocketOptions, ZmqNet};
-use papo_wire::limits::REFUSED_BYTES;
 
 use crate::counters::Counters;
 use crate::registry::Registry;

@@ -12,7 +12,7 @@
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
-use papo_wire::referencia::{Listed, ReferenciaReply, ReferenciaRequest};
+use papo_protocol::wire::referencia::{Listed, ReferenciaReply, ReferenciaRequest};
 
 /// The most names that are remembered: more than any cluster has. Beyond it, new names only replace silent ones whose rank was
 /// given here.

@@ -2,11 +2,11 @@
 
 use std::time::{Duration, Instant};
 
-use papo_core::chat::Refusal;
-use papo_core::clock::Lamport;
+use papo_protocol::Refusal;
+use papo_protocol::clock::Lamport;
+use papo_protocol::wire::referencia::{ReferenciaReply, ReferenciaRequest};
 use papo_service::{Activity, Pulse, Shutdown, wall_time};
 use papo_transport::{Frames, Net, SocketId};
-use papo_wire::referencia::{ReferenciaReply, ReferenciaRequest};
 
 use crate::counters::Counters;
 use crate::registry::Registry;

@@ -6,15 +6,17 @@ use std::sync::mpsc;
 use std::time::Duration;
 
 use papo_bucket::{Bucket, BucketError};
-use papo_core::chat::query::{self, Asker, FilePart, Query, QueryReply};
-use papo_core::chat::{ChatState, ChunkAddress, FileId, Live, Refusal, Supplements};
-use papo_core::clock::Instant;
-use papo_core::log::Index;
+use papo_chat::query::{self, Asker, WithQueryRule};
+use papo_chat::{ChatState, ChunkAddress, Live, Supplements};
 use papo_import::Chat;
+use papo_protocol::clock::Instant;
+use papo_protocol::log::Index;
+use papo_protocol::query::{FilePart, Query, QueryReply};
+use papo_protocol::wire::reply::{Answer, ExportPage, Failure as Refused, Reply};
+use papo_protocol::wire::request::{Body, Request};
+use papo_protocol::{FileId, Refusal};
 use papo_service::{Failure, contain_panic};
 use papo_store::{RecordsQuery, ScratchLog, StoppedLog};
-use papo_wire::reply::{Answer, ExportPage, Failure as Refused, Reply};
-use papo_wire::request::{Body, Request};
 
 use crate::attempts;
 use crate::replay::{Plan, Replay};

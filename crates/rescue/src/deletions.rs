@@ -4,9 +4,9 @@
 
 use std::io;
 
-use papo_core::chat::Operation;
-use papo_core::chat::consequences::{Decision, Matter, Ruling};
-use papo_core::log::{Entry, ErasableData, Index, NameRef};
+use papo_protocol::Operation;
+use papo_protocol::consequences::{Decision, Matter, Ruling};
+use papo_protocol::log::{Entry, ErasableData, Index, NameRef};
 use papo_store::StoppedLog;
 
 use crate::replay::Replay;

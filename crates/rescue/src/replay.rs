@@ -5,8 +5,9 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::sync::atomic::Ordering::Relaxed;
 
-use papo_core::chat::{ApplyResult, ChatState, Outcome};
-use papo_core::log::{Entry, Index};
+use papo_chat::{ApplyResult, ChatState};
+use papo_protocol::Outcome;
+use papo_protocol::log::{Entry, Index};
 use papo_service::Failure;
 use papo_store::{ScratchLog, StoppedLog};
 

@@ -2,8 +2,8 @@
 
 use std::fmt;
 
-use papo_core::clock::{WallTime, timestamp};
-use papo_core::log::Index;
+use papo_protocol::clock::{WallTime, timestamp};
+use papo_protocol::log::Index;
 
 /// How many lines of a list are kept.
 const MAX_LINES: usize = 1000;

@@ -4,7 +4,7 @@ use std::fmt;
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 
-use papo_core::log::Index;
+use papo_protocol::log::Index;
 
 /// A piece of work. It has no place for users' texts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

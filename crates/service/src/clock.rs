@@ -1,6 +1,6 @@
 use std::time::{self, Duration, SystemTime, UNIX_EPOCH};
 
-use papo_core::clock::{Instant, Now, WallTime};
+use papo_protocol::clock::{Instant, Now, WallTime};
 
 /// The clocks of this host, in the types of the core.
 #[derive(Clone, Copy, Debug)]

@@ -42,7 +42,7 @@ pub(crate) fn start(levels: Targets, format: LogFormat) {
     }
 }
 
-/// Parses `info` or `warn,papo_core=debug`. An unknown level is an error; `Targets` alone would take it for the name of a module.
+/// Parses `info` or `warn,papo_servidor=debug`. An unknown level is an error; `Targets` alone would take it for the name of a module.
 pub(crate) fn levels(text: &str) -> Result<Targets, String> {
     for directive in text.split(',') {
         let level = directive.rsplit_once('=').map_or(directive, |(_, level)| level);
@@ -59,10 +59,10 @@ mod tests {
 
     #[test]
     fn log_levels_can_be_set_per_module() {
-        for right in ["info", "off", "warn,papo_core=debug", "papo_core::log=trace"] {
+        for right in ["info", "off", "warn,papo_servidor=debug", "papo_store::log=trace"] {
             assert!(levels(right).is_ok(), "{right}");
         }
-        for wrong in ["", "inof", "papo_core", "papo_core=loud", "info,"] {
+        for wrong in ["", "inof", "papo_servidor", "papo_servidor=loud", "info,"] {
             assert!(levels(wrong).is_err(), "{wrong} was taken");
         }
     }

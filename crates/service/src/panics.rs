@@ -8,7 +8,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, OnceLock, Weak};
 use std::thread;
 
-use papo_core::log::Index;
+use papo_protocol::log::Index;
 
 use crate::Exit;
 use crate::activity::{self, Activity, lock};

@@ -47,7 +47,7 @@ struct Common {
     /// encrypted [default: none for a service; other commands use those of `papo local`, if they find them]
     #[arg(long, global = true, value_name = "FILE", help_heading = "Settings of every program")]
     keys: Option<PathBuf>,
-    /// What to log: error, warn, info, debug or trace, optionally per module: `info,papo_core=debug`
+    /// What to log: error, warn, info, debug or trace, optionally per module: `info,papo_servidor=debug`
     #[arg(long, global = true, value_name = "LEVELS", default_value = "info", value_parser = logging::levels)]
     #[arg(help_heading = "Settings of every program")]
     log_level: Targets,

@@ -3,7 +3,7 @@ use std::collections::HashMap;
 use std::hash::Hash;
 use std::time::Duration;
 
-use papo_core::clock::Instant;
+use papo_protocol::clock::Instant;
 
 /// A rate limit: an average number of requests per second, and a burst.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,6 +1,6 @@
 //! What a servidor knows about itself.
 
-use papo_core::clock::Instant;
+use papo_protocol::clock::Instant;
 
 use crate::requests::Gateways;
 use crate::workers::{Archivers, Elections};
@@ -31,7 +31,7 @@ pub struct About {
     /// Whether its log has no room to grow.
     pub is_disk_full: bool,
     /// The files of which it has no good copy.
-    pub files: papo_wire::reply::FileHealth,
+    pub files: papo_protocol::wire::reply::FileHealth,
     /// Whether the path of its data folder no longer leads to its log.
     pub is_folder_gone: bool,
     /// Whether it started with an empty log, because its data was set aside.

@@ -7,11 +7,11 @@ use std::collections::BTreeMap;
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
-use papo_core::replica::Replica;
+use papo_chat::replica::Replica;
+use papo_protocol::wire::envelope::{ServidorHeartbeat, State, ToBroker};
 use papo_transport::{
     Change, HostPort, Kind, LinkChanges, Links, Net, Resolver, SocketId, SocketOptions, TargetId,
 };
-use papo_wire::envelope::{ServidorHeartbeat, State, ToBroker};
 
 /// How often heartbeats are sent: brokers tolerate a silence of four times as long.
 const HEARTBEAT: Duration = Duration::from_millis(100);

@@ -3,8 +3,8 @@
 use std::sync::mpsc;
 
 use papo_bucket::{BucketError, BucketSettings};
-use papo_core::log::{Blob, Index};
-use papo_core::mending::{Finding, Task};
+use papo_chat::mending::{Finding, Task};
+use papo_protocol::log::{Blob, Index};
 use papo_service::Failure;
 use papo_transport::Waker;
 use serde::{Deserialize, Serialize};

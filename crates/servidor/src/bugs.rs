@@ -4,15 +4,15 @@ use std::path::Path;
 use std::sync::{Arc, Mutex};
 
 use papo_access::Received;
-use papo_core::chat::{Operation, Refusal};
-use papo_core::log::Entry;
+use papo_protocol::log::Entry;
+use papo_protocol::wire::Service;
+use papo_protocol::wire::reply::Reason;
+use papo_protocol::wire::request::{BadRequest, Request};
+use papo_protocol::{Operation, Refusal};
 use papo_service::{Activity, EntryAdvice, advise_on_entries};
 use papo_store::LogReader;
 #[cfg(feature = "sabotage")]
 pub(crate) use papo_store::sabotage::strike;
-use papo_wire::Service;
-use papo_wire::reply::Reason;
-use papo_wire::request::{BadRequest, Request};
 
 /// The answer to a request that has met a bug. Clients and brokers repeat no refusal, even one that they do not know.
 pub(crate) const BUG: Reason = Reason::Refused(Refusal::Bug);

@@ -8,9 +8,9 @@ mod polls;
 use std::sync::mpsc;
 use std::time::Duration;
 
-use papo_core::clock::Now;
-use papo_core::replica::Replica;
+use papo_chat::replica::Replica;
 use papo_livekit::{Listing, Rooms};
+use papo_protocol::clock::Now;
 use papo_service::{Boot, Failure};
 use papo_transport::Waker;
 use prometheus_client::metrics::gauge::Gauge;

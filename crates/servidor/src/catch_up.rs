@@ -2,7 +2,7 @@
 
 use std::time::{Duration, Instant};
 
-use papo_core::log::Index;
+use papo_protocol::log::Index;
 use papo_service::{Health, Meter, Progress};
 
 /// The time between two log lines.

@@ -7,11 +7,10 @@
 //! The messages of [mending] begin with the byte 2 instead, and go only to servidores whose greeting shows that they know them.
 //! [Copies of read markers](MarkerCopies) begin with the byte 3.
 
-use papo_core::chat::MarkerCopies;
-use papo_core::log::ClusterId;
-use papo_core::mending;
-use papo_core::replica::Message;
-use papo_core::voters::{DiskId, ServerId};
+use papo_chat::replica::Message;
+use papo_chat::{MarkerCopies, mending};
+use papo_protocol::log::ClusterId;
+use papo_protocol::voters::{DiskId, ServerId};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
@@ -60,7 +59,7 @@ pub(crate) enum BadPeerMessage {
     #[error("version {0} of the protocol between servidores is not known to this release")]
     Version(u8),
     #[error("not a message between servidores")]
-    Malformed(#[from] papo_encoding::Error),
+    Malformed(#[from] papo_protocol::codec::DecodeError),
     #[error("a message between servidores that contradicts itself")]
     Unsound,
 }
@@ -76,7 +75,7 @@ impl Sender {
 
 /// Encodes the message's frame.
 pub(crate) fn encode(message: &Message) -> Vec<u8> {
-    papo_encoding::encode_message(message)
+    papo_protocol::codec::encode_message(message)
 }
 
 /// Decodes the two frames of a message.
@@ -84,8 +83,8 @@ pub(crate) fn decode(frames: &[Vec<u8>]) -> Result<PeerMessage, BadPeerMessage> 
     let [header, body] = frames else { return Err(BadPeerMessage::Frames(frames.len())) };
     match header.split_first() {
         Some((&VERSION, header)) => {
-            let sender = papo_encoding::decode(header)?;
-            let message = papo_encoding::decode_message(body)?;
+            let sender = papo_protocol::codec::decode(header)?;
+            let message = papo_protocol::codec::decode_message(body)?;
             if validate::is_sound(&message) {
                 Ok(PeerMessage { sender, message })
             } else {
@@ -124,8 +123,8 @@ fn encode_as(kind: u8, sender: &Sender, message: &impl Serialize) -> Vec<Vec<u8>
 
 fn decode_as<T: DeserializeOwned>(kind: u8, frames: &[Vec<u8>]) -> Option<(Sender, T)> {
     let [header, body] = frames else { return None };
-    let sender = papo_encoding::decode(header.strip_prefix(&[kind])?).ok()?;
-    Some((sender, papo_encoding::decode(body).ok()?))
+    let sender = papo_protocol::codec::decode(header.strip_prefix(&[kind])?).ok()?;
+    Some((sender, papo_protocol::codec::decode(body).ok()?))
 }
 
 impl Sender {

@@ -7,9 +7,9 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 
-use papo_core::chat::OLDEST_SERVED_VERSION;
-use papo_core::chat::ViewUpdate;
-use papo_core::log::Index;
+use papo_chat::ViewUpdate;
+use papo_protocol::OLDEST_SERVED_VERSION;
+use papo_protocol::log::Index;
 use papo_store::Views;
 
 /// How long a record may wait here while clients read. A read waits until the records before it are indexed, so they must be few.

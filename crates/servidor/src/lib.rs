@@ -1,6 +1,6 @@
 //! The chat server: a replicated log, leader election, the message history and an agreed clock.
 //!
-//! The core ([`papo_core::replica`]) makes all decisions and does no I/O. This crate connects it to the sockets and the disk.
+//! The core ([`papo_chat::replica`]) makes all decisions and does no I/O. This crate connects it to the sockets and the disk.
 //!
 //! | file | what |
 //! |---|---|

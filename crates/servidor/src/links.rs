@@ -11,14 +11,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
-use papo_core::replica::Message;
+use papo_chat::replica::Message;
+use papo_protocol::wire::request::{Body, Request};
+use papo_protocol::wire::topic::REPLICATION;
 use papo_service::{Failure, listen};
 use papo_transport::{
     Admits, Change, FanOut, Frames, HostPort, Kind, LinkChanges, Net, Resolver, Share, SocketId,
     SocketOptions, TargetId,
 };
-use papo_wire::request::{Body, Request};
-use papo_wire::topic::REPLICATION;
 
 use crate::codec::{self, Address, Sender};
 use crate::cut::Cut;

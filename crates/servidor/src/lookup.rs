@@ -4,14 +4,17 @@ mod chunk;
 mod own;
 
 use papo_access::EarlierImport;
-use papo_core::chat::query::{Finish, PageRange, SearchRead, SyncTopics, TableRead};
-use papo_core::chat::search::{NoIndex, SearchIndex};
-use papo_core::chat::views::{Tables, present_with_mentions, was_accepted};
-use papo_core::chat::{ChunkAddress, Operation, Refusal};
-use papo_core::log::{Entry, Index};
-use papo_core::replica::RequestToken;
+use papo_chat::ChunkAddress;
+use papo_chat::operation::WithRule;
+use papo_chat::query::{Finish, SearchRead, SyncTopics, TableRead};
+use papo_chat::replica::RequestToken;
+use papo_chat::search::{NoIndex, SearchIndex};
+use papo_chat::views::{Tables, present_with_mentions, was_accepted};
+use papo_protocol::log::{Entry, Index};
+use papo_protocol::query::PageRange;
+use papo_protocol::wire::Service;
+use papo_protocol::{Operation, Refusal};
 use papo_store::{PageQuery, ReadError, Records, RecordsQuery, Since, SinceQuery, TimelinePage};
-use papo_wire::Service;
 
 pub(crate) use self::chunk::Chunk;
 use self::chunk::read_chunk;

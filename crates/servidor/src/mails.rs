@@ -2,7 +2,7 @@
 
 use std::time::Instant;
 
-use papo_core::chat::{Mail, MailFailure};
+use papo_chat::{Mail, MailFailure};
 use papo_mail::Sender;
 use papo_service::{Boot, Failure};
 use papo_transport::Waker;

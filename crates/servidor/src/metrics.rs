@@ -1,16 +1,16 @@
 //! The metrics of a servidor. `docs/operating/metrics.md` lists and explains them for operators.
 
 use std::collections::BTreeSet;
-use std::sync::Mutex;
-use std::sync::PoisonError;
 use std::sync::atomic::AtomicU64;
+use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
-use papo_core::chat::FileUsage;
-use papo_core::replica::{Role, Status, StepDownReason};
+use papo_chat::FileUsage;
+use papo_chat::replica::{Status, StepDownReason};
+use papo_protocol::Role;
+use papo_protocol::wire::Service;
 use papo_status::{Flaw, Place};
 use papo_store::DiskUsage;
-use papo_wire::Service;
 use prometheus_client::metrics::counter::Counter;
 use prometheus_client::metrics::family::Family;
 use prometheus_client::metrics::gauge::Gauge;
@@ -266,7 +266,7 @@ impl Metrics {
         self.file_room.set(int(room.saturating_sub(usage.on_disks)));
     }
 
-    pub(crate) fn show_file_health(&self, health: &papo_wire::reply::FileHealth) {
+    pub(crate) fn show_file_health(&self, health: &papo_protocol::wire::reply::FileHealth) {
         self.lost_files.set(int(health.lost));
         self.unmended_files.set(int(health.unmended + health.given_up));
         self.unerased_chunks.set(int(health.unerased));

@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
-use papo_core::chat::ClockState;
-use papo_core::log::Payload;
-use papo_core::replica::Notice;
+use papo_chat::replica::Notice;
+use papo_protocol::ClockState;
+use papo_protocol::log::Payload;
 
 use crate::metrics::Metrics;
 

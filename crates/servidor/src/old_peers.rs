@@ -5,8 +5,8 @@
 
 use std::collections::BTreeMap;
 
-use papo_core::replica::Message;
-use papo_core::voters::ServerId;
+use papo_chat::replica::Message;
+use papo_protocol::voters::ServerId;
 use papo_status::OLDEST_PEER_VERSION;
 
 /// What to do with a message of another servidor.
@@ -40,10 +40,10 @@ impl PeerVersions {
 
 #[cfg(test)]
 mod tests {
-    use papo_core::clock::WallTime;
-    use papo_core::log::Position;
-    use papo_core::replica::Hello;
-    use papo_core::voters::DiskId;
+    use papo_chat::replica::Hello;
+    use papo_protocol::clock::WallTime;
+    use papo_protocol::log::Position;
+    use papo_protocol::voters::DiskId;
 
     use super::*;
 

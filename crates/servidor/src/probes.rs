@@ -11,8 +11,8 @@
 
 use std::time::{Duration, Instant};
 
-use papo_core::log::Index;
-use papo_core::replica::Status;
+use papo_chat::replica::Status;
+use papo_protocol::log::Index;
 use papo_service::{Health, Progress, Pulse};
 
 use crate::catch_up::CatchUp;

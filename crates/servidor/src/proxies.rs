@@ -9,14 +9,15 @@ mod outbox;
 use std::time::{Duration, Instant};
 
 use papo_access::required_pass;
-use papo_core::chat::{ChatState, ConversationTopic, Delivery, RegistrationRule, Signal};
-use papo_core::clock::{Lamport, WallTime};
-use papo_core::log::Epoch;
+use papo_chat::ChatState;
+use papo_protocol::clock::{Lamport, WallTime};
+use papo_protocol::log::Epoch;
+use papo_protocol::wire::publication::{Announcement, Publication, Tip};
+use papo_protocol::wire::stamp::Stamp;
+use papo_protocol::wire::topic::Topic;
+use papo_protocol::{ConversationTopic, Delivery, RegistrationRule, Signal};
 use papo_service::Failure;
 use papo_transport::{Change, FanOut, HostPort, Kind, Net, Resolver, SocketId, SocketOptions, TargetId};
-use papo_wire::publication::{Announcement, Publication, Tip};
-use papo_wire::stamp::Stamp;
-use papo_wire::topic::Topic;
 
 use self::outbox::Outbox;
 

@@ -2,11 +2,10 @@
 
 use std::sync::mpsc;
 
-use papo_core::chat::{
-    DueReminder, Live, Notification, Notifier, NotifierRead, NotifierReadDone, NotifierStep,
-};
-use papo_core::clock::{Now, WallTime};
-use papo_core::replica::{Availability, Replica};
+use papo_chat::replica::Replica;
+use papo_chat::{DueReminder, Live, Notification, Notifier, NotifierRead, NotifierReadDone, NotifierStep};
+use papo_protocol::Availability;
+use papo_protocol::clock::{Now, WallTime};
 use papo_push::{Gone, Guard, Outcomes, PushSettings, Sender};
 use papo_transport::Waker;
 

@@ -6,7 +6,7 @@
 
 use std::collections::VecDeque;
 
-use papo_core::clock::Instant;
+use papo_protocol::clock::Instant;
 
 /// The next job, and what to do with it.
 #[derive(Debug, PartialEq, Eq)]

@@ -2,10 +2,10 @@
 
 use std::sync::{Arc, mpsc};
 
-use papo_core::clock::Now;
-use papo_core::log::Index;
-use papo_core::replica::{HardState, Recovery, Replica, RequestLimits, Settings, Status, Timing};
-use papo_core::voters::ServerId;
+use papo_chat::replica::{HardState, Recovery, Replica, RequestLimits, Settings, Status, Timing};
+use papo_protocol::clock::Now;
+use papo_protocol::log::Index;
+use papo_protocol::voters::ServerId;
 use papo_service::{EntryAdvice, Failure, Health};
 use papo_store::{OpenError, Store, StoreEvent, StoreThreads};
 use papo_transport::Waker;
@@ -119,9 +119,9 @@ fn random<const N: usize>() -> Result<[u8; N], Failure> {
 mod tests {
     use std::path::Path;
 
-    use papo_core::clock::{Instant, Lamport, WallTime};
-    use papo_core::log::{Bootstrap, ClusterId, DiskWrite, Entry, NameRef, Payload};
-    use papo_core::voters::Voter;
+    use papo_protocol::clock::{Instant, Lamport, WallTime};
+    use papo_protocol::log::{Bootstrap, ClusterId, DiskWrite, Entry, NameRef, Payload};
+    use papo_protocol::voters::Voter;
 
     use super::*;
 

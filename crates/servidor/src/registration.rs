@@ -3,10 +3,10 @@
 
 use std::time::{Duration, Instant};
 
-use papo_core::clock::{Lamport, WallTime};
+use papo_protocol::clock::{Lamport, WallTime};
+use papo_protocol::wire::referencia::{Listed, ReferenciaReply, ReferenciaRequest};
 use papo_service::Failure;
 use papo_transport::{Change, FanOut, HostPort, Kind, Net, Resolver, SocketId, SocketOptions, TargetId};
-use papo_wire::referencia::{Listed, ReferenciaReply, ReferenciaRequest};
 
 /// How often a request is sent; unanswered ones are repeated.
 const INTERVAL: Duration = Duration::from_secs(1);

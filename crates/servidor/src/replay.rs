@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use papo_core::chat::ViewUpdate;
-use papo_core::log::{ErasableData, Index};
-use papo_core::replica::Recovery;
+use papo_chat::ViewUpdate;
+use papo_chat::replica::Recovery;
+use papo_protocol::log::{ErasableData, Index};
 use papo_service::Failure;
 use papo_store::{LogReader, ReadError, StoreThreads};
 

@@ -25,16 +25,17 @@ mod upkeep;
 use std::collections::HashMap;
 
 use papo_access::{Checked, Moment, Received, Route};
-use papo_core::chat::{ConversationTopic, Live, Outcome, Record, RegistrationRule, Signal, ViewUpdate};
-use papo_core::clock::{Instant, Lamport, Now, WallTime};
-use papo_core::log::{Index, Payload, RequestId, Salt};
-use papo_core::replica::{self, Answer as Verdict, Input, Replica, RequestToken};
+use papo_chat::replica::{self, Answer as Verdict, Input, Replica, RequestToken};
+use papo_chat::{Live, ViewUpdate};
+use papo_protocol::clock::{Instant, Lamport, Now, WallTime};
+use papo_protocol::log::{Index, Payload, RequestId, Salt};
+use papo_protocol::wire::Service;
+use papo_protocol::wire::envelope::{Dispatch, Ordered, ToBroker};
+use papo_protocol::wire::reply::{Answer, Failure, Reason, Reply};
+use papo_protocol::wire::request::Sender;
+use papo_protocol::{ConversationTopic, Outcome, Record, RegistrationRule, Signal};
 use papo_service::{Activity, Buckets, LogLimiter, LogLine, RateLimit};
 use papo_transport::Frames;
-use papo_wire::Service;
-use papo_wire::envelope::{Dispatch, Ordered, ToBroker};
-use papo_wire::reply::{Answer, Failure, Reason, Reply};
-use papo_wire::request::Sender;
 
 pub use crate::about::About;
 use crate::bugs::{BUG, contain, decode_request, decoding};
@@ -96,7 +97,7 @@ struct Pending<B> {
     /// The last applied entry when its read from the disk was planned.
     planned_at: Index,
     /// While its preliminary write is on its way: whether it goes on afterwards.
-    after_preliminary: Option<Result<(), papo_core::chat::Refusal>>,
+    after_preliminary: Option<Result<(), papo_protocol::Refusal>>,
     /// The preliminary writes that it has waited for.
     preliminaries: Vec<Payload>,
 }
@@ -200,7 +201,7 @@ impl<B> ClientRequests<B> {
         let mut request = match decoded {
             Ok(request) => request,
             Err(bad) => {
-                return match decoding(|| papo_wire::series::decode(payload)).flatten() {
+                return match decoding(|| papo_protocol::wire::series::decode(payload)).flatten() {
                     Some(requests) => self.order_series(now, replica, origin, &dispatch, &requests),
                     None => Some(self.refuse(now, replica, origin, &bad)),
                 };

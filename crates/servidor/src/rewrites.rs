@@ -5,9 +5,9 @@
 
 use std::time::{Duration, Instant};
 
-use papo_core::clock::{Now, WallTime};
-use papo_core::log::Index;
-use papo_core::replica::Replica;
+use papo_chat::replica::Replica;
+use papo_protocol::clock::{Now, WallTime};
+use papo_protocol::log::Index;
 use papo_store::Writer;
 use prometheus_client::metrics::counter::Counter;
 use prometheus_client::metrics::gauge::Gauge;

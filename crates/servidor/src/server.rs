@@ -16,9 +16,10 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, mpsc};
 use std::time::{Duration, Instant};
 
-use papo_core::log::ClusterId;
-use papo_core::replica::{Availability, Input, Message, Replica, WriteId};
-use papo_core::voters::DiskId;
+use papo_chat::replica::{Input, Message, Replica, WriteId};
+use papo_protocol::Availability;
+use papo_protocol::log::ClusterId;
+use papo_protocol::voters::DiskId;
 use papo_push::Outcomes;
 use papo_service::{Boot, Clock, EntryAdvice, Failure, LogLimiter, Shutdown};
 use papo_store::{DiskErrorKind, DiskUsage, ReaderThread, StoreEvent, StoreThreads, Writer};

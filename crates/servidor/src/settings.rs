@@ -3,8 +3,8 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::builder::{PossibleValuesParser, TypedValueParser};
-use papo_core::chat::RegistrationRule;
-use papo_core::voters::{MAX_MEMBERS, is_server_name};
+use papo_protocol::RegistrationRule;
+use papo_protocol::voters::{MAX_MEMBERS, is_server_name};
 use papo_service::{Mistake, Settings};
 use papo_transport::HostPort;
 use strum::VariantNames;

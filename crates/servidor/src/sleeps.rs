@@ -4,7 +4,7 @@
 
 use std::time::Duration;
 
-use papo_core::clock::Now;
+use papo_protocol::clock::Now;
 
 /// The uptime is read only after the wall clock has gained this much on the monotonic one.
 const SHORTEST_SLEEP: Duration = Duration::from_secs(5);

@@ -2,8 +2,8 @@
 
 use std::time::{Duration, Instant};
 
-use papo_core::log::Index;
-use papo_core::replica::{Replica, Snapshot, WriteId};
+use papo_chat::replica::{Replica, Snapshot, WriteId};
+use papo_protocol::log::Index;
 
 use crate::indexing::Indexing;
 

@@ -5,9 +5,10 @@ mod waits;
 
 use std::sync::Arc;
 
-use papo_core::chat::{CHUNK_BYTES, ChatState, ChunkAddress, FileId};
-use papo_core::log::Index;
-use papo_core::replica::RequestToken;
+use papo_chat::replica::RequestToken;
+use papo_chat::{ChatState, ChunkAddress};
+use papo_protocol::log::Index;
+use papo_protocol::{CHUNK_BYTES, FileId};
 use papo_service::{LogLimiter, LogLine};
 use papo_store::DiskUsage;
 

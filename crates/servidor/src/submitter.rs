@@ -7,11 +7,9 @@ mod salts;
 
 use std::time::Duration;
 
-use papo_core::clock::{Instant, Lamport, Now, WallTime};
-use papo_core::log::{Index, Payload, RequestId, Salt};
-use papo_core::replica::{
-    Answer as Verdict, ClientRequest, Input, Replica, ReplicaRequest, RequestToken, WriteRequest,
-};
+use papo_chat::replica::{Answer as Verdict, ClientRequest, Input, Replica, ReplicaRequest, RequestToken};
+use papo_protocol::clock::{Instant, Lamport, Now, WallTime};
+use papo_protocol::log::{Index, Payload, RequestId, Salt, WriteRequest};
 
 use self::repeats::Repeats;
 pub(crate) use self::salts::salts;

@@ -23,9 +23,10 @@ mod timers;
 
 use std::time::Duration;
 
-use papo_core::chat::{Live, Outcome, RegistrationRule};
-use papo_core::clock::Instant;
-use papo_core::replica::{Answer as Verdict, RequestToken};
+use papo_chat::Live;
+use papo_chat::replica::{Answer as Verdict, RequestToken};
+use papo_protocol::clock::Instant;
+use papo_protocol::{Outcome, RegistrationRule};
 
 pub use self::archivers::Archivers;
 use self::bulk_deletion::BulkDeleter;

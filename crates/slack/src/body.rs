@@ -2,7 +2,7 @@
 
 use std::mem::take;
 
-use papo_wire::json::Bounds;
+use papo_protocol::wire::json::Bounds;
 use serde_json::{Map, Value};
 
 use crate::encoding::encoding_of;

@@ -5,9 +5,9 @@
 
 use std::collections::BTreeSet;
 
-use papo_core::chat::layout::Formatted;
 use papo_markup::{AT_SIGNS, MAX_MENTIONS, OMISSION, Piece, ends, mentions, shorten, silence, split};
-use papo_wire::limits::{MESSAGE_BYTES, NAME_BYTES};
+use papo_protocol::layout::Formatted;
+use papo_protocol::wire::limits::{MESSAGE_BYTES, NAME_BYTES};
 use serde_json::Value;
 
 use crate::angle::{Angle, replace_angles};

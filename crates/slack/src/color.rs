@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use papo_core::chat::operation::Color;
+use papo_protocol::operation::Color;
 use serde_json::Value;
 
 use crate::fields::Origin::Hook;

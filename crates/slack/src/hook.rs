@@ -1,7 +1,7 @@
 //! Puts the parts of a hook's payload together.
 
 use papo_markup::OMISSION;
-use papo_wire::limits::MESSAGE_BYTES;
+use papo_protocol::wire::limits::MESSAGE_BYTES;
 use serde_json::{Map, Value};
 
 use crate::fields::LONG_BYTES;

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use papo_core::chat::{Confirmation, Control, MenuOption};
 use papo_markup::{Node, OMISSION};
+use papo_protocol::{Confirmation, Control, MenuOption};
 use serde_json::{Map, Value};
 
 use crate::fields::Origin::Hook;

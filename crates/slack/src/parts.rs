@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use papo_core::chat::Layout;
-use papo_core::chat::operation::SetControls;
 use papo_markup::OMISSION;
-use papo_wire::limits::MESSAGE_BYTES;
+use papo_protocol::Layout;
+use papo_protocol::operation::SetControls;
+use papo_protocol::wire::limits::MESSAGE_BYTES;
 use serde_json::{Map, Value, json};
 
 use crate::fields::LONG_BYTES;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use papo_core::chat::query::Election;
+use papo_protocol::query::Election;
 
 /// How many elections are remembered.
 const MOST_ELECTIONS: usize = 10;

@@ -13,7 +13,7 @@ mod releases;
 mod report;
 mod sentences;
 
-use papo_wire::reply::{Role, Status};
+use papo_protocol::wire::reply::{Role, Status};
 
 pub use elections::merge_elections;
 pub use members::{expected_names, known_peers};

@@ -1,6 +1,6 @@
 //! Which servidores should answer.
 
-use papo_wire::reply::{PeerStatus, Status};
+use papo_protocol::wire::reply::{PeerStatus, Status};
 
 /// The servidores that this one knows. One that is neither a member nor alive has left: the others remember it for a while, but it
 /// is not missing.

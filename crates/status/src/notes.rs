@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use papo_core::clock::WallTime;
+use papo_protocol::clock::WallTime;
+use papo_protocol::wire::reply::Status;
+use papo_protocol::wire::timestamp;
 use papo_service::span;
-use papo_wire::reply::Status;
-use papo_wire::timestamp;
 use serde::Serialize;
 use strum::IntoStaticStr;
 

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use papo_core::chat::MAX_PLACES;
-use papo_wire::reply::{ArchiveStatus, ArchiverReport, Status, StatusDetails};
+use papo_protocol::MAX_PLACES;
+use papo_protocol::wire::reply::{ArchiveStatus, ArchiverReport, Status, StatusDetails};
 use serde::Serialize;
 use strum::IntoStaticStr;
 

@@ -1,6 +1,6 @@
 //! Everything that needs an operator.
 
-use papo_wire::reply::{Role, Status};
+use papo_protocol::wire::reply::{Role, Status};
 use serde::Serialize;
 use strum::IntoStaticStr;
 

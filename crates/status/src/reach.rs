@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use papo_wire::reply::{HeardGateway, Reachability, Status};
+use papo_protocol::wire::reply::{HeardGateway, Reachability, Status};
 
 use crate::{Note, Problem, coordinator};
 

@@ -1,6 +1,6 @@
 //! Which releases may run beside this one.
 
-use papo_core::chat::OLDEST_SERVED_VERSION;
+use papo_protocol::OLDEST_SERVED_VERSION;
 
 /// The oldest release from which a rolling upgrade works. `helm/papo/templates/_upgrade.tpl` names it too.
 const OLDEST_RELEASE: &str = "0.5.0";

@@ -1,9 +1,9 @@
 //! The answer to the service `cluster`.
 
-use papo_core::chat::query::{HealthProblem, HealthReport, PlaceHealth, ServidorHealth};
-use papo_core::clock::WallTime;
-use papo_core::log::Index;
-use papo_wire::reply::Status;
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::Index;
+use papo_protocol::query::{HealthProblem, HealthReport, PlaceHealth, ServidorHealth};
+use papo_protocol::wire::reply::Status;
 
 use crate::{
     Note, Place, Problem, coordinator, expected_names, judge, merge_elections, notes, places, sentence,

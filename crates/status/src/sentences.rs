@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use papo_core::chat::MAX_PLACES;
+use papo_protocol::MAX_PLACES;
 use papo_service::span;
 
 use crate::{Flaw, Problem};

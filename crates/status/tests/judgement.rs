@@ -1,10 +1,12 @@
 //! Tests which answers of servidores need an operator.
 
-use papo_core::chat::MAX_PLACES;
-use papo_core::chat::query::Election;
-use papo_core::clock::WallTime;
+use papo_protocol::MAX_PLACES;
+use papo_protocol::clock::WallTime;
+use papo_protocol::query::Election;
+use papo_protocol::wire::reply::{
+    ArchiverReport, HeardGateway, PeerStatus, Reachability, Role, Status, StatusDetails,
+};
 use papo_status::{Flaw, Note, OLDEST_PEER_VERSION, Problem, judge, merge_elections, notes, places, worst};
-use papo_wire::reply::{ArchiverReport, HeardGateway, PeerStatus, Reachability, Role, Status, StatusDetails};
 
 const MINUTE: u64 = 60_000;
 

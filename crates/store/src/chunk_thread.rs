@@ -1,16 +1,15 @@
 //! Checks and replaces the files of chunks on a thread of its own, for which no message and no read waits.
 
-use std::fs;
-use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::mpsc::{RecvTimeoutError, Sender, channel};
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
+use std::{fs, io};
 
-use papo_core::log::{Blob, Index};
-use papo_core::mending::{Finding, Task};
+use papo_chat::mending::{Finding, Task};
+use papo_protocol::log::{Blob, Index};
 use rustix::io::Errno;
 
 use crate::disk_error::DiskError;

@@ -6,7 +6,7 @@ use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use papo_core::log::Position;
+use papo_protocol::log::Position;
 use papo_service::restrict_existing;
 use parking_lot::{Mutex, RwLock};
 use rustix::fs::{FlockOperation, Mode, OFlags, flock, openat, statvfs};

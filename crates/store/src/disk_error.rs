@@ -1,9 +1,8 @@
 //! Errors of SQLite and of the operating system, sorted by what can be done about them.
 
-use std::fmt;
-use std::io;
+use std::{fmt, io};
 
-use papo_core::chat::CLUSTER_VERSION;
+use papo_protocol::CLUSTER_VERSION;
 use rusqlite::{ErrorCode, ffi};
 
 use crate::error::DiskErrorKind;

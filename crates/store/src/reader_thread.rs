@@ -3,7 +3,7 @@
 use std::sync::mpsc::{Sender, channel};
 use std::thread::JoinHandle;
 
-use papo_core::log::{Entry, Index};
+use papo_protocol::log::{Entry, Index};
 
 use crate::error::ReadError;
 use crate::event::Reporter;

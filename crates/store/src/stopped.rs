@@ -4,8 +4,8 @@ use std::fs::{self, File, TryLockError};
 use std::io;
 use std::path::{Path, PathBuf};
 
-use papo_core::chat::CLUSTER_VERSION;
-use papo_core::log::{Blob, Entry, Index};
+use papo_protocol::CLUSTER_VERSION;
+use papo_protocol::log::{Blob, Entry, Index};
 use rusqlite::Connection;
 
 use crate::directory::{FILES, LOCK, LOG, MARK, beside};

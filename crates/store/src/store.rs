@@ -1,8 +1,8 @@
 use std::path::Path;
 use std::sync::Arc;
 
-use papo_core::log::{ErasableData, Index, Position, Vote};
-use papo_core::voters::DiskId;
+use papo_protocol::log::{ErasableData, Index, Position, Vote};
+use papo_protocol::voters::DiskId;
 
 use crate::checkpoint::Checkpoints;
 use crate::chunk_thread::ChunkThread;

@@ -4,8 +4,8 @@ use std::io;
 use std::net::{SocketAddr, ToSocketAddrs};
 use std::time::{Duration, Instant};
 
+use papo_protocol::wire::request::Request;
 use papo_transport::{HostPort, Kind, Net, OpenError, SocketId, SocketOptions, ZmqContext, ZmqNet};
-use papo_wire::request::Request;
 
 /// A connection to one address that carries one request at a time.
 pub struct Asker {

@@ -2,8 +2,8 @@
 
 use papo_client::transfer::{self, TransferError};
 use papo_client::{Answer, Failure, Refusal};
-use papo_core::chat::FileId;
-use papo_wire::request::Body;
+use papo_protocol::FileId;
+use papo_protocol::wire::request::Body;
 
 use crate::audit::FileContent;
 

@@ -1,9 +1,9 @@
 use std::thread;
 use std::time::{Duration, Instant};
 
+use papo_protocol::wire::reply::Reply;
+use papo_protocol::wire::request::{Body, Request};
 use papo_transport::OpenError;
-use papo_wire::reply::Reply;
-use papo_wire::request::{Body, Request};
 
 use crate::Reach;
 use crate::ask::Asker;

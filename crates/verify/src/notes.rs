@@ -2,14 +2,15 @@
 
 use std::time::Duration;
 
-use crate::Asker;
-use crate::audit::{Act, Event, Recorder, Topic};
 use papo_client::{
     Answer, Answered, Ask, ConversationName, Operation, Reason, Record, Refusal, RequestOutcome, Shown,
 };
-use papo_wire::reply::Reply;
-use papo_wire::request::Request;
-use papo_wire::{Secret, names, timestamp};
+use papo_protocol::wire::reply::Reply;
+use papo_protocol::wire::request::Request;
+use papo_protocol::wire::{Secret, names, timestamp};
+
+use crate::Asker;
+use crate::audit::{Act, Event, Recorder, Topic};
 
 /// The reason of [`Event::Unknown`] if there was no answer at all.
 pub const NO_ANSWER: &str = "no answer";

@@ -2,17 +2,17 @@ use std::net::SocketAddr;
 use std::thread;
 use std::time::{Duration, Instant};
 
-use crate::audit::{ExportPage, HistoryDump, Ledger, StateDigest};
 use papo_client::transfer::TransferError;
-use papo_core::chat::{FileId, Refusal};
+use papo_protocol::wire::limits::{self, Limits, PAGE_ITEMS};
+use papo_protocol::wire::reply::{Answer, Failure, Reason, Reply};
+use papo_protocol::wire::request::{Body, Request};
+use papo_protocol::{FileId, Refusal};
 use papo_transport::{OpenError, ZmqContext};
-use papo_wire::limits::{self, Limits, PAGE_ITEMS};
-use papo_wire::reply::{Answer, Failure, Reason, Reply};
-use papo_wire::request::{Body, Request};
 use serde::Deserialize;
 
 use crate::Reach;
 use crate::ask::Asker;
+use crate::audit::{ExportPage, HistoryDump, Ledger, StateDigest};
 use crate::download::download;
 use crate::status_poller::StatusPoller;
 use crate::view::View;

@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
+use papo_protocol::wire::reply::{Answer, Reply, Status};
+use papo_protocol::wire::request::{Body, Request};
 use papo_transport::{Net, OpenError, ZmqContext, ZmqNet};
-use papo_wire::reply::{Answer, Reply, Status};
-use papo_wire::request::{Body, Request};
 
 use crate::Reach;
 use crate::ask::Line;

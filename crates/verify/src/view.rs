@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use papo_wire::reply::{Role, Status};
+use papo_protocol::wire::reply::{Role, Status};
 
 /// The latest status of each expected servidor.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -5,9 +5,9 @@ mod minify;
 
 use std::collections::BTreeMap;
 use std::error::Error;
-use std::io::Write;
+use std::io::{self, Write};
 use std::path::{Path, PathBuf};
-use std::{env, fs, io};
+use std::{env, fs};
 
 use base64::prelude::{BASE64_STANDARD, Engine};
 use flate2::Compression;
@@ -17,7 +17,7 @@ use sha2::{Digest, Sha256};
 use self::minify::minify;
 
 /// The folder of the sources, relative to this crate.
-const PAGE: &str = "../gateway/page";
+const PAGE: &str = "page";
 
 /// The style sheets, in the order in which they apply.
 const STYLES: [&str; 25] = [

@@ -4,9 +4,9 @@ use std::cell::Cell;
 use std::fmt;
 
 use papo_client::query::{self, Messages, Query, QueryReply};
+use papo_protocol::wire::reply::Answer;
+use papo_protocol::wire::request::{Body, Request};
 use papo_service::Failure;
-use papo_wire::reply::Answer;
-use papo_wire::request::{Body, Request};
 use serde::Serialize;
 
 use crate::Bench;

@@ -6,8 +6,8 @@ use std::time::Duration;
 use papo_client::Operation;
 use papo_client::operation::SendToChannel;
 use papo_kit::cluster::{Cluster, Gateway, local};
+use papo_protocol::wire::request::Request;
 use papo_service::Failure;
-use papo_wire::request::Request;
 use serde::Serialize;
 use serde_json::json;
 

@@ -1,8 +1,8 @@
 //! A `papo archive` that copies a system to a folder on the measured disk.
 
-use papo_core::log::Index;
 use papo_kit::cluster::{Cluster, Process, free_port, local};
 use papo_kit::metric;
+use papo_protocol::log::Index;
 use papo_service::Failure;
 use tempfile::TempDir;
 

@@ -7,10 +7,10 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use papo_kit::cluster::{Cluster, local};
+use papo_protocol::wire::publication::Publication;
+use papo_protocol::wire::reply::Reply;
 use papo_service::Failure;
 use papo_transport::{Kind, Net, SocketOptions, ZmqContext, ZmqNet};
-use papo_wire::publication::Publication;
-use papo_wire::reply::Reply;
 use serde::Serialize;
 
 use crate::Bench;

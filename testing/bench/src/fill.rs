@@ -3,8 +3,8 @@
 use std::path::Path;
 use std::sync::{Arc, mpsc};
 
-use papo_core::clock::WallTime;
-use papo_core::log::{DiskWrite, Entry, Index, Vote};
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::{DiskWrite, Entry, Index, Vote};
 use papo_service::{Failure, wall_time};
 use papo_store::{Store, StoreEvent, StoreThreads};
 use serde::{Deserialize, Serialize};

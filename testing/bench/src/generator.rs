@@ -3,18 +3,19 @@
 use std::sync::Arc;
 
 use fastrand::Rng;
-use papo_core::chat::operation::{
-    CreateChannel, DeleteMessage, EditMessage, Extensions, InviteToChannel, Join, Login, MarkAllRead,
-    Mentions, MentionsAll, React, SendMessage, SendToChannel,
-};
-use papo_core::chat::{CLUSTER_VERSION, ChatState, NameResolver, Operation, Outcome};
-use papo_core::clock::{Lamport, WallTime};
-use papo_core::log::{
+use papo_chat::{ChatState, NameResolver};
+use papo_protocol::clock::{Lamport, WallTime};
+use papo_protocol::log::{
     Bootstrap, ClusterId, Entry, Epoch, ErasableData, Index, Name, NameRef, Payload, RequestId, Salt,
     SaltedPlaintext, Text,
 };
-use papo_core::voters::{DiskId, ServerId, Voter};
-use papo_wire::names;
+use papo_protocol::operation::{
+    CreateChannel, DeleteMessage, EditMessage, Extensions, InviteToChannel, Join, Login, MarkAllRead,
+    Mentions, MentionsAll, React, SendMessage, SendToChannel,
+};
+use papo_protocol::voters::{DiskId, ServerId, Voter};
+use papo_protocol::wire::names;
+use papo_protocol::{CLUSTER_VERSION, Operation, Outcome};
 
 use crate::system::CHANNEL;
 use crate::words::{sentence, zipf};
@@ -327,7 +328,7 @@ impl<'a> Generator<'a> {
 
 #[cfg(test)]
 mod tests {
-    use papo_core::chat::Outcome;
+    use papo_protocol::Outcome;
 
     use super::*;
 

@@ -6,8 +6,8 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use papo_kit::cluster::{Cluster, local};
+use papo_protocol::wire::reply::Role;
 use papo_service::Failure;
-use papo_wire::reply::Role;
 use serde::Serialize;
 
 use crate::Bench;

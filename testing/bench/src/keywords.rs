@@ -8,11 +8,11 @@ use std::time::Duration;
 use fastrand::Rng;
 use papo_client::Operation;
 use papo_client::operation::SendToChannel;
-use papo_core::chat::KeywordIndex;
 use papo_kit::PlainClient;
 use papo_kit::cluster::{Cluster, local};
+use papo_protocol::KeywordIndex;
+use papo_protocol::wire::request::Request;
 use papo_service::Failure;
-use papo_wire::request::Request;
 use serde::Serialize;
 use serde_json::json;
 

@@ -7,9 +7,9 @@ use std::path::Path;
 use std::time::{Duration, Instant};
 use std::{fmt, fs, io};
 
-use papo_core::log::Index;
 use papo_kit::cluster::{Cluster, PATIENCE};
 use papo_kit::metric;
+use papo_protocol::log::Index;
 use papo_service::Failure;
 use serde::Serialize;
 

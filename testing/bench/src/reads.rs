@@ -4,10 +4,10 @@ use std::time::{Duration, Instant};
 
 use papo_client::query::{Messages, QueryReply, Unread};
 use papo_kit::cluster::{Cluster, PATIENCE, local};
+use papo_protocol::wire::names;
+use papo_protocol::wire::reply::{Answer, Reason, Reply};
+use papo_protocol::wire::request::{Body, Conversation, PageRange, Request};
 use papo_service::Failure;
-use papo_wire::names;
-use papo_wire::reply::{Answer, Reason, Reply};
-use papo_wire::request::{Body, Conversation, PageRange, Request};
 use serde::Serialize;
 
 use crate::Bench;

@@ -2,9 +2,9 @@
 
 use std::time::Instant;
 
-use papo_core::clock::{WallTime, timestamp};
-use papo_core::log::Index;
 use papo_kit::PlainClient;
+use papo_protocol::clock::{WallTime, timestamp};
+use papo_protocol::log::Index;
 use papo_service::{Failure, wall_time};
 use serde::Serialize;
 use serde_json::{Value, json};

@@ -5,10 +5,10 @@ use std::fmt;
 use std::path::Path;
 
 use fastrand::Rng;
-use papo_core::clock::timestamp;
-use papo_core::log::Index;
 use papo_kit::cluster::Cluster;
 use papo_kit::{PlainClient, PlainReply, metric};
+use papo_protocol::clock::timestamp;
+use papo_protocol::log::Index;
 use papo_service::{Failure, wall_time};
 use rusqlite::{Connection, OpenFlags};
 use serde::Serialize;

@@ -4,8 +4,8 @@ use std::time::Instant;
 
 use papo_kit::PlainClient;
 use papo_kit::cluster::PATIENCE;
+use papo_protocol::wire::timestamp;
 use papo_service::Failure;
-use papo_wire::timestamp;
 use serde::Serialize;
 use serde_json::json;
 

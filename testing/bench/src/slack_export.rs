@@ -7,7 +7,7 @@ use std::path::Path;
 use std::time::Duration;
 
 use fastrand::Rng;
-use papo_core::clock::{WallTime, timestamp};
+use papo_protocol::clock::{WallTime, timestamp};
 use papo_service::Failure;
 use serde_json::{Value, json};
 use zip::write::SimpleFileOptions;

@@ -5,9 +5,9 @@ use std::time::Duration;
 use papo_client::Operation;
 use papo_client::operation::SendToChannel;
 use papo_kit::cluster::{Cluster, local};
+use papo_protocol::wire::names;
+use papo_protocol::wire::request::Request;
 use papo_service::Failure;
-use papo_wire::names;
-use papo_wire::request::Request;
 use serde::Serialize;
 
 use crate::Bench;

@@ -1,7 +1,7 @@
 //! Random writes of bots, and of the people who use them. Most need a preparation that chance alone would not make.
 
-use papo_core::chat::Operation;
-use papo_core::log::Index;
+use papo_protocol::Operation;
+use papo_protocol::log::Index;
 use serde_json::{Value, json};
 
 use crate::MemoryChat;

@@ -1,7 +1,8 @@
 //! Calls in a [`MemoryChat`].
 
-use papo_core::chat::{CallAction, CallRoom, Operation, Refusal};
-use papo_core::log::{Index, MessageExtras, Payload, RequestId};
+use papo_chat::CallAction;
+use papo_protocol::log::{Index, MessageExtras, Payload, RequestId};
+use papo_protocol::{CallRoom, Operation, Refusal};
 use serde_json::{Value, json};
 
 use crate::MemoryChat;

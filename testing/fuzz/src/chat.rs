@@ -3,18 +3,21 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use papo_core::chat::operation::{
+use papo_chat::operation::WithRule;
+use papo_chat::query::{Asker, Plan, WithQueryRule};
+use papo_chat::search::NoIndex;
+use papo_chat::views::{List, Rows, Tables, was_accepted};
+use papo_chat::{ChatState, Invitation, Live, NameResolver, Sweeper, ViewUpdate};
+use papo_protocol::clock::{Instant, Lamport, WallTime, timestamp};
+use papo_protocol::log::{Bootstrap, ClusterId, Entry, Index, Name, NameKind, Payload, RequestId, Salt};
+use papo_protocol::operation::{
     ConversationRef, Field, Login, NoteFileText, Requester, StartUpload, UploadChunk,
 };
-use papo_core::chat::query::{Asker, FilePart, Plan, Query, QueryReply};
-use papo_core::chat::search::NoIndex;
-use papo_core::chat::views::{List, Rows, Tables, was_accepted};
-use papo_core::chat::{
-    CHUNK_BYTES, CLUSTER_VERSION, ChatState, ClockReading, FileId, Invitation, Live, Media, NameResolver,
-    Operation, Outcome, PasswordHash, Record, Refusal, Sweeper, Timeline, TokenDigest, ViewUpdate,
+use papo_protocol::query::{FilePart, Query, QueryReply};
+use papo_protocol::{
+    CHUNK_BYTES, CLUSTER_VERSION, ClockReading, FileId, Media, Operation, Outcome, PasswordHash, Record,
+    Refusal, Timeline, TokenDigest,
 };
-use papo_core::clock::{Instant, Lamport, WallTime, timestamp};
-use papo_core::log::{Bootstrap, ClusterId, Entry, Index, Name, NameKind, Payload, RequestId, Salt};
 use serde_json::{Value, json};
 
 use crate::samples::name;

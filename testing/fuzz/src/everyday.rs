@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use papo_core::chat::operation::NoteDevices;
-use papo_core::chat::{DeviceId, DeviceLabel, DeviceProgram, DeviceSystem, Refusal};
-use papo_core::clock::timestamp;
-use papo_core::log::{NameKind, Salt};
+use papo_protocol::clock::timestamp;
+use papo_protocol::log::{NameKind, Salt};
+use papo_protocol::operation::NoteDevices;
+use papo_protocol::{DeviceId, DeviceLabel, DeviceProgram, DeviceSystem, Refusal};
 use serde_json::json;
 
 use crate::MemoryChat;

@@ -2,7 +2,7 @@ use std::fmt::Write as _;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use papo_core::chat::CLUSTER_VERSION;
+use papo_protocol::CLUSTER_VERSION;
 
 /// If this variable is `write`, the samples of the newest cluster version are written again.
 const VARIABLE: &str = "PAPO_GOLDEN";

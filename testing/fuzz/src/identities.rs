@@ -1,6 +1,6 @@
 //! Random writes about who somebody is. Most need a preparation that chance alone would not make.
 
-use papo_core::chat::Operation;
+use papo_protocol::Operation;
 use serde_json::{Value, json};
 
 use crate::MemoryChat;

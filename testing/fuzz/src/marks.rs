@@ -2,11 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use papo_core::chat::operation::{ConversationRef, MarkAsRead, Mentions, MentionsAll};
-use papo_core::chat::query::UnreadMessage;
-use papo_core::chat::views::{Change, EVERYBODY};
-use papo_core::chat::{ChatState, ConversationId, NotifyLevel, Operation, Timeline, ViewUpdate};
-use papo_core::log::{Entry, Index, NameRef};
+use papo_chat::views::Change;
+use papo_chat::{ChatState, ViewUpdate};
+use papo_protocol::log::{Entry, Index, NameRef};
+use papo_protocol::operation::{ConversationRef, EVERYBODY, MarkAsRead, Mentions, MentionsAll};
+use papo_protocol::query::UnreadMessage;
+use papo_protocol::{ConversationId, NotifyLevel, Operation, Timeline};
 
 /// A conversation, and one of its threads.
 pub type Place = (Timeline, Option<Index>);

@@ -6,11 +6,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use papo_core::chat::operation::{ConversationRef, DeleteMessage, Rule};
-use papo_core::chat::query::{Asker, Directory, People, Plan, QueryReply, QueryRule};
-use papo_core::chat::{ChatState, ConversationId, Live, Operation};
-use papo_core::clock::Instant;
-use papo_core::log::{Entry, Index, Name, NameKind, NameRef};
+use papo_chat::operation::Rule;
+use papo_chat::query::{Asker, Plan, QueryRule};
+use papo_chat::{ChatState, Live};
+use papo_protocol::clock::Instant;
+use papo_protocol::log::{Entry, Index, Name, NameKind, NameRef};
+use papo_protocol::operation::{ConversationRef, DeleteMessage};
+use papo_protocol::query::{Directory, People, QueryReply};
+use papo_protocol::{ConversationId, Operation};
 
 /// What the check needs of the history.
 #[derive(Clone, Debug, Default)]

@@ -2,18 +2,18 @@
 
 use std::sync::Arc;
 
-use papo_core::chat::operation::{Extensions, Field, SendToChannel, StartUpload, UploadChunk};
-use papo_core::chat::query::{Query, QueryReply};
-use papo_core::chat::{
-    CLUSTER_VERSION, ChatState, ClockReading, Expiry, FileId, FileLimits, FileUpkeep, ForkStep, Media,
-    NameResolver, Operation, Refusal, Reservation, RestoreStep, Signal, SweptAccount, SweptBlock, Timeline,
+use papo_chat::{ChatState, NameResolver};
+use papo_protocol::clock::{Lamport, WallTime};
+use papo_protocol::log::{
+    Bootstrap, ClusterId, Entry, Index, MessageExtras, Name, NameRef, Payload, RequestId, Salt, WriteRequest,
 };
-use papo_core::clock::{Lamport, WallTime};
-use papo_core::log::{
-    Bootstrap, ClusterId, Entry, Index, MessageExtras, Name, NameRef, Payload, RequestId, Salt,
+use papo_protocol::operation::{Extensions, Field, SendToChannel, StartUpload, UploadChunk};
+use papo_protocol::query::{Query, QueryReply};
+use papo_protocol::voters::{DiskId, ServerId, Voter};
+use papo_protocol::{
+    CLUSTER_VERSION, ClockReading, Expiry, FileId, FileLimits, FileUpkeep, ForkStep, Media, Operation,
+    Refusal, Reservation, RestoreStep, Signal, SweptAccount, SweptBlock, Timeline,
 };
-use papo_core::replica::WriteRequest;
-use papo_core::voters::{DiskId, ServerId, Voter};
 use serde_json::{Value, json};
 
 /// The time of all samples.
@@ -997,7 +997,7 @@ pub fn entries(version: u32) -> Vec<Arc<Entry>> {
 
 #[cfg(test)]
 mod tests {
-    use papo_core::chat::Outcome;
+    use papo_protocol::Outcome;
 
     use super::*;
 

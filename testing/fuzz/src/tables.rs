@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
-use papo_core::chat::ApplyResult;
-use papo_core::chat::views::{self, List, Order, Row, Rows, RowsMut, Tables};
-use papo_core::log::{Entry, Index};
+use papo_chat::ApplyResult;
+use papo_chat::views::{self, List, Order, Row, Rows, RowsMut, Tables};
+use papo_protocol::log::{Entry, Index};
 
 /// The lists of the views.
 #[derive(Clone, Debug, Default)]

@@ -2,11 +2,13 @@
 
 use std::sync::Arc;
 
-use papo_core::chat::{CLUSTER_VERSION, ChatState, ClockReading, NameResolver, Operation};
-use papo_core::clock::{Lamport, WallTime};
-use papo_core::log::{Bootstrap, ClusterId, Entry, Name, Payload, Position, RequestId, Salt};
-use papo_core::replica::WriteRequest;
-use papo_core::voters::{DiskId, ServerId, Voter};
+use papo_chat::{ChatState, NameResolver};
+use papo_protocol::clock::{Lamport, WallTime};
+use papo_protocol::log::{
+    Bootstrap, ClusterId, Entry, Name, Payload, Position, RequestId, Salt, WriteRequest,
+};
+use papo_protocol::voters::{DiskId, ServerId, Voter};
+use papo_protocol::{CLUSTER_VERSION, ClockReading, Operation};
 use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;

@@ -6,9 +6,9 @@ use std::time::{Duration, Instant};
 use papo_client::operation::SendToChannel;
 use papo_client::transfer::{self, TransferError};
 use papo_client::{Answer, Failure, Reason, RequestId};
-use papo_core::chat::FileId;
-use papo_wire::reply::Reply;
-use papo_wire::request::{Body, Request};
+use papo_protocol::FileId;
+use papo_protocol::wire::reply::Reply;
+use papo_protocol::wire::request::{Body, Request};
 use serde_json::{Value, json};
 
 use crate::cluster::{Cluster, PATIENCE, local};

@@ -7,12 +7,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
-use papo_core::clock::{Instant, Now, WallTime};
-use papo_core::log::{DiskWrite, Entry, Vote};
-use papo_core::replica::{
-    HardState, Input, Message, Notice, Output, Recovery, Replica, RequestLimits, Role, Settings, Timing,
+use papo_chat::replica::{
+    HardState, Input, Message, Notice, Output, Recovery, Replica, RequestLimits, Settings, Timing,
 };
-use papo_core::voters::DiskId;
+use papo_protocol::Role;
+use papo_protocol::clock::{Instant, Now, WallTime};
+use papo_protocol::log::{DiskWrite, Entry, Vote};
+use papo_protocol::voters::DiskId;
 
 use crate::notation;
 

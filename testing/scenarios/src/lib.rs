@@ -25,11 +25,11 @@ use std::error::Error;
 use std::time::Duration;
 
 use goldenscript::{Command, Runner};
-use papo_core::chat::Operation;
-use papo_core::chat::operation::{CreateChannel, DeleteMessage, SendToChannel};
-use papo_core::clock::Lamport;
-use papo_core::log::{Index, Name, Payload, RequestId, Salt};
-use papo_core::replica::{ClientRequest, Input, ReplicaRequest, WriteRequest};
+use papo_chat::replica::{ClientRequest, Input, ReplicaRequest};
+use papo_protocol::Operation;
+use papo_protocol::clock::Lamport;
+use papo_protocol::log::{Index, Name, Payload, RequestId, Salt, WriteRequest};
+use papo_protocol::operation::{CreateChannel, DeleteMessage, SendToChannel};
 
 use cluster::Cluster;
 

@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use papo_core::chat::{Operation, Outcome};
-use papo_core::log::{Entry, Payload, Position};
-use papo_core::replica::{Answer, Message, Notice, StepDownReason};
+use papo_chat::replica::{Answer, Message, Notice, StepDownReason};
+use papo_protocol::log::{Entry, Payload, Position};
+use papo_protocol::{Operation, Outcome};
 
 pub(crate) fn arrow(from: &str, to: &str, text: &str) -> String {
     format!("{from:<10} → {to:<10}  {text}")

@@ -1,7 +1,7 @@
 /** A small chat's page judges names by itself, and a large chat's page asks the servidor. Both must show the same. */
 import assert from 'node:assert/strict';
-import { labelsOf } from '../../../crates/gateway/page/logic/names.js';
-import { searchLoosely } from '../../../crates/gateway/page/logic/text.js';
+import { labelsOf } from '../../../crates/web-app/page/logic/names.js';
+import { searchLoosely } from '../../../crates/web-app/page/logic/text.js';
 
 /** Each line has spellings that a reader could confuse, and some that only come close. */
 const SPELLINGS = [

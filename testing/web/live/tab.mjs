@@ -1,7 +1,7 @@
 /** The page's real logic, connected to the real gateway, with what a browser would add. */
 import { on } from 'node:events';
 import { createRequire } from 'node:module';
-import { Client } from '../../../crates/gateway/page/logic/client.js';
+import { Client } from '../../../crates/web-app/page/logic/client.js';
 import { Shelf } from '../stand-ins.mjs';
 import { GATEWAY } from './account.mjs';
 

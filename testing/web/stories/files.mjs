@@ -1,7 +1,7 @@
 /** Pictures and other files: sending them, looking at them, and what may go wrong on the way. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { PART } from '../../../crates/gateway/page/logic/files/transfer.js';
+import { PART } from '../../../crates/web-app/page/logic/files/transfer.js';
 import { download, give, noise, photo, pick } from '../attaching.mjs';
 import { faults } from '../chat.mjs';
 import { inspect } from '../inspect.mjs';

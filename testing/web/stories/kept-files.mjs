@@ -5,7 +5,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { test } from 'node:test';
-import { PART } from '../../../crates/gateway/page/logic/files/transfer.js';
+import { PART } from '../../../crates/web-app/page/logic/files/transfer.js';
 import { download, noise, photo, pick } from '../attaching.mjs';
 import { inspect } from '../inspect.mjs';
 import { network } from '../network.mjs';

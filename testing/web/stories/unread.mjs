@@ -221,7 +221,7 @@ test('unread threads of several conversations are one list, whose messages stay 
 test('a row that is drawn again keeps its elements, and only the listeners of its latest state', async (context) => {
   const page = await arrive(context, 'Uli');
   // A gateway serves the modules only as one joined script.
-  const source = readFileSync(new URL('../../../crates/gateway/page/dom.js', import.meta.url), 'utf8').replaceAll(/^export /gm, '');
+  const source = readFileSync(new URL('../../../crates/web-app/page/dom.js', import.meta.url), 'utf8').replaceAll(/^export /gm, '');
   const dom = await page.evaluateHandle(`(() => { ${source}; return { button, h, reconcile }; })()`);
   const outcome = await dom.evaluate(({ button, h, reconcile }) => {
     const [list, pressed] = [h('ul'), []];

@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
-use papo_core::chat::{CLUSTER_VERSION, Refusal};
-use papo_core::log::Payload;
 use papo_fuzz::MemoryChat;
-use papo_wire::reply::Reason;
-use papo_wire::request::{Access, Registration};
+use papo_protocol::log::Payload;
+use papo_protocol::wire::reply::Reason;
+use papo_protocol::wire::request::{Access, Registration};
+use papo_protocol::{CLUSTER_VERSION, Refusal};
 use serde_json::{Value, json};
 
 use crate::mailed_invitations::{accept, chat, deliver, mail, make};
@@ -61,7 +61,7 @@ fn an_end_date_ends_all_links_of_a_guest_and_their_author_is_offered_new_ones() 
     let second = make(chat, "bia", "invitation_link", json!({"guest_of": ["loja"], "expires_in": 0}));
     accept(chat, "gus", &first).unwrap();
     ask(chat, "gus", "accept_invitation", json!({ "invitation": second })).unwrap();
-    let until = papo_core::clock::timestamp::format(chat.time.plus(DAY));
+    let until = papo_protocol::clock::timestamp::format(chat.time.plus(DAY));
     chat.must("ana", "guest", json!({"user": "gus", "until": until}));
     assert_eq!(ask(chat, "ana", "notices", json!({})).unwrap()["notices"], json!([]));
 

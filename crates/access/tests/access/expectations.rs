@@ -1,9 +1,9 @@
 //! A write with `expect` takes effect on what its author saw, or not at all.
 
-use papo_core::chat::Refusal;
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::TIME;
-use papo_wire::reply::Reason;
+use papo_protocol::Refusal;
+use papo_protocol::wire::reply::Reason;
 use serde_json::{Value, json};
 
 use crate::servidor::{OPERATOR, ask, send};

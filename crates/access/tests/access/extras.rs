@@ -1,8 +1,8 @@
 //! The keys that released requests and entries have no field for.
 
-use papo_core::chat::{Refusal, SessionKind};
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::TIME;
+use papo_protocol::{Refusal, SessionKind};
 use serde_json::json;
 
 use crate::servidor::{CLIENT, PASSWORD, ask, send};

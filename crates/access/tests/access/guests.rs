@@ -3,8 +3,8 @@
 //! Two chats get the same requests in the guest's channels. In one, much else goes on. The other gets empty entries instead, so
 //! that indices and clocks agree, and the guest's answers can be compared whole.
 
-use papo_core::log::{Index, Payload};
 use papo_fuzz::MemoryChat;
+use papo_protocol::log::{Index, Payload};
 use serde_json::{Value, json};
 
 use crate::permissions::{add_the_rest, fill, rows, team};

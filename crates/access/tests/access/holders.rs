@@ -1,8 +1,8 @@
 //! People, bots, hooks and handles share one table of names.
 
-use papo_core::chat::Refusal;
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::name;
+use papo_protocol::Refusal;
 use serde_json::json;
 
 use crate::permissions::{fill, rows, team};

@@ -1,9 +1,10 @@
 //! Invitations for the names of bots, hooks and handles.
 
-use papo_core::chat::{INVITATION_LIFETIME, Invitation, Refusal};
+use papo_chat::Invitation;
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::TIME;
-use papo_wire::reply::Reason;
+use papo_protocol::wire::reply::Reason;
+use papo_protocol::{INVITATION_LIFETIME, Refusal};
 use serde_json::{Value, json};
 
 use crate::servidor::{CLIENT, OPERATOR, PASSWORD, ask, send};

@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
-use papo_core::chat::{KeywordIndex, Operation};
-use papo_core::clock::timestamp;
-use papo_core::log::Index;
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::TIME;
-use papo_wire::check::{self, Origin};
+use papo_protocol::clock::timestamp;
+use papo_protocol::log::Index;
+use papo_protocol::wire::check::{self, Origin};
+use papo_protocol::{KeywordIndex, Operation};
 use serde_json::{Value, json};
 
 use crate::servidor::ask;

@@ -1,12 +1,12 @@
 //! Invitation links on their way through a servidor.
 
 use papo_access::{Checked, Moment, Received, Step};
-use papo_core::chat::operation::{CreateInvitationLink, Login};
-use papo_core::chat::{Operation, Refusal};
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::{TIME, name};
-use papo_wire::reply::Reason;
-use papo_wire::request::{Access, Body, Registration, Request, Sender};
+use papo_protocol::operation::{CreateInvitationLink, Login};
+use papo_protocol::wire::reply::Reason;
+use papo_protocol::wire::request::{Access, Body, Registration, Request, Sender};
+use papo_protocol::{Operation, Refusal};
 use serde_json::json;
 
 fn request(user: &str, operation: Operation, registration: Registration) -> Received {

@@ -2,15 +2,13 @@
 
 use std::time::Duration;
 
-use papo_core::chat::operation::Login;
-use papo_core::chat::{
-    CLUSTER_VERSION, INVITATION_LIFETIME, Invitation, MailContent, MailFailure, MailStep, Mailer, Operation,
-    PasswordHash, Refusal,
-};
-use papo_core::log::Payload;
+use papo_chat::{Invitation, MailContent, MailFailure, MailStep, Mailer};
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::{TIME, name};
-use papo_wire::reply::Reason;
+use papo_protocol::log::Payload;
+use papo_protocol::operation::Login;
+use papo_protocol::wire::reply::Reason;
+use papo_protocol::{CLUSTER_VERSION, INVITATION_LIFETIME, Operation, PasswordHash, Refusal};
 use serde_json::{Value, json};
 
 use crate::servidor::{CLIENT, OPEN, OPERATOR, PASSWORD, ask, send, session};

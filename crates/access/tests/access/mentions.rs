@@ -1,15 +1,15 @@
 //! Whom a message calls, and what its author is told.
 
 use papo_access::{Moment, Received};
-use papo_core::chat::operation::EditMessage;
-use papo_core::chat::{Operation, Outcome};
-use papo_core::log::{RequestId, Salt};
-use papo_core::replica::Answer as Verdict;
+use papo_chat::replica::Answer as Verdict;
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::{TIME, name};
-use papo_wire::check::{self, Origin};
-use papo_wire::reply::Answer;
-use papo_wire::request::{Body, Request};
+use papo_protocol::log::{RequestId, Salt};
+use papo_protocol::operation::EditMessage;
+use papo_protocol::wire::check::{self, Origin};
+use papo_protocol::wire::reply::Answer;
+use papo_protocol::wire::request::{Body, Request};
+use papo_protocol::{Operation, Outcome};
 use serde_json::{Value, json};
 
 /// All but Ana Maria and Tom Cruz are in `geral`. Eva is shown as Evelina Reis.

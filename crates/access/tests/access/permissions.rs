@@ -1,8 +1,8 @@
 //! Every service, asked by every kind of account. The table is `permissions.txt`.
 
-use papo_core::clock::WallTime;
 use papo_fuzz::MemoryChat;
-use papo_wire::Service;
+use papo_protocol::clock::WallTime;
+use papo_protocol::wire::Service;
 use serde_json::{Value, json};
 
 use crate::servidor::{CLIENT, OPEN, OPERATOR, PASSWORD, ask, send, session};

@@ -1,9 +1,9 @@
 //! The limits on the places of the archive.
 
-use papo_core::chat::operation::RecordArchive;
-use papo_core::chat::{ForkStep, MAX_PLACES, Operation, PLACE_BYTES};
-use papo_core::log::{ClusterId, Payload};
 use papo_fuzz::MemoryChat;
+use papo_protocol::log::{ClusterId, Payload};
+use papo_protocol::operation::RecordArchive;
+use papo_protocol::{ForkStep, MAX_PLACES, Operation, PLACE_BYTES};
 use serde_json::json;
 
 use crate::permissions::NOW;

@@ -1,7 +1,7 @@
 //! Tokens that only read.
 
-use papo_core::chat::Refusal;
-use papo_wire::reply::Reason;
+use papo_protocol::Refusal;
+use papo_protocol::wire::reply::Reason;
 use serde_json::json;
 
 use crate::permissions::{add_the_rest, fill, rows, team};

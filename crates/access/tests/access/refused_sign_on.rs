@@ -1,9 +1,9 @@
 //! What the provider says about somebody's role counts even if they are not let in.
 
-use papo_core::chat::views::Tables;
-use papo_core::chat::{CLUSTER_VERSION, OLDEST_SERVED_VERSION};
+use papo_chat::views::Tables;
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::{TIME, name};
+use papo_protocol::{CLUSTER_VERSION, OLDEST_SERVED_VERSION};
 use serde_json::json;
 
 use crate::servidor::{OPERATOR, send};

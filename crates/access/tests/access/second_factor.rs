@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use papo_core::chat::Refusal;
 use papo_fuzz::MemoryChat;
-use papo_wire::reply::Reason;
+use papo_protocol::Refusal;
+use papo_protocol::wire::reply::Reason;
 use serde_json::{Value, json};
 
 use crate::permissions::{CODE, SECRET, team};

@@ -1,16 +1,16 @@
 //! Takes a request from its bytes to its answer as a servidor does, in a chat that can be copied for each case.
 
 use papo_access::{Checked, Moment, Received, Step};
-use papo_core::chat::Outcome;
-use papo_core::chat::query::{Asker, Plan};
-use papo_core::chat::search::NoIndex;
-use papo_core::chat::views::{List, Rows, Tables, present_with_mentions, was_accepted};
-use papo_core::log::{RequestId, Salt};
-use papo_core::replica::{Answer as Verdict, ClientRequest, WriteRequest};
+use papo_chat::query::{Asker, Plan, WithQueryRule};
+use papo_chat::replica::{Answer as Verdict, ClientRequest};
+use papo_chat::search::NoIndex;
+use papo_chat::views::{List, Rows, Tables, present_with_mentions, was_accepted};
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::name;
-use papo_wire::reply::{Answer, Reason};
-use papo_wire::request::{Access, Registration, Request, Sender};
+use papo_protocol::Outcome;
+use papo_protocol::log::{RequestId, Salt, WriteRequest};
+use papo_protocol::wire::reply::{Answer, Reason};
+use papo_protocol::wire::request::{Access, Registration, Request, Sender};
 use serde_json::{Value, json};
 
 pub(crate) const CLIENT: Access =
@@ -49,7 +49,7 @@ pub(crate) fn send(
     let request = Request::decode(&payload).map_err(|_| Reason::BadRequest)?;
     let mut request = Received::from(Request { access, ..request });
     if request.lacks_key() {
-        return Err(papo_core::chat::Refusal::Denied.into());
+        return Err(papo_protocol::Refusal::Denied.into());
     }
     let counter = chat.state.last_applied();
     let (id, salt) = (RequestId::Broker { incarnation: 1, counter }, Salt(u128::from(counter).to_le_bytes()));

@@ -2,12 +2,13 @@
 
 use std::time::Duration;
 
-use papo_core::chat::operation::SetUp;
-use papo_core::chat::{Refusal, SETUP_LINK_LIFETIME};
-use papo_core::log::{Payload, RequestId};
+use papo_chat::SETUP_LINK_LIFETIME;
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::{TIME, name, operation_at};
-use papo_wire::reply::Reason;
+use papo_protocol::Refusal;
+use papo_protocol::log::{Payload, RequestId};
+use papo_protocol::operation::SetUp;
+use papo_protocol::wire::reply::Reason;
 use serde_json::{Value, json};
 
 use crate::servidor::{CLIENT, GATEWAY, OPEN, OPERATOR, PASSWORD, ask, send};

@@ -1,10 +1,10 @@
 //! An operation without the fast path is refused unless a subject has a step for it.
 
 use papo_access::{Moment, Received};
-use papo_core::chat::{Operation, Refusal};
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::{TIME, name, operation};
-use papo_wire::request::{Body, Request};
+use papo_protocol::wire::request::{Body, Request};
+use papo_protocol::{Operation, Refusal};
 
 use crate::servidor::GATEWAY;
 

@@ -1,10 +1,10 @@
 //! Only `reinstate` lifts a suspension, and a review points to what a thief has really reached.
 
-use papo_core::chat::operation::SsoClaims;
-use papo_core::chat::query::PAGE_ITEMS;
-use papo_core::chat::{CLUSTER_VERSION, Operation, Refusal};
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::name;
+use papo_protocol::operation::SsoClaims;
+use papo_protocol::query::PAGE_ITEMS;
+use papo_protocol::{CLUSTER_VERSION, Operation, Refusal};
 use serde_json::{Value, json};
 
 use crate::mailed_invitations::{accept, chat, deliver, make};

@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use papo_core::chat::Refusal;
-use papo_core::clock::timestamp;
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::TIME;
+use papo_protocol::Refusal;
+use papo_protocol::clock::timestamp;
 use serde_json::{Value, json};
 
 use crate::servidor::{OPERATOR, send};

@@ -1,15 +1,15 @@
 //! Requests about messages: mentions and retries.
 
 use papo_access::{Moment, Received, find_mentions};
-use papo_core::chat::operation::{DeleteMessage, EditMessage};
-use papo_core::chat::views::Tables;
-use papo_core::chat::{Operation, Outcome, Refusal};
-use papo_core::log::RequestId;
-use papo_core::replica::Answer;
+use papo_chat::replica::Answer;
+use papo_chat::views::Tables;
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::{TIME, name, operation};
-use papo_wire::reply::Reason;
-use papo_wire::request::{Body, Request};
+use papo_protocol::log::RequestId;
+use papo_protocol::operation::{DeleteMessage, EditMessage};
+use papo_protocol::wire::reply::Reason;
+use papo_protocol::wire::request::{Body, Request};
+use papo_protocol::{Operation, Outcome, Refusal};
 use serde_json::json;
 
 fn chat() -> MemoryChat {

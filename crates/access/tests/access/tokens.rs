@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
-use papo_core::chat::Refusal;
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::{TIME, name};
-use papo_wire::reply::Reason;
-use papo_wire::request::Access;
+use papo_protocol::Refusal;
+use papo_protocol::wire::reply::Reason;
+use papo_protocol::wire::request::Access;
 use serde_json::{Value, json};
 
 use crate::servidor::{CLIENT, GATEWAY, OPEN, OPERATOR, send};
@@ -141,7 +141,7 @@ fn a_token_gives_no_access_that_outlasts_it() {
 fn a_bot_learns_that_its_index_is_from_before_a_restore() {
     let mut chat = Chat::new();
     let known = chat.0.must("ana", "bot", json!({"name": "robo"}));
-    let at = papo_wire::timestamp::format(TIME.plus(Duration::from_secs(1)));
+    let at = papo_protocol::wire::timestamp::format(TIME.plus(Duration::from_secs(1)));
     chat.0.time = TIME.plus(Duration::from_secs(2));
     let (token, _) = chat.token("ana", "token", json!({"name": "x", "bot": "robo"}));
     for since in [0, known, known + 1, u64::MAX] {

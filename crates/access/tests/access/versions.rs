@@ -1,12 +1,12 @@
 //! What clients learn while an upgrade is unfinished.
 
 use papo_access::{Moment, Received, Step};
-use papo_core::chat::operation::Requester;
-use papo_core::chat::{CLUSTER_VERSION, ChatState, OLDEST_SERVED_VERSION, Operation};
-use papo_core::replica;
+use papo_chat::{ChatState, replica};
 use papo_fuzz::samples::{TIME, entries, operation};
-use papo_wire::reply::{Answer, Reason};
-use papo_wire::request::{Body, Request, Sender};
+use papo_protocol::operation::Requester;
+use papo_protocol::wire::reply::{Answer, Reason};
+use papo_protocol::wire::request::{Body, Request, Sender};
+use papo_protocol::{CLUSTER_VERSION, OLDEST_SERVED_VERSION, Operation};
 
 const MOMENT: Moment = Moment { now: TIME, random: 0, checked: None };
 

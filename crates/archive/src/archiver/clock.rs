@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use papo_core::clock::WallTime;
-use papo_wire::archive::LogPage;
+use papo_protocol::clock::WallTime;
+use papo_protocol::wire::archive::LogPage;
 
 #[derive(Default)]
 pub(super) struct Clock {

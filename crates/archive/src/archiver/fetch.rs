@@ -1,7 +1,7 @@
 //! Makes a piece from pages of the chat's log.
 
-use papo_core::log::{Entry, Index};
-use papo_wire::archive::LogPage;
+use papo_protocol::log::{Entry, Index};
+use papo_protocol::wire::archive::LogPage;
 
 use super::Source;
 use crate::format::{LastEntry, Piece, take_entry};

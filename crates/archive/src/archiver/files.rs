@@ -5,9 +5,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
 
-use papo_core::chat::FileId;
-use papo_core::clock::WallTime;
-use papo_core::log::Index;
+use papo_protocol::FileId;
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::Index;
 
 use super::fetch::Fetched;
 use super::head::Need;

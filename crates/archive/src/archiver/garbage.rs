@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::io;
 use std::time::Duration;
 
-use papo_core::clock::WallTime;
+use papo_protocol::clock::WallTime;
 
 use super::head::Need;
 use super::{Archiver, RETRY_PAUSE};

@@ -5,8 +5,8 @@
 use std::io;
 use std::time::Duration;
 
-use papo_core::clock::WallTime;
-use papo_core::log::Index;
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::Index;
 
 use super::{Archiver, Knowledge};
 use crate::chain::Contents;

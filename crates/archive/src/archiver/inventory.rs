@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use papo_core::clock::WallTime;
+use papo_protocol::clock::WallTime;
 
 use super::{Archiver, RETRY_PAUSE};
 use crate::format::PieceRef;

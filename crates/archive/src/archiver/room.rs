@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use papo_core::clock::WallTime;
+use papo_protocol::clock::WallTime;
 
 use super::{Archiver, RETRY_PAUSE};
 use crate::Error;

@@ -3,8 +3,8 @@
 use std::fmt::Display;
 use std::time::Duration;
 
-use papo_core::clock::WallTime;
-use papo_core::log::Index;
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::Index;
 
 use super::{Archiver, LONG_ABSENCE};
 use crate::Error;

@@ -5,9 +5,9 @@ use std::io;
 use std::ops::Range;
 use std::time::{Duration, Instant};
 
-use papo_core::clock::WallTime;
-use papo_core::log::Index;
-use papo_wire::archive::encode_entry;
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::Index;
+use papo_protocol::wire::archive::encode_entry;
 
 use super::fetch::fetch;
 use super::head::Need;

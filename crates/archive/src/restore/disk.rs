@@ -7,10 +7,10 @@ use std::fmt::Display;
 use std::mem::take;
 use std::sync::{Arc, mpsc};
 
-use papo_core::chat::{ChatState, ViewUpdate};
-use papo_core::clock::{Instant, Now};
-use papo_core::log::{DiskWrite, Entry, ErasableData, Index, Text, Vote};
-use papo_core::replica::{HardState, Recovery, Settings};
+use papo_chat::replica::{HardState, Recovery, Settings};
+use papo_chat::{ChatState, ViewUpdate};
+use papo_protocol::clock::{Instant, Now};
+use papo_protocol::log::{DiskWrite, Entry, ErasableData, Index, Text, Vote};
 use papo_store::{LogReader, Store, StoreEvent, StoreThreads};
 
 use super::{Sink, Target};

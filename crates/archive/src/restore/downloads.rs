@@ -14,7 +14,7 @@ use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use papo_core::log::{Blob, ClusterId, Index};
+use papo_protocol::log::{Blob, ClusterId, Index};
 
 use super::{Count, Progress, Step};
 use crate::format::LOG;

@@ -2,13 +2,13 @@
 
 use std::path::Path;
 
-use papo_core::chat::operation::UploadChunk;
-use papo_core::chat::{ForkStep, OLDEST_SERVED_VERSION};
-use papo_core::clock::WallTime;
-use papo_core::log::{
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::{
     Blob, ClusterId, DiskWrite, Entry, Epoch, NameRef, Payload, Salt, SaltedPlaintext, Vote,
 };
-use papo_core::voters::Voter;
+use papo_protocol::operation::UploadChunk;
+use papo_protocol::voters::Voter;
+use papo_protocol::{ForkStep, OLDEST_SERVED_VERSION};
 
 use super::disk::Disk;
 use super::uploads::{FilesBucket, Uploads};

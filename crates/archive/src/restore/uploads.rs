@@ -5,8 +5,8 @@ use std::io;
 
 use papo_bucket::object_store::path::Path;
 use papo_bucket::{BlockingBucket, BucketError};
-use papo_core::chat::ChatState;
-use papo_core::log::{ClusterId, Entry};
+use papo_chat::ChatState;
+use papo_protocol::log::{ClusterId, Entry};
 
 use super::disk::failed;
 use super::patience::Patience;

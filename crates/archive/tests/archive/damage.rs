@@ -1,6 +1,6 @@
 use papo_archive::{Archive, Archiver, Error, Key, Plan};
-use papo_core::chat::ChatState;
-use papo_core::clock::timestamp;
+use papo_chat::ChatState;
+use papo_protocol::clock::timestamp;
 
 use crate::harness::{DAY, POLICY, World};
 
@@ -58,7 +58,7 @@ fn a_partial_restore_has_the_messages_after_a_lost_file_and_names_it() {
     let mut chat = ChatState::new();
     entries.iter().for_each(|entry| drop(chat.apply(entry)));
     assert_eq!((world.chat.state.file_usage().files, chat.file_usage().files), (1, 1));
-    assert!(entries.iter().any(papo_core::log::Entry::lacks_bytes));
+    assert!(entries.iter().any(papo_protocol::log::Entry::lacks_bytes));
 }
 
 #[test]

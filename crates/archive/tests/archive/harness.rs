@@ -7,14 +7,14 @@ use papo_archive::{
     Archive, Archiver, ChunkRef, Error, Job, JobResult, Key, Place, Plan, Policy, Report, Source, Target,
     Turn,
 };
-use papo_core::chat::views::Tables;
-use papo_core::clock::WallTime;
-use papo_core::log::{Blob, Entry, Index};
-use papo_core::voters::{DiskId, ServerId, Voter};
+use papo_chat::views::Tables;
 use papo_fuzz::MemoryChat;
 use papo_fuzz::chat::USERS;
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::{Blob, Entry, Index};
+use papo_protocol::voters::{DiskId, ServerId, Voter};
+use papo_protocol::wire::archive::{LogPage, encode_entry};
 use papo_store::Store;
-use papo_wire::archive::{LogPage, encode_entry};
 use serde_json::json;
 
 pub(crate) const KEY: &str = include_str!("../../golden/test-key.txt");

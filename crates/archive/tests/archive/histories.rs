@@ -1,10 +1,11 @@
 //! A chat, its restored copies and other chats stay apart.
 
 use papo_archive::{Error, Turn};
-use papo_core::chat::{ConversationId, ForkStep, Invitation};
-use papo_core::log::{ClusterId, Payload};
+use papo_chat::Invitation;
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::name;
+use papo_protocol::log::{ClusterId, Payload};
+use papo_protocol::{ConversationId, ForkStep};
 
 use crate::harness::{DAY, Objects, START, World, team};
 

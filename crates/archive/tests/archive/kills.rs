@@ -1,7 +1,7 @@
 //! P15 holds wherever the archiver dies, and whichever request fails.
 
 use papo_archive::{Plan, Turn};
-use papo_core::chat::views::Tables;
+use papo_chat::views::Tables;
 use serde_json::json;
 
 use crate::harness::{DAY, World};

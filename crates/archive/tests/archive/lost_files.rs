@@ -1,9 +1,9 @@
 //! The chat has lost a file.
 
 use papo_archive::Plan;
-use papo_core::chat::ChatState;
-use papo_core::chat::operation::{StartUpload, UploadChunk};
+use papo_chat::ChatState;
 use papo_fuzz::MemoryChat;
+use papo_protocol::operation::{StartUpload, UploadChunk};
 use serde_json::json;
 
 use crate::harness::{DAY, Objects, START, World, team};

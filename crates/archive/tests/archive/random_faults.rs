@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use fastrand::Rng;
 use papo_archive::{Error, Job, JobResult, Turn};
-use papo_core::clock::WallTime;
 use papo_fuzz::MemoryChat;
+use papo_protocol::clock::WallTime;
 use serde_json::json;
 
 use crate::harness::{DAY, Objects, SECOND, START, World, team};

@@ -1,8 +1,8 @@
 use std::collections::{BTreeSet, HashMap};
 use std::time::Duration;
 
-use papo_core::clock::Instant;
-use papo_core::log::Index;
+use papo_protocol::clock::Instant;
+use papo_protocol::log::Index;
 use papo_service::{Bucket, RateLimit};
 
 use super::requests::Key;

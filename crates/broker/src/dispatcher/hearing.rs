@@ -1,14 +1,13 @@
 //! Handles messages from servidores.
 
-use papo_core::clock::{Instant, Now};
-use papo_wire::envelope::{Ordered, ServidorHeartbeat, Ticket, ToServidor};
-use papo_wire::reply::Reply;
+use papo_protocol::clock::{Instant, Now};
+use papo_protocol::wire::envelope::{Ordered, ServidorHeartbeat, Ticket, ToServidor};
+use papo_protocol::wire::reply::Reply;
 
 use super::counters::{Dropped, Retry};
 use super::links::{LinkId, Room};
-use super::refusal;
 use super::requests::{Key, TryState};
-use super::{Action, Dispatcher};
+use super::{Action, Dispatcher, refusal};
 
 impl Dispatcher {
     pub(super) fn heartbeat(&mut self, now: Now, identity: Vec<u8>, heartbeat: ServidorHeartbeat) {

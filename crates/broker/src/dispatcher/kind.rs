@@ -1,9 +1,9 @@
-use papo_core::chat::query::ClusterHealth;
+use papo_protocol::query::ClusterHealth;
+use papo_protocol::wire::Service;
+use papo_protocol::wire::gateway::GatewayReport;
+use papo_protocol::wire::reply::{Failure, Reason};
+use papo_protocol::wire::request::{self, BadRequest};
 use papo_service::Activity;
-use papo_wire::Service;
-use papo_wire::gateway::GatewayReport;
-use papo_wire::reply::{Failure, Reason};
-use papo_wire::request::{self, BadRequest};
 
 /// Reads the service of a request. Returns `None` if that panics, and leaves the answer to a servidor.
 pub(super) fn service_of(payload: &[u8]) -> Option<Result<Service, BadRequest>> {

@@ -1,7 +1,7 @@
 use std::time::Duration;
 
-use papo_core::clock::Instant;
-use papo_wire::envelope::{ServidorHeartbeat, State};
+use papo_protocol::clock::Instant;
+use papo_protocol::wire::envelope::{ServidorHeartbeat, State};
 use tracing::{info, warn};
 
 /// The most servidores that are remembered: far more than any cluster has.

@@ -31,9 +31,9 @@ mod timing;
 use std::collections::{BTreeSet, VecDeque};
 use std::time::Duration;
 
-use papo_core::clock::{Instant, Now};
+use papo_protocol::clock::{Instant, Now};
+use papo_protocol::wire::envelope::{Ticket, ToBroker};
 use papo_transport::Frames;
-use papo_wire::envelope::{Ticket, ToBroker};
 use tracing::debug;
 
 pub use counters::{Counters, Dropped, Retry};

@@ -1,12 +1,11 @@
 //! Accepts requests and sends each one to a servidor, or answers it with an error.
 
-use papo_core::clock::{Instant, Now};
+use papo_protocol::clock::{Instant, Now};
+use papo_protocol::wire::envelope::{Dispatch, ToServidor, Trust};
 use papo_transport::{has_key, is_trusted, is_unlimited};
-use papo_wire::envelope::{Dispatch, ToServidor, Trust};
 use tracing::debug;
 
-use super::kind::Kind;
-use super::kind::carries_view;
+use super::kind::{Kind, carries_view};
 use super::links::{LinkId, Room};
 use super::refusal::Refusal;
 use super::reply_path::ReplyPath;

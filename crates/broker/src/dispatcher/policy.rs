@@ -1,7 +1,7 @@
 use std::time::Duration;
 
+use papo_protocol::wire::limits::REQUEST_BYTES;
 use papo_service::RateLimit;
-use papo_wire::limits::REQUEST_BYTES;
 
 /// The limits and timeouts of the dispatcher. All times are measured by the broker itself.
 #[derive(Clone, Debug)]

@@ -1,9 +1,9 @@
 use std::fmt;
 
-use papo_core::clock::{Lamport, WallTime};
+use papo_protocol::clock::{Lamport, WallTime};
+use papo_protocol::wire::Service;
+use papo_protocol::wire::reply::{Failure, Reason, Reply};
 use papo_service::RateLimit;
-use papo_wire::Service;
-use papo_wire::reply::{Failure, Reason, Reply};
 use strum::{IntoStaticStr, VariantArray};
 
 use super::kind::service_of;

@@ -1,6 +1,6 @@
-use papo_core::clock::Instant;
-use papo_core::log::Index;
-use papo_wire::envelope::Ticket;
+use papo_protocol::clock::Instant;
+use papo_protocol::log::Index;
+use papo_protocol::wire::envelope::Ticket;
 
 use super::kind::Kind;
 use super::links::LinkId;

@@ -1,7 +1,7 @@
 use std::collections::VecDeque;
 use std::time::Duration;
 
-use papo_core::clock::Instant;
+use papo_protocol::clock::Instant;
 
 /// Timers that all have the same duration. They are due in the order in which they were set, so a queue is enough.
 #[derive(Debug)]

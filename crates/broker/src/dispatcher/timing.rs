@@ -1,6 +1,6 @@
 //! Handles everything that depends on the time: deadlines, pauses between retries, and slow answers.
 
-use papo_core::clock::{Instant, Now};
+use papo_protocol::clock::{Instant, Now};
 
 use super::counters::Retry;
 use super::kind::Kind;

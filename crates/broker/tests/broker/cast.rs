@@ -16,9 +16,10 @@ use std::time::{Duration, Instant};
 
 use clap::Parser;
 use papo_broker::{Broker, BrokerMetrics, BrokerSettings};
+use papo_protocol::wire::envelope::{ServidorHeartbeat, State, ToBroker, ToServidor};
 use papo_service::Metrics;
 use papo_transport::{Kind, Net, SocketOptions, Waker, ZmqNet};
-use papo_wire::envelope::{ServidorHeartbeat, State, ToBroker, ToServidor};
+
 use running::{Running, net};
 
 pub(crate) fn settings(more: &[&str]) -> BrokerSettings {

@@ -3,15 +3,15 @@
 use std::time::Duration;
 
 use papo_broker::dispatcher::{Dropped, Policy, Refusal, Retry, Unsent};
-use papo_core::chat::operation::{Login, UploadChunk};
-use papo_core::chat::query::{Download, Query};
-use papo_core::chat::{CHUNK_BYTES, FileId, Operation};
-use papo_core::clock::{Lamport, WallTime};
+use papo_protocol::clock::{Lamport, WallTime};
+use papo_protocol::operation::{Login, UploadChunk};
+use papo_protocol::query::{Download, Query};
+use papo_protocol::wire::Service;
+use papo_protocol::wire::envelope::{Ordered, State};
+use papo_protocol::wire::reply::{Failure, Reason, Reply};
+use papo_protocol::wire::request::{Body, Request};
+use papo_protocol::{CHUNK_BYTES, FileId, Operation};
 use papo_service::RateLimit;
-use papo_wire::Service;
-use papo_wire::envelope::{Ordered, State};
-use papo_wire::reply::{Failure, Reason, Reply};
-use papo_wire::request::{Body, Request};
 
 use crate::harness::{Harness, Sent, publish, users};
 

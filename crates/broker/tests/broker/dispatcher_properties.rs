@@ -3,10 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use papo_broker::dispatcher::{Policy, Unsent};
-use papo_core::chat::query::Users;
-use papo_wire::envelope::{Ordered, State};
-use papo_wire::reply::Reason;
-use papo_wire::request::{Body, Request};
+use papo_protocol::query::Users;
+use papo_protocol::wire::envelope::{Ordered, State};
+use papo_protocol::wire::reply::Reason;
+use papo_protocol::wire::request::{Body, Request};
 use proptest::collection::vec;
 use proptest::prelude::*;
 

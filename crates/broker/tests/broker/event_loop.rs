@@ -1,14 +1,14 @@
 //! Tests of the broker's event loop, with messages over ZeroMQ. `dispatcher.rs` tests its decisions.
 
 use papo_broker::{Broker, BrokerMetrics, BrokerSettings};
-use papo_core::chat::Operation;
-use papo_core::chat::operation::SendToChannel;
+use papo_protocol::Operation;
+use papo_protocol::operation::SendToChannel;
+use papo_protocol::wire::limits::REFUSED_BYTES;
+use papo_protocol::wire::names;
+use papo_protocol::wire::reply::{Failure, Reason, Reply};
+use papo_protocol::wire::request::Request;
 use papo_service::{Exit, Metrics};
 use papo_transport::Kind;
-use papo_wire::limits::REFUSED_BYTES;
-use papo_wire::names;
-use papo_wire::reply::{Failure, Reason, Reply};
-use papo_wire::request::Request;
 
 use crate::cast::running::{Client, net, wait_until};
 use crate::cast::{FakeServidor, RunningBroker, settings};

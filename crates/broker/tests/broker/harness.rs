@@ -4,14 +4,16 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use papo_broker::dispatcher::{Action, Dispatcher, Policy, Unsent};
-use papo_core::chat::Operation;
-use papo_core::chat::operation::SendToChannel;
-use papo_core::chat::query::Users;
-use papo_core::clock::{Instant, Now, WallTime};
-use papo_wire::envelope::{Dispatch, Ordered, ServidorHeartbeat, State, Ticket, ToBroker, ToServidor};
-use papo_wire::names;
-use papo_wire::reply::{Failure, Reply};
-use papo_wire::request::{Body, Request};
+use papo_protocol::Operation;
+use papo_protocol::clock::{Instant, Now, WallTime};
+use papo_protocol::operation::SendToChannel;
+use papo_protocol::query::Users;
+use papo_protocol::wire::envelope::{
+    Dispatch, Ordered, ServidorHeartbeat, State, Ticket, ToBroker, ToServidor,
+};
+use papo_protocol::wire::names;
+use papo_protocol::wire::reply::{Failure, Reply};
+use papo_protocol::wire::request::{Body, Request};
 
 /// The interval between heartbeats of a servidor, in ms.
 const HEARTBEAT_EVERY: u64 = 100;

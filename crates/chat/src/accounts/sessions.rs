@@ -163,7 +163,7 @@ impl fmt::Debug for SessionKey {
 
 /// Accepts lowercase digits only, so that every signature has one spelling.
 pub(crate) fn unhex(text: &str) -> Option<Vec<u8>> {
-    data_encoding::HEXLOWER.decode(text.as_bytes()).ok()
+    HEXLOWER.decode(text.as_bytes()).ok()
 }
 
 impl ChatState {

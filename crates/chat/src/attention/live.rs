@@ -10,7 +10,6 @@ use papo_protocol::clock::{Instant, WallTime, timestamp};
 use papo_protocol::log::{Index, NameRef};
 use papo_protocol::operation::{Marker, SaveMarkers};
 use papo_protocol::{ConversationId, ConversationTopic, Signal, Timeline};
-use serde::{Deserialize, Serialize};
 
 use super::marker_copies::Copies;
 use super::recent_marks::RecentMarks;

@@ -14,7 +14,6 @@ pub(super) mod reads;
 mod rooms;
 pub(super) mod supervision;
 
-use crate::messages::operations::extensions::require_message_sender;
 use std::collections::{BTreeMap, BTreeSet};
 
 use papo_protocol::clock::WallTime;
@@ -27,6 +26,7 @@ use super::ChatState;
 use super::ending::Ending;
 use super::operation::ApplyContext;
 use super::views::Change;
+use crate::messages::operations::extensions::require_message_sender;
 use crate::operation::WithRule;
 use crate::query::WithQueryRule;
 

@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use papo_protocol::Refusal;
 use data_encoding::HEXLOWER;
+use papo_protocol::Refusal;
 use papo_protocol::clock::WallTime;
 use papo_protocol::log::Index;
 

@@ -7,8 +7,7 @@ use papo_protocol::log::{Entry, Index, NameRef};
 use papo_protocol::operation::{ConversationRef, DeleteMessage, MessagesDeleted};
 
 use crate::ChatState;
-use crate::views::present;
-use crate::views::{List, Tables, was_accepted};
+use crate::views::{List, Tables, present, was_accepted};
 
 /// How many entries one read looks at. Other reads wait meanwhile.
 const LOOKS: Index = 4096;

@@ -1,9 +1,9 @@
 //! Messages that a program writes with several entries.
 
-use crate::messages::operations::edit::apply_edit;
 use papo_protocol::{Operation, Refusal, Writing};
 
 use crate::ChatState;
+use crate::messages::operations::edit::apply_edit;
 use crate::operation::{ApplyContext, WithRule};
 use crate::query::WithQueryRule;
 

@@ -14,7 +14,6 @@ use papo_protocol::clock::WallTime;
 use papo_protocol::log::{ErasableData, Index, Name};
 use papo_protocol::operation::{Operation, OperationHandler, OperationReply};
 use papo_protocol::{Record, Refusal, match_operation};
-use serde::{Deserialize, Serialize};
 
 use super::consequences::Consequences;
 use super::state::ChatState;

@@ -1,13 +1,12 @@
-use crate::replica::write::recorded_outcome;
 use std::collections::HashSet;
 use std::hash::{BuildHasherDefault, DefaultHasher};
 
-use papo_protocol::log::WriteRequest;
-use papo_protocol::log::{Entry, NameKind, NameRef};
+use papo_protocol::log::{Entry, NameKind, NameRef, WriteRequest};
 use papo_protocol::{Delivery, Refusal, RequestKey};
 use papo_replica::log::Header;
 use papo_replica::{Admitted, Applied, StateMachine, Summary, WriteInfo};
 
+use crate::replica::write::recorded_outcome;
 use crate::{ApplyResult, ChatState, ContentHash, NameResolver, RecordedOutcome};
 
 /// The chat as a [`StateMachine`]: its state, and what a coordinator knows of entries that are not applied yet.

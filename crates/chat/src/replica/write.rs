@@ -1,6 +1,5 @@
 use papo_protocol::RequestKey;
-use papo_protocol::log::NameKind;
-use papo_protocol::log::WriteRequest;
+use papo_protocol::log::{NameKind, WriteRequest};
 
 use crate::{ChatState, RecordedOutcome};
 

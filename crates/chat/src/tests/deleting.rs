@@ -1,9 +1,10 @@
 //! Which messages can be deleted.
 
-use papo_protocol::operation::{DeleteMessage, OperationHandler};
+use papo_protocol::operation::DeleteMessage;
 use papo_protocol::{Operation, Refusal};
 
 use super::support::*;
+use crate::operation::Rule;
 
 /// The answer when `author` deletes the last thing that `ana` did.
 fn deleting(ana: Operation, author: &str) -> Result<DeleteMessage, Refusal> {

@@ -182,15 +182,6 @@ fn long_texts_besides_those_of_messages_count_towards_the_size_of_a_batch() {
 }
 
 #[test]
-fn each_policy_agrees_with_its_handler_about_gateways_and_servidores() {
-    use papo_protocol::operation::Requester::{Gateway, Servidor};
-    for operation in samples() {
-        let requester = Some(operation.facts().requester).filter(|who| matches!(who, Gateway | Servidor));
-        assert_eq!(Operation::requester_of(operation.wire_name()), requester, "{operation:?}");
-    }
-}
-
-#[test]
 fn no_operation_makes_all_entries_larger() {
     assert!(size_of::<Operation>() <= 240, "box the fields of the new operation, as `Subscribe` does");
 }

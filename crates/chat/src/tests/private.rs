@@ -139,10 +139,11 @@ fn private_messages_go_to_the_secret_inboxes_of_both_users() {
 mod invitations {
     use std::time::Duration;
 
-    use super::*;
-    use crate::Invitation;
     use papo_protocol::operation::Login;
     use papo_protocol::{INVITATION_LIFETIME, PasswordHash};
+
+    use super::*;
+    use crate::Invitation;
 
     fn invitation(chat: &Chat, id: u64, user: Option<&str>, is_admin: bool) -> String {
         let (until, user) = (chat.time.plus(INVITATION_LIFETIME), user.map(str::to_owned));

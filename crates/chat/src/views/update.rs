@@ -6,9 +6,9 @@ use papo_protocol::operation::Color;
 use papo_protocol::{ConversationId, ExpiredEntry, FileId, KeywordMatches, Timeline};
 
 use super::calls::Message;
-use super::reading::Mark;
+use super::reading::{self, Mark};
 use super::repeats::{note_equal_text, note_repeat};
-use super::{ALL, List, Order, Row, RowKind, RowsMut, TAKEN_BACK, reading};
+use super::{ALL, List, Order, Row, RowKind, RowsMut, TAKEN_BACK};
 use crate::consequences::Act;
 use crate::search::{note_imports, note_reactions, note_rewrites};
 use crate::{HandleCall, ViewUpdate};

@@ -1,6 +1,6 @@
 use std::collections::{BTreeSet, HashMap};
 
-use papo_core::clock::Instant;
+use papo_protocol::clock::Instant;
 
 use crate::SessionId;
 

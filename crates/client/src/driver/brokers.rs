@@ -4,7 +4,7 @@ use std::collections::HashMap;
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use papo_core::clock::Instant;
+use papo_protocol::clock::Instant;
 use papo_transport::{Change, Frames, Kind, LinkChanges, Links, Net, SocketId, SocketOptions};
 
 /// A broker answers everything within its deadline. So if a connection brings nothing for this long it is broken, even

@@ -17,13 +17,13 @@ use std::sync::Arc;
 use std::sync::mpsc::{Receiver, Sender, TryRecvError};
 use std::time::{Duration, SystemTime};
 
-use papo_core::clock::{Instant, Now, WallTime};
+use papo_protocol::clock::{Instant, Now, WallTime};
+use papo_protocol::wire::Secret;
+use papo_protocol::wire::gateway::GatewayReport;
+use papo_protocol::wire::publication::Publication;
+use papo_protocol::wire::reply::Reply;
+use papo_protocol::wire::request::{Request, RequestExtras};
 use papo_transport::{Frames, Net, OpenError, Resolver, SocketId, TargetId};
-use papo_wire::Secret;
-use papo_wire::gateway::GatewayReport;
-use papo_wire::publication::Publication;
-use papo_wire::reply::Reply;
-use papo_wire::request::{Request, RequestExtras};
 
 use self::agenda::Agenda;
 use self::brokers::Brokers;

@@ -4,11 +4,11 @@ use std::collections::HashMap;
 use std::sync::mpsc::Sender;
 use std::time::Duration;
 
-use papo_core::chat::ConversationTopic;
-use papo_core::clock::Instant;
+use papo_protocol::ConversationTopic;
+use papo_protocol::clock::Instant;
+use papo_protocol::wire::publication::Publication;
+use papo_protocol::wire::topic::Topic;
 use papo_transport::{Change, FanOut, Frames, Kind, Net, OpenError, SocketId, SocketOptions};
-use papo_wire::publication::Publication;
-use papo_wire::topic::Topic;
 
 use crate::SessionId;
 

@@ -3,13 +3,13 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use papo_core::chat::Operation;
-use papo_core::chat::query::Query;
-use papo_core::clock::Instant;
-use papo_core::log::{Index, Name};
-use papo_wire::Secret;
-use papo_wire::reply::{Failure, Reason};
-use papo_wire::request::{Body, Request};
+use papo_protocol::Operation;
+use papo_protocol::clock::Instant;
+use papo_protocol::log::{Index, Name};
+use papo_protocol::query::Query;
+use papo_protocol::wire::Secret;
+use papo_protocol::wire::reply::{Failure, Reason};
+use papo_protocol::wire::request::{Body, Request};
 
 use crate::{RequestId, RequestOutcome, Saved, Service};
 

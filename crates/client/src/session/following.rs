@@ -4,14 +4,14 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
-use papo_core::chat::operation::{Login, OperationReply};
-use papo_core::chat::{ConversationName, ConversationTopic, Record};
-use papo_core::clock::{Now, WallTime};
-use papo_core::log::{Index, Name};
-use papo_wire::Service;
-use papo_wire::limits::PAGE_ITEMS;
-use papo_wire::reply::{Answer, Failure, Reason, SyncPage};
-use papo_wire::request::{Body, RequestExtras};
+use papo_protocol::clock::{Now, WallTime};
+use papo_protocol::log::{Index, Name};
+use papo_protocol::operation::{Login, OperationReply};
+use papo_protocol::wire::Service;
+use papo_protocol::wire::limits::PAGE_ITEMS;
+use papo_protocol::wire::reply::{Answer, Failure, Reason, SyncPage};
+use papo_protocol::wire::request::{Body, RequestExtras};
+use papo_protocol::{ConversationName, ConversationTopic, Record};
 
 use super::call::{CallId, Purpose};
 use super::stream::Stream;

@@ -25,15 +25,15 @@ use std::time::Duration;
 
 pub use call::CallId;
 pub(crate) use call::Effect;
-use papo_core::chat::operation::OperationReply;
-use papo_core::chat::query::QueryReply;
-use papo_core::chat::{ConversationName, ConversationTopic, DeviceLabel, Record, Signal};
-use papo_core::clock::{Instant, Lamport, Now, WallTime};
-use papo_core::log::{Index, Name};
-use papo_wire::publication::Tip;
-use papo_wire::reply::{Answer, Failure, Reason, Reply};
-use papo_wire::request::{Body, Request, RequestExtras};
-use papo_wire::{Secret, Service, names};
+use papo_protocol::clock::{Instant, Lamport, Now, WallTime};
+use papo_protocol::log::{Index, Name};
+use papo_protocol::operation::OperationReply;
+use papo_protocol::query::QueryReply;
+use papo_protocol::wire::publication::Tip;
+use papo_protocol::wire::reply::{Answer, Failure, Reason, Reply};
+use papo_protocol::wire::request::{Body, Request, RequestExtras};
+use papo_protocol::wire::{Secret, Service, names};
+use papo_protocol::{ConversationName, ConversationTopic, DeviceLabel, Record, Signal};
 pub(crate) use stateless::{Attempt, OnReply, StatelessCalls};
 
 use self::call::{Call, Calls, Due, Purpose};

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use papo_core::clock::Instant;
+use papo_protocol::clock::Instant;
 
 use crate::Timing;
 

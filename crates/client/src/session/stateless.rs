@@ -5,10 +5,10 @@ use std::collections::{BTreeSet, HashMap};
 use std::fmt;
 use std::time::Duration;
 
-use papo_core::clock::{Instant, Lamport, Now};
-use papo_core::log::Index;
-use papo_wire::reply::{Failure, Reason, Reply};
-use papo_wire::request::Request;
+use papo_protocol::clock::{Instant, Lamport, Now};
+use papo_protocol::log::Index;
+use papo_protocol::wire::reply::{Failure, Reason, Reply};
+use papo_protocol::wire::request::Request;
 
 use super::call::{Call, CallId};
 use super::{PAUSE, pause};
@@ -137,11 +137,11 @@ impl StatelessCalls {
 mod tests {
     use std::sync::mpsc::{Receiver, channel};
 
-    use papo_core::chat::operation::{Logout, OperationReply, UploadChunk};
-    use papo_core::clock::WallTime;
-    use papo_wire::Service;
-    use papo_wire::reply::Answer;
-    use papo_wire::request::Body;
+    use papo_protocol::clock::WallTime;
+    use papo_protocol::operation::{Logout, OperationReply, UploadChunk};
+    use papo_protocol::wire::Service;
+    use papo_protocol::wire::reply::Answer;
+    use papo_protocol::wire::request::Body;
 
     use super::*;
 

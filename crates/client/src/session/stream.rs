@@ -15,10 +15,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
-use papo_core::chat::{ConversationName, Record};
-use papo_core::clock::WallTime;
-use papo_core::log::Index;
-use papo_wire::reply::SyncPage;
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::Index;
+use papo_protocol::wire::reply::SyncPage;
+use papo_protocol::{ConversationName, Record};
 
 use super::compact_map::CompactMap;
 use crate::Saved;

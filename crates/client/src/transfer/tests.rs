@@ -1,7 +1,7 @@
-use papo_core::chat::operation::OperationReply;
-use papo_core::chat::query::{FilePart, Query};
-use papo_core::chat::{FileInfo, Operation};
-use papo_wire::Service;
+use papo_protocol::operation::OperationReply;
+use papo_protocol::query::{FilePart, Query};
+use papo_protocol::wire::Service;
+use papo_protocol::{FileInfo, Operation};
 
 use super::*;
 

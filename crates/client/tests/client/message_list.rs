@@ -11,8 +11,8 @@ use papo_client::operation::{
 };
 use papo_client::query::{Limit, MessagePage, Messages, PAGE_ITEMS};
 use papo_client::{MessageList, Operation, Record};
-use papo_core::chat::{FileInfo, PasswordHash};
-use papo_core::log::Index;
+use papo_protocol::log::Index;
+use papo_protocol::{FileInfo, PasswordHash};
 use proptest::prelude::*;
 
 use self::chat::{Chat, USERS, name};

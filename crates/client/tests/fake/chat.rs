@@ -1,18 +1,17 @@
-use papo_core::chat::operation::{
-    CreateChannel, Login, OperationReply, Requester, SendMessage, SendToChannel,
+use papo_chat::operation::WithRule;
+use papo_chat::{ChatState, NameResolver};
+use papo_protocol::clock::{Lamport, WallTime};
+use papo_protocol::log::{Bootstrap, ClusterId, Entry, Name, NameKind, NameRef, Payload, RequestId, Salt};
+use papo_protocol::operation::{CreateChannel, Login, OperationReply, Requester, SendMessage, SendToChannel};
+use papo_protocol::query::{History, Query, Sync};
+use papo_protocol::wire::names;
+use papo_protocol::wire::publication::Publication;
+use papo_protocol::wire::reply::{Answer, Failure, HistoryPage, Message, Reason, Reply, SyncPage};
+use papo_protocol::wire::request::{Body, Conversation, PageRange, Request};
+use papo_protocol::{
+    CLUSTER_VERSION, ConversationId, ConversationName, ConversationTopic, Operation, Outcome, Record, Refusal,
 };
-use papo_core::chat::query::{History, Query, Sync};
-use papo_core::chat::{
-    CLUSTER_VERSION, ChatState, ConversationId, ConversationName, ConversationTopic, NameResolver, Operation,
-    Outcome, Record, Refusal,
-};
-use papo_core::clock::{Lamport, WallTime};
-use papo_core::log::{Bootstrap, ClusterId, Entry, Name, NameKind, NameRef, Payload, RequestId, Salt};
 use papo_transport::Frames;
-use papo_wire::names;
-use papo_wire::publication::Publication;
-use papo_wire::reply::{Answer, Failure, HistoryPage, Message, Reason, Reply, SyncPage};
-use papo_wire::request::{Body, Conversation, PageRange, Request};
 
 /// 2025-11-03T21:14:07Z.
 const TIME: WallTime = WallTime::from_nanos(1_762_204_447_000_000_000);

@@ -5,7 +5,7 @@ use std::io::{BufReader, Stdin, stdin};
 use std::sync::Arc;
 use std::time::Duration;
 
-use papo_wire::Secret;
+use papo_protocol::wire::Secret;
 
 use super::{FINAL_OUTPUT, FOR_EVER, Shared};
 use crate::command::{Line, without_colours};

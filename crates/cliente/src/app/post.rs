@@ -3,10 +3,10 @@
 use std::io::{BufRead, IsTerminal, stdin};
 
 use papo_client::ConversationName;
+use papo_protocol::wire::Secret;
+use papo_protocol::wire::limits::MESSAGE_BYTES;
+use papo_protocol::wire::text::{TextError, check_message};
 use papo_service::Failure;
-use papo_wire::Secret;
-use papo_wire::limits::MESSAGE_BYTES;
-use papo_wire::text::{TextError, check_message};
 
 use super::{FOR_EVER, Shared};
 use crate::command::{is_blank, without_colours};

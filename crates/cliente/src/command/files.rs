@@ -1,7 +1,7 @@
 //! The commands for files.
 
 use papo_client::operation::SetAvatar;
-use papo_core::chat::FileId;
+use papo_protocol::FileId;
 
 use super::history::place;
 use super::messages::on;

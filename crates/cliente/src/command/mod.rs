@@ -20,8 +20,8 @@ mod team;
 mod words;
 
 use papo_client::ConversationName;
-use papo_wire::limits::NAME_BYTES;
-use papo_wire::names;
+use papo_protocol::wire::limits::NAME_BYTES;
+use papo_protocol::wire::names;
 
 pub(crate) use self::files::SAME_PICTURE;
 pub(crate) use self::help::help;

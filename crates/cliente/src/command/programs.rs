@@ -2,7 +2,7 @@
 
 use papo_client::operation::{CreateBot, CreateHook, CreateToken, RevokeToken};
 use papo_client::query::Tokens;
-use papo_wire::limits::NAME_LETTERS;
+use papo_protocol::wire::limits::NAME_LETTERS;
 
 use super::{Action, Command, NONE, Takes};
 use crate::language::{Both, say};

@@ -2,7 +2,7 @@
 
 use papo_client::operation::SetRetention;
 use papo_client::query::RetentionPolicy;
-use papo_wire::names;
+use papo_protocol::wire::names;
 
 use super::{Action, Command, NONE, Takes, quoted, words};
 use crate::language::{Both, say};

@@ -9,7 +9,7 @@ use papo_client::operation::{
 };
 use papo_client::query::{About, Query, Users};
 use papo_client::{ConversationName, Operation};
-use papo_core::chat::FileId;
+use papo_protocol::FileId;
 
 use super::history::{HistoryArguments, ReadHistory, arguments, place};
 use super::{Command, ConversationArgument, Here, MessageAction, MessageArgument, NONE, Takes};

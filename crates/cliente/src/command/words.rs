@@ -1,6 +1,6 @@
 //! Splits lines into words and names, which may contain spaces.
 
-use papo_wire::names;
+use papo_protocol::wire::names;
 
 /// Whether a character separates words. Pasted text contains not only spaces, but also non-breaking and invisible ones.
 /// No name contains any of them.

@@ -7,7 +7,7 @@ use papo_client::query::{Query, QueryReply};
 use papo_client::{
     Answer, Answered, ConversationName, Failure, Operation, Reason, Record, Refusal, RequestOutcome,
 };
-use papo_wire::names;
+use papo_protocol::wire::names;
 
 use super::pages::Purpose;
 use super::pending::{HistoryQuery, Pending};

@@ -4,8 +4,8 @@ use std::time::{Duration, Instant};
 
 use papo_client::query::{CallKind, ChosenPreferences, ListPage};
 use papo_client::{ConversationName, NotifyLevel, Shown};
-use papo_core::chat::KeywordIndex;
-use papo_core::clock::timestamp;
+use papo_protocol::KeywordIndex;
+use papo_protocol::clock::timestamp;
 
 use super::logins::Me;
 use super::messages::conversation;

@@ -4,7 +4,7 @@ use std::io;
 
 use papo_client::query::{Channels, Search, Users};
 use papo_client::{Ask, Failure, RequestId, Saved};
-use papo_wire::{Secret, names};
+use papo_protocol::wire::{Secret, names};
 
 use super::bell::Bell;
 use super::markers::Markers;

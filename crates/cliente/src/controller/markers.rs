@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 
 use papo_client::ConversationName;
 use papo_client::query::{MarkRead, UnreadCounts};
-use papo_wire::topic::key_of;
+use papo_protocol::wire::topic::key_of;
 
 use super::holds::Holds;
 use super::messages::{conversation, keys};

@@ -5,7 +5,7 @@ use papo_client::operation::{
 };
 use papo_client::query::{MarkRead, MessagePage, PresentMessage};
 use papo_client::{ConversationName, Operation, Record};
-use papo_core::log::NameRef;
+use papo_protocol::log::NameRef;
 
 use super::pages::{PageKind, PageQuery, Purpose};
 use super::pending::Pending;

@@ -37,8 +37,8 @@ use papo_client::{
     Ask, ConversationName, DeviceLabel, DeviceProgram, DeviceSystem, Event, Handle, Operation, Record,
     RequestExtras, RequestId, SessionId, SessionOptions, Shown,
 };
-use papo_core::clock::Lamport;
-use papo_wire::Secret;
+use papo_protocol::clock::Lamport;
+use papo_protocol::wire::Secret;
 
 use self::logins::Me;
 pub(crate) use self::messages::conversation;

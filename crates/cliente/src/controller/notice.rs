@@ -3,9 +3,9 @@ use std::sync::Arc;
 
 use papo_client::query::{MessagePage, Person, SearchPage, TokenList, UnreadCounts};
 use papo_client::{Answered, ConversationName, Failure, Record, RequestId, Shown, Signal};
-use papo_core::chat::{Control, FileInfo};
 use papo_markup::Emoji;
-use papo_wire::Secret;
+use papo_protocol::wire::Secret;
+use papo_protocol::{Control, FileInfo};
 
 use super::PageKind;
 use crate::command::ReadHistory;

@@ -2,7 +2,7 @@
 
 use papo_client::ConversationName;
 use papo_client::query::{Limit, MessagePage, Messages, PAGE_ITEMS};
-use papo_wire::topic::key_of;
+use papo_protocol::wire::topic::key_of;
 
 use super::messages::{conversation, keys};
 use super::pending::Pending;

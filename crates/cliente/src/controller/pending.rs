@@ -5,8 +5,8 @@ use papo_client::query::{
     Activity, Directory, Limit, MarkRead, Messages, PAGE_ITEMS, People, Preferences, Query, Unread,
 };
 use papo_client::{self as client, Ask, ConversationName, HistoryPage, Operation, Record, Saved};
-use papo_core::chat::FileId;
-use papo_wire::Secret;
+use papo_protocol::FileId;
+use papo_protocol::wire::Secret;
 
 use super::holds::HoldsQuery;
 use super::markers::{Place, marker};

@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 
 use papo_client::Signal;
 use papo_client::query::{Presence, Typing};
-use papo_core::clock::timestamp;
+use papo_protocol::clock::timestamp;
 
 use super::markers::Place;
 use super::messages::{conversation, keys};

@@ -16,9 +16,8 @@ use std::rc::Rc;
 use papo_client::operation::{CreateChannel, Join, Leave, OperationReply, SendMessage, SendToChannel};
 use papo_client::query::QueryReply;
 use papo_client::{Answer, Answered, Failure, HistoryPage, Reason, Refusal, RequestOutcome, Saved, Service};
-use papo_wire::reply::Message;
-
-use papo_core::clock::WallTime;
+use papo_protocol::clock::WallTime;
+use papo_protocol::wire::reply::Message;
 
 use super::*;
 use crate::state::UserState;

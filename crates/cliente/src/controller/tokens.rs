@@ -5,7 +5,7 @@
 
 use papo_client::operation::OperationReply;
 use papo_client::{Ask, Failure, Reason, Refusal, RequestId, Saved};
-use papo_wire::{Secret, names};
+use papo_protocol::wire::{Secret, names};
 
 use super::pending::{Login, Pending};
 use super::{Chat, Controller, Notice, Question};

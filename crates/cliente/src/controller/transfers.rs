@@ -9,10 +9,10 @@ use std::time::Duration;
 use papo_client::operation::{Extensions, SetAvatar};
 use papo_client::query::{Limit, Messages};
 use papo_client::{ConversationName, Operation};
-use papo_core::chat::{Attachment, FileId, FileInfo, MAX_FILES};
-use papo_core::log::{Index, Name};
-use papo_wire::check::{self, Origin};
-use papo_wire::names;
+use papo_protocol::log::{Index, Name};
+use papo_protocol::wire::check::{self, Origin};
+use papo_protocol::wire::names;
+use papo_protocol::{Attachment, FileId, FileInfo, MAX_FILES};
 
 use super::markers::Place;
 use super::messages::{keys, message_to};

@@ -3,7 +3,7 @@
 use std::collections::{HashMap, HashSet};
 
 use papo_client::query::Person;
-use papo_core::log::Name;
+use papo_protocol::log::Name;
 
 /// The accounts of bots and webhooks, by name, as far as they are known.
 #[derive(Clone, Debug, Default)]

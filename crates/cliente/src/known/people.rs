@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use papo_client::query::Person;
-use papo_wire::names;
+use papo_protocol::wire::names;
 
 /// Display names, by the names of their accounts.
 #[derive(Clone, Debug, Default)]

@@ -4,7 +4,7 @@ use std::collections::{HashMap, VecDeque};
 
 use papo_client::ConversationName;
 use papo_client::query::PresentMessage;
-use papo_core::clock::{WallTime, timestamp};
+use papo_protocol::clock::{WallTime, timestamp};
 
 use crate::command::{Label, MOST_HISTORY};
 

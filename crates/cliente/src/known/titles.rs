@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use papo_client::query::ChannelEntry;
-use papo_wire::names;
+use papo_protocol::wire::names;
 
 /// The number of people by whom a group is named.
 const NAMED: usize = 4;

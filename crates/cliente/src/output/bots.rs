@@ -1,7 +1,7 @@
 //! Bots' buttons and menus, and what they show to one person. Only the page can press a button.
 
 use papo_client::Signal;
-use papo_core::chat::{Control, InteractionState};
+use papo_protocol::{Control, InteractionState};
 
 use super::clean;
 use super::markdown::Mentioned;

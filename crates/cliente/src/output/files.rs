@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use papo_core::chat::FileInfo;
+use papo_protocol::FileInfo;
 
 use super::clean;
 use super::records::Message;

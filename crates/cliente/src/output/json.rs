@@ -110,7 +110,7 @@ fn file_keys(record: &Record) -> Map<String, Value> {
 mod tests {
     use papo_client::operation::{Join, SendMessage, SendToChannel};
     use papo_client::{Answered, Failure, Refusal, RequestId, RequestOutcome};
-    use papo_core::log::Text;
+    use papo_protocol::log::Text;
 
     use super::*;
     use crate::language::Both;

@@ -41,11 +41,10 @@ impl OutputFormat {
 
 #[cfg(test)]
 mod tests {
-    use papo_client::{ConversationName, Record, Shown};
-    use papo_core::clock::{Lamport, WallTime};
+    use papo_client::{ConversationName, Operation, Record, Shown};
+    use papo_protocol::clock::{Lamport, WallTime};
 
     use super::*;
-    use papo_client::Operation;
 
     /// A record from 3 November 2025.
     pub(super) fn record(from: &str, operation: impl Into<Operation>) -> Record {

@@ -2,8 +2,8 @@
 
 use papo_client::ConversationName;
 use papo_client::query::{MessagePage, PresentMessage};
-use papo_core::chat::ReactionGroup;
-use papo_core::clock::timestamp;
+use papo_protocol::ReactionGroup;
+use papo_protocol::clock::timestamp;
 
 use super::clean;
 use super::markdown::Mentioned;

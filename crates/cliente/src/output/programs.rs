@@ -3,7 +3,7 @@
 use papo_client::Operation;
 use papo_client::operation::OperationReply;
 use papo_client::query::{TokenInfo, TokenList};
-use papo_core::clock::timestamp;
+use papo_protocol::clock::timestamp;
 
 use super::clean;
 use super::text::{Writer, account, list};

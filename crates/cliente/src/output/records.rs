@@ -6,13 +6,13 @@ use papo_client::operation::{
     RenameChannel, SetSubject, TransferChannel,
 };
 use papo_client::{ConversationName, Operation, Record};
-use papo_core::chat::FileInfo;
-use papo_core::clock::WallTime;
-use papo_core::log::{NameRef, Text};
+use papo_protocol::FileInfo;
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::{NameRef, Text};
 
-use super::markdown::Mentioned;
+use super::markdown::{self, Mentioned};
 use super::text::{INDENT, Writer};
-use super::{clean, markdown, retention};
+use super::{clean, retention};
 use crate::language::{Both, say};
 
 /// The number of characters by which a sentence recalls a message.

@@ -1,7 +1,7 @@
 //! What a search has found.
 
 use papo_client::query::SearchPage;
-use papo_core::chat::search::highlighted_spans;
+use papo_protocol::search::highlighted_spans;
 
 use super::clean;
 use super::paint::{Paint, Style};

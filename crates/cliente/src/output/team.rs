@@ -5,11 +5,11 @@ use std::time::Duration;
 use papo_client::operation::{CreateInvitationLink, LevelChoice, Uncalled};
 use papo_client::query::{ChosenPreferences, OpenInvitation, Person};
 use papo_client::{ConversationName, NotifyLevel, Operation, Record};
-use papo_core::chat::INVITATION_LIFETIME;
-use papo_core::clock::{WallTime, timestamp};
-use papo_core::log::{Name, Text};
 use papo_markup::Crowd;
-use papo_wire::names;
+use papo_protocol::INVITATION_LIFETIME;
+use papo_protocol::clock::{WallTime, timestamp};
+use papo_protocol::log::{Name, Text};
+use papo_protocol::wire::names;
 
 use super::clean;
 use super::paint::Paint;

@@ -6,7 +6,7 @@ use papo_client::{
     Answer, Answered, ChannelInfo, ConversationName, Failure, Operation, Reason, Record, Refusal,
     RequestOutcome,
 };
-use papo_wire::names;
+use papo_protocol::wire::names;
 
 use super::clean;
 use super::lists::{announcements, kind};
@@ -417,7 +417,7 @@ fn marked(own: &str, mark: &str, remark: &str) -> String {
 mod tests {
     use papo_client::operation::{Join, Leave, OperationReply, SendMessage, SendToChannel};
     use papo_client::{Answer, Reason, Refusal, RequestId, Service};
-    use papo_core::log::Text as Words;
+    use papo_protocol::log::Text as Words;
 
     use super::*;
     use crate::output::tests::{record, shown};

@@ -1,10 +1,10 @@
 use std::fs::{self, File};
 use std::process::Stdio;
 
-use papo_core::chat::operation::Login;
-use papo_core::log::NameKind;
-use papo_wire::names;
-use papo_wire::request::{Body, Request};
+use papo_protocol::log::NameKind;
+use papo_protocol::operation::Login;
+use papo_protocol::wire::names;
+use papo_protocol::wire::request::{Body, Request};
 
 use crate::harness::{Harness, until};
 use crate::terminal::start_with_signals;

@@ -3,7 +3,7 @@
 use std::process::Command;
 
 use papo_kit::Terminal;
-use papo_wire::Service;
+use papo_protocol::wire::Service;
 
 use crate::harness::{Harness, LIMIT, until};
 

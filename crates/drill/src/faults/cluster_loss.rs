@@ -6,8 +6,8 @@ use futures::future::{join_all, try_join_all};
 use k8s_openapi::api::apps::v1::{Deployment, StatefulSet};
 use k8s_openapi::api::core::v1::{PersistentVolumeClaim, Pod as ApiPod};
 use kube::api::DeleteParams;
+use papo_protocol::wire::reply::ArchiveStatus;
 use papo_verify::ARCHIVED_WITHIN;
-use papo_wire::reply::ArchiveStatus;
 
 use super::{Fault, Promise, needs_inside, needs_message_loss};
 use crate::archive::{require_current, require_restore};

@@ -4,8 +4,8 @@ use k8s_openapi::api::core::v1::{Pod as ApiPod, PodSpec};
 use papo_drill::archive::{require_current, require_restore};
 use papo_drill::pod::Pod;
 use papo_drill::stop::Stop;
+use papo_protocol::wire::reply::{ArchiveStatus, Status};
 use papo_verify::View;
-use papo_wire::reply::{ArchiveStatus, Status};
 use serde_json::json;
 
 /// The text of a pod that runs `papo COMMAND` in a container of this kind.

@@ -4,7 +4,7 @@ use std::{io, mem};
 
 use jiff::civil::Date;
 use maud::{Markup, PreEscaped, Render, html};
-use papo_core::log::Index;
+use papo_protocol::log::Index;
 
 use super::layout::tag;
 use super::{ROOT, Site, write_file};

@@ -1,7 +1,7 @@
 //! The frame of every page, and the parts that several pages show.
 
 use maud::{DOCTYPE, Markup, html};
-use papo_core::log::Index;
+use papo_protocol::log::Index;
 
 use super::Site;
 use super::files::address;

@@ -16,7 +16,7 @@ mod words;
 use std::io;
 
 use jiff::tz::TimeZone;
-use papo_core::chat::MailLanguage;
+use papo_protocol::MailLanguage;
 
 use self::conversation::ConversationPages;
 pub(crate) use self::files::file_path;

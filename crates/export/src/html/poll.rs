@@ -1,7 +1,7 @@
 //! A poll is a text with 📊 and a question, and a numbered line for each option. Its votes are reactions.
 
 use maud::{Markup, html};
-use papo_core::log::Index;
+use papo_protocol::log::Index;
 
 use super::Site;
 use crate::model::Message;

@@ -1,7 +1,7 @@
 use std::collections::BTreeMap;
 use std::io::Write;
 
-use papo_core::clock::WallTime;
+use papo_protocol::clock::WallTime;
 
 use super::conversation::PAGE_BYTES;
 use super::*;

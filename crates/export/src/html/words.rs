@@ -3,9 +3,9 @@
 use jiff::civil::Date;
 use jiff::{Timestamp, Zoned};
 use maud::{Markup, html};
-use papo_core::chat::MailLanguage;
-use papo_core::clock::WallTime;
-use papo_core::log::Index;
+use papo_protocol::MailLanguage;
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::Index;
 
 use super::Site;
 use crate::model::{Conversation, Kind};

@@ -3,11 +3,11 @@
 use std::collections::{HashMap, HashSet};
 use std::io;
 
-use papo_core::chat::operation::CreateGroup;
-use papo_core::clock::WallTime;
-use papo_core::log::Index;
 use papo_import_formats::{EMOJI_LIST, NO_EMAIL_DOMAIN};
-use papo_wire::names;
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::Index;
+use papo_protocol::operation::CreateGroup;
+use papo_protocol::wire::names;
 use serde_json::{Value, json};
 use unicode_normalization::UnicodeNormalization;
 

@@ -2,7 +2,7 @@
 
 use std::panic::AssertUnwindSafe;
 
-use papo_core::clock::WallTime;
+use papo_protocol::clock::WallTime;
 use papo_service::contain_panic;
 use papo_slack::emoji;
 use serde_json::{Value, json};

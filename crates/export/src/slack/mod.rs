@@ -8,7 +8,7 @@ mod messages;
 
 use std::io;
 
-use papo_core::clock::timestamp;
+use papo_protocol::clock::timestamp;
 use papo_service::stage::Stage;
 use serde_json::{Value, json};
 

@@ -196,7 +196,7 @@ fn lock<T>(state: &Mutex<T>) -> MutexGuard<'_, T> {
 
 #[cfg(test)]
 mod tests {
-    use papo_core::clock::Instant;
+    use papo_protocol::clock::Instant;
 
     use super::*;
 

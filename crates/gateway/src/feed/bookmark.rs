@@ -8,11 +8,11 @@ use std::time::Duration;
 use papo_client::Answer;
 use papo_client::operation::Heard;
 use papo_client::query::{LeaseSocket, QueryReply};
-use papo_core::chat::EventRetry;
-use papo_core::clock::WallTime;
-use papo_core::log::Index;
-use papo_wire::reply::Reply;
-use papo_wire::request::{Body, Request};
+use papo_protocol::EventRetry;
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::Index;
+use papo_protocol::wire::reply::Reply;
+use papo_protocol::wire::request::{Body, Request};
 use tokio::sync::watch;
 use tokio::time::timeout;
 
@@ -165,7 +165,7 @@ impl Bookmark {
 
 #[cfg(test)]
 mod tests {
-    use papo_wire::json::Bounds;
+    use papo_protocol::wire::json::Bounds;
 
     use super::*;
 

@@ -2,8 +2,8 @@
 
 use papo_client::query::{LookedUp, LookupReply, PresentMessage};
 use papo_client::{Record, posted_message};
-use papo_core::clock::WallTime;
-use papo_core::log::{Index, Name};
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::{Index, Name};
 use schemars::JsonSchema;
 use serde::Serialize;
 use serde_json::Value;
@@ -80,7 +80,7 @@ impl Changes {
 mod tests {
     use papo_client::operation::Pin;
     use papo_client::query::{LookedUp, LookupReply, PresentMessage};
-    use papo_core::clock::Lamport;
+    use papo_protocol::clock::Lamport;
     use serde_json::json;
 
     use super::*;

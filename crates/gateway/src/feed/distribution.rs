@@ -9,7 +9,7 @@ use std::sync::{Arc, Mutex, PoisonError, Weak};
 use std::time::Instant;
 
 use papo_client::{Answer, Event, Record, RequestOutcome, SessionId, Signal};
-use papo_wire::reply::size_bound;
+use papo_protocol::wire::reply::size_bound;
 use prometheus_client::metrics::counter::Counter;
 use serde::Serialize;
 use tokio::sync::oneshot;

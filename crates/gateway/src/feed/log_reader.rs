@@ -15,11 +15,11 @@ use papo_client::{
     Answer, Ask, ConversationName, Event, Failure, Reason, Record, RequestExtras, RequestId, RequestOutcome,
     Saved, Signal,
 };
-use papo_core::chat::{InteractionState, TOKEN_PREFIX};
-use papo_core::clock::WallTime;
-use papo_core::log::Index;
-use papo_wire::reply::{Reply, SyncPage};
-use papo_wire::request::{Body, Request};
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::Index;
+use papo_protocol::wire::reply::{Reply, SyncPage};
+use papo_protocol::wire::request::{Body, Request};
+use papo_protocol::{InteractionState, TOKEN_PREFIX};
 use tokio::time::{Instant, sleep_until};
 
 use self::bots::Account;

@@ -11,9 +11,9 @@ use futures::FutureExt;
 use futures::future::{BoxFuture, Shared};
 use papo_client::query::{Lookup, QueryReply};
 use papo_client::{Answer, Event, Record};
-use papo_core::clock::WallTime;
-use papo_core::log::Index;
-use papo_wire::request::{Body, Request};
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::Index;
+use papo_protocol::wire::request::{Body, Request};
 use tokio::time::{Instant, timeout};
 
 use super::changes::Read;
@@ -183,7 +183,7 @@ impl Found {
 mod tests {
     use papo_client::operation::Pin;
     use papo_client::{ConversationName, Shown};
-    use papo_core::clock::Lamport;
+    use papo_protocol::clock::Lamport;
 
     use super::*;
 

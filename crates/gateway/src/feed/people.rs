@@ -11,11 +11,11 @@ use papo_client::{
     Answer, Answered, Ask, Client, ClientSettings, Event, Handle, RequestId, RequestOutcome, Service,
     SessionId, SessionOptions, StartError, Timing,
 };
-use papo_core::clock::{Lamport, WallTime};
+use papo_protocol::clock::{Lamport, WallTime};
+use papo_protocol::wire::reply::{Failure, Reason, Reply};
+use papo_protocol::wire::request::{Body, Request, RequestExtras};
 use papo_service::Metrics;
 use papo_transport::ZmqContext;
-use papo_wire::reply::{Failure, Reason, Reply};
-use papo_wire::request::{Body, Request, RequestExtras};
 use prometheus_client::metrics::gauge::Gauge;
 use tokio::runtime;
 use tokio::sync::oneshot;

@@ -3,8 +3,8 @@
 use std::fmt;
 use std::time::SystemTime;
 
-use papo_core::clock::WallTime;
-use papo_core::log::Index;
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::Index;
 
 /// A stream is in the order of the log, so one index is its position in any number of conversations.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -4,12 +4,12 @@ use axum::http::HeaderMap;
 use axum::http::header::AUTHORIZATION;
 use papo_client::operation::Login;
 use papo_client::{Answer, PageRange, Reason};
-use papo_core::chat::operation::OperationReply;
-use papo_core::log::Name;
-use papo_wire::limits::SESSION_BYTES;
-use papo_wire::names;
-use papo_wire::reply::Reply;
-use papo_wire::request::{Body, Conversation, Request};
+use papo_protocol::log::Name;
+use papo_protocol::operation::OperationReply;
+use papo_protocol::wire::limits::SESSION_BYTES;
+use papo_protocol::wire::names;
+use papo_protocol::wire::reply::Reply;
+use papo_protocol::wire::request::{Body, Conversation, Request};
 use serde_json::Value;
 
 use super::refused::Refused;

@@ -1,8 +1,8 @@
 //! Names for people whom a provider knows under texts that need not be valid here.
 
-use papo_core::log::{Name, NameKind};
-use papo_wire::limits::NAME_LETTERS;
-use papo_wire::names;
+use papo_protocol::log::{Name, NameKind};
+use papo_protocol::wire::limits::NAME_LETTERS;
+use papo_protocol::wire::names;
 
 /// A user name leaves room for a number of this many digits.
 const DIGITS: usize = 6;

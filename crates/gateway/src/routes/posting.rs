@@ -5,11 +5,11 @@
 
 use papo_client::operation::SetControls;
 use papo_client::{Expectation, Failure, Operation, RequestExtras, Service};
-use papo_core::chat::{ChatStart, Writing};
-use papo_core::log::Index;
-use papo_wire::json::Bounds;
-use papo_wire::reply::Reply;
-use papo_wire::request::{Body, Request};
+use papo_protocol::log::Index;
+use papo_protocol::wire::json::Bounds;
+use papo_protocol::wire::reply::Reply;
+use papo_protocol::wire::request::{Body, Request};
+use papo_protocol::{ChatStart, Writing};
 use serde::Deserialize;
 use serde_json::Value;
 

@@ -7,11 +7,11 @@ use axum::http::header::{ALLOW, RETRY_AFTER, WWW_AUTHENTICATE};
 use axum::http::{HeaderName, HeaderValue, StatusCode};
 use axum::response::{IntoResponse, Response};
 use papo_client::{Failure, Reason};
-use papo_core::clock::Lamport;
-use papo_wire::json;
-use papo_wire::limits::REQUEST_BYTES;
-use papo_wire::reply::Reply;
-use papo_wire::request::BadRequest;
+use papo_protocol::clock::Lamport;
+use papo_protocol::wire::json;
+use papo_protocol::wire::limits::REQUEST_BYTES;
+use papo_protocol::wire::reply::Reply;
+use papo_protocol::wire::request::BadRequest;
 use serde_json::Value;
 
 use super::language::Language;

@@ -1,6 +1,6 @@
 //! Checks the requests that the gateway builds itself, as a servidor would on arrival.
 
-use papo_wire::request::{BadRequest, Flaw, Request};
+use papo_protocol::wire::request::{BadRequest, Flaw, Request};
 
 use super::refused::Refused;
 use crate::admission::body::decoding;

@@ -2,14 +2,14 @@
 
 use std::io;
 
-use papo_core::chat::operation::SetAvatar;
-use papo_core::chat::query::{DescribeFile, Download, FileState, Query, QueryReply};
-use papo_core::chat::{CHUNK_BYTES, FileId, Operation, Refusal};
-use papo_core::log::Index;
+use papo_protocol::log::Index;
+use papo_protocol::operation::SetAvatar;
+use papo_protocol::query::{DescribeFile, Download, FileState, Query, QueryReply};
+use papo_protocol::wire::reply::{Answer, Reply};
+use papo_protocol::wire::request::{Body, Request};
+use papo_protocol::{CHUNK_BYTES, FileId, Operation, Refusal};
 use papo_service::Failure;
 use papo_service::stage::{Stage, note};
-use papo_wire::reply::{Answer, Reply};
-use papo_wire::request::{Body, Request};
 
 use super::FILES;
 use super::earlier::EarlierBackups;

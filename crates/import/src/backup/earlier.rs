@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use papo_core::chat::FileId;
+use papo_protocol::FileId;
 use papo_service::Failure;
 
 use super::attachments::Pieces;

@@ -4,8 +4,8 @@
 
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
-use papo_core::chat::FileId;
-use papo_core::log::Index;
+use papo_protocol::FileId;
+use papo_protocol::log::Index;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 /// What is known about a file besides its bytes.

@@ -6,10 +6,10 @@
 use std::collections::{BTreeMap, HashSet};
 use std::io;
 
-use papo_core::chat::operation::{Fields, Login, SetSubject};
-use papo_core::chat::{Operation, Provenance, Record};
-use papo_core::log::Index;
-use papo_wire::timestamp;
+use papo_protocol::log::Index;
+use papo_protocol::operation::{Fields, Login, SetSubject};
+use papo_protocol::wire::timestamp;
+use papo_protocol::{Operation, Provenance, Record};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 

@@ -6,8 +6,8 @@
 use std::collections::HashSet;
 use std::fmt;
 
-use papo_core::chat::{Operation, Provenance, Record};
-use papo_core::log::Index;
+use papo_protocol::log::Index;
+use papo_protocol::{Operation, Provenance, Record};
 use papo_service::Failure;
 use papo_service::stage::Stage;
 

@@ -2,9 +2,9 @@
 
 use std::iter::Peekable;
 
-use papo_core::chat::{Operation, Provenance};
-use papo_core::clock::WallTime;
-use papo_core::log::Index;
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::Index;
+use papo_protocol::{Operation, Provenance};
 use papo_service::Failure;
 use papo_service::stage::Stage;
 use serde::Deserialize;

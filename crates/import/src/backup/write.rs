@@ -5,10 +5,10 @@ use std::io::{self, BufWriter, Write};
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::{Path, PathBuf};
 
-use papo_core::chat::query::SaveMarkersNow;
-use papo_core::chat::{Provenance, Record};
+use papo_protocol::query::SaveMarkersNow;
+use papo_protocol::wire::request::{Body, Request};
+use papo_protocol::{Provenance, Record};
 use papo_service::Failure;
-use papo_wire::request::{Body, Request};
 use serde::Serialize;
 
 use super::downloads::{files_in, write_files};
@@ -243,9 +243,9 @@ impl Output {
 
 #[cfg(test)]
 mod tests {
-    use papo_core::chat::Operation;
-    use papo_core::chat::operation::{CreateChannel, Join, Login, SendMessage, SendToChannel};
-    use papo_core::clock::{Lamport, WallTime};
+    use papo_protocol::Operation;
+    use papo_protocol::clock::{Lamport, WallTime};
+    use papo_protocol::operation::{CreateChannel, Join, Login, SendMessage, SendToChannel};
 
     use super::*;
 

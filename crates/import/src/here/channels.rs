@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use papo_core::chat::consequences::{Decision, Matter, Origin, Ruling};
-use papo_core::clock::WallTime;
-use papo_core::log::{Index, NameKind};
-use papo_wire::names;
+use papo_protocol::clock::WallTime;
+use papo_protocol::consequences::{Decision, Matter, Origin, Ruling};
+use papo_protocol::log::{Index, NameKind};
+use papo_protocol::wire::names;
 
 use super::decisions::Stamp;
 use super::{Here, Logged, Purpose, User};

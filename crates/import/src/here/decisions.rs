@@ -5,9 +5,9 @@
 
 use std::collections::HashMap;
 
-use papo_core::chat::consequences::{Effects, Matter, Ruling, Thing};
-use papo_core::clock::{Lamport, WallTime};
-use papo_core::log::{Index, NameRef};
+use papo_protocol::clock::{Lamport, WallTime};
+use papo_protocol::consequences::{Effects, Matter, Ruling, Thing};
+use papo_protocol::log::{Index, NameRef};
 use papo_service::Failure;
 use serde::{Deserialize, Serialize};
 

@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
-use papo_core::chat::Operation;
-use papo_core::chat::consequences::{Matter, Ruling};
-use papo_core::log::Index;
-use papo_wire::names;
+use papo_protocol::Operation;
+use papo_protocol::consequences::{Matter, Ruling};
+use papo_protocol::log::Index;
+use papo_protocol::wire::names;
 
 use super::{Channel, Here, Logged, Membership, is_deleted};
 

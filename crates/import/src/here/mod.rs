@@ -1,6 +1,6 @@
 //! The importer's model of the chat: what it has, has had, and has decided, as its log tells it.
 //!
-//! The model is built from what the operations [declare](papo_core::chat::consequences), so a new operation needs no line here.
+//! The model is built from what the operations [declare](papo_protocol::consequences), so a new operation needs no line here.
 //!
 //! Records name people and channels, and a stranger may take a name that was freed. So a servidor answers `behind` if the importer has
 //! missed the last deletion of an account or a channel, and the importer reads the chat again.
@@ -15,14 +15,14 @@ mod records;
 use std::collections::hash_map::Entry;
 use std::collections::{BTreeMap, HashMap, HashSet};
 
-use papo_core::chat::consequences::{Matter, Origin, Thing};
-use papo_core::chat::operation::Requester;
-use papo_core::chat::{Provenance, Record};
-use papo_core::log::{Index, NameKind};
+use papo_protocol::consequences::{Matter, Origin, Thing};
+use papo_protocol::log::{Index, NameKind};
+use papo_protocol::operation::Requester;
+use papo_protocol::wire::names;
+use papo_protocol::wire::reply::ExportPage;
+use papo_protocol::wire::request::{Body, Request};
+use papo_protocol::{Provenance, Record};
 use papo_service::Failure;
-use papo_wire::names;
-use papo_wire::reply::ExportPage;
-use papo_wire::request::{Body, Request};
 
 use crate::chat::{Chat, Pages, each_page};
 use crate::id::Id;

@@ -2,12 +2,12 @@
 
 use std::collections::{HashMap, HashSet};
 
-use papo_core::chat::consequences::Origin;
-use papo_core::chat::{ConversationName, FileId, Operation, Record};
-use papo_core::clock::WallTime;
-use papo_core::log::{Index, Name, NameKind};
+use papo_protocol::clock::WallTime;
+use papo_protocol::consequences::Origin;
+use papo_protocol::log::{Index, Name, NameKind};
+use papo_protocol::wire::names;
+use papo_protocol::{ConversationName, FileId, Operation, Record};
 use papo_service::Failure;
-use papo_wire::names;
 
 use super::{Here, Logged, is_deleted};
 use crate::id::Id;

@@ -1,9 +1,9 @@
 //! The accounts of the chat.
 
-use papo_core::chat::consequences::{Decision, Matter, Origin, Ruling};
-use papo_core::log::{Index, Name, NameKind};
 use papo_import_formats::Person;
-use papo_wire::names;
+use papo_protocol::consequences::{Decision, Matter, Origin, Ruling};
+use papo_protocol::log::{Index, Name, NameKind};
+use papo_protocol::wire::names;
 
 use super::{Here, Logged};
 use crate::named::Named;
@@ -27,7 +27,7 @@ pub(crate) struct User {
     pub(crate) email: Option<String>,
     pub(crate) picture_set_at: Option<Index>,
     pub(crate) has_had_display_name: bool,
-    /// See [`papo_core::chat::Candidate::with_traces`].
+    /// See [`papo_chat::Candidate::with_traces`].
     pub(crate) erased_traces: String,
     pub(crate) claimed_traces: String,
 }

@@ -3,10 +3,10 @@
 //! They may be from earlier imports, or have been written here, since a backup may return to the chat that it is from. The
 //! servidores themselves remember request ids for a day at most, and only the latest of imports.
 
-use papo_core::chat::operation::{CreateReadToken, Requester};
-use papo_core::chat::{Operation, Provenance, Record};
-use papo_core::clock::{Lamport, WallTime};
-use papo_core::log::Index;
+use papo_protocol::clock::{Lamport, WallTime};
+use papo_protocol::log::Index;
+use papo_protocol::operation::{CreateReadToken, Requester};
+use papo_protocol::{Operation, Provenance, Record};
 use papo_service::Failure;
 
 use super::decisions::Moment;

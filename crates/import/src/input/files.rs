@@ -359,7 +359,7 @@ mod tests {
         //! The files were written by other systems, and have been on disks for years.
 
         use papo_fuzz::{corrupted, corruptions};
-        use papo_wire::request::Request;
+        use papo_protocol::wire::request::Request;
         use proptest::prelude::*;
 
         use super::*;

@@ -2,10 +2,10 @@
 
 use std::borrow::Cow;
 
-use papo_core::chat::operation::{CreateChannel, Login, Requester};
-use papo_core::chat::{Operation, PasswordHash};
-use papo_core::clock::{Lamport, WallTime};
-use papo_wire::timestamp;
+use papo_protocol::clock::{Lamport, WallTime};
+use papo_protocol::operation::{CreateChannel, Login, Requester};
+use papo_protocol::wire::timestamp;
+use papo_protocol::{Operation, PasswordHash};
 use serde_json::{Map, Value};
 
 /// A record of the other system. Its names and texts are not checked yet.

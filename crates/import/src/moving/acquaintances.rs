@@ -2,9 +2,10 @@
 
 use std::collections::{HashMap, HashSet};
 
-use papo_core::chat::{Candidate, Claims, Identification, Trace, identify};
-use papo_core::log::Index;
+use papo_chat::{Candidate, Claims, Identification, identify};
 use papo_import_formats::{Person, Role};
+use papo_protocol::Trace;
+use papo_protocol::log::Index;
 
 use crate::here::{Here, User, is_deleted};
 

@@ -2,18 +2,18 @@
 
 use std::collections::HashSet;
 
-use papo_core::chat::Operation;
-use papo_core::chat::operation::{
-    ArchiveChannel, CreateChannel, CreateGroup, ImportMark, Join, Leave, SetDefaultChannel, SetSubject,
-};
-use papo_core::clock::WallTime;
-use papo_core::log::{Index, Name, NameKind, NameRef};
 use papo_import_formats::records::{Account, Destination};
 use papo_import_formats::{Audience, Conversation, Role};
+use papo_protocol::Operation;
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::{Index, Name, NameKind, NameRef};
+use papo_protocol::operation::{
+    ArchiveChannel, CreateChannel, CreateGroup, ImportMark, Join, Leave, SetDefaultChannel, SetSubject,
+};
+use papo_protocol::wire::limits::MESSAGE_BYTES;
+use papo_protocol::wire::names;
 use papo_service::Failure;
 use papo_service::stage::Stage;
-use papo_wire::limits::MESSAGE_BYTES;
-use papo_wire::names;
 
 use super::Run;
 use super::people::{People, Resident};

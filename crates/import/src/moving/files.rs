@@ -2,15 +2,15 @@
 
 use std::io::Read;
 
-use papo_core::chat::consequences::Matter;
-use papo_core::chat::operation::{
-    AddEmoji, AttachFile, CancelUpload, Field, SetAvatar, StartUpload, UploadChunk,
-};
-use papo_core::chat::{AVATAR_BYTES, CHUNK_BYTES, FileId, Operation};
-use papo_core::clock::Lamport;
-use papo_core::log::{Index, Name};
 use papo_import_formats::records::{file_name, with_missing};
 use papo_import_formats::{CustomEmoji, File, Location};
+use papo_protocol::clock::Lamport;
+use papo_protocol::consequences::Matter;
+use papo_protocol::log::{Index, Name};
+use papo_protocol::operation::{
+    AddEmoji, AttachFile, CancelUpload, Field, SetAvatar, StartUpload, UploadChunk,
+};
+use papo_protocol::{AVATAR_BYTES, CHUNK_BYTES, FileId, Operation};
 use papo_service::Failure;
 use papo_service::stage::Stage;
 

@@ -2,13 +2,13 @@
 //!
 //! A message is addressed by its time and its clock, which follow from the export. So a link can be written before its target.
 
-use papo_core::chat::operation::Field;
-use papo_core::chat::{Operation, Record};
 use papo_import_formats::links::{self, Target};
 use papo_import_formats::records::Destination;
 use papo_import_formats::{Format, MessageId};
+use papo_protocol::operation::Field;
+use papo_protocol::wire::limits::MESSAGE_BYTES;
+use papo_protocol::{Operation, Record};
 use papo_service::Failure;
-use papo_wire::limits::MESSAGE_BYTES;
 use url::{Url, form_urlencoded};
 
 use super::Run;

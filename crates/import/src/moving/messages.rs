@@ -4,15 +4,15 @@ use std::ops::ControlFlow;
 use std::sync::mpsc;
 use std::thread;
 
-use papo_core::chat::operation::DeleteMessage;
-use papo_core::chat::{Operation, Refusal};
-use papo_core::clock::WallTime;
-use papo_core::log::{Index, Name};
 use papo_import_formats::records::{Destination, Records, Translator};
 use papo_import_formats::{ConversationId, MessageId, Naming, Notes};
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::{Index, Name};
+use papo_protocol::operation::DeleteMessage;
+use papo_protocol::wire::reply::Reason;
+use papo_protocol::{Operation, Refusal};
 use papo_service::Failure;
 use papo_service::stage::Stage;
-use papo_wire::reply::Reason;
 
 use super::conversations::Place;
 use super::people::People;

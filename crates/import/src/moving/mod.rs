@@ -21,10 +21,10 @@ use std::net::SocketAddr;
 use std::path::PathBuf;
 
 use bytesize::ByteSize;
-use papo_core::log::Index;
 use papo_import_formats::links::Directory;
 use papo_import_formats::table::{self, Table};
 use papo_import_formats::{Contents, DEFAULT_MAX_BYTES, Export, MessageId, Person, Role};
+use papo_protocol::log::Index;
 use papo_service::stage::note;
 use papo_service::{Failure, print_line};
 

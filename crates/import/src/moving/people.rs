@@ -2,18 +2,18 @@
 
 use std::collections::{HashMap, HashSet};
 
-use papo_core::chat::Operation;
-use papo_core::chat::operation::{
-    CreateBot, Deactivate, ImportMark, Provision, SetDisplayName, SetEmail, SetGuest,
-};
-use papo_core::log::{Index, Name, NameKind, NameRef};
 use papo_import_formats::records::Account;
 use papo_import_formats::{Person, PersonId, Role};
 use papo_markup::Crowd;
+use papo_protocol::Operation;
+use papo_protocol::log::{Index, Name, NameKind, NameRef};
+use papo_protocol::operation::{
+    CreateBot, Deactivate, ImportMark, Provision, SetDisplayName, SetEmail, SetGuest,
+};
+use papo_protocol::wire::check::{self, Origin};
+use papo_protocol::wire::names;
 use papo_service::Failure;
 use papo_service::stage::Stage;
-use papo_wire::check::{self, Origin};
-use papo_wire::names;
 
 use super::Run;
 use super::acquaintances::{Acquaintance, Acquaintances, shared_addresses};

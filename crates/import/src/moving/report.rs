@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 use std::fmt;
 
-use papo_core::log::Index;
 use papo_import_formats::{Cases, Format, Notes};
+use papo_protocol::log::Index;
 use papo_service::Failure;
 use strum::VariantArray;
 

@@ -1,11 +1,11 @@
 //! Sends records in their order, or only pretends to.
 
-use papo_core::chat::operation::ImportMark;
-use papo_core::chat::{Operation, Reservation};
-use papo_core::clock::{Lamport, WallTime};
-use papo_core::log::{Index, Name};
+use papo_protocol::clock::{Lamport, WallTime};
+use papo_protocol::log::{Index, Name};
+use papo_protocol::operation::ImportMark;
+use papo_protocol::wire::reply::Reason;
+use papo_protocol::{Operation, Reservation};
 use papo_service::Failure;
-use papo_wire::reply::Reason;
 
 use crate::chat::Chat;
 use crate::here::Records;

@@ -2,11 +2,11 @@
 
 use std::collections::HashSet;
 
-use papo_core::chat::Operation;
-use papo_core::chat::operation::{Extensions, Field, SendMessage, SendToChannel, SetPassword};
-use papo_core::log::{NameKind, Text};
-use papo_wire::check::{self, Origin};
-use papo_wire::limits::MESSAGE_BYTES;
+use papo_protocol::Operation;
+use papo_protocol::log::{NameKind, Text};
+use papo_protocol::operation::{Extensions, Field, SendMessage, SendToChannel, SetPassword};
+use papo_protocol::wire::check::{self, Origin};
+use papo_protocol::wire::limits::MESSAGE_BYTES;
 
 use crate::input::files::Item;
 use crate::input::shape::Old;
@@ -107,8 +107,8 @@ fn saying(operation: &Operation, said: &str) -> Operation {
 
 #[cfg(test)]
 mod tests {
-    use papo_core::chat::operation::Login;
-    use papo_core::clock::{Lamport, WallTime};
+    use papo_protocol::clock::{Lamport, WallTime};
+    use papo_protocol::operation::Login;
 
     use super::*;
 

@@ -6,11 +6,11 @@ pub(crate) mod fit;
 
 use std::collections::BTreeMap;
 
-use papo_core::chat::Refusal;
-use papo_core::log::Index;
+use papo_protocol::Refusal;
+use papo_protocol::log::Index;
+use papo_protocol::wire::reply::{Failure as Refused, Reason};
 use papo_service::Failure;
 use papo_service::stage::Stage;
-use papo_wire::reply::{Failure as Refused, Reason};
 
 use crate::backup::{Inspection, REST};
 use crate::chat::Chat;

@@ -2,9 +2,9 @@
 
 use std::collections::HashMap;
 
-use papo_core::chat::Operation;
-use papo_core::chat::operation::Field;
-use papo_core::log::{Index, Name, NameKind, NameRef};
+use papo_protocol::Operation;
+use papo_protocol::log::{Index, Name, NameKind, NameRef};
+use papo_protocol::operation::Field;
 use papo_service::Failure;
 
 use super::survey::Survey;

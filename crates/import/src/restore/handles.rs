@@ -4,9 +4,9 @@
 
 use std::collections::HashMap;
 
-use papo_core::chat::consequences::Origin;
-use papo_core::chat::{Operation, Refusal};
-use papo_core::log::{Index, Name, NameKind, NameRef};
+use papo_protocol::consequences::Origin;
+use papo_protocol::log::{Index, Name, NameKind, NameRef};
+use papo_protocol::{Operation, Refusal};
 use papo_service::Failure;
 
 use crate::backup::read::Saved;

@@ -2,9 +2,9 @@
 
 use std::collections::{HashMap, HashSet};
 
-use papo_core::chat::Operation;
-use papo_core::chat::consequences::{Effects, Matter, Ruling, Thing};
-use papo_core::log::{Index, NameKind, NameRef};
+use papo_protocol::Operation;
+use papo_protocol::consequences::{Effects, Matter, Ruling, Thing};
+use papo_protocol::log::{Index, NameKind, NameRef};
 use papo_service::Failure;
 
 use super::report::Report;

@@ -17,17 +17,15 @@ mod verdict;
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
-use papo_core::chat::consequences::{Matter, Ruling};
-use papo_core::chat::operation::{
-    Ban, CreateBot, DeleteAccount, Field, Leave, Login, RevokeToken, Unschedule,
-};
-use papo_core::chat::{InvitationGrant, Operation, Refusal, Reservation};
-use papo_core::log::{Index, Name, NameKind, NameRef};
+use papo_protocol::consequences::{Matter, Ruling};
+use papo_protocol::log::{Index, Name, NameKind, NameRef};
+use papo_protocol::operation::{Ban, CreateBot, DeleteAccount, Field, Leave, Login, RevokeToken, Unschedule};
+use papo_protocol::wire::names;
+use papo_protocol::wire::reply::Reason;
+use papo_protocol::wire::request::Request;
+use papo_protocol::{InvitationGrant, Operation, Refusal, Reservation};
 use papo_service::Failure;
 use papo_service::stage::Stage;
-use papo_wire::names;
-use papo_wire::reply::Reason;
-use papo_wire::request::Request;
 
 use crate::backup::attachments::Pieces;
 use crate::backup::downloads::files_in;

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use papo_core::chat::consequences::{Matter, Origin, Ruling, Thing};
-use papo_core::log::{Index, NameKind};
-use papo_wire::timestamp;
+use papo_protocol::consequences::{Matter, Origin, Ruling, Thing};
+use papo_protocol::log::{Index, NameKind};
+use papo_protocol::wire::timestamp;
 
 use super::judge::Case;
 use crate::here::{Here, is_deleted};

@@ -2,12 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
-use papo_core::chat::consequences::{Matter, Origin, Ruling};
-use papo_core::chat::operation::Ban;
-use papo_core::chat::{Operation, Reservation};
-use papo_core::log::{Index, Name, NameKind};
+use papo_protocol::consequences::{Matter, Origin, Ruling};
+use papo_protocol::log::{Index, Name, NameKind};
+use papo_protocol::operation::Ban;
+use papo_protocol::wire::names;
+use papo_protocol::{Operation, Reservation};
 use papo_service::Failure;
-use papo_wire::names;
 
 use super::comeback::Comeback;
 use super::handles::Handles;

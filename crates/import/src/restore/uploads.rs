@@ -3,9 +3,9 @@
 use std::collections::HashSet;
 use std::iter::Peekable;
 
-use papo_core::chat::operation::{CancelUpload, StartUpload, UploadChunk};
-use papo_core::chat::{CHUNK_BYTES, FileId, Operation, Refusal};
-use papo_core::log::Index;
+use papo_protocol::log::Index;
+use papo_protocol::operation::{CancelUpload, StartUpload, UploadChunk};
+use papo_protocol::{CHUNK_BYTES, FileId, Operation, Refusal};
 use papo_service::Failure;
 use papo_service::stage::note;
 

@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
-use papo_core::chat::Operation;
-use papo_core::chat::consequences::{Matter, Thing};
-use papo_core::clock::WallTime;
-use papo_core::log::{Index, NameKind};
+use papo_protocol::Operation;
+use papo_protocol::clock::WallTime;
+use papo_protocol::consequences::{Matter, Thing};
+use papo_protocol::log::{Index, NameKind};
 
 use crate::backup::read::Saved;
 use crate::here::{Found, Here, ended_token};

@@ -1,8 +1,8 @@
 //! How a record of a backup is changed, so that it undoes no decision of the chat.
 
-use papo_core::chat::Operation;
-use papo_core::chat::operation::Field;
-use papo_core::log::Text;
+use papo_protocol::Operation;
+use papo_protocol::log::Text;
+use papo_protocol::operation::Field;
 use serde_json::{Value, json};
 
 #[derive(Default, PartialEq, Eq)]

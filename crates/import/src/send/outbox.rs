@@ -5,10 +5,10 @@
 
 use std::collections::{HashSet, VecDeque};
 
-use papo_core::chat::Operation;
-use papo_core::chat::operation::Field;
-use papo_core::log::NameKind;
-use papo_wire::limits::REQUEST_BYTES;
+use papo_protocol::Operation;
+use papo_protocol::log::NameKind;
+use papo_protocol::operation::Field;
+use papo_protocol::wire::limits::REQUEST_BYTES;
 
 use super::{Import, Waiting};
 use crate::scratch::hash;
@@ -154,9 +154,9 @@ fn keys(import: &mut Import) -> Vec<u64> {
 mod tests {
     use std::collections::BTreeMap;
 
-    use papo_core::chat::operation::{Extensions, SaveMarkers, SendToChannel};
-    use papo_core::clock::{Lamport, WallTime};
-    use papo_core::log::Index;
+    use papo_protocol::clock::{Lamport, WallTime};
+    use papo_protocol::log::Index;
+    use papo_protocol::operation::{Extensions, SaveMarkers, SendToChannel};
     use proptest::prelude::*;
 
     use super::*;
@@ -171,7 +171,7 @@ mod tests {
 
     /// The batches for these records, which are shown by their positions.
     fn groups(records: &[Said], size: usize) -> Vec<Vec<usize>> {
-        let name = |name: String| papo_wire::names::refer(&name).expect("a name");
+        let name = |name: String| papo_protocol::wire::names::refer(&name).expect("a name");
         let items = records.iter().enumerate().map(|(number, &(user, channel, back))| {
             let mut message = SendToChannel::new(name(format!("c{channel}")).into(), "oi".into());
             if (1..=number).contains(&back) {

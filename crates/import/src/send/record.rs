@@ -1,12 +1,12 @@
 //! A record on its way into the chat, and the requests that carry it.
 
-use papo_core::chat::operation::{CreateChannel, Login};
-use papo_core::chat::{Operation, Reservation, RestoreStep};
-use papo_core::clock::{Lamport, WallTime};
-use papo_core::log::{Index, Name, NameKind};
+use papo_protocol::clock::{Lamport, WallTime};
+use papo_protocol::log::{Index, Name, NameKind};
+use papo_protocol::operation::{CreateChannel, Login};
+use papo_protocol::wire::reply::Failure as Refused;
+use papo_protocol::wire::request::{Body, Request};
+use papo_protocol::{Operation, Reservation, RestoreStep};
 use papo_service::Failure;
-use papo_wire::reply::Failure as Refused;
-use papo_wire::request::{Body, Request};
 
 use crate::backup::downloads::files_in;
 use crate::chat::Chat;

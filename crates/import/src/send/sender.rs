@@ -3,17 +3,17 @@
 //! Servidores remember only the latest request ids of imports. So each request says up to which index the importer knows the
 //! chat, and is refused if ids after that are forgotten. The importer then reads what is new, and leaves out what it finds there.
 //!
-//! Records go as a [series](papo_wire::series), which keeps their order. Where that gets no further, one record is sent by
+//! Records go as a [series](papo_protocol::wire::series), which keeps their order. Where that gets no further, one record is sent by
 //! itself, with retries, and its reply tells why.
 
 use std::collections::BTreeSet;
 use std::time::{Duration, SystemTime};
 
-use papo_core::log::Index;
+use papo_protocol::log::Index;
+use papo_protocol::wire::Service;
+use papo_protocol::wire::reply::{Failure as Refused, Reason};
+use papo_protocol::wire::request::Request;
 use papo_service::Failure;
-use papo_wire::Service;
-use papo_wire::reply::{Failure as Refused, Reason};
-use papo_wire::request::Request;
 
 use super::Waiting;
 use crate::chat::{Chat, Pages};

@@ -1,8 +1,9 @@
 //! To read all mails, run these tests with `--nocapture`.
 
-use papo_core::chat::{Mail, MailContent, MailLanguage, Missed};
-use papo_core::clock::WallTime;
+use papo_chat::{Mail, MailContent, Missed};
 use papo_kit::mail::MailServer;
+use papo_protocol::MailLanguage;
+use papo_protocol::clock::WallTime;
 
 use crate::{PAGE, send, sender};
 

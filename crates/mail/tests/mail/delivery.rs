@@ -2,7 +2,7 @@ use std::io::Write;
 use std::net::TcpListener;
 use std::time::Instant;
 
-use papo_core::chat::{Mail, MailContent, MailFailure};
+use papo_chat::{Mail, MailContent, MailFailure};
 use papo_kit::mail::MailServer;
 use papo_mail::ATTEMPT_LIMIT;
 

@@ -3,7 +3,7 @@
 use std::fs;
 use std::time::{Duration, Instant};
 
-use papo_core::chat::{Mail, MailContent};
+use papo_chat::{Mail, MailContent};
 use papo_mail::Sender;
 use proptest::test_runner::TestRunner;
 use tempfile::NamedTempFile;

@@ -10,7 +10,7 @@ use std::sync::mpsc;
 use std::time::Instant;
 
 use clap::{Args, Command, FromArgMatches};
-use papo_core::chat::{Mail, MailFailure};
+use papo_chat::{Mail, MailFailure};
 use papo_kit::cluster::PATIENCE;
 use papo_mail::{MailSettings, Sender};
 

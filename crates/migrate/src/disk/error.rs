@@ -3,7 +3,7 @@
 use std::io;
 use std::path::{Path, PathBuf};
 
-use papo_core::log::Index;
+use papo_protocol::log::Index;
 use papo_service::{Exit, Failure};
 use papo_store::OpenError;
 use rusqlite::ErrorCode;

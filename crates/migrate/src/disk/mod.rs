@@ -17,7 +17,7 @@ use std::io::{self, Write};
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::{Path, PathBuf};
 
-use papo_core::log::{Entry, Index};
+use papo_protocol::log::{Entry, Index};
 use papo_service::Failure;
 use papo_store::{StoppedLog, Store};
 

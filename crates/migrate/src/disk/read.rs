@@ -3,9 +3,9 @@
 use std::path::Path;
 use std::{fs, io};
 
-use papo_core::clock::{Lamport, WallTime};
-use papo_core::log::{Bootstrap, Epoch, Index, Name, RequestId, Vote};
-use papo_core::voters::{DiskId, ServerId, Voter};
+use papo_protocol::clock::{Lamport, WallTime};
+use papo_protocol::log::{Bootstrap, Epoch, Index, Name, RequestId, Vote};
+use papo_protocol::voters::{DiskId, ServerId, Voter};
 use rusqlite::{Connection, OpenFlags, OptionalExtension, Row};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;

@@ -7,10 +7,11 @@
 
 use std::collections::{HashMap, HashSet};
 
-use papo_core::chat::operation::{CreateChannel, Join, Leave, Login, SendMessage, SendToChannel};
-use papo_core::chat::{ChatState, NameResolver, Operation, Outcome, RequestKey};
-use papo_core::log::{Bootstrap, Entry, Index, Name, NameKind, NameRef, Payload, RequestId, Salt};
-use papo_wire::names;
+use papo_chat::{ChatState, NameResolver};
+use papo_protocol::log::{Bootstrap, Entry, Index, Name, NameKind, NameRef, Payload, RequestId, Salt};
+use papo_protocol::operation::{CreateChannel, Join, Leave, Login, SendMessage, SendToChannel};
+use papo_protocol::wire::names;
+use papo_protocol::{Operation, Outcome, RequestKey};
 
 use super::Cause;
 use super::read::{OldEntry, OldOperation};

@@ -3,7 +3,7 @@
 use std::path::Path;
 use std::sync::{Arc, mpsc};
 
-use papo_core::log::{DiskWrite, Entry, Index};
+use papo_protocol::log::{DiskWrite, Entry, Index};
 use papo_store::{Store, StoreEvent};
 
 use super::translate::Translator;

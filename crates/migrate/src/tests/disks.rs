@@ -1,8 +1,8 @@
 use std::fs::{self, File};
 use std::path::Path;
 
-use papo_core::log::{Payload, RequestId};
 use papo_fuzz::{corrupted, corruptions};
+use papo_protocol::log::{Payload, RequestId};
 use papo_service::Exit;
 use papo_store::Store;
 use proptest::prelude::*;

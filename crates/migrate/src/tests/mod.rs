@@ -7,8 +7,8 @@ mod sessions;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use papo_core::chat::ChatState;
-use papo_core::log::Entry;
+use papo_chat::ChatState;
+use papo_protocol::log::Entry;
 use papo_store::Store;
 use serde_json::Value;
 use tempfile::TempDir;

@@ -1,8 +1,8 @@
 //! Where the old rules and today's differ.
 
-use papo_core::chat::ChatState;
-use papo_core::clock::{Lamport, WallTime};
-use papo_core::log::{Name, RequestId};
+use papo_chat::ChatState;
+use papo_protocol::clock::{Lamport, WallTime};
+use papo_protocol::log::{Name, RequestId};
 use proptest::prelude::*;
 
 use crate::disk::read::{OldEntry, OldOperation};
@@ -100,7 +100,7 @@ proptest! {
             }
         }
         for user in log.chat.users() {
-            prop_assert_eq!(log.chat.user(&papo_wire::names::refer(user).unwrap()), Some(user));
+            prop_assert_eq!(log.chat.user(&papo_protocol::wire::names::refer(user).unwrap()), Some(user));
         }
     }
 }

@@ -1,11 +1,11 @@
 use std::sync::LazyLock;
 
-use papo_core::chat::ChatState;
-use papo_core::chat::query::Users;
-use papo_core::log::{Entry, Payload};
+use papo_chat::ChatState;
 use papo_fuzz::{corrupted, corruptions};
-use papo_wire::names;
-use papo_wire::request::{Body, Request};
+use papo_protocol::log::{Entry, Payload};
+use papo_protocol::query::Users;
+use papo_protocol::wire::names;
+use papo_protocol::wire::request::{Body, Request};
 use proptest::prelude::*;
 
 use super::{applied, converted, frozen};

@@ -5,14 +5,14 @@ use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
 use papo_archive::{ChunkRef, Source, in_parallel};
-use papo_core::chat::Refusal;
-use papo_core::chat::query::{Download, QueryReply};
-use papo_core::log::Index;
+use papo_protocol::Refusal;
+use papo_protocol::log::Index;
+use papo_protocol::query::{Download, QueryReply};
+use papo_protocol::wire::archive::LogPage;
+use papo_protocol::wire::reply::{Answer, Reply, Role};
+use papo_protocol::wire::request::{Body, Request};
 use papo_service::Failure;
 use papo_transport::{HostPort, ZmqContext};
-use papo_wire::archive::LogPage;
-use papo_wire::reply::{Answer, Reply, Role};
-use papo_wire::request::{Body, Request};
 
 use super::gauges::Gauges;
 use crate::ask::{Client, hint};

@@ -6,12 +6,12 @@ use std::time::{Duration, Instant};
 use std::{io, thread};
 
 use papo_archive::{Archiver, Error, Turn};
-use papo_core::chat::FileId;
-use papo_core::clock::{WallTime, timestamp};
-use papo_core::log::Index;
+use papo_protocol::FileId;
+use papo_protocol::clock::{WallTime, timestamp};
+use papo_protocol::log::Index;
+use papo_protocol::wire::archive::LogRequest;
+use papo_protocol::wire::reply::ArchiveStatus;
 use papo_service::Metrics;
-use papo_wire::archive::LogRequest;
-use papo_wire::reply::ArchiveStatus;
 
 const REFRESH: Duration = Duration::from_millis(500);
 const WAITING: &str = "this chat is a rehearsal, so nothing is written to its original's archive";

@@ -1,8 +1,8 @@
 //! The flags of `papo export --format`. None has a variable, because `PAPO_USER` and its like are set for other commands.
 
 use jiff::tz::TimeZone;
-use papo_core::chat::MailLanguage;
 use papo_export::{Format, Limits, Style};
+use papo_protocol::MailLanguage;
 use papo_service::Failure;
 
 use crate::typed_time::{self, TypedTime};

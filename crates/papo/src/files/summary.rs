@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use papo_core::chat::LostFile;
-use papo_core::mending::CheckProgress;
+use papo_protocol::LostFile;
+use papo_protocol::wire::files::CheckProgress;
+use papo_protocol::wire::reply::FileHealth;
 use papo_service::columns;
-use papo_wire::reply::FileHealth;
 use serde::Serialize;
 
 use super::Servidor;

@@ -2,14 +2,14 @@
 
 use std::io::stdout;
 
-use papo_core::chat::query::Person;
 use papo_import::Chat;
+use papo_protocol::query::Person;
+use papo_protocol::wire::names;
+use papo_protocol::wire::reply::Answer;
+use papo_protocol::wire::request::{Body, Request};
 use papo_service::Failure;
 use papo_service::stage::{Stage, note};
 use papo_transport::ZmqContext;
-use papo_wire::names;
-use papo_wire::reply::Answer;
-use papo_wire::request::{Body, Request};
 
 use super::{PATIENCE, start_of_link};
 use crate::ask::{Client, Clients};

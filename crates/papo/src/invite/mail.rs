@@ -2,9 +2,9 @@
 
 use std::io::stdout;
 
-use papo_core::chat::operation::MailInvitation;
-use papo_core::chat::query::{DescribeMail, QueryReply};
-use papo_core::chat::{MailLanguage, Refusal};
+use papo_protocol::operation::MailInvitation;
+use papo_protocol::query::{DescribeMail, QueryReply};
+use papo_protocol::{MailLanguage, Refusal};
 use papo_service::stage::note;
 use papo_service::{Failure, print_line};
 

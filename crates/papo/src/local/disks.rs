@@ -2,10 +2,10 @@
 
 use std::path::PathBuf;
 
-use papo_core::voters::MAX_MEMBERS;
+use papo_protocol::voters::MAX_MEMBERS;
+use papo_protocol::wire::reply::Status;
 use papo_service::Failure;
 use papo_store::{had_earlier_log, may_have_entries};
-use papo_wire::reply::Status;
 
 use super::system::servidor_name;
 

@@ -3,7 +3,7 @@
 use std::io::{IsTerminal, stderr};
 use std::os::unix::fs::MetadataExt;
 
-use papo_core::chat::query::{QueryReply, Team};
+use papo_protocol::query::{QueryReply, Team};
 use papo_service::{Failure, keys};
 use papo_transport::ZmqContext;
 

@@ -5,10 +5,10 @@ use std::sync::mpsc::{self, Receiver};
 use std::thread;
 use std::time::{Duration, Instant};
 
+use papo_protocol::wire::reply::{Answer, Status};
+use papo_protocol::wire::request::{Body, Request};
 use papo_service::Failure;
 use papo_transport::{HostPort, ZmqContext};
-use papo_wire::reply::{Answer, Status};
-use papo_wire::request::{Body, Request};
 
 use crate::ask::Client;
 use crate::members;

@@ -5,9 +5,9 @@ use std::net::SocketAddr;
 use std::path::Path;
 use std::time::Duration;
 
+use papo_protocol::wire::reply::Status;
 use papo_service::keys::{CLIENTS, FOLDER, Mode, NEARBY, OPERATORS};
 use papo_service::{Failure, Ports, print_line};
-use papo_wire::reply::Status;
 
 use super::client::Client;
 use super::first_run::FirstRun;
@@ -182,7 +182,7 @@ fn shown(path: &Path) -> String {
 
 #[cfg(test)]
 mod tests {
-    use papo_core::chat::RegistrationRule;
+    use papo_protocol::RegistrationRule;
 
     use super::*;
 

@@ -5,7 +5,7 @@ use std::net::{Ipv4Addr, SocketAddr, TcpListener};
 use std::path::{Path, PathBuf};
 
 use clap::ValueEnum;
-use papo_core::chat::RegistrationRule;
+use papo_protocol::RegistrationRule;
 use papo_service::keys::{self, Mode};
 use papo_service::{Failure, Ports};
 use papo_transport::HostPort;

@@ -1,7 +1,7 @@
 //! The members as a table, and as JSON.
 
+use papo_protocol::wire::admin::{MemberStatus, Membership};
 use papo_service::columns;
-use papo_wire::admin::{MemberStatus, Membership};
 use serde::Serialize;
 
 const HEADINGS: [&str; 7] = ["NAME", "STATE", "RANK", "ALIVE", "INDEX", "BEHIND", "ADDRESS"];

@@ -1,4 +1,4 @@
-use papo_wire::admin::MemberStatus;
+use papo_protocol::wire::admin::MemberStatus;
 
 use super::*;
 

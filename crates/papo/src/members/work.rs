@@ -6,12 +6,12 @@ use std::net::SocketAddr;
 use std::thread;
 use std::time::{Duration, Instant};
 
-use papo_core::clock::Lamport;
-use papo_core::voters::ServerName;
+use papo_protocol::clock::Lamport;
+use papo_protocol::voters::ServerName;
+use papo_protocol::wire::admin::{AdminReply, AdminRequest, Change, Membership};
+use papo_protocol::wire::reply::Role;
 use papo_service::{Failure, print_line, wall_time};
 use papo_transport::{HostPort, ZmqContext};
-use papo_wire::admin::{AdminReply, AdminRequest, Change, Membership};
-use papo_wire::reply::Role;
 
 use super::Wait;
 use crate::ask::{Client, hint, resolve};

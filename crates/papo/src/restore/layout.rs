@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 use std::{fs, thread};
 
-use papo_core::voters::{DiskId, MAX_MEMBERS, ServerId, Voter, is_server_name};
+use papo_protocol::voters::{DiskId, MAX_MEMBERS, ServerId, Voter, is_server_name};
 use papo_service::stage::note;
 use papo_service::{Failure, Mistake};
 use papo_store::SetAsideError;

@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
+use papo_protocol::wire::reply::{ArchiveStatus, RestoredStatus, Status};
 use papo_service::span;
 use papo_status::{Place, place_name};
-use papo_wire::reply::{ArchiveStatus, RestoredStatus, Status};
 use serde::Serialize;
 
 #[derive(Debug, Default, Serialize)]

@@ -2,8 +2,8 @@
 
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
+use papo_protocol::wire::reply::Status;
 use papo_service::{Progress, columns, span};
-use papo_wire::reply::Status;
 
 use super::{Overview, Row};
 use crate::upgrade;
@@ -56,7 +56,7 @@ fn headline(overview: &Overview, now: SystemTime) -> String {
         return "No coordinator: nothing can be written until a majority of the servidores agree on one."
             .to_owned();
     }
-    let ago = papo_wire::timestamp::parse(coordinator_since).and_then(|since| {
+    let ago = papo_protocol::wire::timestamp::parse(coordinator_since).and_then(|since| {
         let since = UNIX_EPOCH + Duration::from_nanos(u64::try_from(since.as_nanos()).ok()?);
         now.duration_since(since).ok()
     });

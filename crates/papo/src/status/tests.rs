@@ -1,4 +1,4 @@
-use papo_wire::reply::{MemberStatus, PeerStatus};
+use papo_protocol::wire::reply::{MemberStatus, PeerStatus};
 
 use papo_status::OLDEST_PEER_VERSION;
 

@@ -5,9 +5,9 @@ use std::net::{SocketAddr, TcpListener};
 use std::process::{Child, ChildStderr, Command, Stdio};
 use std::time::{Duration, Instant};
 
-use papo_core::clock::{Lamport, WallTime};
+use papo_protocol::clock::{Lamport, WallTime};
+use papo_protocol::wire::referencia::{ReferenciaReply, ReferenciaRequest};
 use papo_transport::{Kind, Net, SocketOptions, ZmqContext, ZmqNet};
-use papo_wire::referencia::{ReferenciaReply, ReferenciaRequest};
 use rustix::process::{Pid, Signal, kill_process};
 
 const PATIENCE: Duration = Duration::from_secs(30);

@@ -4,8 +4,8 @@ mod original;
 mod scene;
 mod wrong_input;
 
-use papo_core::chat::CHUNK_BYTES;
 use papo_kit::faulty_bucket::Fault;
+use papo_protocol::CHUNK_BYTES;
 
 use self::original::{CHUNKS, ERASED, ORIGINAL};
 use self::scene::{Scene, files_in, wait_for_output};

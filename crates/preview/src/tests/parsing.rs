@@ -3,7 +3,7 @@ use std::io::Write;
 use encoding_rs::{SHIFT_JIS, WINDOWS_1251};
 use flate2::Compression;
 use flate2::write::GzEncoder;
-use papo_core::chat::operation::AddPreview;
+use papo_protocol::operation::AddPreview;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use url::Url;

@@ -1,7 +1,5 @@
 use std::fmt;
 
-use serde::{Deserialize, Serialize};
-
 use crate::clock::WallTime;
 
 /// Where and how pushes for one browser are sent.

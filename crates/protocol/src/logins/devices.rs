@@ -2,8 +2,6 @@
 
 use std::time::Duration;
 
-use serde::{Deserialize, Serialize};
-
 use crate::clock::WallTime;
 use crate::{SESSION_LIFETIME, SessionClaims, SessionKind};
 

@@ -1,9 +1,9 @@
 //! The codes that follow from the secret of a second factor.
 
+use data_encoding::HEXLOWER;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use totp_rs::{Builder, Secret};
 
-use data_encoding::HEXLOWER;
 use crate::clock::WallTime;
 use crate::operation::UseCode;
 

@@ -5,7 +5,7 @@ pub mod invalid;
 mod reply;
 
 use schemars::{JsonSchema, Schema, SchemaGenerator};
-use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use serde::{Deserialize, Serialize, Serializer};
 
 use super::ConversationId;
 use super::accounts::credentials::PasswordHash;

@@ -10,15 +10,14 @@ use serde::{Deserialize, Deserializer, Serialize};
 use strum::{EnumString, IntoStaticStr, VariantArray};
 
 use crate::clock::{Lamport, WallTime};
-use crate::log::{Index, Payload};
-use crate::{ForkStep, Outcome, Refusal};
-
 use crate::codec::FieldError;
+use crate::log::{Index, Payload};
 use crate::wire::limits::Limits;
 pub use crate::wire::message::BadMessage;
 use crate::wire::message::{self, Nothing, Opened};
 use crate::wire::reply::Role;
 use crate::wire::text;
+use crate::{ForkStep, Outcome, Refusal};
 
 /// A request from an operator.
 #[derive(Clone, Debug, PartialEq, Eq)]

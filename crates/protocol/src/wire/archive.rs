@@ -4,9 +4,9 @@ use crate::HistoryDigest;
 pub use crate::PLACE_BYTES;
 use crate::clock::{Lamport, WallTime};
 pub use crate::codec::{decode_entry, encode_entry};
-use crate::log::{Blob, ClusterId, Index};
 use serde::{Deserialize, Serialize};
 
+use crate::log::{Blob, ClusterId, Index};
 use crate::wire::limits::Limits;
 use crate::wire::message::{self, BadMessage, Opened};
 use crate::wire::reply::ArchiveStatus;

@@ -4,8 +4,7 @@ use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
 use crate::clock::{Lamport, WallTime};
-use crate::codec::encode_named;
-use crate::codec::{FieldError, Map};
+use crate::codec::{FieldError, Map, encode_named};
 use crate::log::{Epoch, Index};
 use crate::wire::limits::{self, Exceeded, Limits};
 use crate::wire::message::{self, BadMessage, Stamps};

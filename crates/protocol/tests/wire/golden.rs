@@ -3,6 +3,7 @@
 use std::path::Path;
 
 use papo_chat::ChatState;
+use papo_chat::operation::WithRule;
 use papo_fuzz::samples::{self, name, operations_added_in};
 use papo_protocol::clock::{Lamport, WallTime};
 use papo_protocol::operation::OperationReply;

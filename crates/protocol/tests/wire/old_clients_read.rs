@@ -1,6 +1,7 @@
 //! Replies and publications for existing clients, byte for byte.
 
 use papo_chat::ChatState;
+use papo_chat::operation::WithRule;
 use papo_fuzz::samples::operation;
 use papo_protocol::clock::{Lamport, WallTime};
 use papo_protocol::log::Name;

@@ -1,4 +1,4 @@
-use papo_core::chat::{Notification, Route};
+use papo_chat::{Notification, Route};
 use papo_push::{MAX_PAYLOAD, payload};
 use serde_json::Value;
 

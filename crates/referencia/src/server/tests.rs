@@ -10,13 +10,13 @@ mod running;
 
 use std::net::SocketAddr;
 
-use papo_core::clock::WallTime;
+use papo_protocol::clock::WallTime;
+use papo_protocol::wire::referencia::Listed;
 use papo_service::Metrics;
 use papo_transport::{Kind, SocketOptions};
-use papo_wire::referencia::Listed;
-use running::{Client, Running, net};
 
 use super::*;
+use running::{Client, Running, net};
 
 fn start() -> (SocketAddr, Running) {
     let (mut net, metrics) = (net(), Metrics::new("referencia", "test"));

@@ -56,7 +56,7 @@ impl Cluster {
             limits: RequestLimits::default(),
         };
         let (now, servidor) = (self.now(), &mut self.servidores[at]);
-        let mut recovery = Recovery::new(settings, servidor.hard_state.clone(), Store::default(), 1);
+        let mut recovery = Recovery::new(settings, servidor.hard_state.clone(), Store::default(), 1..=1);
         for entry in &servidor.log {
             recovery.replay(Arc::clone(entry));
         }
@@ -135,10 +135,7 @@ impl Cluster {
         &mut self,
         sender: usize,
         is_receiver: impl Fn(&str) -> bool,
-        message: &Message<
-            <Store as papo_replica::StateMachine>::Entry,
-            <Store as papo_replica::StateMachine>::Write,
-        >,
+        message: &Message<<Store as StateMachine>::Entry, <Store as StateMachine>::Write>,
     ) {
         let (from, cluster) = (self.replica(sender).me().clone(), self.replica(sender).cluster());
         for at in (0..3).filter(|at| *at != sender && is_receiver(NAMES[*at])) {

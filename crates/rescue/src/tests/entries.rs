@@ -1,10 +1,10 @@
 //! Entries that cannot be applied, and deletions that the disk has not carried out.
 
-use papo_core::chat::ApplyResult;
-use papo_core::chat::operation::{
+use papo_chat::ApplyResult;
+use papo_protocol::log::ErasableData;
+use papo_protocol::operation::{
     DeleteChannel, DeleteMessage, DeleteMessages, EditMessage, Join, TransferChannel,
 };
-use papo_core::log::ErasableData;
 
 use super::*;
 

@@ -8,11 +8,12 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, mpsc};
 use std::time::Duration;
 
-use papo_core::chat::operation::{CreateChannel, Login, SendToChannel};
-use papo_core::chat::{CLUSTER_VERSION, ChatState, NameResolver, Operation, Outcome};
-use papo_core::clock::{Lamport, WallTime};
-use papo_core::log::{DiskWrite, Entry, Index, Name, Payload, Salt};
+use papo_chat::{ChatState, NameResolver};
 use papo_import::{Scope, Source, Stored};
+use papo_protocol::clock::{Lamport, WallTime};
+use papo_protocol::log::{DiskWrite, Entry, Index, Name, Payload, Salt};
+use papo_protocol::operation::{CreateChannel, Login, SendToChannel};
+use papo_protocol::{CLUSTER_VERSION, Operation, Outcome};
 use papo_service::Failure;
 use papo_store::{Store, StoreEvent};
 use tempfile::TempDir;

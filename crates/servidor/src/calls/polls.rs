@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use papo_core::clock::Instant;
+use papo_protocol::clock::Instant;
 
 const BUSY_INTERVAL: Duration = Duration::from_secs(1);
 /// Without calls, polls still find test calls, and show whether LiveKit runs.

@@ -39,7 +39,7 @@ fn survive(frames: &[Vec<u8>]) -> Result<PeerMessage, BadPeerMessage> {
 #[test]
 fn read_markers_keep_their_encoding() {
     let bytes = b"\x93\x07\xc3\x91\x93\x02\x92\x81\xa7Channel\x03\x04\x05".to_vec();
-    let copies = papo_encoding::decode(&bytes).expect("it is a marker in a thread");
+    let copies = papo_protocol::codec::decode(&bytes).expect("it is a marker in a thread");
     let frames = encode_markers(&sender(), &copies);
     assert_eq!((frames[0][0], &frames[1]), (3, &bytes));
     assert_eq!(decode_markers(&frames), Some((sender(), copies)));
@@ -71,10 +71,7 @@ fn bytes_after_a_message_are_rejected() {
     for frame in 0..2 {
         let mut longer = sent.clone();
         longer[frame].push(0xc0);
-        assert!(
-            matches!(decode(&longer), Err(BadPeerMessage::Malformed(papo_encoding::Error::Trailing))),
-            "frame {frame}"
-        );
+        assert!(matches!(decode(&longer), Err(BadPeerMessage::Malformed(_))), "frame {frame}");
     }
 }
 

@@ -5,10 +5,10 @@
 
 use std::sync::Arc;
 
-use papo_core::chat::PasswordHash;
-use papo_core::chat::operation::Field;
-use papo_core::log::{Entry, Epoch, NameRef, Payload, Position, Text};
-use papo_core::replica::{Ack, Batch, Heartbeat, Hello, Message, VoteGranted};
+use papo_chat::replica::{Ack, Batch, Heartbeat, Hello, Message, VoteGranted};
+use papo_protocol::PasswordHash;
+use papo_protocol::log::{Entry, Epoch, NameRef, Payload, Position, Text};
+use papo_protocol::operation::Field;
 
 /// Indices and epochs from here on are rejected: no log ever grows this far. The sum of two smaller ones still fits into the
 /// signed 64-bit integers of the database.

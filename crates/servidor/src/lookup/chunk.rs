@@ -1,7 +1,7 @@
 //! Reads a chunk of a file from the disk.
 
-use papo_core::chat::views::Tables;
-use papo_core::log::{Blob, Index};
+use papo_chat::views::Tables;
+use papo_protocol::log::{Blob, Index};
 
 /// What the disk has of a chunk.
 pub(crate) enum Chunk {

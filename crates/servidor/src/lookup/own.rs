@@ -1,10 +1,9 @@
 //! The reads that a servidor makes for its own work.
 
-use papo_core::chat::views::{ALL, List, Order, Tables};
-use papo_core::chat::{
-    BulkDeletion, DueMessage, DueRead, MailRead, MailReadDone, Operation, SweepRead, SweepReadDone, Timeline,
-};
-use papo_core::log::Index;
+use papo_chat::views::{ALL, List, Order, Tables};
+use papo_chat::{BulkDeletion, DueMessage, DueRead, MailRead, MailReadDone, SweepRead, SweepReadDone};
+use papo_protocol::log::Index;
+use papo_protocol::{Operation, Timeline};
 
 use super::chunk::{Chunk, read_chunk};
 

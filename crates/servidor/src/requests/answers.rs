@@ -2,19 +2,20 @@
 
 use std::time::Duration;
 
-use papo_core::chat::query::SyncTopics;
-use papo_core::chat::{CLUSTER_VERSION, ChatState, Live};
-use papo_core::clock::Now;
-use papo_core::log::Index;
-use papo_core::replica::Replica;
+use papo_chat::query::SyncTopics;
+use papo_chat::replica::Replica;
+use papo_chat::{ChatState, Live};
+use papo_protocol::CLUSTER_VERSION;
+use papo_protocol::clock::Now;
+use papo_protocol::log::Index;
+use papo_protocol::wire::reply::{
+    Answer, ArchiveStatus, HistoryPage, MemberStatus, Message, PeerStatus, RestoredStatus, Role, Status,
+    StatusDetails, SyncPage, fitting, size_bound,
+};
+use papo_protocol::wire::request::{PageRange, Sender};
+use papo_protocol::wire::timestamp;
 use papo_status::Flaw;
 use papo_store::{Records, Since, TimelinePage};
-use papo_wire::reply::{
-    Answer, ArchiveStatus, ExportPage, HistoryPage, MemberStatus, Message, PeerStatus, RestoredStatus, Role,
-    Status, StatusDetails, SyncPage, fitting, size_bound,
-};
-use papo_wire::request::{PageRange, Sender};
-use papo_wire::timestamp;
 
 use super::About;
 
@@ -70,7 +71,13 @@ pub(super) fn sync(chat: &ChatState, since: &Since, applied: Index, topics: Sync
 
 /// Returns a page of records of the log. It is cut if it is too long for a reply.
 pub(super) fn export(chat: &ChatState, records: &Records) -> Answer {
-    Answer::Export(papo_chat::export_page(chat, &records.entries, &records.supplements, records.more, records.up_to))
+    Answer::Export(papo_chat::export_page(
+        chat,
+        &records.entries,
+        &records.supplements,
+        records.more,
+        records.up_to,
+    ))
 }
 
 /// Returns the status of this servidor. `about` has what the replica does not know.
@@ -168,10 +175,11 @@ pub(super) fn worst_archive(status: &Status) -> Option<ArchiveStatus> {
 
 #[cfg(test)]
 mod tests {
-    use papo_core::chat::operation::{CreateChannel, Login, SendToChannel};
-    use papo_core::chat::{ConversationName, ConversationTopic, NameResolver, Operation};
-    use papo_core::clock::{Lamport, WallTime};
-    use papo_core::log::{Entry, Name, Payload, RequestId, Salt};
+    use papo_chat::NameResolver;
+    use papo_protocol::clock::{Lamport, WallTime};
+    use papo_protocol::log::{Entry, Name, Payload, RequestId, Salt};
+    use papo_protocol::operation::{CreateChannel, Login, SendToChannel};
+    use papo_protocol::{ConversationName, ConversationTopic, Operation};
 
     use super::*;
 
@@ -283,5 +291,8 @@ mod tests {
 
 /// The status as an operator gets it.
 pub(super) fn full_status(now: Now, replica: &Replica, live: &Live, about: &About) -> Status {
-    Status { details: Some(details(now, replica, live, about)), ..status(now, replica, about, Sender::Operator) }
+    Status {
+        details: Some(details(now, replica, live, about)),
+        ..status(now, replica, about, Sender::Operator)
+    }
 }

@@ -3,14 +3,14 @@
 //!
 //! Requests without a valid session and rate-limited ones are left out: they cost their sender nothing, and could flood the log.
 
-use papo_core::chat::consequences::AuditDetails;
-use papo_core::chat::operation::Field;
-use papo_core::chat::query::{Query, TakeoutPart};
-use papo_core::chat::{Operation, RestoreStep};
-use papo_core::log::NameKind;
-use papo_wire::admin::AdminRequest;
-use papo_wire::reply::{Answer, Failure, Reason};
-use papo_wire::request::{Body, Request};
+use papo_protocol::consequences::AuditDetails;
+use papo_protocol::log::NameKind;
+use papo_protocol::operation::Field;
+use papo_protocol::query::{Query, TakeoutPart};
+use papo_protocol::wire::admin::AdminRequest;
+use papo_protocol::wire::reply::{Answer, Failure, Reason};
+use papo_protocol::wire::request::{Body, Request};
+use papo_protocol::{Operation, RestoreStep};
 
 use crate::bugs::contain;
 
@@ -100,7 +100,7 @@ pub(super) fn tell(request: &Request, answer: &Result<Answer, Failure>) {
 
 /// Logs what an operator asks for, unless it changes nothing.
 pub(super) fn tell_of_operator(request: &AdminRequest) {
-    let (service, sender) = (request.service(), papo_wire::request::Sender::Operator);
+    let (service, sender) = (request.service(), papo_protocol::wire::request::Sender::Operator);
     match request {
         AdminRequest::Members => {}
         AdminRequest::FinishUpgrade => tracing::info!(target: "audit", service, ?sender, "asked"),

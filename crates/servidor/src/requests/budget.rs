@@ -6,13 +6,13 @@
 use std::time::Duration;
 
 use papo_access::Received;
-use papo_core::chat::ChatState;
-use papo_core::clock::{Instant, Now};
-use papo_core::log::{NameKind, RequestId};
-use papo_core::replica::{Replica, RequestToken};
+use papo_chat::ChatState;
+use papo_chat::replica::{Replica, RequestToken};
+use papo_protocol::clock::{Instant, Now};
+use papo_protocol::log::{NameKind, RequestId};
+use papo_protocol::wire::reply::Failure;
+use papo_protocol::wire::request::Body;
 use papo_service::{Bucket, Buckets, LogLimiter, LogLine, RateLimit};
-use papo_wire::reply::Failure;
-use papo_wire::request::Body;
 
 use super::{ClientRequests, Outgoing, Pending};
 

@@ -4,11 +4,11 @@ use std::collections::{BTreeMap, HashMap};
 use std::time::Duration;
 
 use papo_access::Received;
-use papo_core::chat::{Outcome, SessionClaims};
-use papo_core::clock::{Instant, Now};
-use papo_core::log::Index;
-use papo_core::replica::{Answer as Verdict, Replica, RequestToken};
-use papo_wire::reply::{Answer, Failure, Reason};
+use papo_chat::replica::{Answer as Verdict, Replica, RequestToken};
+use papo_protocol::clock::{Instant, Now};
+use papo_protocol::log::Index;
+use papo_protocol::wire::reply::{Answer, Failure, Reason};
+use papo_protocol::{Outcome, SessionClaims};
 
 use super::{ClientRequests, Origin, Outgoing, audit};
 use crate::submitter::Context;

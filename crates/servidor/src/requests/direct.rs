@@ -4,13 +4,13 @@
 use std::time::Duration;
 
 use papo_access::{Received, Route};
-use papo_core::clock::Now;
-use papo_core::log::RequestId;
-use papo_core::replica::Replica;
+use papo_chat::replica::Replica;
+use papo_protocol::clock::Now;
+use papo_protocol::log::RequestId;
+use papo_protocol::wire::reply::{Failure, Reason};
+use papo_protocol::wire::request::{BadRequest, Body};
+use papo_protocol::wire::{admin, peer};
 use papo_transport::Frames;
-use papo_wire::reply::{Failure, Reason};
-use papo_wire::request::{BadRequest, Body};
-use papo_wire::{admin, peer};
 
 use super::{ClientRequests, Origin, Outgoing, Pending, audit};
 use crate::bugs::{BUG, decode_request, decoding};

@@ -6,11 +6,11 @@ mod repair;
 mod uploads;
 
 use papo_bucket::BucketError;
-use papo_core::chat::query::{PresentMessage, QueryReply};
-use papo_core::chat::{FileInfo, Record};
-use papo_core::clock::{Instant, Now};
-use papo_core::replica::Replica;
-use papo_wire::reply::Answer;
+use papo_chat::replica::Replica;
+use papo_protocol::clock::{Instant, Now};
+use papo_protocol::query::{PresentMessage, QueryReply};
+use papo_protocol::wire::reply::Answer;
+use papo_protocol::{FileInfo, Record};
 
 use self::gate::Gate;
 use self::repair::HeldDownload;

@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use papo_core::chat::ConversationTopic;
-use papo_core::clock::Instant;
-use papo_wire::Service;
-use papo_wire::envelope::Trust;
-use papo_wire::gateway::GatewayReport;
-use papo_wire::reply::{HeardGateway, Reachability};
+use papo_protocol::ConversationTopic;
+use papo_protocol::clock::Instant;
+use papo_protocol::wire::Service;
+use papo_protocol::wire::envelope::Trust;
+use papo_protocol::wire::gateway::GatewayReport;
+use papo_protocol::wire::reply::{HeardGateway, Reachability};
 
 use crate::bugs::decoding;
 

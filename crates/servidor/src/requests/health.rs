@@ -1,10 +1,10 @@
 //! Answers the service `cluster`, with the report of a [survey](crate::workers::HealthSurveys).
 
 use papo_access::Step;
-use papo_core::chat::query::{Query, QueryReply};
-use papo_core::clock::Now;
-use papo_core::replica::{Replica, RequestToken};
-use papo_wire::request::{Body, Request, Sender};
+use papo_chat::replica::{Replica, RequestToken};
+use papo_protocol::clock::Now;
+use papo_protocol::query::{Query, QueryReply};
+use papo_protocol::wire::request::{Body, Request};
 
 use super::{ClientRequests, Outgoing, Pending, answers};
 use crate::bugs::{BUG, contain};

@@ -1,8 +1,9 @@
 //! Refuses requests for mail and calls while the chat cannot offer them.
 
 use papo_access::Received;
-use papo_core::chat::{ChatState, Live, Operation, Refusal};
-use papo_wire::reply::Reason;
+use papo_chat::{ChatState, Live};
+use papo_protocol::wire::reply::Reason;
+use papo_protocol::{Operation, Refusal};
 
 /// Refuses to accept a mail that nobody would send.
 pub(super) fn check_mail(chat: &ChatState, live: &Live, request: &Received) -> Result<(), Reason> {

@@ -8,12 +8,12 @@ use argon2::password_hash::phc::PasswordHash;
 use argon2::password_hash::{PasswordHasher, PasswordVerifier};
 use argon2::{Argon2, Params};
 use papo_access::Checked;
-use papo_core::chat::{ChatState, Password};
-use papo_core::clock::Instant;
-use papo_core::log::{Index, Name, Salt};
-use papo_core::replica::RequestToken;
+use papo_chat::replica::RequestToken;
+use papo_chat::{ChatState, Password};
+use papo_protocol::clock::Instant;
+use papo_protocol::log::{Index, Name, Salt};
+use papo_protocol::wire::Secret;
 use papo_service::Activity;
-use papo_wire::Secret;
 
 use crate::bugs::strike;
 

@@ -1,10 +1,10 @@
 //! Logs the [`PreliminaryWrite`] of a request, and goes on with the request once that is applied.
 
 use papo_access::PreliminaryWrite;
-use papo_core::chat::{Outcome, Refusal};
-use papo_core::clock::Now;
-use papo_core::replica::{Answer as Verdict, ClientRequest, Input, Replica, ReplicaRequest, RequestToken};
-use papo_wire::reply::Reason;
+use papo_chat::replica::{Answer as Verdict, ClientRequest, Input, Replica, ReplicaRequest, RequestToken};
+use papo_protocol::clock::Now;
+use papo_protocol::wire::reply::Reason;
+use papo_protocol::{Outcome, Refusal};
 
 use super::{ClientRequests, Outgoing};
 use crate::bugs::{BUG, contain};

@@ -4,16 +4,18 @@
 use std::time::Duration;
 
 use papo_access::{Step, find_mentions};
-use papo_core::chat::query::{Asker, Plan, Query, QueryReply};
-use papo_core::chat::{ChatState, Outcome, Refusal};
-use papo_core::clock::Now;
-use papo_core::log::{Entry, Index, NameKind};
-use papo_core::replica::{self, ClientRequest, Input, Replica, RequestToken};
+use papo_chat::ChatState;
+use papo_chat::query::{Asker, Plan, WithQueryRule};
+use papo_chat::replica::{self, ClientRequest, Input, Replica, RequestToken};
+use papo_protocol::clock::Now;
+use papo_protocol::log::{Entry, Index, NameKind};
+use papo_protocol::query::{Query, QueryReply};
+use papo_protocol::wire::Service;
+use papo_protocol::wire::reply::{Answer, Failure, Reason};
+use papo_protocol::wire::request::{BadRequest, Body};
+use papo_protocol::{Outcome, Refusal};
 use papo_service::Activity;
 use papo_store::{PageQuery, ReadError, RecordsQuery, SinceQuery};
-use papo_wire::Service;
-use papo_wire::reply::{Answer, Failure, Reason};
-use papo_wire::request::{BadRequest, Body};
 
 use super::devices::Finished;
 use super::passwords::{Made, Target, Work};

@@ -1,4 +1,4 @@
-//! Orders a [series](papo_wire::series) of imported records.
+//! Orders a [series](papo_protocol::wire::series) of imported records.
 //!
 //! Its writes go to the core in one turn and with one deadline. The core forwards writes in the order of their arrival, and
 //! the coordinator skips none. So whatever fails, and however often the series is sent, the log has a beginning of it.
@@ -7,15 +7,13 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use papo_access::{Route, Step};
-use papo_core::chat::{Operation, Outcome};
-use papo_core::clock::Now;
-use papo_core::log::{Index, RequestId};
-use papo_core::replica::{
-    Answer as Verdict, ClientRequest, Input, Replica, ReplicaRequest, RequestToken, WriteRequest,
-};
-use papo_wire::envelope::Dispatch;
-use papo_wire::request::Body;
-use papo_wire::{Service, series};
+use papo_chat::replica::{Answer as Verdict, ClientRequest, Input, Replica, ReplicaRequest, RequestToken};
+use papo_protocol::clock::Now;
+use papo_protocol::log::{Index, RequestId, WriteRequest};
+use papo_protocol::wire::envelope::Dispatch;
+use papo_protocol::wire::request::Body;
+use papo_protocol::wire::{Service, series};
+use papo_protocol::{Operation, Outcome};
 
 use super::{ClientRequests, Origin, Outgoing};
 use crate::bugs::{contain, decode_request};

@@ -1,12 +1,13 @@
 //! The parts of Web Push's requests that depend on this servidor's settings, or on cryptography that the core lacks.
 
-use papo_core::chat::operation::Subscribe;
-use papo_core::chat::query::QueryReply;
-use papo_core::chat::{ChatState, Operation, Refusal};
-use papo_core::log::Text;
+use papo_chat::ChatState;
+use papo_protocol::log::Text;
+use papo_protocol::operation::Subscribe;
+use papo_protocol::query::QueryReply;
+use papo_protocol::wire::reply::{Failure, Reason};
+use papo_protocol::wire::request::{Body, Request};
+use papo_protocol::{Operation, Refusal};
 use papo_push::Guard;
-use papo_wire::reply::{Failure, Reason};
-use papo_wire::request::{Body, Request};
 
 #[derive(Default)]
 pub(super) struct Subscriptions {

@@ -5,9 +5,9 @@ mod rounds;
 
 use std::sync::mpsc;
 
+use papo_protocol::wire::limits::PAGE_ITEMS;
+use papo_protocol::wire::request::{Body, Request};
 use papo_service::Metrics as Registry;
-use papo_wire::limits::PAGE_ITEMS;
-use papo_wire::request::{Body, Request};
 
 use super::*;
 use crate::recover::{Recovered, recover};

@@ -2,17 +2,17 @@
 
 use std::time::Duration;
 
-use papo_core::chat::operation::Unsubscribe;
-use papo_core::chat::{CallRoom, MailFailure, MarkerCopies, Operation};
-use papo_core::clock::Now;
-use papo_core::log::Epoch;
-use papo_core::replica::{Answer as Verdict, Replica};
+use papo_chat::replica::{Answer as Verdict, Replica};
+use papo_chat::{MailFailure, MarkerCopies};
 use papo_livekit::Eviction;
+use papo_protocol::clock::Now;
+use papo_protocol::log::Epoch;
+use papo_protocol::operation::Unsubscribe;
+use papo_protocol::wire::archive::LogRequest;
+use papo_protocol::wire::files::{FilesReport, FilesRequest};
+use papo_protocol::{CallRoom, Operation};
 use papo_push::Gone;
 use papo_status::Place;
-use papo_wire::archive::LogRequest;
-use papo_wire::files::{FilesReport, FilesRequest};
-use papo_wire::request::Sender;
 
 use super::{ClientRequests, Outgoing, answers};
 use crate::workers::{Flags, calls};

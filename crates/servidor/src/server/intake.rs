@@ -1,12 +1,12 @@
 //! Passes messages, finished jobs and address changes to the core and to the other parts of the servidor.
 
-use papo_core::mending;
-use papo_core::replica::{Input, Message};
+use papo_chat::mending;
+use papo_chat::replica::{Input, Message};
+use papo_protocol::wire::archive::LogRequest;
+use papo_protocol::wire::envelope::ToServidor;
+use papo_protocol::wire::files::FilesRequest;
 use papo_service::LogLine;
 use papo_transport::{Change, Frames, HostPort, Net, SocketId};
-use papo_wire::archive::LogRequest;
-use papo_wire::envelope::ToServidor;
-use papo_wire::files::FilesRequest;
 
 use super::Server;
 use super::mending::without_bytes;

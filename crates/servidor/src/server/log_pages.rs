@@ -1,8 +1,8 @@
 //! Gives the committed log to `papo archive`. Another thread reads and encodes it, so the chat does not wait.
 
-use papo_core::log::Blob;
+use papo_protocol::log::Blob;
+use papo_protocol::wire::archive::{LogPage, LogRequest, encode_entry};
 use papo_transport::{Frames, Net};
-use papo_wire::archive::{LogPage, LogRequest, encode_entry};
 
 use super::Server;
 use crate::requests::Outgoing;

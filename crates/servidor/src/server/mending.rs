@@ -1,17 +1,17 @@
-//! Carries out what the [mender](papo_core::mending) decides: on the disk, in the bucket, and with the other servidores.
+//! Carries out what the [mender](papo_chat::mending) decides: on the disk, in the bucket, and with the other servidores.
 
 use std::sync::mpsc;
 use std::time::{Duration, Instant};
 
-use papo_core::chat::ChunkId;
-use papo_core::log::Entry;
-use papo_core::mending::{Answer, Bookmark, Condition, Finding, Input, Job, Message, Notice, Output, Task};
-use papo_core::replica::Status;
-use papo_core::voters::{DiskId, ServerName};
+use papo_chat::ChunkId;
+use papo_chat::mending::{Answer, Bookmark, Condition, Finding, Input, Job, Message, Notice, Output, Task};
+use papo_chat::replica::Status;
+use papo_protocol::log::Entry;
+use papo_protocol::voters::{DiskId, ServerName};
+use papo_protocol::wire::files::FilesRequest;
 use papo_service::{LogLimiter, LogLine};
 use papo_store::{ChunkThread, Examined};
 use papo_transport::{Frames, Net};
-use papo_wire::files::FilesRequest;
 use serde::{Deserialize, Serialize};
 
 use super::Server;
@@ -56,7 +56,7 @@ struct Saved {
 impl Mending {
     pub(super) fn new(thread: ChunkThread, status: &Status, bucket: Option<&Bucket>) -> Self {
         let stored =
-            thread.bookmark().and_then(|bytes| papo_encoding::decode::<(DiskId, Saved)>(&bytes).ok());
+            thread.bookmark().and_then(|bytes| papo_protocol::codec::decode::<(DiskId, Saved)>(&bytes).ok());
         // The file stays when the log is set aside.
         let saved =
             stored.filter(|(disk, _)| *disk == status.me.disk).map(|(_, saved)| saved).unwrap_or_default();

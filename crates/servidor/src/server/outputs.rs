@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
-use papo_core::log::DiskWrite;
-use papo_core::replica::{FETCH_BYTES, Input, Message, Notice, Output, StepDownReason};
+use papo_chat::replica::{FETCH_BYTES, Input, Message, Notice, Output, StepDownReason};
+use papo_protocol::log::DiskWrite;
+use papo_protocol::wire::envelope::ToBroker;
+use papo_protocol::wire::publication::Tip;
 use papo_transport::{Net, SocketId};
-use papo_wire::envelope::ToBroker;
-use papo_wire::publication::Tip;
 
 use super::mending::without_bytes;
 use super::{Server, contradiction};

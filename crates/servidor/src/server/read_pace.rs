@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 use std::time::{Duration, Instant};
 
-use papo_core::log::Index;
+use papo_protocol::log::Index;
 
 /// The time between two reads while people write, which allows 5 MiB a second.
 const PAUSE: Duration = Duration::from_millis(50);

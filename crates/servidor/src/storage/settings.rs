@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use papo_core::chat::FileLimits;
+use papo_protocol::FileLimits;
 use papo_service::size;
 use papo_store::DiskUsage;
 

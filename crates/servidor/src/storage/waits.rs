@@ -5,9 +5,9 @@
 
 use std::time::Duration;
 
-use papo_core::chat::FileId;
-use papo_core::clock::Instant;
-use papo_core::replica::RequestToken;
+use papo_chat::replica::RequestToken;
+use papo_protocol::FileId;
+use papo_protocol::clock::Instant;
 
 /// Longer than the bucket's client waits on one connection, and shorter than a gateway repeats a request.
 const SILENCE: Duration = Duration::from_secs(7);

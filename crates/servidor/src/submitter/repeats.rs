@@ -6,9 +6,9 @@ use std::collections::HashMap;
 use std::hash::BuildHasher;
 use std::time::Duration;
 
-use papo_core::clock::Instant;
-use papo_core::log::{Index, Payload};
-use papo_core::replica::{Answer as Verdict, RequestToken};
+use papo_chat::replica::{Answer as Verdict, RequestToken};
+use papo_protocol::clock::Instant;
+use papo_protocol::log::{Index, Payload};
 
 /// How often the same write is logged within [`WINDOW`]. People can cause a few equal ones, such as notes about test mails.
 pub(crate) const MOST_REPEATS: u32 = 32;

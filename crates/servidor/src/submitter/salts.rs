@@ -1,4 +1,4 @@
-use papo_core::log::Salt;
+use papo_protocol::log::Salt;
 
 use super::Salts;
 

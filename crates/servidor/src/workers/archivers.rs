@@ -3,13 +3,14 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use papo_core::chat::operation::RecordArchive;
-use papo_core::chat::{ChatState, MAX_PLACES, Operation, PLACE_BYTES};
-use papo_core::clock::Instant;
-use papo_core::log::Index;
+use papo_chat::ChatState;
+use papo_protocol::clock::Instant;
+use papo_protocol::log::Index;
+use papo_protocol::operation::RecordArchive;
+use papo_protocol::wire::archive::LogRequest;
+use papo_protocol::wire::reply::{ArchiveStatus, ArchiverReport};
+use papo_protocol::{MAX_PLACES, Operation, PLACE_BYTES};
 use papo_status::Place;
-use papo_wire::archive::LogRequest;
-use papo_wire::reply::{ArchiveStatus, ArchiverReport};
 
 use crate::submitter::Context;
 

@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use papo_core::chat::BulkDeletion;
-use papo_core::clock::{Instant, Now};
-use papo_core::replica::{Answer as Verdict, RequestToken};
+use papo_chat::BulkDeletion;
+use papo_chat::replica::{Answer as Verdict, RequestToken};
+use papo_protocol::clock::{Instant, Now};
 
 use crate::lookup::{Deletions, OwnRead};
 use crate::submitter::Context;

@@ -1,7 +1,8 @@
 //! Logs what the core's supervision of calls decides. Requests to LiveKit are left to the driver, which has the network.
 
-use papo_core::chat::{CallAction, CallRoom, Live};
+use papo_chat::{CallAction, Live};
 use papo_livekit::Eviction;
+use papo_protocol::CallRoom;
 
 use crate::submitter::Context;
 

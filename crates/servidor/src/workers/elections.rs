@@ -1,10 +1,10 @@
 //! The elections that this servidor has seen or heard of. They are kept in memory only, and a restarted servidor gets them from
 //! the others.
 
-use papo_core::chat::query::Election;
-use papo_core::clock::{Now, timestamp};
-use papo_core::log::Epoch;
-use papo_core::replica::{Notice, Replica, StepDownReason};
+use papo_chat::replica::{Notice, Replica, StepDownReason};
+use papo_protocol::clock::{Now, timestamp};
+use papo_protocol::log::Epoch;
+use papo_protocol::query::Election;
 
 /// The recent elections.
 #[derive(Clone, Debug, Default)]

@@ -3,11 +3,12 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use papo_core::chat::operation::NoteFileText;
-use papo_core::chat::{CHUNK_BYTES, ChatState, FileId, Operation};
-use papo_core::clock::Instant;
-use papo_core::log::Blob;
-use papo_core::replica::RequestToken;
+use papo_chat::ChatState;
+use papo_chat::replica::RequestToken;
+use papo_protocol::clock::Instant;
+use papo_protocol::log::Blob;
+use papo_protocol::operation::NoteFileText;
+use papo_protocol::{CHUNK_BYTES, FileId, Operation};
 
 use crate::bugs::decoding;
 use crate::lookup::{Chunk, OwnRead};

@@ -2,10 +2,11 @@
 
 use std::time::Duration;
 
-use papo_core::chat::{ChatState, FileId, FileUpkeep};
-use papo_core::clock::{Instant, Now, WallTime};
-use papo_core::log::{Index, Payload};
-use papo_core::replica::RequestToken;
+use papo_chat::ChatState;
+use papo_chat::replica::RequestToken;
+use papo_protocol::clock::{Instant, Now, WallTime};
+use papo_protocol::log::{Index, Payload};
+use papo_protocol::{FileId, FileUpkeep};
 
 use crate::storage::{BucketAction, BucketJob, Purpose, Storage};
 use crate::submitter::Context;

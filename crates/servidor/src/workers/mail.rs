@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use papo_core::chat::{Live, Mail, MailFailure, MailReadDone, MailStep, Mailer};
+use papo_chat::{Live, Mail, MailFailure, MailReadDone, MailStep, Mailer};
 
 use crate::lookup::OwnRead;
 use crate::submitter::Context;

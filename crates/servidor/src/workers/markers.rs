@@ -2,11 +2,12 @@
 
 use std::time::Duration;
 
-use papo_core::chat::query::QueryReply;
-use papo_core::chat::{Live, Operation};
-use papo_core::clock::Instant;
-use papo_core::replica::RequestToken;
-use papo_wire::reply::{Answer, Reason};
+use papo_chat::Live;
+use papo_chat::replica::RequestToken;
+use papo_protocol::Operation;
+use papo_protocol::clock::Instant;
+use papo_protocol::query::QueryReply;
+use papo_protocol::wire::reply::{Answer, Reason};
 
 use super::SOON;
 use crate::submitter::Context;

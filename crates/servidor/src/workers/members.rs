@@ -3,11 +3,11 @@
 use std::collections::{BTreeSet, HashMap};
 use std::time::Duration;
 
-use papo_core::chat::CLUSTER_VERSION;
-use papo_core::log::RequestId;
-use papo_core::replica::{Answer as Verdict, Input, PeerStatus, RequestToken, Status};
+use papo_chat::replica::{Answer as Verdict, Input, PeerStatus, RequestToken, Status};
+use papo_protocol::CLUSTER_VERSION;
+use papo_protocol::log::RequestId;
+use papo_protocol::wire::admin::{AdminReply, AdminRequest, MemberStatus, Membership};
 use papo_transport::Frames;
-use papo_wire::admin::{AdminReply, AdminRequest, MemberStatus, Membership};
 
 use crate::about::About;
 use crate::submitter::Context;
@@ -135,8 +135,8 @@ fn servidor(name: &str, status: &Status, about: &About) -> MemberStatus {
 
 #[cfg(test)]
 mod tests {
-    use papo_core::chat::HistoryDigest;
-    use papo_core::voters::{DiskId, ServerId, Voter};
+    use papo_protocol::HistoryDigest;
+    use papo_protocol::voters::{DiskId, ServerId, Voter};
 
     use super::*;
 
@@ -155,7 +155,7 @@ mod tests {
             me: id("s1", 1),
             rank: 1,
             cluster: None,
-            role: papo_core::replica::Role::Coordinator,
+            role: papo_protocol::Role::Coordinator,
             epoch: 1,
             coordinator: Some("s1".to_owned()),
             coordinator_since: None,

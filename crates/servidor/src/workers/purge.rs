@@ -1,8 +1,8 @@
 //! Erases deleted channels: the coordinator reads the oldest entries that are left of one, and logs their erasure.
 
-use papo_core::clock::Instant;
-use papo_core::log::{Index, Payload};
-use papo_core::replica::RequestToken;
+use papo_chat::replica::RequestToken;
+use papo_protocol::clock::Instant;
+use papo_protocol::log::{Index, Payload};
 
 use crate::lookup::OwnRead;
 use crate::submitter::Context;

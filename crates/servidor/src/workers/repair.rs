@@ -1,14 +1,15 @@
 //! Drives the core's [`Mender`], which checks and repairs this servidor's copies of files, and answers `papo files`.
 
-use papo_core::chat::query::PresentMessage;
-use papo_core::chat::{ChatState, FileId, FileUpkeep};
-use papo_core::clock::Now;
-use papo_core::log::Payload;
-use papo_core::mending::{self, Bookmark, Condition, Finding, Input, Mender, Output};
-use papo_core::replica::Replica;
-use papo_core::voters::ServerName;
-use papo_wire::files::{FilesReport, FilesRequest, PAGE};
-use papo_wire::reply::FileHealth;
+use papo_chat::ChatState;
+use papo_chat::mending::{self, Bookmark, Condition, Finding, Input, Mender, Output};
+use papo_chat::replica::Replica;
+use papo_protocol::clock::Now;
+use papo_protocol::log::Payload;
+use papo_protocol::query::PresentMessage;
+use papo_protocol::voters::ServerName;
+use papo_protocol::wire::files::{FilesReport, FilesRequest, PAGE};
+use papo_protocol::wire::reply::FileHealth;
+use papo_protocol::{FileId, FileUpkeep};
 
 use crate::submitter::Context;
 

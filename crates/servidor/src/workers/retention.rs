@@ -3,10 +3,11 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use papo_core::chat::{Live, SweepReadDone, Sweeper, Timeline};
-use papo_core::clock::{Instant, Now, WallTime};
-use papo_core::log::Payload;
-use papo_core::replica::RequestToken;
+use papo_chat::replica::RequestToken;
+use papo_chat::{Live, SweepReadDone, Sweeper};
+use papo_protocol::Timeline;
+use papo_protocol::clock::{Instant, Now, WallTime};
+use papo_protocol::log::Payload;
 use prometheus_client::metrics::counter::Counter;
 
 use crate::lookup::OwnRead;

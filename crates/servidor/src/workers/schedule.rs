@@ -3,9 +3,10 @@
 use std::collections::BTreeMap;
 
 use papo_access::find_mentions;
-use papo_core::chat::{DueMessage, Live, Operation, Outcome, Refusal};
-use papo_core::clock::Instant;
-use papo_core::replica::{Answer as Verdict, RequestToken};
+use papo_chat::replica::{Answer as Verdict, RequestToken};
+use papo_chat::{DueMessage, Live};
+use papo_protocol::clock::Instant;
+use papo_protocol::{Operation, Outcome, Refusal};
 
 use super::SOON;
 use crate::lookup::OwnRead;

@@ -4,11 +4,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use papo_core::chat::query::{ClusterHealth, HealthReport};
-use papo_core::clock::{Instant, Now};
-use papo_core::replica::{Replica, RequestToken};
+use papo_chat::replica::{Replica, RequestToken};
+use papo_protocol::clock::{Instant, Now};
+use papo_protocol::query::{ClusterHealth, HealthReport};
+use papo_protocol::wire::reply::{Answer, Reply, Status};
 use papo_service::Activity;
-use papo_wire::reply::{Answer, Reply, Status};
 
 /// For how long a report is given out again.
 const FRESH: Duration = Duration::from_millis(500);
@@ -61,10 +61,7 @@ impl HealthSurveys {
         let report = Activity::Request(ClusterHealth::WIRE_NAME).contain_panic(|| {
             let status = own_status();
             survey.answers.insert(status.name.clone(), status);
-            let servidores: Vec<_> = survey
-                .answers
-                .values()
-                .collect();
+            let servidores: Vec<_> = survey.answers.values().collect();
             papo_status::report(&servidores, now.wall)
         });
         let report = report.map(|report| &self.last.insert((now.instant, report)).1);

@@ -1,9 +1,9 @@
 //! Logs what the state says is due: reminders, the end of guests, statuses and unanswered commands, and the flags that close the chat.
 
-use papo_core::chat::operation::SetAdmission;
-use papo_core::chat::{DueReminder, Operation, Outcome};
-use papo_core::log::Index;
-use papo_core::replica::{Answer as Verdict, RequestToken};
+use papo_chat::replica::{Answer as Verdict, RequestToken};
+use papo_chat::{DueReminder, admission_to_keep};
+use papo_protocol::log::Index;
+use papo_protocol::{Operation, Outcome};
 
 use super::Flags;
 use crate::submitter::Context;
@@ -34,8 +34,8 @@ impl Timers {
         let guests = chat.due_deactivations(time).map(|it| (None, it));
         let overdue = chat.overdue_interactions(cx.replica.agreed_time(cx.now)).map(|it| (None, it.into()));
         let statuses = chat.ended_statuses(time).map(|it| (None, it.into()));
-        let flag = SetAdmission::keeping(chat, flags.registration, flags.has_strict_broker)
-            .map(|it| (None, it.into()));
+        let flag =
+            admission_to_keep(chat, flags.registration, flags.has_strict_broker).map(|it| (None, it.into()));
         let due: Vec<(_, Operation)> = flag
             .into_iter()
             .chain(guests)

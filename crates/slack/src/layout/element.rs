@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use papo_core::chat::layout::ConversationKind::{self, Bots, Groups, People, Private, Public};
-use papo_core::chat::layout::{Choice, Element, ElementKind, Trigger};
+use papo_protocol::layout::ConversationKind::{self, Bots, Groups, People, Private, Public};
+use papo_protocol::layout::{Choice, Element, ElementKind, Trigger};
 use serde_json::{Value, json};
 
 use super::{link, text};

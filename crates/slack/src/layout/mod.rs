@@ -6,7 +6,7 @@ mod element;
 mod source;
 mod state;
 
-use papo_core::chat::layout::{Block, Element, Formatted, Layout, is_link};
+use papo_protocol::layout::{Block, Element, Formatted, Layout, is_link};
 use serde_json::{Map, Value};
 use thiserror::Error;
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::hash::{DefaultHasher, Hash, Hasher};
 
-use papo_core::chat::layout::ElementKind;
+use papo_protocol::layout::ElementKind;
 use serde_json::{Map, Value};
 
 use super::element::{initial, kind_of, viewers};

@@ -1,7 +1,7 @@
 //! Writes what a person has entered as Slack would send it.
 
-use papo_core::chat::MenuOption;
-use papo_core::chat::layout::{ElementKind, Pick, Values};
+use papo_protocol::MenuOption;
+use papo_protocol::layout::{ElementKind, Pick, Values};
 use serde_json::{Value, json};
 
 use super::element::{self, is_multiple, kind_of, noun_of, options, value_of};

@@ -6,8 +6,8 @@ mod relay;
 mod scopes;
 mod settings;
 
-use papo_core::chat::operation::SetCommand;
-use papo_wire::limits::NAME_LETTERS;
+use papo_protocol::operation::SetCommand;
+use papo_protocol::wire::limits::NAME_LETTERS;
 use serde::Serialize;
 use serde_json::Value;
 use thiserror::Error;

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use papo_wire::json::Bounds;
+use papo_protocol::wire::json::Bounds;
 use serde::de::{DeserializeSeed, Deserializer, Error, MapAccess, SeqAccess, Visitor};
 use serde_json::Value;
 

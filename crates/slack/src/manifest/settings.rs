@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use papo_core::chat::operation::{
+use papo_protocol::log::NameRef;
+use papo_protocol::operation::{
     BotSettingsFields, OperationHandler, SetBotSettings, SetCommand, Shortcut, ShortcutKind,
 };
-use papo_core::chat::{Prompt, SUBSCRIPTIONS};
-use papo_core::log::NameRef;
+use papo_protocol::{Prompt, SUBSCRIPTIONS};
 use serde::Serialize;
 use serde_json::Value;
 

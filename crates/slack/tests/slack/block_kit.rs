@@ -1,6 +1,6 @@
 //! Block Kit becomes a layout, and values become what Slack sends.
 
-use papo_core::chat::layout::{Layout, Occasion, Pick, Values};
+use papo_protocol::layout::{Layout, Occasion, Pick, Values};
 use papo_slack::layout::{self, LayoutError};
 use proptest::prelude::*;
 use proptest::sample::select;

@@ -1,8 +1,8 @@
 use std::collections::BTreeSet;
 
-use papo_core::chat::Control;
+use papo_protocol::Control;
+use papo_protocol::wire::Service;
 use papo_slack::{IdNames, Interactive, LongMessage, Message, mentioned_ids, replace_ids};
-use papo_wire::Service;
 use proptest::prelude::*;
 use proptest::sample::select;
 use serde_json::{Map, Value, json};
@@ -26,7 +26,8 @@ fn interactive(payload: &Value) -> Option<Interactive> {
     let request = json!({
         "session": "s", "target": 1, "controls": json!(found.controls).to_string(), "caption": found.caption,
     });
-    papo_wire::json::request(Service::parse("controls").unwrap(), request.as_object().unwrap()).unwrap();
+    papo_protocol::wire::json::request(Service::parse("controls").unwrap(), request.as_object().unwrap())
+        .unwrap();
     let ids: BTreeSet<_> = found.controls.iter().map(|it| (&it.block_id, &it.action_id)).collect();
     assert_eq!(ids.len(), found.controls.len());
     Some(found)

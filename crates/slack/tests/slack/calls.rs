@@ -1,6 +1,6 @@
 //! Who is called.
 
-use papo_wire::limits::MESSAGE_BYTES;
+use papo_protocol::wire::limits::MESSAGE_BYTES;
 use serde_json::{Value, json};
 
 use crate::{links, read, shown};

@@ -1,7 +1,7 @@
 use papo_markup::OMISSION;
+use papo_protocol::wire::limits::MESSAGE_BYTES;
+use papo_protocol::wire::text::check_message;
 use papo_slack::Message;
-use papo_wire::limits::MESSAGE_BYTES;
-use papo_wire::text::check_message;
 use proptest::prelude::*;
 use proptest::sample::select;
 use proptest::test_runner::RngSeed;

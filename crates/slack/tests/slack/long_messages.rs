@@ -1,9 +1,9 @@
 //! Messages in several parts, their sources, and streams.
 
 use papo_markup::{OMISSION, mentions};
+use papo_protocol::wire::Service;
+use papo_protocol::wire::text::check_message;
 use papo_slack::{IdNames, LongMessage, Source, journal};
-use papo_wire::Service;
-use papo_wire::text::check_message;
 use proptest::prelude::*;
 use serde_json::{Map, Value, json};
 
@@ -22,7 +22,8 @@ fn long(payload: &Value) -> LongMessage {
         check_message(&part.text).unwrap();
         let mut request = json!(message.beside(part, (number > 0).then_some("1.5")).0);
         request["session"] = "s".into();
-        papo_wire::json::request(Service::parse("controls").unwrap(), request.as_object().unwrap()).unwrap();
+        papo_protocol::wire::json::request(Service::parse("controls").unwrap(), request.as_object().unwrap())
+            .unwrap();
     }
     message
 }

@@ -1,5 +1,5 @@
 use papo_markup::{Node, OMISSION};
-use papo_wire::limits::MESSAGE_BYTES;
+use papo_protocol::wire::limits::MESSAGE_BYTES;
 use serde_json::json;
 
 use crate::{links, nodes, read, shown};

@@ -1,9 +1,9 @@
 //! A payload that is too long for a message shows both its ends, and loses nothing.
 
 use papo_markup::OMISSION;
+use papo_protocol::wire::limits::MESSAGE_BYTES;
+use papo_protocol::wire::text::check_message;
 use papo_slack::{Message, PayloadError};
-use papo_wire::limits::MESSAGE_BYTES;
-use papo_wire::text::check_message;
 use proptest::prelude::*;
 use serde_json::{Value, json};
 

@@ -6,14 +6,14 @@
 //! file too many, which the next start removes. A position never has two contents, so writing a file again changes nothing.
 //!
 //! A file may still be missing: something has removed it, or its entry came from a servidor that lacked it. That is no damage
-//! to the log, and [mending](papo_core::mending) deals with it.
+//! to the log, and [mending](papo_chat::mending) deals with it.
 
 use std::collections::BTreeSet;
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
-use papo_core::log::{Blob, Entry, Index, Position};
+use papo_protocol::log::{Blob, Entry, Index, Position};
 
 use crate::directory::{DataDir, FILES, create_subfolder};
 use crate::disk_error::DiskError;

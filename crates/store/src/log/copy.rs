@@ -3,11 +3,10 @@
 //! Like the log, it is only appended to, and erased in place, so it holds every text once (see [`words`]). Rows keep their stamps and
 //! checksums, by which the mark, the views and the search index recognise the log. Its journal is in memory: after a crash it is deleted.
 
-use std::fs;
-use std::io;
 use std::path::{Path, PathBuf};
+use std::{fs, io};
 
-use papo_core::log::{DiskWrite, Index};
+use papo_protocol::log::{DiskWrite, Index};
 use rusqlite::types::Value;
 use rusqlite::{Connection, params_from_iter};
 

@@ -7,9 +7,9 @@
 use std::fs;
 use std::path::Path;
 
-use papo_core::chat::CLUSTER_VERSION;
-use papo_core::log::{Position, Vote};
-use papo_core::voters::DiskId;
+use papo_protocol::CLUSTER_VERSION;
+use papo_protocol::log::{Position, Vote};
+use papo_protocol::voters::DiskId;
 use rusqlite::{Connection, OptionalExtension};
 
 use super::reader::last;

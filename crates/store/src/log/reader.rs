@@ -1,7 +1,7 @@
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use papo_core::log::{Blob, Entry, Epoch, Index, Position};
+use papo_protocol::log::{Blob, Entry, Epoch, Index, Position};
 use rusqlite::{Connection, OptionalExtension};
 
 use super::chunks::{Chunks, has_file};

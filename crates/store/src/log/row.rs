@@ -5,9 +5,9 @@
 //! content, so without the CRC a bit that flipped on the disk would be served as part of a message. What people wrote can be erased, so it
 //! has a column of its own ([`words`]). The body holds salted hashes of it, which serve as its checksum.
 
-use papo_core::clock::{Lamport, WallTime};
-use papo_core::log::{Entry, Index};
-use papo_encoding::{decode_body, encode_body};
+use papo_protocol::clock::{Lamport, WallTime};
+use papo_protocol::codec::{decode_body, encode_body};
+use papo_protocol::log::{Entry, Index};
 use rusqlite::Row;
 use serde::{Deserialize, Serialize};
 

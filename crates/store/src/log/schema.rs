@@ -1,6 +1,6 @@
 //! The tables of `log.db`, and the migrations between their versions.
 
-use papo_core::log::Vote;
+use papo_protocol::log::Vote;
 use rusqlite::Connection;
 
 use super::row::Stamp;

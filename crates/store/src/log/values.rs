@@ -1,7 +1,7 @@
 //! The values in `log.db` besides the log.
 
-use papo_core::log::{Epoch, Index, Position, Vote};
-use papo_core::voters::{DiskId, ServerName};
+use papo_protocol::log::{Epoch, Index, Position, Vote};
+use papo_protocol::voters::{DiskId, ServerName};
 use rusqlite::Connection;
 
 use super::row::Stamp;

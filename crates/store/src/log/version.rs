@@ -3,8 +3,8 @@
 //! The schema number of `log.db` is the highest cluster version that an entry in it needs. It changes in the same transaction as the
 //! rows, so an older build opens the disk exactly as long as it can read all of them.
 
-use papo_core::chat::CLUSTER_VERSION;
-use papo_core::log::{Entry, Index};
+use papo_protocol::CLUSTER_VERSION;
+use papo_protocol::log::{Entry, Index};
 use rusqlite::Connection;
 
 use super::values::{RAISED, SCHEMA};

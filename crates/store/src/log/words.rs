@@ -5,7 +5,7 @@
 //! those copies: a neighbour that is erased later would still be found there. Appending moves nothing. So a log whose rows keep their size
 //! holds every text once, and only [`truncate`] has to take care. A [rewrite](crate::rewrite) frees the room of the zeros.
 
-use papo_core::log::{EntryPlaintexts, ErasableData, Index, Position, Salt, SaltedPlaintext};
+use papo_protocol::log::{EntryPlaintexts, ErasableData, Index, Position, Salt, SaltedPlaintext};
 use rusqlite::{Connection, params};
 
 use super::row::{self, COLUMNS};

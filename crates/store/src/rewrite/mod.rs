@@ -11,7 +11,7 @@ mod tally;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use papo_core::log::{DiskWrite, Index};
+use papo_protocol::log::{DiskWrite, Index};
 use parking_lot::Mutex;
 
 use self::tally::Tally;

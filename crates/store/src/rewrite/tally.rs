@@ -2,7 +2,7 @@
 //!
 //! Earlier releases erase without counting, also after a rollback. So nothing is stored, and each process reads the log once.
 
-use papo_core::log::Index;
+use papo_protocol::log::Index;
 use rusqlite::Connection;
 
 use crate::disk_error::DiskError;

@@ -8,8 +8,8 @@ use std::path::{Path, PathBuf};
 use std::sync::atomic::AtomicU64;
 use std::sync::{Mutex, MutexGuard, Once, PoisonError};
 
-use papo_core::chat::search::terms::Posting;
-use papo_core::log::Index;
+use papo_chat::search::terms::Posting;
+use papo_protocol::log::Index;
 use rustix::io::Errno;
 
 use super::segment::{self, Header};

@@ -10,10 +10,10 @@ use std::sync::atomic::Ordering;
 use std::sync::mpsc::{Receiver, RecvTimeoutError};
 use std::time::{Duration, Instant};
 
-use papo_core::chat::search::terms::{self, Posting};
-use papo_core::chat::search::{Document, last_rewrite};
-use papo_core::chat::views::{ALL, List, Order};
-use papo_core::log::Index;
+use papo_chat::search::terms::{self, Posting};
+use papo_chat::search::{Document, last_rewrite};
+use papo_chat::views::{ALL, List, Order};
+use papo_protocol::log::Index;
 use papo_service::Activity;
 
 use super::catalog::Catalog;

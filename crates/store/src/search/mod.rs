@@ -21,9 +21,9 @@ use std::sync::mpsc::{Receiver, Sender, channel};
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
-use papo_core::chat::search::terms::{Place, Term};
-use papo_core::chat::search::{Coverage, Damaged, SearchIndex, Segment};
-use papo_core::log::Index;
+use papo_chat::search::terms::{Place, Term};
+use papo_chat::search::{Coverage, Damaged, SearchIndex, Segment};
+use papo_protocol::log::Index;
 
 pub(crate) use self::catalog::Catalog;
 use self::indexer::Indexer;

@@ -11,10 +11,10 @@ use std::io::{BufWriter, Write};
 use std::ops::RangeInclusive;
 use std::os::unix::fs::FileExt;
 
-use papo_core::chat::search::terms::{self, PLACE_MASK, Place, Posting, TERM_BYTES, Term};
-use papo_core::chat::search::{Coverage, WORDS_VERSION};
-use papo_core::clock::WallTime;
-use papo_core::log::Index;
+use papo_chat::search::terms::{self, PLACE_MASK, Place, Posting, TERM_BYTES, Term};
+use papo_chat::search::{Coverage, WORDS_VERSION};
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::Index;
 use serde::{Deserialize, Serialize};
 
 use crate::disk_error::DiskError;

@@ -5,7 +5,7 @@
 
 use std::time::{Duration, Instant};
 
-use papo_core::log::Index;
+use papo_protocol::log::Index;
 
 use crate::error::ReadError;
 use crate::log::LogReader;

@@ -11,9 +11,9 @@ use std::fs::{self, File};
 use std::io::{self, Write};
 use std::path::PathBuf;
 
-use papo_core::chat::SnapshotSource;
-use papo_core::log::{Entry, Index};
-use papo_core::replica::Snapshot;
+use papo_chat::SnapshotSource;
+use papo_chat::replica::Snapshot;
+use papo_protocol::log::{Entry, Index};
 
 use crate::directory::create_subfolder;
 use crate::log::LogReader;

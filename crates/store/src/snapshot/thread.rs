@@ -7,8 +7,8 @@ use std::sync::mpsc::{Receiver, RecvTimeoutError, SyncSender, sync_channel};
 use std::thread::JoinHandle;
 use std::time::Duration;
 
-use papo_core::log::Index;
-use papo_core::replica::Snapshot;
+use papo_chat::replica::Snapshot;
+use papo_protocol::log::Index;
 
 use super::check::Check;
 use crate::directory::{DataDir, beside};

@@ -3,9 +3,9 @@
 use std::cell::{Cell, RefCell};
 use std::ops::RangeInclusive;
 
-use papo_core::chat::ViewUpdate;
-use papo_core::chat::views::{self, List, Order, Row, Rows, RowsMut};
-use papo_core::log::Index;
+use papo_chat::ViewUpdate;
+use papo_chat::views::{self, List, Order, Row, Rows, RowsMut};
+use papo_protocol::log::Index;
 use rusqlite::{CachedStatement, Connection, Params, Statement};
 
 use crate::disk_error::DiskError;

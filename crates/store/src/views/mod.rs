@@ -2,7 +2,7 @@
 //!
 //! The log holds everything in one order. A page of one channel's history needs the entries of that channel only. So these tables hold the
 //! indices of the messages of each timeline. The messages themselves stay in the log. The core decides what the rows
-//! mean ([`papo_core::chat::views`]).
+//! mean ([`papo_chat::views`]).
 //!
 //! The views are a separate database, for three reasons:
 //!
@@ -30,10 +30,10 @@ use std::sync::mpsc::{Sender, sync_channel};
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
-use papo_core::chat::ViewUpdate;
-use papo_core::chat::search::SearchIndex;
-use papo_core::chat::views::Tables;
-use papo_core::log::Index;
+use papo_chat::ViewUpdate;
+use papo_chat::search::SearchIndex;
+use papo_chat::views::Tables;
+use papo_protocol::log::Index;
 
 use crate::error::ReadError;
 use crate::search::{Catalog, OneSearch, SearchJob, SearchThreads};

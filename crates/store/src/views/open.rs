@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use papo_core::log::Index;
+use papo_protocol::log::Index;
 use rusqlite::Connection;
 use serde::{Deserialize, Serialize};
 

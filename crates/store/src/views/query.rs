@@ -1,6 +1,7 @@
-use papo_core::chat::{Supplements, Timeline};
-use papo_core::clock::WallTime;
-use papo_core::log::{Entry, Index};
+use papo_chat::Supplements;
+use papo_protocol::Timeline;
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::{Entry, Index};
 
 /// A request for a page of one timeline: the oldest messages in the range if `after` is set, else the newest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -5,9 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 use std::path::PathBuf;
 
-use papo_core::chat::views::{List, Order, Row, Rows, Tables, present};
-use papo_core::chat::{Supplements, Timeline};
-use papo_core::log::{Blob, Entry, ErasableData, Index};
+use papo_chat::Supplements;
+use papo_chat::views::{List, Order, Row, Rows, Tables, present};
+use papo_protocol::Timeline;
+use papo_protocol::log::{Blob, Entry, ErasableData, Index};
 use rusqlite::{Connection, params};
 
 use super::index::{self, Lists};

@@ -5,8 +5,8 @@ use std::io;
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex, PoisonError};
 
-use papo_core::chat::views::Tables;
-use papo_core::log::{ErasableData, Index};
+use papo_chat::views::Tables;
+use papo_protocol::log::{ErasableData, Index};
 use rusqlite::Connection;
 
 use super::query::RecordsQuery;

@@ -6,9 +6,9 @@ use std::cell::OnceCell;
 use std::io;
 use std::ops::RangeInclusive;
 
-use papo_core::chat::ApplyResult;
-use papo_core::chat::views::{List, Order, Row, Rows, Tables, present};
-use papo_core::log::{Entry, Index};
+use papo_chat::ApplyResult;
+use papo_chat::views::{List, Order, Row, Rows, Tables, present};
+use papo_protocol::log::{Entry, Index};
 use rusqlite::Connection;
 
 use super::index::Lists;

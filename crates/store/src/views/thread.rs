@@ -4,8 +4,8 @@ use std::sync::Arc;
 use std::sync::mpsc::{Receiver, RecvTimeoutError, SyncSender};
 use std::time::Duration;
 
-use papo_core::chat::ViewUpdate;
-use papo_core::log::{ErasableData, Index};
+use papo_chat::ViewUpdate;
+use papo_protocol::log::{ErasableData, Index};
 use papo_service::Activity;
 use rusqlite::{Connection, Transaction};
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use papo_core::log::{DiskWrite, Entry, Index, Position};
+use papo_protocol::log::{DiskWrite, Entry, Index, Position};
 use rusqlite::{Connection, Transaction, TransactionBehavior};
 
 use crate::disk_error::DiskError;

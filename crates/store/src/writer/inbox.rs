@@ -1,7 +1,7 @@
 use std::sync::mpsc::{Receiver, RecvTimeoutError, TryRecvError};
 use std::time::{Duration, Instant};
 
-use papo_core::log::DiskWrite;
+use papo_protocol::log::DiskWrite;
 
 /// A request to the thread.
 #[derive(Debug)]

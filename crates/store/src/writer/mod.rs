@@ -27,7 +27,7 @@ use std::sync::mpsc::{Sender, channel};
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
-use papo_core::log::DiskWrite;
+use papo_protocol::log::DiskWrite;
 use parking_lot::Mutex;
 
 use crate::rewrite::RewriteStatus;
@@ -102,9 +102,9 @@ impl Drop for Writer {
 pub(crate) mod test_support {
     use std::sync::Arc;
 
-    use papo_core::chat::operation::SendToChannel;
-    use papo_core::clock::{Lamport, WallTime};
-    use papo_core::log::{DiskWrite, Entry, Index, NameRef, Payload, Salt, SaltedPlaintext};
+    use papo_protocol::clock::{Lamport, WallTime};
+    use papo_protocol::log::{DiskWrite, Entry, Index, NameRef, Payload, Salt, SaltedPlaintext};
+    use papo_protocol::operation::SendToChannel;
 
     use super::batch::{Tail, commit};
     use crate::log::{Encoder, OpenLog};

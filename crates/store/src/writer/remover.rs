@@ -5,7 +5,7 @@ use std::sync::{Arc, Condvar, Mutex, PoisonError};
 use std::thread::JoinHandle;
 use std::time::Duration;
 
-use papo_core::log::Position;
+use papo_protocol::log::Position;
 
 use crate::directory::DataDir;
 use crate::event::Reporter;

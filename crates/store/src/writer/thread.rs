@@ -2,7 +2,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use papo_core::log::{DiskWrite, Index};
+use papo_protocol::log::{DiskWrite, Index};
 
 use super::batch::{self, Committed, Tail};
 use super::inbox::{Inbox, QueuedWrites};

@@ -4,10 +4,10 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use papo_core::chat::operation::UploadChunk;
-use papo_core::chat::{FileId, Operation};
-use papo_core::log::{Blob, DiskWrite, Entry, Epoch, ErasableData, Index};
-use papo_core::mending::{Finding, Task};
+use papo_chat::mending::{Finding, Task};
+use papo_protocol::log::{Blob, DiskWrite, Entry, Epoch, ErasableData, Index};
+use papo_protocol::operation::UploadChunk;
+use papo_protocol::{FileId, Operation};
 use papo_store::{Examined, StoreThreads};
 
 use crate::support::{append, kept, open, open_again, said, scan, set_aside, wait_until};

@@ -8,7 +8,7 @@ use std::path::Path;
 use std::process::{Command, Stdio};
 use std::sync::Arc;
 
-use papo_core::log::{DiskWrite, Entry, Epoch, Index, Vote};
+use papo_protocol::log::{DiskWrite, Entry, Epoch, Index, Vote};
 use papo_store::StoreEvent;
 
 use crate::support::{open, open_again, sized_entry};

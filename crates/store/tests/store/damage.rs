@@ -3,8 +3,8 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use papo_core::log::{DiskWrite, Entry, Vote};
 use papo_fuzz::cases;
+use papo_protocol::log::{DiskWrite, Entry, Vote};
 use papo_store::{DiskErrorKind, OpenError, ReadError, Store, StoreEvent};
 use proptest::prelude::*;
 use tempfile::TempDir;
@@ -28,7 +28,7 @@ const FILES: [&str; 3] = ["log.db", "log.db-wal", "log.mark"];
 struct Content {
     entries: Vec<Entry>,
     vote: Vote,
-    disk: papo_core::voters::DiskId,
+    disk: papo_protocol::voters::DiskId,
     committed: u64,
 }
 

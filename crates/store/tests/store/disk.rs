@@ -10,8 +10,9 @@ use std::process::{Command, Stdio};
 use std::sync::Arc;
 use std::time::Duration;
 
-use papo_core::chat::{Timeline, ViewUpdate};
-use papo_core::log::{DiskWrite, Index};
+use papo_chat::ViewUpdate;
+use papo_protocol::Timeline;
+use papo_protocol::log::{DiskWrite, Index};
 use papo_store::{DiskErrorKind, OpenError, PageQuery, Store, StoreEvent};
 use tempfile::TempDir;
 

@@ -5,8 +5,9 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use papo_core::chat::{Timeline, ViewUpdate};
-use papo_core::log::{DiskWrite, Entry, Epoch, ErasableData, Index};
+use papo_chat::ViewUpdate;
+use papo_protocol::Timeline;
+use papo_protocol::log::{DiskWrite, Entry, Epoch, ErasableData, Index};
 use papo_store::{PageQuery, Store};
 use rusqlite::Connection;
 

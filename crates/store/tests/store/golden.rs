@@ -7,10 +7,10 @@ use std::fmt::Write as _;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use papo_core::chat::CLUSTER_VERSION;
-use papo_core::log::{DiskWrite, Vote};
-use papo_core::voters::DiskId;
 use papo_fuzz::samples;
+use papo_protocol::CLUSTER_VERSION;
+use papo_protocol::log::{DiskWrite, Vote};
+use papo_protocol::voters::DiskId;
 use papo_store::Store;
 use rusqlite::Connection;
 use rusqlite::types::ValueRef;

@@ -4,12 +4,12 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
-use papo_core::chat::views::{List, Order, Row, Rows};
-use papo_core::chat::{ConversationId, Operation, Timeline};
-use papo_core::log::{DiskWrite, Entry, Index, RequestId};
+use papo_chat::views::{List, Order, Row, Rows};
 use papo_fuzz::MemoryChat;
 use papo_fuzz::chat::USERS;
 use papo_fuzz::samples::{TIME, name, operation};
+use papo_protocol::log::{DiskWrite, Entry, Index, RequestId};
+use papo_protocol::{ConversationId, Operation, Timeline};
 use serde_json::json;
 
 use crate::support::{Started, ask, open};
@@ -136,7 +136,7 @@ fn working_day(seed: u64) -> MemoryChat {
     let (mut chat, mut random) = (MemoryChat::new(TIME), fastrand::Rng::with_seed(seed));
     let people: Vec<String> = (0..PEOPLE).map(|number| format!("pessoa{number}")).collect();
     // The first ids would be shorter than those of a real chat.
-    (0..256).for_each(|_| _ = chat.append(None, false, None, papo_core::log::Payload::Noop));
+    (0..256).for_each(|_| _ = chat.append(None, false, None, papo_protocol::log::Payload::Noop));
     people.iter().for_each(|user| _ = chat.must(user, "login", json!({})));
     let mut places = places(&mut random);
     for channel in places.iter().filter_map(|place| place.channel.as_ref()) {

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use papo_core::log::{DiskWrite, Epoch, Index, Position, Vote};
-use papo_core::voters::DiskId;
+use papo_protocol::log::{DiskWrite, Epoch, Index, Position, Vote};
+use papo_protocol::voters::DiskId;
 use papo_store::{OpenError, Store, StoreEvent, disk_usage};
 
 use crate::support::{append, ask, entries, entry, open, open_again, scan, set_aside, sized_entry, start};

@@ -9,8 +9,8 @@ use std::process::{Command, Stdio};
 use std::sync::Arc;
 use std::time::Duration;
 
-use papo_core::chat::ViewUpdate;
-use papo_core::log::{DiskWrite, Entry, Epoch, ErasableData, Index, Vote};
+use papo_chat::ViewUpdate;
+use papo_protocol::log::{DiskWrite, Entry, Epoch, ErasableData, Index, Vote};
 use papo_store::{DiskErrorKind, RewriteStatus, StoreEvent};
 use rusqlite::Connection;
 use rustix::fs::{FallocateFlags, fallocate, statvfs};

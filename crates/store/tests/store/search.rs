@@ -8,12 +8,13 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
-use papo_core::chat::query::{Asker, Plan, QueryReply, QueryRule, RankedSearch, Search};
-use papo_core::chat::views::{List, Order, Row, Rows, Tables};
-use papo_core::log::{DiskWrite, Entry, Index, Payload};
+use papo_chat::query::{Asker, Plan, QueryRule};
+use papo_chat::views::{List, Order, Row, Rows, Tables};
 use papo_fuzz::MemoryChat;
 use papo_fuzz::chat::USERS;
 use papo_fuzz::samples::{TIME, name, operation_at};
+use papo_protocol::log::{DiskWrite, Entry, Index, Payload};
+use papo_protocol::query::{QueryReply, RankedSearch, Search};
 use serde_json::json;
 use tempfile::TempDir;
 

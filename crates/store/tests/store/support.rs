@@ -5,12 +5,12 @@ use std::sync::Arc;
 use std::sync::mpsc::{Receiver, channel};
 use std::time::{Duration, Instant};
 
-use papo_core::chat::Operation;
-use papo_core::chat::operation::SendToChannel;
-use papo_core::clock::{Lamport, WallTime};
-use papo_core::log::{
+use papo_protocol::Operation;
+use papo_protocol::clock::{Lamport, WallTime};
+use papo_protocol::log::{
     DiskWrite, Entry, Epoch, Index, NameRef, Payload, RequestId, Salt, SaltedPlaintext, Text,
 };
+use papo_protocol::operation::SendToChannel;
 use papo_store::{OpenError, ReadError, SetAsideError, Store, StoreEvent, StoreThreads};
 
 /// Longer than any successful operation takes.

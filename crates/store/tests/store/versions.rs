@@ -3,8 +3,8 @@
 use std::path::Path;
 use std::sync::Arc;
 
-use papo_core::chat::CLUSTER_VERSION;
-use papo_core::log::{Bootstrap, ClusterId, DiskWrite, Index, Payload};
+use papo_protocol::CLUSTER_VERSION;
+use papo_protocol::log::{Bootstrap, ClusterId, DiskWrite, Index, Payload};
 use papo_store::{DiskErrorKind, StoreEvent};
 use rusqlite::Connection;
 

@@ -5,11 +5,12 @@ use std::fs;
 use std::path::Path;
 use std::sync::Arc;
 
-use papo_core::chat::operation::{SendMessage, SendToChannel};
-use papo_core::chat::{Operation, Timeline, ViewUpdate};
-use papo_core::clock::WallTime;
-use papo_core::log::{DiskWrite, Entry, Index, NameRef, Payload};
+use papo_chat::ViewUpdate;
 use papo_fuzz::cases;
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::{DiskWrite, Entry, Index, NameRef, Payload};
+use papo_protocol::operation::{SendMessage, SendToChannel};
+use papo_protocol::{Operation, Timeline};
 use papo_store::{
     PageQuery, ReadError, RecordsQuery, Since, SinceQuery, Store, StoreEvent, TimelinePage, Views,
 };

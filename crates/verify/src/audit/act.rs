@@ -1,6 +1,6 @@
-use papo_core::chat::Operation;
-use papo_core::chat::operation::{ConversationRef, Field, Requester};
-use papo_core::log::Text;
+use papo_protocol::Operation;
+use papo_protocol::log::Text;
+use papo_protocol::operation::{ConversationRef, Field, Requester};
 use serde::{Deserialize, Serialize};
 
 use crate::audit::event::Topic;

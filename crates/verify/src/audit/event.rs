@@ -1,4 +1,4 @@
-use papo_core::chat::FileId;
+use papo_protocol::FileId;
 use serde::{Deserialize, Serialize};
 
 use crate::audit::act::Act;

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use papo_core::chat::FileId;
+use papo_protocol::FileId;
 use serde::{Deserialize, Serialize};
 
 use crate::audit::checks::{Promise, Violation};

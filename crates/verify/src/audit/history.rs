@@ -1,6 +1,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
-use papo_core::chat::{FileId, Operation};
+use papo_protocol::{FileId, Operation};
 use serde::Deserialize;
 use serde::de::Error;
 use serde_json::{Map, Value};
@@ -75,7 +75,8 @@ impl TryFrom<FlatRecord> for Record {
 
     fn try_from(told: FlatRecord) -> Result<Self, Self::Error> {
         let FlatRecord { index, service, timestamp, clock, request_id, mut rest } = told;
-        let operation = Operation::read(&service, Value::Object(rest.clone()))?
+        let operation = Operation::read(&service, &rest)
+            .map_err(Error::custom)?
             .ok_or_else(|| Self::Error::custom(format_args!("there is no operation {service:?}")))?;
         if let Value::Object(fields) = serde_json::to_value(operation.fields())? {
             rest.retain(|key, _| !fields.contains_key(key));

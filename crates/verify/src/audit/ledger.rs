@@ -1,6 +1,6 @@
 use std::io::{BufRead, BufReader, Read, Write};
 
-use papo_core::chat::FileId;
+use papo_protocol::FileId;
 
 use crate::audit::event::{Entry, Event};
 

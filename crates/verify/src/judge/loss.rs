@@ -6,7 +6,7 @@
 use std::collections::{BTreeSet, HashMap};
 use std::time::Duration;
 
-use papo_core::chat::FileId;
+use papo_protocol::FileId;
 
 use super::answers::Answers;
 use super::trial::Trial;

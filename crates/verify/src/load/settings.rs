@@ -1,7 +1,7 @@
 use std::path::PathBuf;
 use std::time::Duration;
 
-use papo_wire::Secret;
+use papo_protocol::wire::Secret;
 
 /// The number of clients, and how much they say.
 #[derive(Clone, Debug, PartialEq)]

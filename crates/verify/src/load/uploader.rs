@@ -12,11 +12,11 @@ use std::time::{Duration, Instant};
 use papo_client::operation::{CancelUpload, CreateChannel, DeleteMessage, Login, SendToChannel};
 use papo_client::transfer::{self, TransferError};
 use papo_client::{Answer, Failure, Operation, Reason, Refusal, RequestId};
-use papo_core::chat::{CHUNK_BYTES, FileId};
+use papo_protocol::wire::names;
+use papo_protocol::wire::reply::Reply;
+use papo_protocol::wire::request::{Body, Request};
+use papo_protocol::{CHUNK_BYTES, FileId};
 use papo_transport::{HostPort, OpenError, ZmqContext};
-use papo_wire::names;
-use papo_wire::reply::Reply;
-use papo_wire::request::{Body, Request};
 
 use super::plain::{ANSWER, BREATH};
 use super::shared::Shared;

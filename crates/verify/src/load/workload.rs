@@ -12,7 +12,7 @@ use papo_client::operation::{CreateChannel, Join, Login, SendMessage, SendToChan
 use papo_client::{
     Answer, Answered, Ask, ConversationName, Event, PageRange, Reason, RequestId, RequestOutcome, Saved,
 };
-use papo_wire::Secret;
+use papo_protocol::wire::Secret;
 
 use super::client::{Client, Open, Stage, Step};
 use super::shared::Shared;

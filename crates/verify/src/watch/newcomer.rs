@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use papo_wire::reply::{Role, Status};
+use papo_protocol::wire::reply::{Role, Status};
 
 use super::WatchReport;
 
@@ -78,14 +78,14 @@ impl Newcomers {
 }
 
 impl Newcomer {
-    fn is(&self, name: &str, member: &papo_wire::reply::MemberStatus) -> bool {
+    fn is(&self, name: &str, member: &papo_protocol::wire::reply::MemberStatus) -> bool {
         member.name == name && member.disk == self.disk
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use papo_wire::reply::MemberStatus;
+    use papo_protocol::wire::reply::MemberStatus;
 
     use super::*;
 

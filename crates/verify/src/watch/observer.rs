@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use papo_wire::reply::{Role, Status};
+use papo_protocol::wire::reply::{Role, Status};
 
 use super::WatchReport;
 use super::newcomer::Newcomers;

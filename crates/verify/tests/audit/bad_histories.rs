@@ -1,11 +1,12 @@
 //! Shows that each checker can fail. Every test corrupts a run that keeps all promises in one way. The audit must name the broken
 //! promise, and say in a sentence what it happened to.
 
-use crate::honest::{Run, create, from_to, geral, login, private, publish};
-use papo_core::chat::Operation;
-use papo_core::chat::operation::SendToChannel;
+use papo_protocol::Operation;
+use papo_protocol::operation::SendToChannel;
 use papo_verify::Verdict;
 use papo_verify::audit::{Act, Event, Fate, HistoryDump, Promise, Record, Report, StateDigest, Topic};
+
+use crate::honest::{Run, create, from_to, geral, login, private, publish};
 
 /// Returns a run with the messages `r6` to `r9`, some of them private, all acknowledged and shown.
 fn talk() -> Run {
@@ -453,7 +454,7 @@ fn two_hooks_of_a_team_may_share_a_name() {
 fn two_erased_names_are_not_one_name() {
     let mut run = talk();
     for id in ["first", "second"] {
-        run.order(id, &login(papo_core::log::Name::DELETED_USER));
+        run.order(id, &login(papo_protocol::log::Name::DELETED_USER));
     }
     let report = run.audit().to_string();
     assert!(!report.contains("one name twice"), "{report}");

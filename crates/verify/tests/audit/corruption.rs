@@ -1,6 +1,6 @@
 //! All kinds of errors in the evidence of a run, and what the audit must report for each.
 
-use papo_core::chat::operation::Field;
+use papo_protocol::operation::Field;
 use papo_verify::audit::{Act, Event, Fate, Promise, Record, StateDigest};
 use proptest::sample::Index;
 

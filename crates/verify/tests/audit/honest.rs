@@ -1,7 +1,7 @@
 //! A chat that keeps every promise, and is simple enough to be obviously correct: its log is one list. Tests let people talk in
 //! it, and then corrupt the observer's ledger or a servidor's history.
 
-use papo_core::chat::operation::{CreateChannel, Login, SendMessage, SendToChannel};
+use papo_protocol::operation::{CreateChannel, Login, SendMessage, SendToChannel};
 use papo_verify::audit::{
     Act, Entry, Event, Evidence, HistoryDump, Ledger, Record, Report, StateDigest, Topic, audit,
 };

@@ -11,9 +11,9 @@ use std::time::{Duration, Instant};
 use papo_client::Operation;
 use papo_client::operation::SendToChannel;
 use papo_kit::cluster::{Cluster, Gateway, local};
+use papo_protocol::wire::names;
+use papo_protocol::wire::request::Request;
 use papo_service::Failure;
-use papo_wire::names;
-use papo_wire::request::Request;
 use serde::Serialize;
 use serde_json::{Value, json};
 

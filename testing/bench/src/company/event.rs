@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use papo_core::log::Index;
+use papo_protocol::log::Index;
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 

@@ -3,7 +3,7 @@
 use std::collections::{HashMap, HashSet};
 use std::time::Duration;
 
-use papo_core::log::Index;
+use papo_protocol::log::Index;
 use tokio::time::Instant;
 
 use super::staff::Conversation;

@@ -26,8 +26,8 @@ use std::path::Path;
 use std::rc::Rc;
 use std::time::{Duration, Instant};
 
-use papo_core::log::Index;
 use papo_kit::cluster::{Cluster, Gateway, Process};
+use papo_protocol::log::Index;
 use papo_service::Failure;
 use serde_json::json;
 use tokio::task::{LocalSet, spawn_local};

@@ -1,11 +1,11 @@
-//! Sends over its WebSocket what the real page sends, at the same moments. Keep it in step with `crates/gateway/page/logic`.
+//! Sends over its WebSocket what the real page sends, at the same moments. Keep it in step with `crates/web-app/page/logic`.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::rc::Rc;
 use std::time::Duration;
 
 use fastrand::Rng;
-use papo_core::log::{Index, Name};
+use papo_protocol::log::{Index, Name};
 use serde_json::{Value, json};
 use tokio::time::Instant;
 

@@ -1,11 +1,11 @@
 //! Makes up the log in which a company has talked so far.
 
 use fastrand::Rng;
-use papo_core::chat::operation::{
+use papo_protocol::log::Text;
+use papo_protocol::operation::{
     CreateChannel, InviteToChannel, Join, MarkAllRead, SendMessage, SendToChannel, SetDirectoryEntry,
     SetEmail, SetGuest, SetProfile, SingleSignOn,
 };
-use papo_core::log::Text;
 use papo_service::wall_time;
 
 use super::directory::{address, external_id};

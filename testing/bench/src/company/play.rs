@@ -4,7 +4,7 @@ use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 
 use hdrhistogram::Histogram;
-use papo_core::log::Index;
+use papo_protocol::log::Index;
 use tokio::time::Instant;
 
 use super::figures::Work;

@@ -1,4 +1,4 @@
-//! What differs between the pages of two releases. Keep it in step with `crates/gateway/page/logic`.
+//! What differs between the pages of two releases. Keep it in step with `crates/web-app/page/logic`.
 
 use std::path::Path;
 

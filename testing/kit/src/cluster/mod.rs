@@ -20,14 +20,13 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
+use papo_protocol::wire::reply::{Answer, Reply, Role, Status};
+use papo_protocol::wire::request::{Body, Request};
 use papo_transport::HostPort;
-use papo_wire::reply::{Answer, Reply, Role, Status};
-use papo_wire::request::{Body, Request};
 use tempfile::TempDir;
 
-use crate::Asker;
 use crate::audit::{Evidence, Ledger, Report, audit};
-use crate::{PlainClient, Reach, ReadBack, Verdict, check_health, until};
+use crate::{Asker, PlainClient, Reach, ReadBack, Verdict, check_health, until};
 use layout::Ports;
 
 pub use api::{ApiAnswer, EventStream, ServerEvent};

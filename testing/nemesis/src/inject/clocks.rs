@@ -5,8 +5,8 @@
 
 use std::time::Duration;
 
-use papo_core::clock::{WallTime, timestamp};
 use papo_kit::PlainClient;
+use papo_protocol::clock::{WallTime, timestamp};
 use serde_json::json;
 
 use super::witness::{Witness, eventually};

@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use fastrand::Rng;
 use papo_client::Refusal;
 use papo_client::transfer::TransferError;
-use papo_core::chat::{CHUNK_BYTES, FileId};
+use papo_protocol::{CHUNK_BYTES, FileId};
 use serde_json::json;
 
 use super::witness::{Witness, eventually};

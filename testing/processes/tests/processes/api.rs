@@ -255,7 +255,7 @@ fn too_many_unsent_uploads_ask_for_no_retry() {
     let gateway = Gateway::start(&cluster, "gateway", &[]);
     let ana = gateway.session("ana");
     let begin = || gateway.call(&ana, "upload", &json!({ "name": "f", "size": 1 }));
-    for _ in 0..papo_core::chat::MAX_UNSENT {
+    for _ in 0..papo_protocol::MAX_UNSENT {
         begin().ok();
     }
     for answer in [begin(), gateway.upload(&ana, "f", b"x")] {

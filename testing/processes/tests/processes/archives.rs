@@ -6,7 +6,7 @@ use std::process::Command;
 use papo_kit::cluster::{Cluster, PATIENCE, Process, ProcessExit, Shape, beside, free_port, local};
 use papo_kit::s3::S3;
 use papo_kit::{metric, until};
-use papo_wire::reply::ArchiveStatus;
+use papo_protocol::wire::reply::ArchiveStatus;
 use serde_json::{Value, json};
 
 use crate::bucket::{Person, configure};

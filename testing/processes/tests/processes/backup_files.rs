@@ -5,14 +5,14 @@ use std::path::Path;
 use std::process::{Command, Output};
 use std::time::Duration;
 
-use papo_core::chat::operation::{StartUpload, UploadChunk};
-use papo_core::chat::query::{Download, QueryReply};
-use papo_core::chat::{CHUNK_BYTES, FileId};
 use papo_kit::cluster::{Cluster, PATIENCE, Shape, beside, local, mortal};
 use papo_kit::s3::S3;
 use papo_kit::{Asker, PlainClient, until};
-use papo_wire::reply::{Answer, Reply};
-use papo_wire::request::{Body, Request};
+use papo_protocol::operation::{StartUpload, UploadChunk};
+use papo_protocol::query::{Download, QueryReply};
+use papo_protocol::wire::reply::{Answer, Reply};
+use papo_protocol::wire::request::{Body, Request};
+use papo_protocol::{CHUNK_BYTES, FileId};
 use serde_json::{Value, json};
 
 /// A small chat. Its servidor has these variables.

@@ -6,13 +6,13 @@ use std::os::unix::fs::FileExt;
 use std::path::Path;
 use std::time::Duration;
 
-use papo_core::log::Position;
-use papo_core::replica::Hello;
-use papo_core::voters::{DiskId, ServerId};
+use papo_chat::replica::Hello;
 use papo_kit::cluster::{Cluster, Process, ProcessExit, Shape, free_port, local};
 use papo_kit::{PlainClient, until};
+use papo_protocol::log::Position;
+use papo_protocol::voters::{DiskId, ServerId};
+use papo_protocol::wire::reply::Role;
 use papo_transport::{Kind, Net, SocketOptions, ZmqNet};
-use papo_wire::reply::Role;
 use serde_json::json;
 
 const LIMIT: Duration = Duration::from_secs(30);

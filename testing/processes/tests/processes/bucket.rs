@@ -3,10 +3,10 @@
 use std::io::{ErrorKind, Read, Write};
 use std::net::{TcpListener, TcpStream};
 
-use papo_core::chat::CHUNK_BYTES;
 use papo_kit::cluster::{Cluster, Gateway, PATIENCE, Shape, local};
 use papo_kit::s3::S3;
 use papo_kit::until;
+use papo_protocol::CHUNK_BYTES;
 use serde_json::{Value, json};
 
 use crate::deleting::telling;

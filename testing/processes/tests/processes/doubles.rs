@@ -1,8 +1,8 @@
 //! An operator decides about refused logins and doubled accounts. `identity` tests the rules, with a provider.
 
-use papo_core::chat::operation::SingleSignOn;
 use papo_kit::PlainClient;
 use papo_kit::cluster::Cluster;
+use papo_protocol::operation::SingleSignOn;
 use papo_service::keys;
 use papo_transport::ZmqContext;
 use serde_json::json;

@@ -7,13 +7,13 @@ use std::time::Duration;
 use papo_client::operation::{SendToChannel, StartUpload};
 use papo_client::transfer::{self, Chunks, TransferError};
 use papo_client::{Answer, Refusal};
-use papo_core::chat::{CHUNK_BYTES, FileId};
 use papo_kit::audit::{Entry, Event, FileContent, Ledger};
 use papo_kit::cluster::{Cluster, PATIENCE, ProcessExit, local};
 use papo_kit::{Asker, User, Verdict, Volume, metric, read_back, until};
 use papo_processes::Load;
-use papo_wire::reply::Reply;
-use papo_wire::request::{Body, Request};
+use papo_protocol::wire::reply::Reply;
+use papo_protocol::wire::request::{Body, Request};
+use papo_protocol::{CHUNK_BYTES, FileId};
 use serde_json::{Value, json};
 
 use crate::deleting::telling;

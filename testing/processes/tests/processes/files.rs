@@ -4,9 +4,9 @@ use std::io::{Read, Write};
 use std::net::TcpStream;
 use std::thread;
 
-use papo_core::chat::CHUNK_BYTES;
 use papo_kit::cluster::{ApiAnswer, Cluster, Gateway, PATIENCE, Shape, local};
 use papo_kit::{PlainClient, until};
+use papo_protocol::CHUNK_BYTES;
 use serde_json::{Value, json};
 
 use crate::api::small_cluster;

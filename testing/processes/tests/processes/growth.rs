@@ -6,7 +6,7 @@ use std::time::Duration;
 use papo_kit::cluster::{Cluster, ProcessExit, Shape, beside};
 use papo_kit::{PlainClient, get, until};
 use papo_processes::Load;
-use papo_wire::reply::Role;
+use papo_protocol::wire::reply::Role;
 use serde_json::Value;
 
 const PATIENCE: Duration = Duration::from_secs(60);

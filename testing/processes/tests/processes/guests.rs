@@ -3,9 +3,9 @@
 
 use std::time::{Duration, SystemTime};
 
-use papo_core::clock::{WallTime, timestamp};
 use papo_kit::cluster::{Cluster, Gateway, PATIENCE};
 use papo_kit::until;
+use papo_protocol::clock::{WallTime, timestamp};
 use serde_json::json;
 
 use crate::api::small_cluster;

@@ -3,15 +3,15 @@
 use std::fs;
 use std::process::Stdio;
 
-use papo_core::chat::Operation;
-use papo_core::chat::operation::{CreateChannel, Login, SendToChannel};
-use papo_core::clock::{Lamport, WallTime};
 use papo_kit::cluster::{Cluster, PATIENCE, Shape, beside, local, mortal};
 use papo_kit::{Asker, until};
 use papo_processes::ask;
+use papo_protocol::Operation;
+use papo_protocol::clock::{Lamport, WallTime};
+use papo_protocol::operation::{CreateChannel, Login, SendToChannel};
+use papo_protocol::wire::request::{Body, Request};
+use papo_protocol::wire::{names, series};
 use papo_transport::ZmqContext;
-use papo_wire::request::{Body, Request};
-use papo_wire::{names, series};
 use serde_json::json;
 
 /// The texts of all messages, in the order of the log.

@@ -1,12 +1,12 @@
 use std::time::Duration;
 
-use papo_core::chat::operation::{CreateChannel, Login, SendToChannel};
 use papo_kit::audit::{Act, Event, Recorder};
 use papo_kit::cluster::Cluster;
 use papo_kit::{Asker, attempt, until};
 use papo_processes::Load;
+use papo_protocol::operation::{CreateChannel, Login, SendToChannel};
+use papo_protocol::wire::reply::Role;
 use papo_transport::ZmqContext;
-use papo_wire::reply::Role;
 
 /// A broker must answer within 5 s. A client that waits longer than this was left without an answer.
 const DEADLINE: Duration = Duration::from_secs(30);

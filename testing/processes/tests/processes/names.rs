@@ -2,10 +2,10 @@ use std::sync::Barrier;
 use std::thread;
 use std::time::Duration;
 
-use papo_core::chat::operation::{CreateChannel, Login};
 use papo_kit::audit::{Act, Event, Ledger, Recorder};
 use papo_kit::cluster::Cluster;
 use papo_kit::{Asker, attempt};
+use papo_protocol::operation::{CreateChannel, Login};
 use papo_transport::{HostPort, ZmqContext};
 
 const LIMIT: Duration = Duration::from_secs(30);

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::io::Read;
 use std::process::Command;
 
-use papo_core::chat::CHUNK_BYTES;
 use papo_kit::cluster::Gateway;
+use papo_protocol::CHUNK_BYTES;
 use serde_json::{Value, json};
 
 use crate::api::small_cluster;

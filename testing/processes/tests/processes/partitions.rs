@@ -5,7 +5,7 @@ use std::time::Duration;
 use papo_kit::cluster::Cluster;
 use papo_kit::until;
 use papo_processes::Load;
-use papo_wire::reply::Role;
+use papo_protocol::wire::reply::Role;
 use serde_json::json;
 
 const LIMIT: Duration = Duration::from_secs(60);

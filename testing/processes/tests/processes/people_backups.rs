@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use papo_kit::cluster::PATIENCE;
 use papo_kit::until;
-use papo_wire::timestamp;
+use papo_protocol::wire::timestamp;
 use serde_json::{Value, json};
 
 use crate::archives::Archive;

@@ -12,7 +12,7 @@ use std::time::{Duration, Instant};
 
 use papo_kit::cluster::{Cluster, Process, free_port};
 use papo_kit::{HttpResponse, Listener, PlainClient, get, send_garbage, until};
-use papo_wire::reply::Role;
+use papo_protocol::wire::reply::Role;
 use rustix::fs::{CWD, FileType, Mode, OFlags, mknodat};
 use serde_json::json;
 

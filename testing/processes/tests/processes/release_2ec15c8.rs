@@ -1,8 +1,8 @@
 //! Today's programs open what release 2ec15c8 stored. `testing/releases/2ec15c8/README.md` describes it.
 
-use papo_core::chat::CLUSTER_VERSION;
 use papo_kit::cluster::PATIENCE;
 use papo_kit::until;
+use papo_protocol::CLUSTER_VERSION;
 use serde_json::{Value, json};
 
 use crate::releases::{Release, assert_oldest_served_version, finish_upgrade, papo};

@@ -5,9 +5,9 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use papo_core::chat::{CLUSTER_VERSION, OLDEST_SERVED_VERSION};
 use papo_kit::cluster::{Cluster, Gateway, PATIENCE, Process, Shape, beside, local};
 use papo_kit::{PlainClient, PlainReply, Terminal, until};
+use papo_protocol::{CLUSTER_VERSION, OLDEST_SERVED_VERSION};
 use papo_service::keys;
 use papo_transport::ZmqContext;
 use serde_json::{Value, json};

@@ -3,10 +3,10 @@
 use std::process::Output;
 use std::time::Duration;
 
-use papo_core::clock::{WallTime, timestamp};
 use papo_kit::cluster::{Cluster, Gateway, PATIENCE, beside, local, mortal};
 use papo_kit::until;
 use papo_processes::ask;
+use papo_protocol::clock::{WallTime, timestamp};
 use serde_json::{Value, json};
 
 use crate::deleting::telling;

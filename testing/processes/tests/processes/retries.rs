@@ -1,9 +1,9 @@
 use std::thread;
 use std::time::Duration;
 
-use papo_core::chat::Operation;
 use papo_kit::cluster::Cluster;
 use papo_kit::{PlainClient, PlainReply, until};
+use papo_protocol::Operation;
 use serde_json::{Value, json};
 
 const LIMIT: Duration = Duration::from_secs(30);

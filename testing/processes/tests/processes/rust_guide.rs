@@ -1,8 +1,7 @@
 //! The guide to the Rust library shows the code of a bot that works.
 
-use std::fs;
 use std::path::Path;
-use std::thread;
+use std::{fs, thread};
 
 use papo_client::Saved;
 use papo_kit::cluster::{PATIENCE, local};

@@ -5,15 +5,15 @@ use std::io::Write;
 use std::sync::LazyLock;
 use std::time::Duration;
 
-use papo_core::chat::RegistrationRule;
-use papo_core::chat::query::Query;
-use papo_core::clock::WallTime;
-use papo_core::log::{Index, Name};
 use papo_import::{Chat, Scope, Stored};
+use papo_protocol::RegistrationRule;
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::{Index, Name};
+use papo_protocol::query::Query;
+use papo_protocol::wire::reply::Reply;
+use papo_protocol::wire::request::Request;
+use papo_protocol::wire::{names, series};
 use papo_service::{Failure, MessageReserve};
-use papo_wire::reply::Reply;
-use papo_wire::request::Request;
-use papo_wire::{names, series};
 use serde_json::{Value, json};
 
 use crate::fault::fail;

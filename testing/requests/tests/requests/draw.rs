@@ -3,9 +3,9 @@
 use std::collections::HashMap;
 
 use fastrand::Rng;
-use papo_core::chat::Operation;
-use papo_core::chat::operation::Requester;
-use papo_core::chat::query::Query;
+use papo_protocol::Operation;
+use papo_protocol::operation::Requester;
+use papo_protocol::query::Query;
 use serde_json::{Value, json};
 
 use crate::pool::{POOL, Rule, SERVICES};

@@ -1,6 +1,6 @@
 //! The run of one seed.
 
-use papo_wire::Service;
+use papo_protocol::wire::Service;
 
 use crate::draw::Drawer;
 use crate::pool::{POOL, SERVICES};

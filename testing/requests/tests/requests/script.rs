@@ -5,10 +5,11 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use papo_core::chat::operation::SingleSignOn;
-use papo_core::chat::{Mail, MailContent, RegistrationRule};
+use papo_chat::{Mail, MailContent};
 use papo_fuzz::samples::TIME;
-use papo_wire::timestamp;
+use papo_protocol::RegistrationRule;
+use papo_protocol::operation::SingleSignOn;
+use papo_protocol::wire::timestamp;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 

@@ -5,17 +5,18 @@ use std::sync::mpsc::{Receiver, channel};
 use std::time::Duration;
 
 use fastrand::Rng;
-use papo_core::chat::query::QueryReply;
-use papo_core::chat::{CLUSTER_VERSION, ChatState, Mail, Refusal, RegistrationRule};
-use papo_core::clock::{Instant, Now, WallTime};
-use papo_core::log::{DiskWrite, Index, Salt, Vote};
-use papo_core::replica::{HardState, Input, Output, Recovery, Replica, Settings, WriteId};
-use papo_core::voters::DiskId;
+use papo_chat::replica::{HardState, Input, Output, Recovery, Replica, Settings, WriteId};
+use papo_chat::{ChatState, Mail};
+use papo_protocol::clock::{Instant, Now, WallTime};
+use papo_protocol::log::{DiskWrite, Index, Salt, Vote};
+use papo_protocol::query::QueryReply;
+use papo_protocol::voters::DiskId;
+use papo_protocol::wire::envelope::{Dispatch, ToBroker, Trust};
+use papo_protocol::wire::reply::{Answer, Reason, Reply};
+use papo_protocol::{CLUSTER_VERSION, Refusal, RegistrationRule};
 use papo_servidor::metrics::Metrics;
 use papo_servidor::requests::{About, ClientRequests, Cost, Job, JobDone, Outgoing};
 use papo_store::{Store, StoreEvent, StoreThreads};
-use papo_wire::envelope::{Dispatch, ToBroker, Trust};
-use papo_wire::reply::{Answer, Reason, Reply};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
@@ -182,7 +183,7 @@ impl Servidor {
             Err(failure) => json!({"error": failure.reason.as_str(), "description": failure.to_string()}),
             // The wire has bytes here, which JSON lacks.
             Ok(Answer::Read(QueryReply::Download(part))) => json!(part),
-            Ok(_) => papo_wire::json::reply(&reply),
+            Ok(_) => papo_protocol::wire::json::reply(&reply),
         }
     }
 

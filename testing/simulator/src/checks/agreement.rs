@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use papo_core::log::{Epoch, Index, Position, Vote};
-use papo_core::replica::Message;
-use papo_core::voters::ServerId;
+use papo_chat::replica::Message;
+use papo_protocol::log::{Epoch, Index, Position, Vote};
+use papo_protocol::voters::ServerId;
 
 use super::{Check, broken};
 
@@ -84,10 +84,11 @@ fn is_stored(by: &str, does: &str, index: Index, stored: Index) -> Check {
 
 #[cfg(test)]
 mod tests {
+    use papo_chat::replica::Ack;
+    use papo_protocol::voters::DiskId;
+
     use super::super::testing::sentence;
     use super::*;
-    use papo_core::replica::Ack;
-    use papo_core::voters::DiskId;
 
     fn says(epoch: Epoch, index: Index) -> Check {
         let vote = Vote { epoch: 5, candidate: "s2".to_owned() };

@@ -4,9 +4,10 @@
 
 use std::collections::BTreeMap;
 
-use papo_core::chat::operation::{ConversationRef, SetAvatar};
-use papo_core::chat::{CHUNK_BYTES, ChunkId, FileId, Operation};
-use papo_core::log::{Entry, Index, NameRef, Payload};
+use papo_chat::ChunkId;
+use papo_protocol::log::{Entry, Index, NameRef, Payload};
+use papo_protocol::operation::{ConversationRef, SetAvatar};
+use papo_protocol::{CHUNK_BYTES, FileId, Operation};
 
 use super::p17_mended::BadCopies;
 use super::{Check, broken};
@@ -251,7 +252,7 @@ impl File {
 
 #[cfg(test)]
 mod tests {
-    use papo_core::chat::operation::{DeleteMessage, SendMessage, StartUpload, UploadChunk};
+    use papo_protocol::operation::{DeleteMessage, SendMessage, StartUpload, UploadChunk};
 
     use super::super::testing::{entry, sentence};
     use super::*;

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use papo_core::chat::{Mail, MailContent, MailFailure, Operation};
-use papo_core::log::{Entry, Text};
+use papo_chat::{Mail, MailContent, MailFailure};
+use papo_protocol::Operation;
+use papo_protocol::log::{Entry, Text};
 
 /// After these, the author of a waiting mail may have lost the right to it.
 const WITHDRAWALS: [&str; 10] = [

@@ -67,10 +67,10 @@ pub(crate) fn broken(promise: &'static str, sentence: impl Into<String>) -> Chec
 mod testing {
     use std::sync::Arc;
 
-    use papo_core::chat::operation::SendToChannel;
-    use papo_core::chat::{ConversationName, ConversationTopic, Delivery, Operation, Record, RequestKey};
-    use papo_core::clock::{Lamport, WallTime};
-    use papo_core::log::{Entry, Index, NameRef, Payload, RequestId};
+    use papo_protocol::clock::{Lamport, WallTime};
+    use papo_protocol::log::{Entry, Index, NameRef, Payload, RequestId};
+    use papo_protocol::operation::SendToChannel;
+    use papo_protocol::{ConversationName, ConversationTopic, Delivery, Operation, Record, RequestKey};
 
     use super::Check;
 

@@ -1,6 +1,6 @@
 //! P10: a refused request never takes effect, and queues are bounded.
 
-use papo_core::chat::RequestKey;
+use papo_protocol::RequestKey;
 
 use super::{Check, broken};
 

@@ -1,7 +1,7 @@
 //! P11: voters change one at a time, and consecutive majorities share a servidor.
 
-use papo_core::log::{Entry, Index, Payload};
-use papo_core::voters::Voter;
+use papo_protocol::log::{Entry, Index, Payload};
+use papo_protocol::voters::Voter;
 
 use super::{Check, broken};
 
@@ -71,9 +71,10 @@ pub fn is_change(entry: &Entry) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use papo_protocol::voters::{DiskId, ServerId};
+
     use super::super::testing::{entry, sentence};
     use super::*;
-    use papo_core::voters::{DiskId, ServerId};
 
     fn voter(name: &str) -> Voter {
         Voter { id: ServerId { name: name.to_owned(), disk: DiskId(1) }, rank: 1 }

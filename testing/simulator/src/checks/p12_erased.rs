@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use papo_core::chat::operation::{ConversationRef, DeleteChannel, DeleteMessage, EditMessage};
-use papo_core::chat::{Operation, Outcome};
-use papo_core::log::{Entry, ErasableData, Index, NameRef, Payload};
+use papo_protocol::log::{Entry, ErasableData, Index, NameRef, Payload};
+use papo_protocol::operation::{ConversationRef, DeleteChannel, DeleteMessage, EditMessage};
+use papo_protocol::{Operation, Outcome};
 
 use super::{Check, broken};
 
@@ -82,7 +82,7 @@ impl Erased {
 
 #[cfg(test)]
 mod tests {
-    use papo_core::chat::Refusal;
+    use papo_protocol::Refusal;
 
     use super::super::testing::{entry, sentence};
     use super::*;

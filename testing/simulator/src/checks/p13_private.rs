@@ -1,8 +1,9 @@
 //! P13: private messages are published only on topics that nobody can guess.
 
-use papo_core::chat::{ChatState, ConversationName, ConversationTopic, Delivery};
-use papo_core::log::NameKind;
-use papo_wire::names;
+use papo_chat::ChatState;
+use papo_protocol::log::NameKind;
+use papo_protocol::wire::names;
+use papo_protocol::{ConversationName, ConversationTopic, Delivery};
 
 use super::{Check, broken};
 
@@ -41,9 +42,9 @@ fn is_private(chat: &ChatState, topic: &ConversationTopic) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use papo_core::chat::NameResolver;
-    use papo_core::chat::operation::CreateChannel;
-    use papo_core::log::{Entry, Payload, Salt};
+    use papo_chat::NameResolver;
+    use papo_protocol::log::{Entry, Payload, Salt};
+    use papo_protocol::operation::CreateChannel;
 
     use super::super::testing::{entry, said, sentence};
     use super::*;

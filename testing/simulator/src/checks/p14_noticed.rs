@@ -4,11 +4,12 @@
 
 use std::collections::BTreeMap;
 
-use papo_core::chat::query::{MarkRead, QueryReply};
-use papo_core::chat::{ChatState, Timeline};
-use papo_core::log::{Index, NameKind};
+use papo_chat::ChatState;
 use papo_fuzz::{Marks, Unseen};
-use papo_wire::names;
+use papo_protocol::Timeline;
+use papo_protocol::log::{Index, NameKind};
+use papo_protocol::query::{MarkRead, QueryReply};
+use papo_protocol::wire::names;
 
 use super::{Check, broken};
 

@@ -2,8 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use papo_core::chat::{ChunkId, FileId};
-use papo_core::voters::ServerName;
+use papo_chat::ChunkId;
+use papo_protocol::FileId;
+use papo_protocol::voters::ServerName;
 
 use super::{Check, broken};
 

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use papo_core::chat::{Outcome, RequestKey};
-use papo_core::log::{Entry, Index};
+use papo_protocol::log::{Entry, Index};
+use papo_protocol::{Outcome, RequestKey};
 
 use super::{Check, broken};
 

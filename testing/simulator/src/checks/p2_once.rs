@@ -2,8 +2,8 @@
 
 use std::collections::HashMap;
 
-use papo_core::chat::{Outcome, RequestKey};
-use papo_core::log::Index;
+use papo_protocol::log::Index;
+use papo_protocol::{Outcome, RequestKey};
 
 use super::{Check, broken};
 
@@ -78,9 +78,10 @@ pub fn mistaken(key: RequestKey) -> Check {
 
 #[cfg(test)]
 mod tests {
+    use papo_protocol::Refusal;
+
     use super::super::testing::{key, sentence};
     use super::*;
-    use papo_core::chat::Refusal;
 
     #[test]
     fn a_second_effect_is_found() {

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use papo_core::chat::HistoryDigest;
-use papo_core::log::{Entry, Index};
+use papo_protocol::HistoryDigest;
+use papo_protocol::log::{Entry, Index};
 
 use super::{Check, broken};
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use papo_core::log::{Entry, Index};
+use papo_protocol::log::{Entry, Index};
 
 use super::{Check, broken};
 

@@ -1,6 +1,6 @@
 //! P5: a client reads its own writes, and never reads an older state than before.
 
-use papo_core::log::Index;
+use papo_protocol::log::Index;
 
 use super::{Check, broken};
 

@@ -2,10 +2,10 @@
 
 use std::collections::{HashMap, HashSet};
 
-use papo_core::chat::operation::Field;
-use papo_core::chat::{Operation, Outcome, Record};
-use papo_core::log::{Index, Name, NameKind};
-use papo_wire::names;
+use papo_protocol::log::{Index, Name, NameKind};
+use papo_protocol::operation::Field;
+use papo_protocol::wire::names;
+use papo_protocol::{Operation, Outcome, Record};
 
 use super::{Check, broken};
 
@@ -103,10 +103,11 @@ pub fn free_for(name: &str, failure: &impl std::fmt::Debug) -> Check {
 
 #[cfg(test)]
 mod tests {
+    use papo_protocol::Refusal;
+    use papo_protocol::operation::{CreateChannel, Login};
+
     use super::super::testing::{record, sentence};
     use super::*;
-    use papo_core::chat::Refusal;
-    use papo_core::chat::operation::{CreateChannel, Login};
 
     #[test]
     fn a_free_name_that_is_refused_is_found() {

@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, HashMap};
 
-use papo_core::chat::operation::Field;
-use papo_core::chat::{ConversationName, ConversationTopic, Delivery, Operation};
-use papo_core::log::{Index, Name, NameKind, NameRef};
+use papo_protocol::log::{Index, Name, NameKind, NameRef};
+use papo_protocol::operation::Field;
+use papo_protocol::{ConversationName, ConversationTopic, Delivery, Operation};
 
 use super::{Check, broken};
 

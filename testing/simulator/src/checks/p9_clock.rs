@@ -3,8 +3,8 @@
 
 use std::time::Duration;
 
-use papo_core::clock::WallTime;
-use papo_core::log::Entry;
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::Entry;
 
 use super::{Check, broken};
 use crate::cluster::time::{MS, START, Time};

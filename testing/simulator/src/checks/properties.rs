@@ -1,7 +1,7 @@
 //! Tests of the checkers with random histories: a good history passes, and a history with one error does not.
 
-use papo_core::chat::{Outcome, RequestKey};
-use papo_core::log::{ErasableData, Index};
+use papo_protocol::log::{ErasableData, Index};
+use papo_protocol::{Outcome, RequestKey};
 
 use super::Check;
 use super::p2_once::Once;

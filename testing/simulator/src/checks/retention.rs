@@ -4,10 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
-use papo_core::chat::Operation;
-use papo_core::chat::operation::ConversationRef;
-use papo_core::clock::WallTime;
-use papo_core::log::{Entry, Index, NameRef, Payload};
+use papo_protocol::Operation;
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::{Entry, Index, NameRef, Payload};
+use papo_protocol::operation::ConversationRef;
 
 use super::p3_convergence::at;
 use super::p9_clock::TrueTime;
@@ -84,8 +84,8 @@ fn channel_of(entry: &Entry) -> Option<Index> {
 
 #[cfg(test)]
 mod tests {
-    use papo_core::chat::Expiry;
-    use papo_core::chat::operation::SetRetention;
+    use papo_protocol::Expiry;
+    use papo_protocol::operation::SetRetention;
 
     use super::super::testing::{entry, sentence};
     use super::*;

@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, HashMap};
 
-use papo_core::chat::Operation;
-use papo_core::chat::operation::Logout;
-use papo_core::clock::{WallTime, timestamp};
-use papo_core::log::{Entry, Index, NameRef, Text};
+use papo_protocol::Operation;
+use papo_protocol::clock::{WallTime, timestamp};
+use papo_protocol::log::{Entry, Index, NameRef, Text};
+use papo_protocol::operation::Logout;
 
 use super::{Check, broken};
 
@@ -104,7 +104,7 @@ impl Scheduled {
 
 #[cfg(test)]
 mod tests {
-    use papo_core::chat::operation::{ScheduleMessage, SendToChannel, Unschedule};
+    use papo_protocol::operation::{ScheduleMessage, SendToChannel, Unschedule};
 
     use super::super::testing::{entry, sentence};
     use super::*;

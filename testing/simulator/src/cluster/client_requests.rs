@@ -2,10 +2,10 @@
 
 use std::ops::Range;
 
-use papo_core::chat::operation::Login;
-use papo_core::chat::{Operation, Outcome};
-use papo_core::log::{Index, NameKind, Payload, Salt};
-use papo_core::replica::{Answer, ClientRequest, Input, RequestToken, WriteRequest};
+use papo_chat::replica::{Answer, ClientRequest, Input, RequestToken};
+use papo_protocol::log::{Index, NameKind, Payload, Salt, WriteRequest};
+use papo_protocol::operation::Login;
+use papo_protocol::{Operation, Outcome};
 
 use super::clients::{Client, PendingRequest, Probe, write_request};
 use super::node::Incoming;

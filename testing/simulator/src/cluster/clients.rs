@@ -4,12 +4,13 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::ops::Range;
 
-use papo_core::chat::Operation;
-use papo_core::chat::operation::{Field, Login};
-use papo_core::clock::Lamport;
-use papo_core::log::{Index, Payload, RequestId, Salt};
-use papo_core::replica::{Answer, ClientRequest, RequestToken, WriteRequest};
-use papo_wire::names;
+use papo_chat::operation::WithRule;
+use papo_chat::replica::{Answer, ClientRequest, RequestToken};
+use papo_protocol::Operation;
+use papo_protocol::clock::Lamport;
+use papo_protocol::log::{Index, Payload, RequestId, Salt, WriteRequest};
+use papo_protocol::operation::{Field, Login};
+use papo_protocol::wire::names;
 
 use super::client_requests::salt;
 use super::operations::Author;

@@ -3,11 +3,11 @@
 use std::collections::{BTreeSet, VecDeque};
 use std::sync::Arc;
 
-use papo_core::chat::ChunkId;
-use papo_core::log::{DiskWrite, Entry, ErasableData, Index, Vote};
-use papo_core::mending::{Bookmark, Finding, Task};
-use papo_core::replica::{HardState, Snapshot, WriteId};
-use papo_core::voters::DiskId;
+use papo_chat::ChunkId;
+use papo_chat::mending::{Bookmark, Finding, Task};
+use papo_chat::replica::{HardState, Snapshot, WriteId};
+use papo_protocol::log::{DiskWrite, Entry, ErasableData, Index, Vote};
+use papo_protocol::voters::DiskId;
 
 use super::time::Time;
 use crate::checks::files::content;

@@ -1,7 +1,7 @@
 //! Faults, and how each one ends.
 
-use papo_core::replica::{Input, Message, Replica};
-use papo_core::voters::{DiskId, ServerId};
+use papo_chat::replica::{Input, Message, Replica};
+use papo_protocol::voters::{DiskId, ServerId};
 
 use super::disk::{Content, Health};
 use super::network::Link;

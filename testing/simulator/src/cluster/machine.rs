@@ -1,8 +1,8 @@
 //! Faults of the one machine on which all servidores run: its clock, and whatever harms its files.
 
-use papo_core::chat::operation::AcceptClock;
-use papo_core::chat::{ChunkId, Operation, SESSION_LIFETIME};
-use papo_core::replica::Availability;
+use papo_chat::ChunkId;
+use papo_protocol::operation::AcceptClock;
+use papo_protocol::{Availability, Operation, SESSION_LIFETIME};
 
 use super::Cluster;
 use super::disk::Harm;

@@ -25,14 +25,15 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BinaryHeap, HashMap, VecDeque};
 use std::sync::Arc;
 
-use papo_core::chat::{ConversationName, Delivery};
-use papo_core::log::{ClusterId, Entry, Index, Position};
-use papo_core::mending;
-use papo_core::replica::{
-    Answer, Availability, ClientRequest, Input, Message, Notice, RequestToken, Role, Status,
-};
-use papo_core::voters::{DiskId, ServerId, ServerName, Voter};
+use papo_chat::mending;
+use papo_chat::replica::{Answer, ClientRequest, Input, Message, Notice, RequestToken, Status};
+use papo_protocol::log::{ClusterId, Entry, Index, Position};
+use papo_protocol::voters::{DiskId, ServerId, ServerName, Voter};
+use papo_protocol::{Availability, ConversationName, Delivery, Role};
 
+use crate::checks::{p7_availability, require};
+use crate::coverage::{Coverage, Happening};
+use crate::plan::Point;
 use clients::Client;
 use disk::Content;
 use network::{Link, Network};
@@ -41,10 +42,6 @@ use proxy::Proxy;
 use reference_log::ReferenceLog;
 use services::{ServiceEvent, Services};
 use time::{MS, Time, US};
-
-use crate::checks::{p7_availability, require};
-use crate::coverage::{Coverage, Happening};
-use crate::plan::Point;
 
 /// A scheduled event.
 #[derive(Debug)]
@@ -123,7 +120,7 @@ enum Event {
 enum Packet {
     Replica { from: ServerId, cluster: Option<ClusterId>, message: Message },
     Mending { from: ServerName, message: mending::Message },
-    Markers(papo_core::chat::MarkerCopies),
+    Markers(papo_chat::MarkerCopies),
 }
 
 struct Scheduled {

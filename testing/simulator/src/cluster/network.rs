@@ -5,7 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-use papo_core::replica::Message;
+use papo_chat::replica::Message;
 
 use super::Packet;
 use super::time::{MS, Time, US};

@@ -1,14 +1,14 @@
 //! One simulated servidor: its process, its disk, its clocks.
 
-use papo_core::chat::{CLUSTER_VERSION, ViewUpdate, views};
-use papo_core::clock::Now;
-use papo_core::log::{Entry, Index};
-use papo_core::mending;
-use papo_core::replica::{
-    Availability, ClientRequest, Input, Recovery, Replica, RequestLimits, RequestToken, Settings, Timing,
+use papo_chat::replica::{
+    ClientRequest, Input, Recovery, Replica, RequestLimits, RequestToken, Settings, Timing,
 };
-use papo_core::voters::ServerName;
+use papo_chat::{ViewUpdate, mending, views};
 use papo_fuzz::MemoryRows;
+use papo_protocol::clock::Now;
+use papo_protocol::log::{Entry, Index};
+use papo_protocol::voters::ServerName;
+use papo_protocol::{Availability, CLUSTER_VERSION};
 use papo_servidor::requests::JobDone;
 use papo_transport::Frames;
 
@@ -32,7 +32,7 @@ pub enum Incoming {
         patience: Time,
     },
     /// Read markers from a coordinator.
-    Markers(papo_core::chat::MarkerCopies),
+    Markers(papo_chat::MarkerCopies),
     /// A client's request, sent by a broker.
     Dispatch {
         /// The broker.

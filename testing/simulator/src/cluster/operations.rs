@@ -2,11 +2,12 @@
 
 use std::time::Duration;
 
-use papo_core::chat::operation::Requester;
-use papo_core::chat::{ChatState, ConversationName, Operation, Record};
-use papo_core::clock::{WallTime, timestamp};
-use papo_core::log::NameKind;
-use papo_wire::names;
+use papo_chat::ChatState;
+use papo_protocol::clock::{WallTime, timestamp};
+use papo_protocol::log::NameKind;
+use papo_protocol::operation::Requester;
+use papo_protocol::wire::names;
+use papo_protocol::{ConversationName, Operation, Record};
 use serde_json::{Value, json};
 
 use super::reference_log::ReferenceLog;

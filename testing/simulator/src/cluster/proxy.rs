@@ -1,7 +1,7 @@
 //! A simple model of a proxy: it forwards each index once, in order, and remembers what it forwarded.
 
-use papo_core::chat::Delivery;
-use papo_core::log::Index;
+use papo_protocol::Delivery;
+use papo_protocol::log::Index;
 
 #[derive(Debug, Default)]
 pub struct Proxy {

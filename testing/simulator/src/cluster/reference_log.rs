@@ -3,16 +3,15 @@
 use std::collections::{BTreeMap, HashSet};
 use std::sync::Arc;
 
-use papo_core::chat::operation::{DeleteAccount, DeleteChannel, Field, RenameChannel};
-use papo_core::chat::views::Change;
-use papo_core::chat::{
-    ChatState, ConversationName, Delivery, HistoryDigest, Operation, Outcome, Record, RequestKey,
-};
-use papo_core::clock::{Lamport, WallTime};
-use papo_core::log::{Entry, Epoch, ErasableData, Index, Name, NameKind, NameRef, Payload, RequestId};
-use papo_core::voters::{ServerId, VoterHistory, VoterSet};
+use papo_chat::ChatState;
+use papo_chat::views::Change;
 use papo_fuzz::Orphans;
-use papo_wire::names;
+use papo_protocol::clock::{Lamport, WallTime};
+use papo_protocol::log::{Entry, Epoch, ErasableData, Index, Name, NameKind, NameRef, Payload, RequestId};
+use papo_protocol::operation::{DeleteAccount, DeleteChannel, Field, RenameChannel};
+use papo_protocol::voters::{ServerId, VoterHistory, VoterSet};
+use papo_protocol::wire::names;
+use papo_protocol::{ConversationName, Delivery, HistoryDigest, Operation, Outcome, Record, RequestKey};
 
 use crate::checks::agreement::Agreement;
 use crate::checks::files::Files;
@@ -23,14 +22,14 @@ use crate::checks::p3_convergence::{Convergence, at};
 use crate::checks::p4_causal::Causal;
 use crate::checks::p6_names::Names;
 use crate::checks::p8_delivery::Deliveries;
-use crate::checks::p9_clock::TrueTime;
+use crate::checks::p9_clock::{self, TrueTime};
 use crate::checks::p10_refusal::Refusals;
 use crate::checks::p12_erased::Erased;
 use crate::checks::p14_noticed::Noticed;
 use crate::checks::p17_mended::BadCopies;
 use crate::checks::retention::Ages;
 use crate::checks::scheduled::Scheduled;
-use crate::checks::{broken, p9_clock, p11_growth, p13_private, require};
+use crate::checks::{broken, p11_growth, p13_private, require};
 
 /// The one log, and the checkers of the promises about it.
 #[derive(Debug, Default)]

@@ -1,8 +1,8 @@
 //! Snapshots on simulated disks: taken often, torn and lost, and compared with a replay of the whole log.
 
-use papo_core::chat::SnapshotSource;
-use papo_core::log::{Entry, Index};
-use papo_core::replica::{Recovery, UnusableSnapshot};
+use papo_chat::SnapshotSource;
+use papo_chat::replica::{Recovery, UnusableSnapshot};
+use papo_protocol::log::{Entry, Index};
 
 use super::Cluster;
 use super::disk::Content;

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use papo_core::clock::{Instant, Now, WallTime};
+use papo_protocol::clock::{Instant, Now, WallTime};
 
 /// A moment or a duration in virtual time, in nanoseconds.
 pub type Time = u64;

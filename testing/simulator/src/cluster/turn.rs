@@ -2,13 +2,11 @@
 
 use std::sync::Arc;
 
-use papo_core::chat::{Operation, Outcome};
-use papo_core::clock::Now;
-use papo_core::log::{DiskWrite, Entry, Payload};
-use papo_core::replica::{
-    Availability, Input, Message, Notice, Output, ReplicaRequest, Role, StepDownReason,
-};
-use papo_core::voters::Voter;
+use papo_chat::replica::{Input, Message, Notice, Output, ReplicaRequest, StepDownReason};
+use papo_protocol::clock::Now;
+use papo_protocol::log::{DiskWrite, Entry, Payload};
+use papo_protocol::voters::Voter;
+use papo_protocol::{Availability, Operation, Outcome, Role};
 
 use super::disk::Health;
 use super::network::{Fate, Link};

@@ -1,12 +1,12 @@
 //! Draws what clients do with files. They know from the reference log how far their uploads are.
 
-use papo_core::chat::operation::{
+use papo_protocol::log::NameKind;
+use papo_protocol::operation::{
     CancelUpload, DeleteMessage, DetachFile, SendMessage, SendToChannel, SetAvatar, StartUpload, UploadChunk,
 };
-use papo_core::chat::query::{DescribeFile, Download, Query};
-use papo_core::chat::{CHUNK_BYTES, FileId, Operation};
-use papo_core::log::NameKind;
-use papo_wire::names;
+use papo_protocol::query::{DescribeFile, Download, Query};
+use papo_protocol::wire::names;
+use papo_protocol::{CHUNK_BYTES, FileId, Operation};
 
 use super::operations::Author;
 use super::reference_log::ReferenceLog;

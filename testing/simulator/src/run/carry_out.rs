@@ -1,7 +1,7 @@
 //! Carries out the faults of a plan.
 
-use papo_core::log::Payload;
-use papo_core::voters::{DiskId, Voter, VoterHistory};
+use papo_protocol::log::Payload;
+use papo_protocol::voters::{DiskId, Voter, VoterHistory};
 
 use super::Run;
 use crate::cluster::disk::Health;

@@ -73,7 +73,7 @@ impl Run {
         nodes.filter(|name| counts(name) != wanted(name) || ordered.contains(name)).cloned().collect()
     }
 
-    fn is_majority(&self, well: &[usize], list: &[papo_core::voters::Voter]) -> bool {
+    fn is_majority(&self, well: &[usize], list: &[papo_protocol::voters::Voter]) -> bool {
         let is_well = |disk| {
             well.iter().any(|node| {
                 let disk_of = &self.cluster.nodes[*node].disk;

@@ -7,8 +7,8 @@ mod verdict;
 
 pub use verdict::{Broken, verdict};
 
-use papo_core::chat::Operation;
-use papo_core::chat::operation::SetRetention;
+use papo_protocol::Operation;
+use papo_protocol::operation::SetRetention;
 
 use crate::checks::{p9_clock, require};
 use crate::cluster::Cluster;

@@ -1,10 +1,10 @@
 //! From a write to its acknowledgement, with faults in between.
 
-use papo_core::chat::operation::{CreateChannel, Login, SendMessage, SendToChannel};
-use papo_core::chat::{ConversationName, Operation, Outcome};
-use papo_core::clock::Lamport;
-use papo_core::replica::{Answer, Availability, ClientRequest, WriteRequest};
-
+use papo_chat::replica::{Answer, ClientRequest};
+use papo_protocol::clock::Lamport;
+use papo_protocol::log::WriteRequest;
+use papo_protocol::operation::{CreateChannel, Login, SendMessage, SendToChannel};
+use papo_protocol::{Availability, ConversationName, Operation, Outcome};
 use papo_simulator::cluster::Cluster;
 use papo_simulator::cluster::clients::write_request;
 use papo_simulator::cluster::time::{MS, S};

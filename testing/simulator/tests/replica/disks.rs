@@ -1,8 +1,8 @@
 //! Disks that are lost, replaced, rolled back, full or stuck.
 
-use papo_core::log::Payload;
-use papo_core::replica::{Answer, Message, Notice, Role, StepDownReason};
-
+use papo_chat::replica::{Answer, Message, Notice, StepDownReason};
+use papo_protocol::Role;
+use papo_protocol::log::Payload;
 use papo_simulator::cluster::Cluster;
 use papo_simulator::cluster::disk::Health;
 use papo_simulator::cluster::time::{MS, S};

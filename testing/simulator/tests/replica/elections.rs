@@ -1,10 +1,9 @@
 //! Elections.
 
-use papo_core::chat::operation::SendMessage;
-use papo_core::chat::{Operation, Outcome};
-use papo_core::log::{Payload, RequestId};
-use papo_core::replica::{Answer, Availability, Notice, Role};
-
+use papo_chat::replica::{Answer, Notice};
+use papo_protocol::log::{Payload, RequestId};
+use papo_protocol::operation::SendMessage;
+use papo_protocol::{Availability, Operation, Outcome, Role};
 use papo_simulator::cluster::Cluster;
 use papo_simulator::cluster::time::{MS, S};
 

@@ -1,7 +1,7 @@
 //! Files on disks that are lost, or away while a file is erased.
 
-use papo_core::chat::operation::{CancelUpload, StartUpload, UploadChunk};
-use papo_core::chat::{CHUNK_BYTES, FileId, Operation};
+use papo_protocol::operation::{CancelUpload, StartUpload, UploadChunk};
+use papo_protocol::{CHUNK_BYTES, FileId, Operation};
 use papo_simulator::checks::files::content;
 use papo_simulator::cluster::Cluster;
 use papo_simulator::cluster::time::S;

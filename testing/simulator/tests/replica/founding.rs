@@ -2,13 +2,12 @@
 
 use std::sync::Arc;
 
-use papo_core::chat::operation::{CreateChannel, SendToChannel};
-use papo_core::chat::{ChatState, NameResolver, Operation};
-use papo_core::clock::{Lamport, WallTime};
-use papo_core::log::{Bootstrap, ClusterId, Entry, Payload, Salt};
-use papo_core::replica::Role;
-use papo_core::voters::{ServerId, Voter};
-
+use papo_chat::{ChatState, NameResolver};
+use papo_protocol::clock::{Lamport, WallTime};
+use papo_protocol::log::{Bootstrap, ClusterId, Entry, Payload, Salt};
+use papo_protocol::operation::{CreateChannel, SendToChannel};
+use papo_protocol::voters::{ServerId, Voter};
+use papo_protocol::{Operation, Role};
 use papo_simulator::cluster::Cluster;
 use papo_simulator::cluster::clients::write_request;
 use papo_simulator::cluster::disk::Health;

@@ -3,10 +3,9 @@
 use std::collections::VecDeque;
 use std::time::Duration;
 
-use papo_core::chat::{Outcome, Refusal};
-use papo_core::log::Payload;
-use papo_core::replica::{Answer, Notice, RequestToken, Role, StepDownReason};
-
+use papo_chat::replica::{Answer, Notice, RequestToken, StepDownReason};
+use papo_protocol::log::Payload;
+use papo_protocol::{Outcome, Refusal, Role};
 use papo_simulator::cluster::Cluster;
 use papo_simulator::cluster::disk::Health;
 use papo_simulator::cluster::node::name;
@@ -442,7 +441,7 @@ fn status_shows_a_removal_once_it_is_committed() {
     for node in [0, 1] {
         cluster.network.starve(node, true);
     }
-    let names = |voters: &[papo_core::voters::Voter]| -> Vec<String> {
+    let names = |voters: &[papo_protocol::voters::Voter]| -> Vec<String> {
         voters.iter().map(|voter| voter.id.name.clone()).collect()
     };
     cluster.until("it is appended", 5 * S, |cluster| names(&cluster.status(2).voters) == ["s2", "s3"]);

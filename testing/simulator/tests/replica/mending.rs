@@ -1,9 +1,10 @@
 //! P17: copies of files that go missing or bad on several servidores at once.
 
-use papo_core::chat::operation::{DeleteMessage, SendToChannel, StartUpload, UploadChunk};
-use papo_core::chat::{ChunkId, Refusal};
-use papo_core::log::Index;
+use papo_chat::ChunkId;
 use papo_fuzz::samples::name;
+use papo_protocol::Refusal;
+use papo_protocol::log::Index;
+use papo_protocol::operation::{DeleteMessage, SendToChannel, StartUpload, UploadChunk};
 use papo_simulator::checks::files::content;
 use papo_simulator::checks::p17_mended::CopyState::{Bad, Good, NamedLost};
 use papo_simulator::cluster::Cluster;

@@ -1,9 +1,8 @@
 //! A name is given to one client only.
 
-use papo_core::chat::operation::{CreateChannel, Login};
-use papo_core::chat::{Operation, Outcome, Refusal};
-use papo_core::replica::Answer;
-
+use papo_chat::replica::Answer;
+use papo_protocol::operation::{CreateChannel, Login};
+use papo_protocol::{Operation, Outcome, Refusal};
 use papo_simulator::cluster::Cluster;
 use papo_simulator::cluster::time::{MS, S};
 

@@ -1,9 +1,9 @@
 //! Retention while clocks are wrong, coordinators die and disks are lost.
 
-use papo_core::chat::operation::{CreateChannel, SendMessage, SendToChannel, SetRetention};
-use papo_core::chat::{Expiry, Operation};
-use papo_core::log::{Index, Payload};
 use papo_fuzz::samples::name;
+use papo_protocol::log::{Index, Payload};
+use papo_protocol::operation::{CreateChannel, SendMessage, SendToChannel, SetRetention};
+use papo_protocol::{Expiry, Operation};
 use papo_simulator::cluster::Cluster;
 use papo_simulator::cluster::time::S;
 use papo_simulator::plan::ServicesPlan;

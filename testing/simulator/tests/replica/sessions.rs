@@ -1,8 +1,7 @@
 //! A client reads its own writes and never an older state, even if each request reaches another servidor.
 
-use papo_core::log::Index;
-use papo_core::replica::{Answer, ClientRequest};
-
+use papo_chat::replica::{Answer, ClientRequest};
+use papo_protocol::log::Index;
 use papo_simulator::cluster::Cluster;
 use papo_simulator::cluster::time::{MS, S, Time};
 

@@ -2,10 +2,10 @@
 //!
 //! The cluster itself fails if anything is sent, erased or stamped before its true time.
 
-use papo_core::chat::operation::{ScheduleMessage, SetRetention};
-use papo_core::clock::WallTime;
-use papo_core::replica::Message;
+use papo_chat::replica::Message;
 use papo_fuzz::samples::name;
+use papo_protocol::clock::WallTime;
+use papo_protocol::operation::{ScheduleMessage, SetRetention};
 use papo_simulator::cluster::Cluster;
 use papo_simulator::cluster::time::{HOUR, S, Time};
 

@@ -1,6 +1,7 @@
 //! Leadership is transferred without a failed request.
 
-use papo_core::replica::{Answer, Availability, Notice};
+use papo_chat::replica::{Answer, Notice};
+use papo_protocol::Availability;
 
 use papo_simulator::cluster::Cluster;
 use papo_simulator::cluster::time::{MS, S, Time};

@@ -1,7 +1,7 @@
 //! Builds of two cluster versions run side by side. The cluster checks that none ever meets an entry that it cannot read.
 
-use papo_core::chat::{CLUSTER_VERSION as NEW, OLDEST_SERVED_VERSION};
-use papo_core::replica::{Answer, Role};
+use papo_chat::replica::Answer;
+use papo_protocol::{CLUSTER_VERSION as NEW, OLDEST_SERVED_VERSION, Role};
 use papo_simulator::cluster::Cluster;
 use papo_simulator::cluster::time::{MS, S};
 

@@ -12,6 +12,7 @@ use serde_json::json;
 use crate::ChatState;
 use crate::accounts::directory::is_same_address;
 use crate::accounts::identify::{Claims, Identification, Source, identify};
+use crate::accounts::reads::accounts::{account_fits, fitting_accounts};
 use crate::tests::support::{Chat, name};
 
 const USERS: [&str; 5] = ["ana", "bia", "caio", "davi", "eva"];
@@ -67,9 +68,10 @@ fn check_filters(chat: &ChatState, text: &str) {
     let by_text = ["id", "account", "user_name", "external_id", "email"].map(|key| json!({ key: text }));
     for keys in by_id.chain(by_text).chain([json!({})]) {
         let query: Accounts = serde_json::from_value(keys).expect("a query");
-        let scanned =
-            all().filter(|(id, user)| chat.accounts.is_in_directory(*user) && query.fits(chat, *id, *user));
-        assert_eq!(query.fitting(chat).into_owned(), scanned.collect::<Vec<_>>(), "{query:?}");
+        let scanned = all().filter(|(id, user)| {
+            chat.accounts.is_in_directory(*user) && account_fits(&query, chat, *id, *user)
+        });
+        assert_eq!(fitting_accounts(&query, chat).into_owned(), scanned.collect::<Vec<_>>(), "{query:?}");
     }
     let scanned = chat.addressees_after(0).filter(|user| is_same_address(text, chat.email(*user)));
     assert!(chat.accounts_with_address(text).eq(scanned));

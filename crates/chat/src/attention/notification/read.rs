@@ -9,9 +9,7 @@ use papo_protocol::log::{Entry, Index};
 use papo_protocol::{Operation, Timeline};
 
 use super::rules::{Candidate, Message};
-use crate::views;
-use crate::views::present;
-use crate::views::{Call, List, Tables, follows, is_ticked, was_accepted};
+use crate::views::{self, Call, List, Tables, follows, is_ticked, present, was_accepted};
 
 /// The most entries in one batch.
 const BATCH: Index = 512;

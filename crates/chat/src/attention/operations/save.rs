@@ -1,10 +1,10 @@
-use crate::attention::operations::mark::require_readable_mark;
 use papo_protocol::Refusal;
 use papo_protocol::clock::timestamp;
 use papo_protocol::operation::SaveMessage;
 
 use super::mark::mark_rule;
 use crate::ChatState;
+use crate::attention::operations::mark::require_readable_mark;
 use crate::consequences::NoConsequences;
 use crate::messages::operations::target;
 use crate::operation::{ApplyContext, Rule};

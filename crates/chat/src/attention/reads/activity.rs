@@ -6,8 +6,7 @@ use papo_protocol::operation::EVERYBODY;
 use papo_protocol::query::{Activity, CallKind, QueryReply};
 use papo_protocol::{ConversationId, Refusal, Timeline};
 
-use super::list;
-use super::list::{Item, has_expired, is_in};
+use super::list::{self, Item, has_expired, is_in};
 use super::unread::Reader;
 use crate::attention::reminders::AppearedReminder;
 use crate::messages::reads::messages::find::Stored;

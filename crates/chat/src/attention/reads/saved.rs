@@ -2,8 +2,7 @@ use papo_protocol::log::Index;
 use papo_protocol::query::{ListPage, QueryReply, SavedMessages};
 use papo_protocol::{Refusal, Timeline};
 
-use super::list;
-use super::list::{Item, has_expired};
+use super::list::{self, Item, has_expired};
 use crate::messages::reads::messages::find::Stored;
 use crate::query::{Asker, Plan, QueryRule};
 use crate::views::Tables;

@@ -3,8 +3,7 @@ use std::cmp::Reverse;
 use papo_protocol::query::{QueryReply, Threads};
 use papo_protocol::{Refusal, Timeline};
 
-use super::list;
-use super::list::{Item, is_in};
+use super::list::{self, Item, is_in};
 use crate::messages::reads::messages::find::{Stored, conversation_of};
 use crate::query::{Asker, Plan, QueryRule};
 use crate::views::{List, Row, RowKind, Tables};

@@ -1,7 +1,7 @@
-use crate::files::reads::file::file_state;
 use papo_protocol::Refusal;
 use papo_protocol::query::{DescribeFile, Download, QueryReply};
 
+use crate::files::reads::file::file_state;
 use crate::query::{Asker, Plan, QueryRule};
 
 impl QueryRule for Download {

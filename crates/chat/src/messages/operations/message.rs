@@ -1,11 +1,10 @@
-use crate::messages::operations::extensions::apply_message;
-use crate::messages::operations::extensions::authorize_reply;
 use papo_protocol::log::Name;
 use papo_protocol::operation::{ConversationRef, OperationReply, SendMessage};
 use papo_protocol::{Record, Refusal};
 
 use crate::ChatState;
 use crate::consequences::NoConsequences;
+use crate::messages::operations::extensions::{apply_message, authorize_reply};
 use crate::operation::{ApplyContext, Rule};
 
 impl Rule for SendMessage {

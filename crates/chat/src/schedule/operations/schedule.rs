@@ -1,5 +1,3 @@
-use crate::messages::operations::extensions::authorize_reply;
-use crate::messages::operations::extensions::require_message_sender;
 use std::time::Duration;
 
 use papo_protocol::clock::timestamp;
@@ -9,6 +7,7 @@ use papo_protocol::{Record, Refusal};
 
 use crate::ChatState;
 use crate::consequences::{Act, Consequences, Scene};
+use crate::messages::operations::extensions::{authorize_reply, require_message_sender};
 use crate::operation::{ApplyContext, Rule};
 use crate::schedule::{MAX_SCHEDULED, Scheduled};
 use crate::views::Change;

@@ -8,8 +8,8 @@ use papo_protocol::clock::WallTime;
 use papo_protocol::log::Index;
 use papo_protocol::search::{Phrase, PhraseWord};
 
-use super::terms::{MAX_NUMBER, Place, Term};
-use super::{Coverage, Damaged, Entries, Segment, terms};
+use super::terms::{self, MAX_NUMBER, Place, Term};
+use super::{Coverage, Damaged, Entries, Segment};
 use crate::search::reactions::ever_reacted;
 use crate::search::{Condition, Criteria, Facet, Scope};
 use crate::views::Rows;

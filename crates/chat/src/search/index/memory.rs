@@ -7,8 +7,8 @@ use std::ops::RangeInclusive;
 use papo_protocol::clock::WallTime;
 use papo_protocol::log::Index;
 
-use super::terms::{PLACE_MASK, Place, Posting, Term};
-use super::{Coverage, Damaged, Segment, terms};
+use super::terms::{self, PLACE_MASK, Place, Posting, Term};
+use super::{Coverage, Damaged, Segment};
 use crate::search::{Document, Scope};
 use crate::views::{Tables, was_accepted};
 

@@ -14,8 +14,9 @@ mod unstemmed;
 use std::collections::BTreeSet;
 
 use papo_protocol::search::{Phrase, PhraseWord, Words};
-use stems::Stem;
 use unicode_normalization::UnicodeNormalization;
+
+use stems::Stem;
 
 pub(super) use pieces::pieces;
 

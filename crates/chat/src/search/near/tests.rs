@@ -1,7 +1,7 @@
 use papo_protocol::search::{Phrase, Words};
-use pieces::pieces;
 use proptest::prelude::*;
 
+use super::pieces::pieces;
 use super::{forms, pairs};
 
 #[derive(Debug, PartialEq)]

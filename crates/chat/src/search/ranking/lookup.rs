@@ -7,8 +7,8 @@ use papo_protocol::search::Phrase;
 use super::wanted::{Likeness, Wanted};
 use crate::search::index::Entries;
 use crate::search::index::candidates::with_phrase;
-use crate::search::terms::Term;
-use crate::search::{Damaged, Segment, terms};
+use crate::search::terms::{self, Term};
+use crate::search::{Damaged, Segment};
 
 /// The readable messages with a wanted word.
 pub(super) struct Matches {

@@ -12,8 +12,8 @@ use super::corpus::{Corpus, Counts};
 use super::lookup::Lookup;
 use super::wanted::{Likeness, Wanted, patterns_of};
 use crate::search::syntax::folded;
-use crate::search::terms::Term;
-use crate::search::{Damaged, SearchIndex, terms};
+use crate::search::terms::{self, Term};
+use crate::search::{Damaged, SearchIndex};
 
 /// A shorter word is one slip away from too many others.
 const LETTERS: RangeInclusive<usize> = 4..=32;

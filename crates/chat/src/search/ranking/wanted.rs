@@ -3,8 +3,7 @@
 use papo_protocol::search::Phrase;
 
 use super::TypedWords;
-use crate::search::near;
-use crate::search::near::Forms;
+use crate::search::near::{self, Forms};
 use crate::search::syntax::{MAX_WORDS, folded};
 
 /// How much it adds that the pieces of a term, such as `kubuntu-desktop`, stand together.

@@ -1,13 +1,13 @@
-use crate::search::reads::search::resolve_search;
 use papo_protocol::Refusal;
 use papo_protocol::log::Index;
 use papo_protocol::query::{QueryReply, RankedPage, RankedSearch, SearchPage};
 
-use super::search::find::{Found, Hit};
-use super::search::{find, page};
+use super::search::find::{self, Found, Hit};
+use super::search::page;
 use crate::query::{Asker, Plan, QueryRule};
 use crate::search::SearchIndex;
 use crate::search::ranking::{Question, rank};
+use crate::search::reads::search::resolve_search;
 use crate::views::Tables;
 
 impl QueryRule for RankedSearch {

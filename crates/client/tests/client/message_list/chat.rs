@@ -2,14 +2,18 @@
 
 use std::sync::Arc;
 
+use papo_chat::operation::WithRule;
+use papo_chat::query::{Asker, Plan, QueryRule};
+use papo_chat::views::Tables;
+use papo_chat::{ChatState, Live, NameResolver};
 use papo_client::operation::{CreateChannel, Login};
-use papo_client::query::{Asker, MessagePage, Messages, Plan, QueryHandler, QueryReply, QueryRule};
+use papo_client::query::{MessagePage, Messages, QueryReply};
 use papo_client::{Operation, Record};
-use papo_core::chat::views::Tables;
-use papo_core::chat::{CLUSTER_VERSION, ChatState, Live, NameResolver};
-use papo_core::clock::{Instant, Lamport, WallTime};
-use papo_core::log::{Bootstrap, ClusterId, Entry, Index, Name, NameKind, Payload, Salt};
 use papo_fuzz::MemoryTables;
+use papo_protocol::CLUSTER_VERSION;
+use papo_protocol::clock::{Instant, Lamport, WallTime};
+use papo_protocol::log::{Bootstrap, ClusterId, Entry, Index, Name, NameKind, Payload, Salt};
+use papo_protocol::query::QueryHandler;
 
 pub(super) const USERS: [&str; 3] = ["ana", "bia", "eva"];
 
@@ -20,7 +24,7 @@ pub(super) struct Chat {
 }
 
 pub(super) fn name(text: &str) -> Name {
-    papo_wire::names::refer(text).expect("it is a name")
+    papo_protocol::wire::names::refer(text).expect("it is a name")
 }
 
 impl Chat {

@@ -4,9 +4,9 @@ use std::time::Duration;
 
 use papo_client::operation::{DeleteAccount, Logout};
 use papo_client::{Ask, Event, RequestOutcome, Timing};
-use papo_core::chat::{ConversationName, Signal};
-use papo_wire::reply::{Failure, Reason};
-use papo_wire::request::Body;
+use papo_protocol::wire::reply::{Failure, Reason};
+use papo_protocol::wire::request::Body;
+use papo_protocol::{ConversationName, Signal};
 
 use crate::session::harness::{Harness, Sent, done, in_channel, join, page, welcome};
 

@@ -1,8 +1,8 @@
 use std::time::Duration;
 
 use papo_client::{Ask, Event};
-use papo_wire::Service;
-use papo_wire::reply::{Answer, Reason};
+use papo_protocol::wire::Service;
+use papo_protocol::wire::reply::{Answer, Reason};
 
 use crate::session::harness::{Harness, done, in_channel, page, publish};
 
@@ -56,12 +56,13 @@ fn a_cluster_that_rejects_all_requests_is_reported_lost_once() {
     let mut harness = Harness::joined();
     for _ in 0..200 {
         for sent in std::mem::take(&mut harness.sent) {
-            let failure = papo_wire::reply::Failure::new(sent.request.service(), Reason::Unavailable);
+            let failure =
+                papo_protocol::wire::reply::Failure::new(sent.request.service(), Reason::Unavailable);
             harness.answer(sent.call, 0, Err(failure));
         }
         harness.pass(Duration::from_millis(100));
     }
-    let why = papo_wire::reply::Failure::new(Service::SYNC, Reason::Unavailable);
+    let why = papo_protocol::wire::reply::Failure::new(Service::SYNC, Reason::Unavailable);
     assert_eq!(harness.events, [Event::Lost, Event::Unavailable(why)]);
 }
 

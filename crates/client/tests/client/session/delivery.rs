@@ -2,8 +2,8 @@ use std::time::Duration;
 
 use papo_client::operation::OperationReply;
 use papo_client::{Event, Record};
-use papo_core::chat::{ConversationName, ConversationTopic};
-use papo_wire::reply::{Answer, Message, SyncPage};
+use papo_protocol::wire::reply::{Answer, Message, SyncPage};
+use papo_protocol::{ConversationName, ConversationTopic};
 
 use crate::session::harness::{
     Harness, answered, done, in_channel, in_geral, in_private, join, leave, page, publish, topics,

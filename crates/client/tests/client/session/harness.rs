@@ -10,13 +10,13 @@ use papo_client::{
     Answered, Ask, ConversationName, Event, Operation, Record, RequestId, RequestOutcome, SessionOptions,
     Shown,
 };
-use papo_core::chat::ConversationTopic;
-use papo_core::chat::query::{Query, Sync};
-use papo_core::clock::{Instant, Lamport, Now, WallTime};
-use papo_wire::Service;
-use papo_wire::publication::Tip;
-use papo_wire::reply::{Answer, Failure, Message, Reason, Reply, SyncPage};
-use papo_wire::request::{Body, Request};
+use papo_protocol::ConversationTopic;
+use papo_protocol::clock::{Instant, Lamport, Now, WallTime};
+use papo_protocol::query::{Query, Sync};
+use papo_protocol::wire::Service;
+use papo_protocol::wire::publication::Tip;
+use papo_protocol::wire::reply::{Answer, Failure, Message, Reason, Reply, SyncPage};
+use papo_protocol::wire::request::{Body, Request};
 
 pub(crate) struct Harness {
     pub(crate) session: Session,

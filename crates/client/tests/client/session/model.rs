@@ -6,10 +6,10 @@ use std::sync::Arc;
 use papo_client::operation::OperationReply;
 use papo_client::session::CallId;
 use papo_client::{ConversationName, Operation, Record};
-use papo_core::chat::query::{Query, Sync};
-use papo_core::clock::{Lamport, WallTime};
-use papo_wire::reply::{Answer, Failure, Message, Reason, Reply, SyncPage};
-use papo_wire::request::{Body, Request};
+use papo_protocol::clock::{Lamport, WallTime};
+use papo_protocol::query::{Query, Sync};
+use papo_protocol::wire::reply::{Answer, Failure, Message, Reason, Reply, SyncPage};
+use papo_protocol::wire::request::{Body, Request};
 
 use crate::session::harness::{message, publish, topics};
 

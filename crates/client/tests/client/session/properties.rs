@@ -6,10 +6,10 @@ use std::time::Duration;
 
 use papo_client::session::Session;
 use papo_client::{Ask, Event, RequestOutcome, SessionOptions};
-use papo_core::chat::{ConversationName, ConversationTopic};
-use papo_core::clock::Instant;
-use papo_wire::publication::Tip;
-use papo_wire::request::Request;
+use papo_protocol::clock::Instant;
+use papo_protocol::wire::publication::Tip;
+use papo_protocol::wire::request::Request;
+use papo_protocol::{ConversationName, ConversationTopic};
 use proptest::prelude::*;
 
 use crate::session::harness::{Harness, Sent, join, leave, message, publish};

@@ -2,7 +2,7 @@ use std::time::Duration;
 
 use papo_client::operation::{CreateChannel, DeleteMessage, SendToChannel};
 use papo_client::{Ask, Event, Operation, Refusal, RequestOutcome, Timing};
-use papo_wire::reply::{Answer, Reason};
+use papo_protocol::wire::reply::{Answer, Reason};
 
 use crate::session::harness::{Harness, done, in_channel, publish, service};
 
@@ -81,7 +81,7 @@ fn a_write_rejected_before_the_log_is_retried_and_then_fails() {
     harness.ask("one", publish("geral", "oi"));
     while harness.answers().is_empty() {
         for sent in std::mem::take(&mut harness.sent) {
-            let failure = papo_wire::reply::Failure::new(service(&sent), Reason::NotOrdered);
+            let failure = papo_protocol::wire::reply::Failure::new(service(&sent), Reason::NotOrdered);
             harness.answer(sent.call, 0, Err(failure));
         }
         harness.pass(Duration::from_millis(100));
@@ -98,7 +98,7 @@ fn one_attempt_in_doubt_makes_the_whole_request_doubtful() {
     harness.sent.clear();
     while harness.answers().is_empty() {
         for sent in std::mem::take(&mut harness.sent) {
-            let failure = papo_wire::reply::Failure::new(service(&sent), Reason::NotOrdered);
+            let failure = papo_protocol::wire::reply::Failure::new(service(&sent), Reason::NotOrdered);
             harness.answer(sent.call, 0, Err(failure));
         }
         harness.pass(Duration::from_millis(100));

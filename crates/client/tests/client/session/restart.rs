@@ -2,10 +2,10 @@ use std::time::Duration;
 
 use papo_client::session::Session;
 use papo_client::{Ask, Event, Saved, SessionOptions};
-use papo_core::chat::ConversationName;
-use papo_core::chat::query::{Query, Sync};
-use papo_wire::reply::{Answer, Reason, SyncPage};
-use papo_wire::request::Body;
+use papo_protocol::ConversationName;
+use papo_protocol::query::{Query, Sync};
+use papo_protocol::wire::reply::{Answer, Reason, SyncPage};
+use papo_protocol::wire::request::Body;
 
 use crate::session::harness::{
     Harness, done, in_channel, in_geral, in_private, join, page, publish, welcome,

@@ -2,7 +2,7 @@ use std::sync::atomic::Ordering;
 use std::sync::mpsc::{Receiver, channel};
 
 use papo_client::operation::{CancelUpload, Extensions};
-use papo_core::chat::FileInfo;
+use papo_protocol::FileInfo;
 use serde_json::Value;
 
 use super::*;

@@ -1,5 +1,5 @@
 use papo_client::query::{PresentMessage, SearchHit, SearchPage};
-use papo_core::chat::FileInfo;
+use papo_protocol::FileInfo;
 use serde_json::{Value, json};
 
 use super::*;

@@ -5,7 +5,7 @@ use papo_client::query::{
     ChannelDirectory, ChannelEntry, ChosenLevel, ChosenPreferences, PeoplePage, Person,
 };
 use papo_client::{NotifyLevel, Signal};
-use papo_core::clock::timestamp;
+use papo_protocol::clock::timestamp;
 use serde_json::json;
 
 use super::*;

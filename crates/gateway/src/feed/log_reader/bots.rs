@@ -6,9 +6,9 @@ use std::time::Duration;
 use papo_client::operation::Listen;
 use papo_client::query::{BotEvent, BotEventPage, BotEvents, LastingIds, Limit, QueryReply};
 use papo_client::{Answer, Failure, Reason, Refusal};
-use papo_core::clock::{WallTime, timestamp};
-use papo_core::log::Index;
-use papo_wire::request::Body;
+use papo_protocol::clock::{WallTime, timestamp};
+use papo_protocol::log::Index;
+use papo_protocol::wire::request::Body;
 use tokio::time::{Instant, timeout_at};
 
 use super::{Form, Item, LogReader};

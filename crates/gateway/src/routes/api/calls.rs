@@ -9,11 +9,11 @@ use axum::http::request::Parts;
 use axum::response::{IntoResponse, Response};
 use papo_client::query::{Audience, Query};
 use papo_client::{Answer, Expectation, Failure, Operation, Reason, Refusal, Service};
-use papo_core::chat::HOOK_PREFIX;
-use papo_wire::json::Bounds;
-use papo_wire::reply::Reply;
-use papo_wire::request::{Body, Request, RequestExtras};
-use papo_wire::{json, text};
+use papo_protocol::HOOK_PREFIX;
+use papo_protocol::wire::json::{self, Bounds};
+use papo_protocol::wire::reply::Reply;
+use papo_protocol::wire::request::{Body, Request, RequestExtras};
+use papo_protocol::wire::text;
 use serde_json::{Map, Value};
 
 pub(in crate::routes) use super::sending::add_url;

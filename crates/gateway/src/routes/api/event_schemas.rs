@@ -2,8 +2,8 @@
 
 use papo_client::Signal;
 use papo_client::query::{BotEvent, PresentMessage};
-use papo_core::chat::FileInfo;
-use papo_wire::schema;
+use papo_protocol::FileInfo;
+use papo_protocol::wire::schema;
 use serde_json::{Map, Value, json};
 
 use super::openapi::reference;
@@ -113,7 +113,7 @@ fn of_the_stream() -> [(&'static str, &'static str, Value); 4] {
 #[cfg(test)]
 mod tests {
     use papo_client::{Operation, Record};
-    use papo_core::clock::{Lamport, WallTime};
+    use papo_protocol::clock::{Lamport, WallTime};
 
     use super::*;
 
@@ -133,7 +133,7 @@ mod tests {
             let record =
                 Record { index: 2, time, clock, from: "a".into(), operation, request_id: Some("r".into()) };
             let schema = schemas.remove(service).expect(service);
-            for key in papo_wire::json::record(&record).as_object().unwrap().keys() {
+            for key in papo_protocol::wire::json::record(&record).as_object().unwrap().keys() {
                 assert!(schema["properties"][key].is_object(), "{service} lacks {key}");
             }
         }

@@ -5,7 +5,7 @@ use axum::extract::Request;
 use axum::http::header::{ACCEPT, CONTENT_LENGTH, CONTENT_TYPE, RETRY_AFTER};
 use axum::http::{HeaderMap, HeaderValue, Method, StatusCode};
 use axum::response::Response;
-use papo_wire::limits::REQUEST_BYTES;
+use papo_protocol::wire::limits::REQUEST_BYTES;
 use serde_json::{Value, json};
 
 use super::PREFIX;

@@ -11,7 +11,7 @@ use axum::response::sse::{self, KeepAlive, Sse};
 use axum::response::{IntoResponse, Response};
 use axum_server::ConnectionShutdown;
 use papo_client::{Failure, Reason, json};
-use papo_core::clock::WallTime;
+use papo_protocol::clock::WallTime;
 use serde_json::{Value, json};
 use tokio::sync::watch;
 use tokio::time::{Instant, sleep_until};
@@ -199,7 +199,7 @@ impl Stream {
         match item {
             Item::Record(record, changes) => {
                 let name = if json::is_message(&record) { "message" } else { record.operation.wire_name() };
-                let mut data = papo_wire::json::record(&record);
+                let mut data = papo_protocol::wire::json::record(&record);
                 add_url(&mut data, &self.root);
                 if let Some(changes) = changes {
                     changes.add_to(&mut data);

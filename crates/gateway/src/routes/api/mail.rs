@@ -9,7 +9,7 @@ use axum::http::{Method, Uri};
 use axum::response::{IntoResponse, Redirect, Response};
 use papo_client::Service;
 use papo_client::query::{ForgotPassword, StopMail};
-use papo_wire::request::{Body, Request};
+use papo_protocol::wire::request::{Body, Request};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
@@ -88,5 +88,5 @@ fn parse(
     let (taken, ignored) = keys.into_iter().partition(|(key, _)| known.contains(&key.as_str()));
     let mut answer = json!({ "status": "OK" });
     warnings::add(&mut answer, head, &ignored, None);
-    Ok((decoding(|| papo_wire::json::request(service, &taken))??, answer))
+    Ok((decoding(|| papo_protocol::wire::json::request(service, &taken))??, answer))
 }

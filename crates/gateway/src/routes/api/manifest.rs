@@ -5,10 +5,10 @@ use axum::http::request::Parts;
 use axum::response::{IntoResponse, Response};
 use papo_client::operation::{CreateBot, SetCommand};
 use papo_client::{Operation, Reason, Refusal};
-use papo_core::log::Index;
+use papo_protocol::log::Index;
+use papo_protocol::wire::FieldError;
+use papo_protocol::wire::request::Request;
 use papo_slack::manifest::Manifest;
-use papo_wire::FieldError;
-use papo_wire::request::Request;
 use serde_json::{Value, json};
 
 use super::{calls, warnings};

@@ -19,8 +19,8 @@ use axum::body::Body;
 use axum::http::Method;
 use axum::http::request::Parts;
 use axum::response::Response;
-use papo_wire::Service;
-use papo_wire::limits::{REQUEST_BYTES, VIEW_REQUEST_BYTES};
+use papo_protocol::wire::Service;
+use papo_protocol::wire::limits::{REQUEST_BYTES, VIEW_REQUEST_BYTES};
 
 pub(super) use self::event_source::EventSource;
 pub(crate) use self::files::Transfers;

@@ -5,9 +5,9 @@ use std::sync::LazyLock;
 use axum::http::header::CONTENT_TYPE;
 use axum::response::{IntoResponse, Response};
 use papo_client::{Expectation, Service};
-use papo_core::chat::CHUNK_BYTES;
-use papo_wire::limits::REQUEST_BYTES;
-use papo_wire::schema;
+use papo_protocol::CHUNK_BYTES;
+use papo_protocol::wire::limits::REQUEST_BYTES;
+use papo_protocol::wire::schema;
 use serde_json::{Map, Value, json};
 
 use super::calls::{LOGIN, OFFERED, takes_present_password};
@@ -229,7 +229,7 @@ pub(super) fn request(service: Service) -> Value {
             json!({ "type": "boolean", "description": description });
     }
     if service.as_str() == "message" {
-        let mut chat = schema::of::<papo_core::chat::ChatStart>();
+        let mut chat = schema::of::<papo_protocol::ChatStart>();
         chat.as_object_mut().and_then(|chat| chat.remove("required"));
         request["properties"][posting::CHAT_KEY] = chat;
     }

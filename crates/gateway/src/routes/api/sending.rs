@@ -4,9 +4,9 @@
 
 use papo_client::operation::{ConversationRef, Extensions};
 use papo_client::{Answer, Expectation, Operation, PageRange, Reason, Record, Refusal, Service};
-use papo_core::log::Index;
-use papo_wire::reply::Reply;
-use papo_wire::request::{Body, Conversation, Request};
+use papo_protocol::log::Index;
+use papo_protocol::wire::reply::Reply;
+use papo_protocol::wire::request::{Body, Conversation, Request};
 use serde_json::{Map, Value};
 
 use super::calls;

@@ -7,8 +7,8 @@ use std::sync::LazyLock;
 
 use axum::http::request::Parts;
 use papo_client::{Expectation, Reason};
-use papo_wire::request::Request;
-use papo_wire::{json, schema};
+use papo_protocol::wire::request::Request;
+use papo_protocol::wire::{json, schema};
 use serde_json::{Map, Value};
 
 use super::calls::{self, LOGIN, OFFERED};

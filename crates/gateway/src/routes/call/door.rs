@@ -9,7 +9,7 @@ use axum::response::{IntoResponse, Response};
 use hyper_util::rt::TokioIo;
 use papo_client::query::{JoinCall, QueryReply};
 use papo_client::{Answer, Failure, Reason, Refusal};
-use papo_wire::request::Body;
+use papo_protocol::wire::request::Body;
 
 use super::signalling::Signalling;
 use super::turned_away::TurnedAway;

@@ -5,10 +5,10 @@
 use axum::body::Bytes;
 use axum::http::HeaderMap;
 use papo_client::Reason;
-use papo_core::chat::FileId;
-use papo_core::chat::operation::{Color, Extensions, SendToChannel};
+use papo_protocol::FileId;
+use papo_protocol::operation::{Color, Extensions, SendToChannel};
+use papo_protocol::wire::request::{Body, Request};
 use papo_slack::{IdNames, LongMessage, Message};
-use papo_wire::request::{Body, Request};
 use serde_json::json;
 
 use super::Refused;

@@ -13,10 +13,10 @@ use axum::response::{IntoResponse, Response};
 use axum::routing::any;
 use axum::{Extension, Router};
 use papo_client::{Failure, Reason, Refusal};
-use papo_core::chat::HOOK_PREFIX;
+use papo_protocol::HOOK_PREFIX;
+use papo_protocol::wire::request::{self, Request};
 use papo_slack::{Message, PayloadError};
 use papo_transport::Home;
-use papo_wire::request::{self, Request};
 
 use self::delivery::Delivery;
 pub(super) use self::wrong_tokens::WrongTokens;

@@ -3,7 +3,7 @@
 use std::collections::{HashMap, HashSet};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-use papo_core::clock::Instant;
+use papo_protocol::clock::Instant;
 use papo_service::{Buckets, Clock, RateLimit};
 use papo_transport::Home;
 use tokio::time::sleep;

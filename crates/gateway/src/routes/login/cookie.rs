@@ -6,7 +6,7 @@
 use axum::http::header::{COOKIE, SET_COOKIE};
 use axum::http::{HeaderMap, HeaderValue};
 use axum_extra::extract::cookie::{Cookie, SameSite};
-use papo_core::chat::{DeviceLabel, SESSION_LIFETIME};
+use papo_protocol::{DeviceLabel, SESSION_LIFETIME};
 
 use crate::routes::user_agent;
 

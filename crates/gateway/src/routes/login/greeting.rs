@@ -4,7 +4,7 @@ use axum::Json;
 use axum::extract::State;
 use papo_client::query::{Greet, Greeting, QueryReply};
 use papo_client::{Answer, Secret};
-use papo_wire::request::{Body, Request};
+use papo_protocol::wire::request::{Body, Request};
 use serde::Deserialize;
 use tokio::time::timeout;
 

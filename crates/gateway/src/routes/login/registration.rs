@@ -2,8 +2,8 @@
 
 use papo_client::query::{DescribeAdmission, QueryReply};
 use papo_client::{Answer, Failure, Reason};
-use papo_core::chat::RegistrationRule;
-use papo_wire::request::{Body, Request};
+use papo_protocol::RegistrationRule;
+use papo_protocol::wire::request::{Body, Request};
 
 use crate::GatewaySettings;
 use crate::feed::people::People;

@@ -11,11 +11,11 @@ use papo_client::query::{LoginRules, QueryReply};
 use papo_client::{
     Answer, Ask, Failure, Reason, Refusal, RequestId, RequestOutcome, Saved, Secret, Service, json,
 };
-use papo_core::chat::{DeviceLabel, SessionClaims, check_new_password};
-use papo_core::log::NameKind;
-use papo_wire::check;
-use papo_wire::limits::REQUEST_ID_BYTES;
-use papo_wire::request::{Body, Request, RequestExtras};
+use papo_protocol::log::NameKind;
+use papo_protocol::wire::check;
+use papo_protocol::wire::limits::REQUEST_ID_BYTES;
+use papo_protocol::wire::request::{Body, Request, RequestExtras};
+use papo_protocol::{DeviceLabel, SessionClaims, check_new_password};
 use serde::Deserialize;
 use serde_json::{Value, json};
 use tokio::time::timeout;

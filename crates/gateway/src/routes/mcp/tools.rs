@@ -3,7 +3,7 @@
 use std::sync::LazyLock;
 
 use papo_client::Service;
-use papo_wire::schema;
+use papo_protocol::wire::schema;
 use rmcp::model::{JsonObject, Tool, ToolAnnotations};
 use serde_json::{Value, json};
 

@@ -11,7 +11,7 @@ use papo_client::query::{
 use papo_client::{
     Answer, Answered, ConversationName, Event, Operation, Record, RequestId, RequestOutcome, Signal,
 };
-use papo_core::log::{Index, Name};
+use papo_protocol::log::{Index, Name};
 use serde::Serialize;
 use tokio::time::Instant;
 
@@ -373,7 +373,7 @@ mod tests {
     use papo_client::operation::{InviteToChannel, TransferChannel};
     use papo_client::query::UnreadCounts;
     use papo_client::{Service, Shown};
-    use papo_core::clock::{Lamport, WallTime};
+    use papo_protocol::clock::{Lamport, WallTime};
 
     use super::*;
 

@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use papo_client::{Ask, Operation, RequestId};
-use papo_wire::json::Bounds;
+use papo_protocol::wire::json::Bounds;
 use serde_json::{Value, json};
 
 use crate::feed::position::wall_time;

@@ -111,8 +111,8 @@ mod tests {
         ChannelDirectory, ChannelEntry, PeoplePage, Person, UnreadConversation, UnreadCounts,
     };
     use papo_client::{ConversationName, Service, Shown};
-    use papo_core::clock::{Lamport, WallTime};
-    use papo_wire::reply::Features;
+    use papo_protocol::clock::{Lamport, WallTime};
+    use papo_protocol::wire::reply::Features;
     use serde_json::Value;
 
     use super::*;

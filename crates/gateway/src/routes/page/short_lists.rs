@@ -2,7 +2,7 @@
 
 use papo_client::Ask;
 use papo_client::query::{FindChannels, Limit, Query};
-use papo_wire::json::Bounds;
+use papo_protocol::wire::json::Bounds;
 
 const LIMIT: &str = "limit";
 

@@ -6,9 +6,9 @@ use std::collections::HashMap;
 
 use papo_client::query::{ListPage, LookupReply, MessagePage, PresentMessage, Query, QueryReply, SearchPage};
 use papo_client::{Answer, Answered, Ask, HistoryPage, Operation, Record, RequestId, RequestOutcome};
-use papo_core::chat::Layout;
-use papo_core::log::Index;
-use papo_wire::limits::MESSAGE_BYTES;
+use papo_protocol::Layout;
+use papo_protocol::log::Index;
+use papo_protocol::wire::limits::MESSAGE_BYTES;
 
 use super::tree;
 
@@ -146,7 +146,7 @@ fn fitting<'a>(texts: impl Iterator<Item = Texts<'a>> + Clone) -> usize {
     if texts.clone().flatten().map(str::len).sum::<usize>() <= MESSAGE_BYTES {
         return texts.count();
     }
-    papo_wire::reply::fitting(texts.map(|own| own.into_iter().map(tree::size).sum()))
+    papo_protocol::wire::reply::fitting(texts.map(|own| own.into_iter().map(tree::size).sum()))
 }
 
 /// The text of a message, its caption and the texts of its layout, each of which gets a tree.

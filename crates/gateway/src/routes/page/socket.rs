@@ -31,10 +31,10 @@ use hyper::upgrade::Upgraded;
 use hyper_util::rt::TokioIo;
 use papo_client::query::Unread;
 use papo_client::{Ask, Event, RequestExtras, RequestId, RequestOutcome, Saved, json};
+use papo_protocol::wire::json::Bounds;
+use papo_protocol::wire::limits::NAME_BYTES;
+use papo_protocol::wire::names;
 use papo_service::Bucket;
-use papo_wire::json::Bounds;
-use papo_wire::limits::NAME_BYTES;
-use papo_wire::names;
 use serde::Deserialize;
 use serde_json::{Value, json};
 use tokio::time::{Instant, sleep_until, timeout};
@@ -466,8 +466,9 @@ fn take(web: &Web, bearer: &str, person: &Person, relay: &mut Relay, text: &str)
                 return Taken::Answered(refusal);
             }
             if relay.asked(&id, &ask) {
-                let bytes =
-                    size_of::<papo_wire::request::Request>() + text.len() + text.split(',').count() * VALUE;
+                let bytes = size_of::<papo_protocol::wire::request::Request>()
+                    + text.len()
+                    + text.split(',').count() * VALUE;
                 let posting = if let Ask::Do(operation) = &ask {
                     Posting::start(web, bearer, operation, Additions::read(text.as_bytes()))
                 } else {

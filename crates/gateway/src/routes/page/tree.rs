@@ -3,8 +3,8 @@
 use std::panic::UnwindSafe;
 
 use papo_markup::{MAX_MENTIONS, Node};
+use papo_protocol::wire::limits::MESSAGE_BYTES;
 use papo_service::contain_panic;
-use papo_wire::limits::MESSAGE_BYTES;
 use serde::ser::{Serialize, SerializeMap, Serializer};
 use serde_json::{Value, json};
 

@@ -2,8 +2,8 @@
 
 use papo_client::Reason;
 use papo_client::query::SecondFactor;
-use papo_wire::limits::MESSAGE_BYTES;
-use papo_wire::request::Body;
+use papo_protocol::wire::limits::MESSAGE_BYTES;
+use papo_protocol::wire::request::Body;
 use serde_json::{Value, json};
 use tokio::task::JoinHandle;
 

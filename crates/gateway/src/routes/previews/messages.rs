@@ -3,9 +3,9 @@
 use papo_client::Answer;
 use papo_client::operation::AddPreview;
 use papo_client::query::{ListPreviews, Lookup, QueryReply};
-use papo_core::chat::HOOK_PREFIX;
-use papo_core::log::Index;
-use papo_wire::request::{Body, Request};
+use papo_protocol::HOOK_PREFIX;
+use papo_protocol::log::Index;
+use papo_protocol::wire::request::{Body, Request};
 use tokio::sync::oneshot;
 
 use super::sites::without_preview;

@@ -12,8 +12,8 @@ pub(super) mod messages;
 pub(super) mod page;
 mod sites;
 
+use papo_protocol::wire::request::{Body, Request};
 use papo_service::contain_panic;
-use papo_wire::request::{Body, Request};
 
 pub(super) use self::sites::Sites;
 use super::Web;

@@ -5,7 +5,7 @@ use std::task::Poll;
 
 use futures::FutureExt;
 use papo_client::{Answered, RequestId, RequestOutcome};
-use papo_wire::limits::REQUEST_ID_BYTES;
+use papo_protocol::wire::limits::REQUEST_ID_BYTES;
 use serde_json::{Value, json};
 use tokio::task::JoinHandle;
 

@@ -9,19 +9,18 @@ use papo_client::query::{
     AccountInfo, AccountPage, Accounts, DirectoryMatch, Limit, MatchDirectory, PAGE_ITEMS, QueryReply,
 };
 use papo_client::{Answer, Failure, Reason, Refusal};
-use papo_core::log::NameKind;
-use papo_wire::names;
-use papo_wire::request::{Body, Request};
+use papo_protocol::log::NameKind;
+use papo_protocol::wire::names;
+use papo_protocol::wire::request::{Body, Request};
 
 use super::edit::Edit;
 use super::error::Error;
 use super::plan::{Plan, checked, entry, text, write};
 use super::user::User;
-use crate::routes::Web;
 use crate::routes::credentials::succeeded;
 use crate::routes::language::Language;
-use crate::routes::naming;
 use crate::routes::refused::Refused;
+use crate::routes::{Web, naming};
 
 pub(super) struct Directory<'a> {
     web: &'a Web,

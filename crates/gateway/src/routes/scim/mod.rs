@@ -19,7 +19,7 @@ use axum::http::header::{CONTENT_TYPE, LOCATION};
 use axum::http::request::Parts;
 use axum::response::{IntoResponse, Response};
 use papo_client::query::AccountInfo;
-use papo_wire::limits::REQUEST_BYTES;
+use papo_protocol::wire::limits::REQUEST_BYTES;
 use percent_encoding::percent_decode_str;
 use serde_json::{Value, json};
 

@@ -3,8 +3,8 @@
 use papo_client::Operation;
 use papo_client::operation::{SetDirectoryEntry, SetDisplayName, SetEmail};
 use papo_client::query::AccountInfo;
-use papo_core::log::Text;
-use papo_wire::request::{Body, Request};
+use papo_protocol::log::Text;
+use papo_protocol::wire::request::{Body, Request};
 use serde_json::json;
 
 use super::error::Error;

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use papo_client::query::AccountInfo;
-use papo_core::chat::Trace;
+use papo_protocol::Trace;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 

@@ -4,7 +4,7 @@ use std::collections::{BTreeSet, HashMap};
 use std::str::FromStr;
 
 use axum::body::Bytes;
-use papo_core::chat::{FileId, MAX_FILES, Prompt};
+use papo_protocol::{FileId, MAX_FILES, Prompt};
 use papo_slack::{BadMetadata, IdNames, LongMessage, PayloadError};
 use serde_json::Value;
 

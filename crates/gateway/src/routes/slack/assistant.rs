@@ -3,7 +3,7 @@
 use papo_client::operation::SetThreadTitle;
 use papo_client::query::{ShowPrompts, ShowStatus};
 use papo_client::{Failure, Refusal};
-use papo_core::log::Index;
+use papo_protocol::log::Index;
 use papo_slack::one_line;
 use serde_json::{Value, json};
 

@@ -9,10 +9,10 @@ use axum::http::request::Parts;
 use papo_client::operation::{Login, OperationReply};
 use papo_client::query::{About, Describe, Descriptions, FindIds, LastingIds};
 use papo_client::{ChannelInfo, Operation};
-use papo_core::log::{NameKind, NameRef};
+use papo_protocol::log::{NameKind, NameRef};
+use papo_protocol::wire::limits::REQUEST_BYTES;
+use papo_protocol::wire::request::{Body, Request};
 use papo_slack::IdNames;
-use papo_wire::limits::REQUEST_BYTES;
-use papo_wire::request::{Body, Request};
 use percent_encoding::percent_decode;
 
 use super::arguments::{Arguments, FORM, JSON, scalar};

@@ -1,8 +1,8 @@
 //! `conversations.list`, `.info`, `.members`, `.open` and `.mark`, and `users.conversations`.
 
 use papo_client::query::{Authorship, ChannelDescription, ChannelEntry, Directory, MarkRead, Unread};
-use papo_core::chat::operation::CreateGroup;
-use papo_core::log::{Name, NameKind};
+use papo_protocol::log::{Name, NameKind};
+use papo_protocol::operation::CreateGroup;
 use serde_json::{Value, json};
 
 use super::call::{Call, Caller};

@@ -3,8 +3,8 @@
 use papo_client::operation::{CancelUpload, DetachFile};
 use papo_client::query::{CustomEmoji, Describe, DescribeFile};
 use papo_client::{Failure, Refusal};
-use papo_core::chat::FileId;
-use papo_core::log::{Index, NameKind};
+use papo_protocol::FileId;
+use papo_protocol::log::{Index, NameKind};
 use serde_json::{Map, Value, json};
 
 use super::call::Call;

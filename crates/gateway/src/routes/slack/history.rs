@@ -4,7 +4,7 @@ use std::ops::RangeInclusive;
 
 use papo_client::query::{Limit, MessagesByTime, PAGE_BYTES, PeriodPage};
 use papo_client::{Failure, Refusal};
-use papo_core::log::Index;
+use papo_protocol::log::Index;
 use serde_json::{Value, json};
 
 use super::call::Call;

@@ -3,8 +3,8 @@
 use std::fmt;
 
 use papo_client::query::BotEvent;
-use papo_core::chat::{FileId, MAX_FILES};
-use papo_core::clock::{WallTime, timestamp};
+use papo_protocol::clock::{WallTime, timestamp};
+use papo_protocol::{FileId, MAX_FILES};
 use serde_json::Value;
 
 use crate::feed::position::wall_time;

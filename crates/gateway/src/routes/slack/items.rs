@@ -3,7 +3,7 @@
 use papo_client::operation::Pin;
 use papo_client::query::{Limit, Messages, PAGE_ITEMS, PresentMessage};
 use papo_client::{Failure, Refusal};
-use papo_core::log::NameKind;
+use papo_protocol::log::NameKind;
 use serde_json::{Value, json};
 
 use super::call::Call;

@@ -2,10 +2,10 @@
 
 use papo_client::query::{Lookup, PresentMessage};
 use papo_client::{Failure, Reason, Refusal};
-use papo_core::chat::FileId;
 use papo_markup::OMISSION;
+use papo_protocol::FileId;
+use papo_protocol::wire::names;
 use papo_slack::{LongMessage, PayloadError};
-use papo_wire::names;
 use serde_json::{Value, json};
 
 use super::call::Call;

@@ -39,7 +39,7 @@ use axum::body::Body;
 use axum::http::Method as Verb;
 use axum::http::request::Parts;
 use axum::response::{IntoResponse, Response};
-use papo_core::chat::operation::ViewAction;
+use papo_protocol::operation::ViewAction;
 use papo_slack::manifest::SCOPES;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};

@@ -2,8 +2,8 @@
 
 use papo_client::query::{ChannelId, FindIds, FoundIds, LastingIds, PAGE_ITEMS, Person};
 use papo_client::{Failure, Refusal};
-use papo_core::log::{NameKind, NameRef};
-use papo_wire::names;
+use papo_protocol::log::{NameKind, NameRef};
+use papo_protocol::wire::names;
 
 use super::call::Caller;
 use super::error::Error;

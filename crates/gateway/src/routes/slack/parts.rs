@@ -7,9 +7,9 @@ use papo_client::operation::{
 };
 use papo_client::query::{LookedUp, Lookup};
 use papo_client::{Expectation, Failure, Operation, Reason, Refusal};
-use papo_core::chat::FileId;
-use papo_core::log::{Index, NameRef};
 use papo_markup::OMISSION;
+use papo_protocol::FileId;
+use papo_protocol::log::{Index, NameRef};
 use papo_slack::{BadMetadata, LongMessage, Part, Source};
 use serde_json::{Value, json};
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use papo_client::query::{LookedUp, Lookup, PAGE_ITEMS, PresentMessage};
-use papo_core::log::{Index, NameKind};
+use papo_protocol::log::{Index, NameKind};
 use serde_json::{Value, json};
 
 use super::call::{Call, Caller};

@@ -3,9 +3,9 @@
 use papo_client::operation::OperationReply;
 use papo_client::query::{self, Query, QueryReply};
 use papo_client::{Answer, ChannelInfo, Failure, Reason};
-use papo_core::clock::WallTime;
-use papo_core::log::Index;
-use papo_wire::reply::Reply;
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::Index;
+use papo_protocol::wire::reply::Reply;
 
 use crate::routes::refused::Refused;
 

@@ -5,9 +5,9 @@ use std::time::Duration;
 use papo_client::operation::{ScheduleFields, ScheduleMessage, ScheduledAdditions, Unschedule};
 use papo_client::query::{FindIds, Limit, ListScheduled, PAGE_ITEMS, ScheduledMessage};
 use papo_client::{Failure, Refusal};
-use papo_core::log::Index;
+use papo_protocol::log::Index;
+use papo_protocol::wire::names;
 use papo_slack::PayloadError;
-use papo_wire::names;
 use serde_json::{Value, json};
 
 use super::call::Call;

@@ -1,7 +1,7 @@
 //! `search.messages`.
 
 use papo_client::query::Search;
-use papo_core::log::{Index, NameKind};
+use papo_protocol::log::{Index, NameKind};
 use serde_json::{Value, json};
 
 use super::call::Call;

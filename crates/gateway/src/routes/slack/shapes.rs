@@ -3,7 +3,7 @@
 use std::panic::AssertUnwindSafe;
 
 use papo_client::query::PresentMessage;
-use papo_core::chat::{FileId, FileInfo};
+use papo_protocol::{FileId, FileInfo};
 use papo_service::contain_panic;
 use papo_slack::Ids;
 pub(super) use papo_slack::emoji::name as emoji_name;

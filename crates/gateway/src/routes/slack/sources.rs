@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use papo_client::query::{Lookup, MessageSource, MessageSources};
-use papo_core::log::Index;
+use papo_protocol::log::Index;
 use papo_slack::Source;
 use serde_json::{Value, json};
 

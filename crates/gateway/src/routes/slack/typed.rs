@@ -2,7 +2,7 @@
 
 use papo_client::query::UserId;
 use papo_markup::MAX_MENTIONS;
-use papo_wire::names;
+use papo_protocol::wire::names;
 
 use super::names::Names;
 

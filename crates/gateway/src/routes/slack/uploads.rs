@@ -5,7 +5,7 @@ use std::time::SystemTime;
 use papo_client::operation::StartUpload;
 use papo_client::query::DescribeFile;
 use papo_client::{Failure, Reason, Refusal};
-use papo_core::chat::FileId;
+use papo_protocol::FileId;
 use serde_json::{Value, json};
 
 use super::call::Call;

@@ -1,7 +1,7 @@
 //! `usergroups.list` and `usergroups.users.list`. A user group is a handle, and its users are the members of the handle's channel.
 
 use papo_client::query::{HandleInfo, ListHandles};
-use papo_core::log::NameKind;
+use papo_protocol::log::NameKind;
 use serde_json::{Value, json};
 
 use super::call::Call;

@@ -2,7 +2,7 @@
 
 use jiff::tz::TimeZone;
 use papo_client::query::{Describe, ListApps, People, Person, PersonDescription, Presence, Team};
-use papo_core::log::{Name, NameKind};
+use papo_protocol::log::{Name, NameKind};
 use serde_json::{Value, json};
 
 use super::call::{Call, Caller};

@@ -2,12 +2,12 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use papo_core::chat::Operation;
-use papo_core::chat::consequences::{Matter, Origin, Ruling, Thing};
-use papo_core::log::{Index, NameKind};
+use papo_protocol::Operation;
+use papo_protocol::consequences::{Matter, Origin, Ruling, Thing};
+use papo_protocol::log::{Index, NameKind};
+use papo_protocol::wire::names;
 use papo_service::Failure;
 use papo_service::stage::Stage;
-use papo_wire::names;
 
 use crate::backup::read::{self, Inspection, Saved};
 use crate::here::Here;

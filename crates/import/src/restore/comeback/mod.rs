@@ -11,9 +11,9 @@ mod sequel;
 use std::collections::HashSet;
 use std::time::{Duration, Instant};
 
-use papo_core::chat::Operation;
-use papo_core::chat::consequences::{Matter, Origin};
-use papo_core::log::{Index, Text};
+use papo_protocol::Operation;
+use papo_protocol::consequences::{Matter, Origin};
+use papo_protocol::log::{Index, Text};
 use papo_service::Failure;
 
 use super::verdict::{erase_message, replace_texts};

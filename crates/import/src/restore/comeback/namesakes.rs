@@ -2,11 +2,11 @@
 
 use std::collections::{HashMap, HashSet};
 
-use papo_core::chat::Operation;
-use papo_core::chat::operation::Field;
-use papo_core::log::{Index, NameKind};
+use papo_protocol::Operation;
+use papo_protocol::log::{Index, NameKind};
+use papo_protocol::operation::Field;
+use papo_protocol::wire::names;
 use papo_service::Failure;
-use papo_wire::names;
 
 use super::channels::{Channel, Channels};
 use crate::here::{self, Here};

@@ -5,11 +5,11 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
-use papo_core::chat::consequences::{Matter, Origin, Ruling, Thing};
-use papo_core::chat::operation::{DeleteMessage, EditMessage, Field, Join, SetHandle, TransferChannel};
-use papo_core::chat::{FileId, Operation, Provenance};
-use papo_core::clock::{Lamport, WallTime};
-use papo_core::log::{Index, NameKind};
+use papo_protocol::clock::{Lamport, WallTime};
+use papo_protocol::consequences::{Matter, Origin, Ruling, Thing};
+use papo_protocol::log::{Index, NameKind};
+use papo_protocol::operation::{DeleteMessage, EditMessage, Field, Join, SetHandle, TransferChannel};
+use papo_protocol::{FileId, Operation, Provenance};
 use papo_service::Failure;
 
 use super::channels::Channels;

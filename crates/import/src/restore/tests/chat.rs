@@ -6,19 +6,18 @@ use std::sync::Mutex;
 use std::sync::atomic::{AtomicI64, Ordering};
 use std::time::Duration;
 
-use papo_core::chat::operation::{OperationReply, Requester, UploadChunk};
-use papo_core::chat::query::{Asker, Download, FilePart, Plan, Query, QueryReply};
-use papo_core::chat::{
-    CHUNK_BYTES, CLUSTER_VERSION, FileId, Media, Operation, Record, Refusal, Supplements, Timeline,
-    ViewUpdate,
-};
-use papo_core::clock::Lamport;
-use papo_core::log::{Index, Name, NameKind, RequestId};
+use papo_chat::query::{Asker, Plan, WithQueryRule};
+use papo_chat::{Supplements, ViewUpdate};
 use papo_fuzz::chat::{CHANNELS, USERS};
 use papo_fuzz::samples::{self, name};
+use papo_protocol::clock::Lamport;
+use papo_protocol::log::{Index, Name, NameKind, RequestId};
+use papo_protocol::operation::{OperationReply, Requester, UploadChunk};
+use papo_protocol::query::{Download, FilePart, Query, QueryReply};
+use papo_protocol::wire::reply::{Answer, Failure as Refused, Reason, Reply, Status};
+use papo_protocol::wire::request::{Body, Request};
+use papo_protocol::{CHUNK_BYTES, CLUSTER_VERSION, FileId, Media, Operation, Record, Refusal, Timeline};
 use papo_service::Failure;
-use papo_wire::reply::{Answer, ExportPage, Failure as Refused, Reason, Reply, Status};
-use papo_wire::request::{Body, Request};
 use serde_json::{Value, json};
 
 use crate::chat::Chat;
@@ -163,7 +162,11 @@ impl MemoryChat {
                 .references_mut()
                 .into_iter()
                 .for_each(|index| *index = self.clock(*index));
-            Some(format!("{} {clock:?} {from} {}", papo_wire::timestamp::format(time), json!(operation)))
+            Some(format!(
+                "{} {clock:?} {from} {}",
+                papo_protocol::wire::timestamp::format(time),
+                json!(operation)
+            ))
         };
         self.accepted.iter().filter(|update| update.timelines.contains(&timeline)).filter_map(shown).collect()
     }
@@ -269,7 +272,8 @@ impl MemoryChat {
         let mut seen = vec![format!("users: {:?}", state.users().collect::<Vec<_>>())];
         seen.extend(self.files());
         for channel in state.channels() {
-            let id = state.id_of(NameKind::Channel, &papo_wire::names::refer(channel).expect("a name"));
+            let id =
+                state.id_of(NameKind::Channel, &papo_protocol::wire::names::refer(channel).expect("a name"));
             seen.extend(self.timeline(Timeline::Channel(id.expect("it is listed"))));
         }
         for user in USERS.into_iter().filter(|user| state.user(&name(user)).is_some()) {

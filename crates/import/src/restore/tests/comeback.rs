@@ -40,7 +40,7 @@ proptest! {
             import(&mut chat, &backup).expect("it is restored");
         }
         let channel = channels[random.usize(..2)];
-        let id = |chat: &MemoryChat| chat.state.id_of(papo_core::log::NameKind::Channel, &name(channel));
+        let id = |chat: &MemoryChat| chat.state.id_of(papo_protocol::log::NameKind::Channel, &name(channel));
         for _ in 0..2 {
             let first = id(&chat);
             (0..80).for_each(|_| act(&mut chat, &mut random));

@@ -39,7 +39,7 @@ fn what_was_done_in_a_conversation_with_a_deleted_account_is_restored() {
             .map(|(user, dst)| tell(user, dst));
     let of_dora = tell("dora", "ana");
     tell("dora", "caio");
-    let with = papo_core::log::Name::deleted_handle(original.user("caio").expect("he is there"));
+    let with = papo_protocol::log::Name::deleted_handle(original.user("caio").expect("he is there"));
     for user in ["caio", "dora"] {
         original.must(user, "forget", json!({}));
     }

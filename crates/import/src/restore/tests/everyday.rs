@@ -1,7 +1,7 @@
 //! Handles, scheduled messages and previews in backups.
 
-use papo_core::chat::operation::EditMessage;
-use papo_core::log::{NameKind, NameRef};
+use papo_protocol::log::{NameKind, NameRef};
+use papo_protocol::operation::EditMessage;
 
 use super::comeback::{bring_back, delete};
 use super::facts::stored_texts;
@@ -154,7 +154,7 @@ fn only_waiting_messages_are_restored_and_none_is_due() {
         assert_eq!(stored_texts(restored), [3].into());
         assert_eq!(column(restored, "scheduled", "messages", "refused"), ["restored"]);
         assert_eq!(column(restored, "scheduled", "messages", "files")[0][0]["name"], "planta");
-        assert!(restored.state.due_messages(papo_core::clock::WallTime::NEVER).is_none());
+        assert!(restored.state.due_messages(papo_protocol::clock::WallTime::NEVER).is_none());
     }
     // The withdrawal stays in the backup, and its message goes with the channel. The waiting one has returned to its author.
     delete(&mut chat, "bia", "cofre");

@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use papo_core::chat::views::{List, Rows};
-use papo_core::log::{Name, NameKind};
+use papo_chat::views::{List, Rows};
 use papo_fuzz::samples::name;
+use papo_protocol::log::{Name, NameKind};
 
 use super::*;
 

@@ -5,9 +5,9 @@ use std::io::Cursor;
 
 use flate2::Compression;
 use flate2::write::GzEncoder;
-use papo_core::chat::operation::StartUpload;
-use papo_core::chat::{CHUNK_BYTES, FileId, FileUpkeep, Refusal};
-use papo_core::log::Payload;
+use papo_protocol::log::Payload;
+use papo_protocol::operation::StartUpload;
+use papo_protocol::{CHUNK_BYTES, FileId, FileUpkeep, Refusal};
 
 use super::*;
 use crate::backup::overlap::Loss;

@@ -1,6 +1,6 @@
 //! Backups of a chat that has lost files.
 
-use papo_core::chat::{CHUNK_BYTES, FileId, Refusal};
+use papo_protocol::{CHUNK_BYTES, FileId, Refusal};
 use papo_service::Failure;
 
 use super::files::team_with_files;

@@ -22,18 +22,17 @@ mod vanished;
 use std::io::Write;
 use std::path::Path;
 
-use papo_core::chat::{CLUSTER_VERSION, Operation};
-use papo_core::log::Payload;
 use papo_fuzz::chat::USERS;
 use papo_fuzz::{corrupted, corruptions, samples};
+use papo_protocol::log::Payload;
+use papo_protocol::{CLUSTER_VERSION, Operation};
 use proptest::prelude::*;
 use serde_json::{Value, json};
 
-use crate::Scope;
-use crate::backup;
 use crate::input::source::{Source, Stored};
 use crate::run::{inspect, take_all};
 use crate::tally::Tally;
+use crate::{Scope, backup};
 use chat::MemoryChat;
 
 fn exported(chat: &mut MemoryChat) -> Vec<u8> {

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use papo_core::chat::RegistrationRule;
+use papo_protocol::RegistrationRule;
 
 use super::comeback::{bring_back, delete};
 use super::facts::Facts;

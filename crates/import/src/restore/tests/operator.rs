@@ -1,9 +1,9 @@
 //! Backups of what operators have done. Their records have no author.
 
-use papo_core::chat::FileId;
-use papo_core::chat::operation::{AddEmoji, AttachFile, ImportMark, StartUpload, UploadChunk};
-use papo_core::clock::Lamport;
-use papo_wire::request::Body;
+use papo_protocol::FileId;
+use papo_protocol::clock::Lamport;
+use papo_protocol::operation::{AddEmoji, AttachFile, ImportMark, StartUpload, UploadChunk};
+use papo_protocol::wire::request::Body;
 
 use super::*;
 use crate::chat::Chat;

@@ -1,7 +1,7 @@
 //! Guests, deactivated and provisioned accounts, and second factors.
 
-use papo_core::chat::PasswordHash;
-use papo_core::chat::operation::Login;
+use papo_protocol::PasswordHash;
+use papo_protocol::operation::Login;
 
 use super::comeback::{bring_back, delete};
 use super::operator::operate;

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use papo_core::log::NameKind;
+use papo_protocol::log::NameKind;
 
 use super::operator::operate;
 use super::*;

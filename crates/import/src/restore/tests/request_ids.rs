@@ -1,8 +1,7 @@
 //! Clients choose request ids that look like those of an import.
 
-use papo_core::chat::OLDEST_SERVED_VERSION;
-use papo_core::chat::RestoreStep;
-use papo_core::log::{Index, RequestId};
+use papo_protocol::log::{Index, RequestId};
+use papo_protocol::{OLDEST_SERVED_VERSION, RestoreStep};
 
 use super::comeback::{bring_back, delete};
 use super::*;
@@ -137,7 +136,8 @@ fn half_restored(backup: &Source, count: usize, waits: bool) -> MemoryChat {
         let id = saved.mistaken_id.unwrap_or_else(|| Id::of_saved(&saved));
         let provenance = saved.provenance.expect("it has the second format");
         let mut operation = saved.old.operation;
-        papo_wire::check::operation(&mut operation, papo_wire::check::Origin::Backup).expect("it is valid");
+        papo_protocol::wire::check::operation(&mut operation, papo_protocol::wire::check::Origin::Backup)
+            .expect("it is valid");
         let step = RestoreStep::Record {
             operation,
             time: saved.old.time,

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use papo_core::chat::Record;
-use papo_core::chat::operation::Requester;
-use papo_core::log::NameKind;
+use papo_protocol::Record;
+use papo_protocol::log::NameKind;
+use papo_protocol::operation::Requester;
 
 use super::facts::{Facts, stored_texts};
 use super::*;
@@ -131,7 +131,7 @@ impl Side {
     fn do_something_rare(&mut self, random: &mut fastrand::Rng) {
         let user = USERS[random.usize(..USERS.len())];
         let channel = random.choice(["geral", "cofre"]);
-        let soon = papo_wire::timestamp::format(self.chat.time.plus(Duration::from_secs(1)));
+        let soon = papo_protocol::wire::timestamp::format(self.chat.time.plus(Duration::from_secs(1)));
         let keys = json!({
             "user": user, "channel": channel, "identity": user, "until": soon,
             "recovery": random.u8(..8), "remove": random.bool(), "admin": random.bool(), "email": format!("{user}@example.org"),

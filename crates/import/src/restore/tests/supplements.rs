@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use papo_core::chat::RegistrationRule;
-use papo_core::log::MessageExtras;
+use papo_protocol::RegistrationRule;
+use papo_protocol::log::MessageExtras;
 
 use super::operator::operate;
 use super::*;

@@ -1,8 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::attention::working_hours::time_of_day;
-use crate::attention::working_hours::time_zone;
+use crate::attention::working_hours::{time_of_day, time_zone};
 use crate::consequences::{Effects, Matter};
 use crate::log::{NameRef, Text};
 use crate::operation::invalid::{InvalidKey, require};

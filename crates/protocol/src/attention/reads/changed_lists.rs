@@ -5,8 +5,7 @@ use std::collections::BTreeMap;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::query;
-use crate::query::{Audience, BadKey, Limit, PAGE_ITEMS, Query, QueryFacts, QueryHandler};
+use crate::query::{self, Audience, BadKey, Limit, PAGE_ITEMS, Query, QueryFacts, QueryHandler};
 
 /// Returns the first page of a list that a client keeps, and must check whenever it may have missed a signal.
 pub fn list(name: &str) -> Option<Query> {

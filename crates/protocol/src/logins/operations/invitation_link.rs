@@ -1,9 +1,9 @@
 use std::hash::{Hash, Hasher};
 
+use data_encoding::HEXLOWER;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use data_encoding::HEXLOWER;
 use crate::consequences::{AuditDetails, Effects, Matter, Ruling};
 use crate::log::{NameKind, NameRef, Salt, Text};
 use crate::operation::invalid::{InvalidKey, normalize_time, require};

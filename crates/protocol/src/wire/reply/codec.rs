@@ -3,10 +3,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
-use super::{
-    Answer, ExportPage, Failure, Features, HistoryPage, Message, Reason, Reply, Status, StatusDetails,
-    SyncPage,
-};
+use super::{Answer, ExportPage, Failure, Features, HistoryPage, Message, Reason, Reply, Status, SyncPage};
 use crate::codec::{FieldError, Value};
 use crate::log::Index;
 use crate::operation::OperationReply;

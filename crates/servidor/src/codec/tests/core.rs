@@ -4,13 +4,13 @@
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
 
-use papo_core::clock::{Instant, Lamport, Now, WallTime};
-use papo_core::log::{Bootstrap, ClusterId, Entry, NameRef, Payload, Position, Vote};
-use papo_core::replica::{
+use papo_chat::replica::{
     HardState, Input, Message, Output, Recovery, Replica, RequestLimits, Settings, Timing, VoteGranted,
 };
-use papo_core::voters::{DiskId, ServerId, Voter};
 use papo_fuzz::{corrupted, corruptions};
+use papo_protocol::clock::{Instant, Lamport, Now, WallTime};
+use papo_protocol::log::{Bootstrap, ClusterId, Entry, NameRef, Payload, Position, Vote};
+use papo_protocol::voters::{DiskId, ServerId, Voter};
 use proptest::collection::vec;
 use proptest::prelude::*;
 
@@ -85,7 +85,7 @@ fn elect(replica: &mut Replica, from: u64) -> u64 {
             replica.handle(at, input);
         }
         drain(replica, at);
-        if replica.status(at).role == papo_core::replica::Role::Coordinator {
+        if replica.status(at).role == papo_protocol::Role::Coordinator {
             return ms;
         }
     }

@@ -2,9 +2,10 @@
 
 use std::path::Path;
 
-use papo_core::chat::{ChunkId, FileId};
-use papo_core::log::Blob;
-use papo_core::mending::{Answer, Message};
+use papo_chat::ChunkId;
+use papo_chat::mending::{Answer, Message};
+use papo_protocol::FileId;
+use papo_protocol::log::Blob;
 
 use super::samples::{messages, senders};
 use crate::codec::{VERSION, decode, decode_mending, encode, encode_mending};
@@ -21,7 +22,7 @@ fn messages_are_encoded_as_in_earlier_releases() {
 /// A sample that cannot be decoded would freeze a useless format.
 #[test]
 fn every_sample_can_be_decoded() {
-    let request = encode(&papo_core::replica::Message::RequestTransfer);
+    let request = encode(&papo_chat::replica::Message::RequestTransfer);
     for (name, sender) in senders() {
         assert_eq!(decode(&[sender.encode(), request.clone()]).expect(name).sender, sender);
     }

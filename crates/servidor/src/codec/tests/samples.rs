@@ -1,8 +1,8 @@
 //! One message of each kind. They never change.
 
-use papo_core::log::{ClusterId, Position};
-use papo_core::replica::{Ack, Batch, Heartbeat, Hello, Message, Submission, VoteGranted};
+use papo_chat::replica::{Ack, Batch, Heartbeat, Hello, Message, Submission, VoteGranted};
 use papo_fuzz::samples::{TIME, entries, id, write_requests};
+use papo_protocol::log::{ClusterId, Position};
 
 use crate::codec::{Address, Sender};
 

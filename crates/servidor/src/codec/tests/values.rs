@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use papo_core::log::{ClusterId, Entry, NameRef, Position};
-use papo_core::replica::{Ack, Batch, Heartbeat, Hello, Message, Submission, VoteGranted};
+use papo_chat::replica::{Ack, Batch, Heartbeat, Hello, Message, Submission, VoteGranted};
 use papo_fuzz::values::{bootstrap, lamport, number, position, run, server_id, text, wall, write_request};
+use papo_protocol::log::{ClusterId, Entry, NameRef, Position};
 use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;

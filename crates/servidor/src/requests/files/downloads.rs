@@ -1,12 +1,13 @@
 //! Reads a chunk for a client: from the disk, or by its key from the bucket.
 
 use papo_bucket::BucketError;
-use papo_core::chat::query::{FilePart, Query, QueryReply};
-use papo_core::chat::{ChunkAddress, ChunkId, Refusal};
-use papo_core::clock::Now;
-use papo_core::log::Blob;
-use papo_core::replica::{Replica, RequestToken};
-use papo_wire::request::Body;
+use papo_chat::replica::{Replica, RequestToken};
+use papo_chat::{ChunkAddress, ChunkId};
+use papo_protocol::Refusal;
+use papo_protocol::clock::Now;
+use papo_protocol::log::Blob;
+use papo_protocol::query::{FilePart, Query, QueryReply};
+use papo_protocol::wire::request::Body;
 
 use super::uploads::RETRY_AFTER;
 use crate::bucket::is_loss;

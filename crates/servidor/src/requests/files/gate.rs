@@ -6,9 +6,9 @@
 use std::collections::VecDeque;
 use std::time::Duration;
 
-use papo_core::chat::FileId;
-use papo_core::clock::Instant;
-use papo_core::replica::RequestToken;
+use papo_chat::replica::RequestToken;
+use papo_protocol::FileId;
+use papo_protocol::clock::Instant;
 
 /// How many chunks may be on their way while nobody writes.
 const IN_FLIGHT: usize = 8;

@@ -2,12 +2,13 @@
 
 use std::time::Duration;
 
-use papo_core::chat::{ChatState, ChunkId, FileId, Operation, Refusal};
-use papo_core::clock::{Instant, Now};
-use papo_core::log::{Blob, NameKind};
-use papo_core::mending::{Input, Outcome};
-use papo_core::replica::{Replica, RequestToken};
-use papo_wire::request::{Body, Request};
+use papo_chat::mending::{Input, Outcome};
+use papo_chat::replica::{Replica, RequestToken};
+use papo_chat::{ChatState, ChunkId};
+use papo_protocol::clock::{Instant, Now};
+use papo_protocol::log::{Blob, NameKind};
+use papo_protocol::wire::request::{Body, Request};
+use papo_protocol::{FileId, Operation, Refusal};
 
 use crate::requests::{ClientRequests, Outgoing, Pending};
 

@@ -3,12 +3,13 @@
 use std::time::Duration;
 
 use papo_access::recognise;
-use papo_core::chat::operation::UploadChunk;
-use papo_core::chat::{CHUNK_BYTES, ChatState, FileId, Operation, Refusal};
-use papo_core::clock::Now;
-use papo_core::log::{Blob, NameKind};
-use papo_core::replica::{Replica, RequestToken};
-use papo_wire::request::Body;
+use papo_chat::ChatState;
+use papo_chat::replica::{Replica, RequestToken};
+use papo_protocol::clock::Now;
+use papo_protocol::log::{Blob, NameKind};
+use papo_protocol::operation::UploadChunk;
+use papo_protocol::wire::request::Body;
+use papo_protocol::{CHUNK_BYTES, FileId, Operation, Refusal};
 
 use crate::bugs::{contain, decoding};
 use crate::requests::{ClientRequests, Outgoing, Pending};

@@ -1,9 +1,9 @@
 //! Calls start only where LiveKit is set up, and the core's decisions reach it.
 
-use papo_core::chat::{CallParticipant, CallRoom, Operation, Refusal};
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::{TIME, name};
 use papo_livekit::Eviction;
+use papo_protocol::{CallParticipant, CallRoom, Operation, Refusal};
 use serde_json::json;
 
 use super::lost_access::{NOW, coordinator};

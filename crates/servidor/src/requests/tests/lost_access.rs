@@ -3,14 +3,14 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use papo_core::chat::Timeline;
-use papo_core::chat::query::Query;
-use papo_core::chat::views::{List, Rows, Tables};
-use papo_core::log::{Entry, Payload, Vote};
-use papo_core::replica::{HardState, Output, Recovery, Settings};
-use papo_core::voters::{DiskId, ServerId, Voter};
+use papo_chat::replica::{HardState, Output, Recovery, Settings};
+use papo_chat::views::{List, Rows, Tables};
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::{TIME, name};
+use papo_protocol::Timeline;
+use papo_protocol::log::{Entry, Payload, Vote};
+use papo_protocol::query::Query;
+use papo_protocol::voters::{DiskId, ServerId, Voter};
 use papo_store::{PageQuery, ReadError, Records, RecordsQuery, Since, SinceQuery, TimelinePage};
 use serde_json::{Value, json};
 

@@ -1,9 +1,10 @@
 //! No request goes round for ever, whatever the log decides.
 
-use papo_core::chat::operation::Login;
-use papo_core::chat::{INVITATION_LIFETIME, Invitation, Refusal};
+use papo_chat::Invitation;
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::{TIME, name};
+use papo_protocol::operation::Login;
+use papo_protocol::{INVITATION_LIFETIME, Refusal};
 
 use super::lost_access::{NOW, coordinator};
 use super::*;

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use papo_core::chat::Operation;
-use papo_core::chat::operation::Field;
-use papo_core::log::{Name, NameKind};
+use papo_protocol::Operation;
+use papo_protocol::log::{Name, NameKind};
+use papo_protocol::operation::Field;
 
 use super::{Promise, Violation};
 use crate::audit::act::Act;

@@ -1,6 +1,6 @@
 //! The fates of files.
 
-use papo_core::chat::FileId;
+use papo_protocol::FileId;
 
 use super::stories::{Story, assert_fails, assert_passes, assert_unknown};
 use crate::audit::{Event, FileContent, Ledger};

@@ -1,6 +1,6 @@
 //! A chat that loses every disk, and is restored from its archive.
 
-use papo_core::chat::FileId;
+use papo_protocol::FileId;
 
 use super::stories::{CHANNEL, Ends, Story, assert_fails, assert_passes, assert_unknown, at, seen};
 use crate::audit::{Event, FileContent, Topic};

@@ -3,16 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use crate::audit::{Act, Entry, Event, FileContent, HistoryDump, Record, StateDigest};
 use papo_client::operation::SendToChannel;
-use papo_core::chat::FileId;
+use papo_protocol::FileId;
 
-use crate::Verdict;
+use crate::audit::{Act, Entry, Event, FileContent, HistoryDump, Record, StateDigest};
 use crate::evidence::Evidence;
 use crate::judge::{CausedFault, Expectations, Proof, Restore, Trial, judge, judge_restored};
 use crate::read_back::ReadBack;
 use crate::watch::WatchReport;
-use crate::{FailedRequest, LoadRecord, Timeline};
+use crate::{FailedRequest, LoadRecord, Timeline, Verdict};
 
 pub(super) const CHANNEL: &str = "ensaio";
 /// The last index.

@@ -3,7 +3,7 @@ use std::time::Duration;
 
 use papo_client::operation::OperationReply;
 use papo_client::{Answer, Answered, Ask, Event, Reason, Refusal, RequestId, RequestOutcome, Saved};
-use papo_wire::reply::Failure;
+use papo_protocol::wire::reply::Failure;
 
 use super::{Action, ENOUGH, Workload};
 use crate::Timeline;

@@ -1,4 +1,4 @@
-use papo_wire::reply::{MemberStatus, Role, Status};
+use papo_protocol::wire::reply::{MemberStatus, Role, Status};
 
 use super::{NOT_FOLLOWING, Observer};
 use crate::Timeline;

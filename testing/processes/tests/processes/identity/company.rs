@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use papo_kit::cluster::{ApiAnswer, Cluster, Gateway, PATIENCE};
 use papo_kit::until;
-use papo_wire::timestamp;
+use papo_protocol::wire::timestamp;
 use serde_json::{Value, json};
 use tempfile::{NamedTempFile, TempPath};
 

@@ -2,8 +2,8 @@
 
 use std::fs::{self, File};
 
-use papo_core::chat::operation::SingleSignOn;
 use papo_kit::PlainClient;
+use papo_protocol::operation::SingleSignOn;
 use papo_service::keys;
 use papo_transport::ZmqContext;
 use serde_json::{Value, json};

@@ -5,7 +5,8 @@ use serde_json::json;
 
 use super::chat::{Chat, each, find};
 use super::export::Workspace;
-use crate::push::{self, service::PushService};
+use crate::push;
+use crate::push::service::PushService;
 
 fn workspace() -> Workspace {
     let mut slack = Workspace::of(&["alima", "bia", "rsilva"]);

@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use papo_core::clock::{WallTime, timestamp};
 use papo_kit::cluster::PATIENCE;
 use papo_kit::until;
+use papo_protocol::clock::{WallTime, timestamp};
 use papo_service::wall_time;
 use serde_json::{Value, json};
 

@@ -8,11 +8,11 @@ use std::net::TcpStream;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use papo_core::chat::CLUSTER_VERSION;
-use papo_core::clock::timestamp;
 use papo_kit::cluster::{Cluster, Gateway, PATIENCE, Process, ProcessExit, Shape, beside, local};
 use papo_kit::{get, until};
 use papo_processes::Load;
+use papo_protocol::CLUSTER_VERSION;
+use papo_protocol::clock::timestamp;
 use papo_service::wall_time;
 use serde_json::{Value, json};
 

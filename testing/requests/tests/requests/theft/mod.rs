@@ -3,7 +3,7 @@
 mod team;
 mod thief;
 
-use papo_core::chat::CLUSTER_VERSION;
+use papo_protocol::CLUSTER_VERSION;
 
 pub(crate) use self::team::{Setting, Team, TeamStep};
 use crate::coverage::Coverage;

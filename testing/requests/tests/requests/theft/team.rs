@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use papo_core::chat::{Mail, MailContent};
-use papo_core::log::{Index, NameKind};
-use papo_wire::names;
+use papo_chat::{Mail, MailContent};
+use papo_protocol::log::{Index, NameKind};
+use papo_protocol::wire::names;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 

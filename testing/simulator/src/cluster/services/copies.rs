@@ -1,10 +1,11 @@
 //! The copies of files as an operator sees them: whether they are good, and what a download gives.
 
-use papo_core::chat::query::{Download, QueryReply};
-use papo_core::chat::{ChunkId, Refusal};
-use papo_core::mending::Input;
-use papo_wire::reply::{Answer, Reason};
-use papo_wire::request::{Body, Request};
+use papo_chat::ChunkId;
+use papo_chat::mending::Input;
+use papo_protocol::Refusal;
+use papo_protocol::query::{Download, QueryReply};
+use papo_protocol::wire::reply::{Answer, Reason};
+use papo_protocol::wire::request::{Body, Request};
 
 use crate::checks::p3_convergence::at;
 use crate::checks::p17_mended::{self, CopyState};

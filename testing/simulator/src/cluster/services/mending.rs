@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use papo_core::chat::ChunkId;
-use papo_core::log::Entry;
-use papo_core::mending::{Answer, Input, Job, Message, Notice, Output, Task};
-use papo_core::voters::ServerName;
+use papo_chat::ChunkId;
+use papo_chat::mending::{Answer, Input, Job, Message, Notice, Output, Task};
+use papo_protocol::log::Entry;
+use papo_protocol::voters::ServerName;
 
 use super::ServiceEvent;
 use crate::checks::require;

@@ -17,10 +17,10 @@ mod requests;
 mod strangers;
 mod wires;
 
-use papo_core::clock::{Instant, Now, WallTime};
+use papo_protocol::clock::{Instant, Now, WallTime};
+use papo_protocol::wire::reply::Reply;
 use papo_servidor::requests::Job;
 use papo_transport::Frames;
-use papo_wire::reply::Reply;
 
 use self::brokers::Broker;
 use self::people::Person;
@@ -87,7 +87,7 @@ pub(super) enum ServiceEvent {
     ExaminesChunk {
         node: usize,
         generation: u64,
-        job: papo_core::mending::Job,
+        job: papo_chat::mending::Job,
     },
     /// A servidor sends its heartbeat to the brokers.
     Heartbeat {

@@ -8,25 +8,24 @@ use papo_client::session::{CallId, Output, Session};
 use papo_client::{
     Answer, Answered, Ask, Event, PageRange, Reason, RequestId, RequestOutcome, Saved, SessionOptions, Timing,
 };
-use papo_core::chat::query::{Query, QueryReply};
-use papo_core::chat::{ConversationName, ConversationTopic, Operation, Record, Refusal, RequestKey};
-use papo_core::log::{self, ErasableData, NameKind};
+use papo_protocol::log::{self, ErasableData, NameKind};
+use papo_protocol::query::{Query, QueryReply};
+use papo_protocol::wire::publication::Publication;
+use papo_protocol::wire::reply::Reply;
+use papo_protocol::wire::topic::Topic;
+use papo_protocol::wire::{Secret, names};
+use papo_protocol::{ConversationName, ConversationTopic, Operation, Record, Refusal, RequestKey};
 use papo_proxy::subscriptions::judge;
 use papo_transport::Frames;
-use papo_wire::publication::Publication;
-use papo_wire::reply::Reply;
-use papo_wire::topic::Topic;
-use papo_wire::{Secret, names};
 use serde_json::json;
 
 use super::{ServiceEvent, Side};
 use crate::checks::{p2_once, p5_session, p6_names, p14_noticed, require};
-use crate::cluster::Cluster;
 use crate::cluster::clients::Probe;
 use crate::cluster::operations::Author;
 use crate::cluster::reference_log::ReferenceLog;
 use crate::cluster::time::{MS, Time};
-use crate::cluster::uploads;
+use crate::cluster::{Cluster, uploads};
 use crate::coverage::Happening;
 use crate::plan::{ServicesPlan, us};
 
@@ -449,7 +448,7 @@ impl Cluster {
                     self.check_file_reply(person, index, reply);
                 }
                 if self.services_mut().people[person].writes {
-                    self.reference_log.acknowledged(&id, index, papo_core::chat::Outcome::Done);
+                    self.reference_log.acknowledged(&id, index, papo_protocol::Outcome::Done);
                 }
             }
             RequestOutcome::Failed(_) if service.is_write() => self.reference_log.refused(&id),

@@ -1,11 +1,11 @@
 //! Proxies: the real fan-out between coordinators, which publish, and subscribers.
 
-use papo_core::chat::{ConversationTopic, Delivery};
-use papo_core::log::Index;
+use papo_protocol::log::Index;
+use papo_protocol::wire::publication::{Publication, Tip};
+use papo_protocol::wire::stamp::Stamp;
+use papo_protocol::{ConversationTopic, Delivery};
 use papo_proxy::fan_out::{Dropped, FanOut};
 use papo_transport::Frames;
-use papo_wire::publication::{Publication, Tip};
-use papo_wire::stamp::Stamp;
 
 use super::ServiceEvent;
 use super::wires::End;

@@ -2,9 +2,9 @@
 
 use std::time::{Duration, Instant};
 
-use papo_core::replica::Input;
+use papo_chat::replica::Input;
+use papo_protocol::wire::referencia::{ReferenciaReply, ReferenciaRequest};
 use papo_referencia::registry::Registry;
-use papo_wire::referencia::{ReferenciaReply, ReferenciaRequest};
 
 use super::ServiceEvent;
 use crate::cluster::Cluster;

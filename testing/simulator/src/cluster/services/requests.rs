@@ -1,23 +1,23 @@
 //! Clients' requests at the servidores: the real request handling, reading from a simulated disk.
 
 use std::ops::RangeInclusive;
-use std::sync::OnceLock;
-use std::sync::mpsc;
+use std::sync::{OnceLock, mpsc};
 use std::time::Duration;
 
-use papo_core::chat::views::{self, List, Order, Row, Rows, Tables};
-use papo_core::chat::{MarkerCopies, RegistrationRule, Supplements, ViewUpdate};
-use papo_core::clock::Now;
-use papo_core::log::{Entry, Index};
-use papo_core::replica::{Answer, Replica, RequestToken};
+use papo_chat::replica::{Answer, Replica, RequestToken};
+use papo_chat::views::{self, List, Order, Row, Rows, Tables};
+use papo_chat::{MarkerCopies, Supplements, ViewUpdate};
+use papo_protocol::RegistrationRule;
+use papo_protocol::clock::Now;
+use papo_protocol::log::{Entry, Index};
+use papo_protocol::wire::envelope::{ServidorHeartbeat, ToBroker, ToServidor};
+use papo_protocol::wire::publication::Publication;
+use papo_protocol::wire::reply::Reply;
+use papo_protocol::wire::stamp::Stamp;
 use papo_servidor::metrics::Metrics;
 use papo_servidor::requests::{About, ClientRequests, Cost, Job, JobDone, Outgoing, Views};
 use papo_store::{PageQuery, ReadError, Records, RecordsQuery, Since, SinceQuery, TimelinePage};
 use papo_transport::Frames;
-use papo_wire::envelope::{ServidorHeartbeat, ToBroker, ToServidor};
-use papo_wire::publication::Publication;
-use papo_wire::reply::Reply;
-use papo_wire::stamp::Stamp;
 
 use super::brokers::identity;
 use super::wires::End;

@@ -2,24 +2,23 @@
 //! send too many requests, or malformed ones, directly or through a broker.
 
 use papo_client::operation::Join;
-use papo_core::chat::operation::Field;
-use papo_core::chat::query::{Channels, QueryReply, Users};
-use papo_core::chat::{Operation, Record};
-use papo_core::clock::{Lamport, WallTime};
-use papo_core::log::{ErasableData, Name};
+use papo_protocol::clock::{Lamport, WallTime};
+use papo_protocol::log::{ErasableData, Name};
+use papo_protocol::operation::Field;
+use papo_protocol::query::{Channels, QueryReply, Users};
+use papo_protocol::wire::envelope::{Dispatch, ToServidor, Trust};
+use papo_protocol::wire::limits::PAGE_ITEMS;
+use papo_protocol::wire::reply::{Answer, Reply};
+use papo_protocol::wire::request::{Body, Conversation, PageRange, Request};
+use papo_protocol::wire::{admin, names, peer};
+use papo_protocol::{Operation, Record};
 use papo_transport::Frames;
-use papo_wire::envelope::{Dispatch, ToServidor, Trust};
-use papo_wire::limits::PAGE_ITEMS;
-use papo_wire::reply::{Answer, Reply};
-use papo_wire::request::{Body, Conversation, PageRange, Request};
-use papo_wire::{admin, names, peer};
 
 use super::people::CHANNELS;
 use super::{ServiceEvent, Side};
 use crate::checks::{broken, require};
-use crate::cluster::Cluster;
 use crate::cluster::node::Incoming;
-use crate::cluster::uploads;
+use crate::cluster::{Cluster, uploads};
 use crate::coverage::Happening;
 
 /// The identity of strangers at a broker. No person has it.

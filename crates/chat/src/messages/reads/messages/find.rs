@@ -3,14 +3,12 @@
 use std::ops::RangeInclusive;
 
 use papo_protocol::log::{Entry, Index};
-use papo_protocol::operation::EVERYBODY;
-use papo_protocol::operation::{ConversationRef, Mentions, Operation, SetControls};
+use papo_protocol::operation::{ConversationRef, EVERYBODY, Mentions, Operation, SetControls};
 use papo_protocol::query::Messages;
 use papo_protocol::{ConversationId, MessageLink, Timeline};
 
 use crate::messages::reads::repliers::last_repliers;
-use crate::views::present;
-use crate::views::{ALL, Call, List, Order, Row, RowKind, Tables, follows};
+use crate::views::{ALL, Call, List, Order, Row, RowKind, Tables, follows, present};
 
 /// The most events on each side of a page's starting point. One more is read, which shows that they do not all fit.
 pub(super) const MAX_EVENTS: usize = 500;

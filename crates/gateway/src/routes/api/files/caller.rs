@@ -5,9 +5,9 @@ use std::time::Duration;
 
 use papo_client::query::{DescribeFile, Download, FileState, QueryReply, Storage, StorageInfo};
 use papo_client::{Answer, Failure, Handle, Reason, Refusal};
-use papo_core::chat::FileId;
-use papo_wire::reply::Reply;
-use papo_wire::request::{Body, Request};
+use papo_protocol::FileId;
+use papo_protocol::wire::reply::Reply;
+use papo_protocol::wire::request::{Body, Request};
 use tokio::time::{Instant, sleep};
 
 use crate::feed::people;

@@ -8,7 +8,7 @@ use axum::http::header::{
 use axum::http::{Method, StatusCode};
 use axum::response::{IntoResponse, Response};
 use papo_client::Refusal;
-use papo_core::chat::FileId;
+use papo_protocol::FileId;
 
 use super::headers::{Wanted, disposition, wanted};
 use super::{Transfer, pump, refusals};

@@ -25,9 +25,9 @@ use axum::http::request::Parts;
 use axum::http::{HeaderValue, Method, Version};
 use axum::response::Response;
 use papo_client::{Client, ClientSettings, Events, Handle, Reason, Refusal, StartError};
-use papo_core::chat::FileId;
+use papo_protocol::FileId;
+use papo_protocol::wire::limits::SESSION_BYTES;
 use papo_transport::ZmqContext;
-use papo_wire::limits::SESSION_BYTES;
 
 use self::caller::Caller;
 pub(in crate::routes) use self::refusals::name_limit;

@@ -12,9 +12,9 @@ use papo_client::query::{
     People, Person, Preferences, Query, QueryReply, SavedMessages, Sidebar, Tokens,
 };
 use papo_client::{Answer, Reason, Refusal};
-use papo_core::chat::{FileId, FileInfo};
-use papo_core::log::Index;
-use papo_wire::request::{Body, Request};
+use papo_protocol::log::Index;
+use papo_protocol::wire::request::{Body, Request};
+use papo_protocol::{FileId, FileInfo};
 use serde_json::{Value, json};
 use tokio::time::{Instant, sleep};
 

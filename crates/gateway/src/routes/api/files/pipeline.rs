@@ -12,9 +12,9 @@ use futures::future::BoxFuture;
 use futures::{FutureExt, StreamExt, stream};
 use papo_client::operation::UploadChunk;
 use papo_client::{Reason, Refusal};
-use papo_core::chat::FileId;
-use papo_wire::reply::Reply;
-use papo_wire::request::{Body, Request};
+use papo_protocol::FileId;
+use papo_protocol::wire::reply::Reply;
+use papo_protocol::wire::request::{Body, Request};
 use tokio::time::{Instant, sleep};
 
 use super::caller::{Caller, pause};

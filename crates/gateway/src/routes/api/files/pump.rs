@@ -12,7 +12,7 @@ use axum::body::{Body, Bytes};
 use axum::http::Version;
 use axum_server::ConnectionShutdown;
 use futures::{StreamExt, stream};
-use papo_core::chat::{CHUNK_BYTES, FileId};
+use papo_protocol::{CHUNK_BYTES, FileId};
 use tokio::sync::mpsc::{Permit, Sender, channel};
 use tokio::task::JoinHandle;
 use tokio::time::{Instant, sleep, timeout_at};

@@ -5,7 +5,7 @@ use std::time::Duration;
 use axum::http::StatusCode;
 use papo_client::query::StorageInfo;
 use papo_client::{Failure, Reason, Refusal};
-use papo_core::chat::{CHUNK_BYTES, MAX_UNSENT};
+use papo_protocol::{CHUNK_BYTES, MAX_UNSENT};
 
 use super::PART_BYTES;
 use super::caller::Caller;

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use axum::body::{Body, Bytes};
 use http_body_util::BodyExt;
-use papo_core::chat::CHUNK_BYTES;
+use papo_protocol::CHUNK_BYTES;
 use tokio::time::timeout;
 
 use super::refusals;

@@ -13,9 +13,9 @@ use axum::response::{IntoResponse, Response};
 use papo_client::operation::{CancelUpload, StartUpload};
 use papo_client::query::FileState;
 use papo_client::{Answer, Refusal};
-use papo_core::chat::{CHUNK_BYTES, FileId};
-use papo_wire::request::{self, Request};
-use papo_wire::{FieldError, json};
+use papo_protocol::wire::request::{self, Request};
+use papo_protocol::wire::{FieldError, json};
+use papo_protocol::{CHUNK_BYTES, FileId};
 
 use super::caller::{Caller, unexpected};
 use super::pipeline::{Pipeline, Progress};

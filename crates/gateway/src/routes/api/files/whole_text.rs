@@ -2,8 +2,8 @@
 
 use papo_client::operation::{CancelUpload, StartUpload, UploadChunk};
 use papo_client::{Answer, Operation};
-use papo_core::chat::{CHUNK_BYTES, FileId};
-use papo_wire::request::{Body, Request};
+use papo_protocol::wire::request::{Body, Request};
+use papo_protocol::{CHUNK_BYTES, FileId};
 
 use super::caller::{Caller, may_pass, unexpected};
 use crate::routes::Web;

@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use papo_client::operation::{Logout, OperationReply, SetProfile, SingleSignOn, SsoClaims, SsoDismiss};
 use papo_client::{Answer, Operation, Reason, Refusal, Secret};
-use papo_core::log::Name;
-use papo_wire::request::{Body, Request, RequestExtras};
+use papo_protocol::log::Name;
+use papo_protocol::wire::request::{Body, Request, RequestExtras};
 use serde::{Deserialize, Serialize};
 use tokio::time::{Instant, timeout, timeout_at};
 

@@ -1,6 +1,6 @@
 //! What the provider says about a person: their groups, and their names.
 
-use papo_core::log::Name;
+use papo_protocol::log::Name;
 use serde::Deserialize;
 use serde_json::Value;
 

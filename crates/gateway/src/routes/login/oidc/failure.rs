@@ -89,8 +89,8 @@ mod tests {
     #[test]
     fn the_page_has_a_sentence_for_each_cause() {
         for texts in [
-            include_str!("../../../../page/texts/sso/en.js"),
-            include_str!("../../../../page/texts/sso/pt-BR.js"),
+            include_str!("../../../../../web-app/page/texts/sso/en.js"),
+            include_str!("../../../../../web-app/page/texts/sso/pt-BR.js"),
         ] {
             for word in Cause::iter().map(<&str>::from) {
                 assert!(texts.contains(&format!(" {word}: '")), "{word}");

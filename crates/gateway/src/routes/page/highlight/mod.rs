@@ -11,8 +11,8 @@ use std::cell::Cell;
 use std::time::{Duration, Instant};
 
 use papo_markup::{Node, Token};
+use papo_protocol::wire::limits::MESSAGE_BYTES;
 use papo_service::contain_panic;
-use papo_wire::limits::MESSAGE_BYTES;
 
 /// What is left for the colours of one event. Once the time or the tokens are used up, further blocks stay plain.
 pub(super) struct Highlighter {

@@ -1,7 +1,7 @@
 //! The events of a bot as Slack's payloads.
 
 use papo_client::query::{BotEvent, BotEventKind as Kind, PresentMessage};
-use papo_core::chat::FileId;
+use papo_protocol::FileId;
 use serde_json::{Value, json};
 
 use super::pages::Context;

@@ -6,7 +6,7 @@
 use std::collections::VecDeque;
 use std::time::Duration;
 
-use papo_core::log::Index;
+use papo_protocol::log::Index;
 
 use super::retries::{Cause, Retries};
 

@@ -3,8 +3,8 @@
 mod usage;
 
 use papo_client::query::BotEventKind;
-use papo_core::chat::{Control, InteractionKind as Kind};
-use papo_core::log::Index;
+use papo_protocol::log::Index;
+use papo_protocol::{Control, InteractionKind as Kind};
 use serde_json::{Value, json};
 
 use self::usage::Usage;

@@ -6,8 +6,8 @@ use std::time::Duration;
 use futures::StreamExt;
 use futures::stream::{self, BoxStream};
 use papo_client::query::{BotEvent, BotEventKind, BotEvents, LastingIds, PAGE_ITEMS};
-use papo_core::clock::{WallTime, timestamp};
-use papo_core::log::{Index, NameKind};
+use papo_protocol::clock::{WallTime, timestamp};
+use papo_protocol::log::{Index, NameKind};
 use tokio::sync::watch;
 use tokio::time::timeout;
 

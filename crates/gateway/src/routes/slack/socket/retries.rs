@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use papo_core::chat::EventRetry;
+use papo_protocol::EventRetry;
 use serde::{Deserialize, Serialize};
 
 use crate::feed::EventKey;

@@ -9,7 +9,7 @@ use axum::http::HeaderMap;
 use papo_client::Refusal;
 use papo_client::operation::JoinStream;
 use papo_client::query::{StreamProgress, StreamState, SyncStream};
-use papo_core::log::Index;
+use papo_protocol::log::Index;
 use serde_json::{Value, json};
 use tokio::sync::Mutex;
 use tokio::time::{Instant, sleep};

@@ -9,7 +9,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use papo_client::query::SyncStream;
-use papo_wire::limits::REQUEST_BYTES;
+use papo_protocol::wire::limits::REQUEST_BYTES;
 use serde_json::{Value, json};
 use tokio::time::sleep;
 

@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 
 use papo_client::Operation;
 use papo_client::operation::{Acknowledge, AnswerInteraction, ShowViewFields, ViewAction};
-use papo_core::chat::Control;
-use papo_core::log::Index;
+use papo_protocol::Control;
+use papo_protocol::log::Index;
 use serde::Deserialize;
 use serde_json::json;
 use serde_json::value::RawValue;

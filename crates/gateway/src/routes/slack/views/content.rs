@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use papo_core::chat::operation::{ShowView, ShowViewFields};
+use papo_protocol::operation::{ShowView, ShowViewFields};
+use papo_protocol::wire::json::Bounds;
 use papo_slack::layout::{self, LayoutError};
-use papo_wire::json::Bounds;
 use serde_json::{Map, Value};
 
 use crate::admission::body::parse_in_turn;

@@ -1,7 +1,7 @@
 //! A view as Slack describes it.
 
 use papo_client::query::{BotEvent, ViewInfo};
-use papo_core::log::Index;
+use papo_protocol::log::Index;
 use papo_slack::layout::with_defaults;
 use serde_json::{Map, Value, json};
 

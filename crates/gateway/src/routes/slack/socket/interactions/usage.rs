@@ -1,7 +1,7 @@
 //! The payload for each kind of `interact`.
 
 use papo_client::query::InteractionDetails;
-use papo_core::chat::layout::Pick;
+use papo_protocol::layout::Pick;
 use papo_slack::layout;
 use serde_json::{Value, json};
 

@@ -1,6 +1,6 @@
+use papo_chat::admission_to_keep;
 use papo_fuzz::samples::name;
 use papo_protocol::log::{NameKind, Payload};
-use papo_protocol::operation::SetAdmission;
 use papo_protocol::{ConversationId, Refusal, RegistrationRule};
 
 use super::*;
@@ -71,7 +71,7 @@ fn a_pass_changes_when_a_member_loses_it_and_its_listeners_are_told() {
 
 #[test]
 fn a_strict_broker_is_remembered_unless_an_administrator_has_chosen() {
-    let keeping = |chat: &MemoryChat, is_strict| SetAdmission::keeping(&chat.state, AUTO, is_strict);
+    let keeping = |chat: &MemoryChat, is_strict| admission_to_keep(&chat.state, AUTO, is_strict);
     let mut chat = team();
     assert_eq!(keeping(&chat, false), None);
     assert_eq!(keeping(&chat, true).map(|write| write.keyless), Some(Some(false)));

@@ -5,10 +5,13 @@ mod delivery;
 
 use std::time::Duration;
 
-use papo_chat::{Mail, MailContent, MailFailure, MailStep, Mailer};
+use papo_chat::{
+    Mail, MailContent, MailFailure, MailStep, Mailer, choice_to_stop_mail, invited_email_to_keep,
+    note_before_reading, reset_note,
+};
 use papo_fuzz::samples::name;
 use papo_protocol::log::{ClusterId, Payload};
-use papo_protocol::operation::{KeepInvitedEmail, Login, NoteMail};
+use papo_protocol::operation::Login;
 use papo_protocol::query::{ForgotPassword, StopMail};
 use papo_protocol::{ForkStep, Operation, PasswordHash, Refusal};
 
@@ -76,8 +79,12 @@ impl Office {
 
     /// Returns whether anything was logged.
     fn forget_password(&mut self, account: &str) -> bool {
-        let note =
-            ForgotPassword::new(account, None).note(&self.chat.state, Some(&name(account)), self.chat.time);
+        let note = reset_note(
+            &ForgotPassword::new(account, None),
+            &self.chat.state,
+            Some(&name(account)),
+            self.chat.time,
+        );
         note.map(|note| self.log(None, note)).is_some()
     }
 
@@ -105,14 +112,14 @@ fn one_mail_tells_of_unread_calls_and_the_next_waits_until_the_person_is_back() 
     office.chat.must("bia", "time_zone", json!({"time_zone": "UTC"}));
     office.mailer = Mailer::new(DELAY);
     assert!(office.after(DELAY).is_empty());
-    office.log(None, NoteMail::before_reading(&office.chat.state, office.chat.user("bia").unwrap()).unwrap());
+    office.log(None, note_before_reading(&office.chat.state, office.chat.user("bia").unwrap()).unwrap());
     assert!(office.after(DELAY).is_empty());
     office.mention_bia();
     office.only_mail(DELAY);
 
     say(&mut office.chat, "bia", "cofre", "voltei");
-    assert!(StopMail::new(&format!("1{stop}")).choice(&office.chat.state).is_none());
-    let (bia, choice) = StopMail::new(&stop).choice(&office.chat.state).unwrap();
+    assert!(choice_to_stop_mail(&StopMail::new(&format!("1{stop}")), &office.chat.state).is_none());
+    let (bia, choice) = choice_to_stop_mail(&StopMail::new(&stop), &office.chat.state).unwrap();
     office.log(Some(bia), choice);
     office.mention_bia();
     assert!(office.after(DELAY).is_empty());
@@ -208,7 +215,7 @@ fn a_recovery_suspends_the_address_that_an_invitation_has_given_to_a_waiting_acc
         };
         office.chat.write("nina", false, office.login_with("nina", &code).unwrap()).unwrap();
         let nina = office.chat.user("nina").unwrap();
-        let repetition = KeepInvitedEmail::after_login(&office.chat.state, nina).unwrap();
+        let repetition = invited_email_to_keep(&office.chat.state, nina).unwrap();
         if is_recovery_first {
             office.chat.must("eva", "end_sessions", json!({"user": "ana"}));
         }

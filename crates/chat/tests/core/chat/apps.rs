@@ -17,6 +17,7 @@ mod views;
 
 use std::time::Duration;
 
+use papo_chat::operation::WithRule;
 use papo_fuzz::samples::{control, name};
 use papo_protocol::log::Payload;
 use papo_protocol::{ConversationId, Operation, Refusal};

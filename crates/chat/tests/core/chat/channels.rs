@@ -1,10 +1,10 @@
 //! Renamed, handed over and deleted channels, groups, and what `may` promises.
 
 use papo_chat::ContentHash;
-use papo_chat::query::{Asker, Plan};
+use papo_chat::query::{Asker, Plan, QueryRule};
 use papo_fuzz::samples::{name, operation};
 use papo_protocol::log::{Payload, RequestId};
-use papo_protocol::query::{QueryHandler, Sync};
+use papo_protocol::query::Sync;
 use papo_protocol::{Operation, Refusal};
 
 use super::*;

@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
-use papo_chat::query::{Asker, Plan};
+use papo_chat::query::{Asker, Plan, QueryRule};
 use papo_chat::{CallAction, Live};
 use papo_fuzz::samples::name;
 use papo_protocol::log::{ClusterId, Payload};
 use papo_protocol::operation::OperationHandler;
-use papo_protocol::query::{CallAdmission, JoinCall, QueryHandler, QueryReply};
+use papo_protocol::query::{CallAdmission, JoinCall, QueryReply};
 use papo_protocol::{CallParticipant, CallRoom, ForkStep, Operation, Refusal, SessionClaims};
 use proptest::prelude::*;
 

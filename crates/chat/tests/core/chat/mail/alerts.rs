@@ -1,6 +1,7 @@
 //! People are told when a way into their account changes.
 
 use papo_chat::AccountChange::{self, Address, Login, Password, SecondFactor};
+use papo_chat::choice_to_stop_mail;
 
 use super::{DELAY, Duration, MailContent, MailFailure, Mailer, Office, StopMail, is_stored, json, list};
 
@@ -74,7 +75,7 @@ fn a_repeated_address_is_no_news_and_a_suspended_one_gets_nothing() {
     assert!(office.after(DELAY).is_empty());
     office.chat.must("bia", "confirm_email", json!({"email": "new@example.org"}));
     assert!(office.after(DELAY).iter().all(|mail| mail.to == "new@example.org"));
-    assert!(StopMail::new(&stop).choice(&office.chat.state).is_none());
+    assert!(choice_to_stop_mail(&StopMail::new(&stop), &office.chat.state).is_none());
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use papo_chat::Invitation;
+use papo_chat::{Invitation, reset_note};
 use papo_fuzz::samples::name;
 use papo_protocol::clock::{Lamport, WallTime};
 use papo_protocol::log::{Payload, RequestId};
@@ -40,7 +40,7 @@ fn review(chat: &mut MemoryChat, reader: &str, person: &str) -> Vec<String> {
 }
 
 fn can_reset(chat: &MemoryChat, user: &str) -> bool {
-    ForgotPassword::new(user, None).note(&chat.state, Some(&name(user)), chat.time).is_some()
+    reset_note(&ForgotPassword::new(user, None), &chat.state, Some(&name(user)), chat.time).is_some()
 }
 
 fn operation(service: &str, keys: Value) -> Operation {

@@ -325,7 +325,11 @@ impl SearchIndex for Impatient {
     }
 }
 
-pub(super) fn answer(chat: &mut MemoryChat, query: &dyn QueryHandler, index: &dyn SearchIndex) -> Value {
+pub(super) fn answer(
+    chat: &mut MemoryChat,
+    query: &dyn papo_chat::query::QueryRule,
+    index: &dyn SearchIndex,
+) -> Value {
     let user = chat.user("bia");
     let asker = Asker { chat: &chat.state, live: &mut chat.live, now: chat.now, time: chat.time, user };
     let Ok(Plan::Search(read)) = query.plan(asker) else { panic!("it reads") };
