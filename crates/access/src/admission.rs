@@ -1,6 +1,6 @@
 //! How far a sender is let in, by its key, the flags of the services and the chat's own rules.
 
-use papo_chat::ChatState;
+use papo_chat::{ChatState, accounts, channels};
 use papo_protocol::log::NameKind;
 use papo_protocol::operation::SetAdmission;
 use papo_protocol::query::Query;
@@ -29,7 +29,9 @@ impl Route {
             None => Sender::Operator,
             Some(Trust::Key) => Sender::Trusted,
             Some(Trust::OpenMode) => Sender::OpenClient,
-            Some(Trust::ClientKey | Trust::NoKey) if chat.admits_keyless(self.flag) => Sender::OpenClient,
+            Some(Trust::ClientKey | Trust::NoKey) if accounts::admits_keyless(chat, self.flag) => {
+                Sender::OpenClient
+            }
             Some(Trust::ClientKey | Trust::NoKey | Trust::None | Trust::Gateway { .. }) => Sender::Client,
         }
     }
@@ -37,8 +39,8 @@ impl Route {
     fn registration(self, chat: &ChatState) -> Registration {
         // A gateway's key is held for everybody on the web.
         let is_stranger = self.is_gateway() || self.is_shut_out(chat);
-        match chat.registration_rule(self.flag) {
-            RegistrationRule::Auto if is_stranger && !chat.is_open_to_newcomers(self.flag) => {
+        match chat.accounts.registration_rule(self.flag) {
+            RegistrationRule::Auto if is_stranger && !accounts::is_open_to_newcomers(chat, self.flag) => {
                 Registration::Invite
             }
             RegistrationRule::Auto | RegistrationRule::Open => Registration::Open,
@@ -53,7 +55,7 @@ impl Route {
 
     /// Whether the sender has no key, in a chat that does not admit such clients.
     fn is_shut_out(self, chat: &ChatState) -> bool {
-        self.trust == Some(Trust::NoKey) && !chat.admits_keyless(self.flag)
+        self.trust == Some(Trust::NoKey) && !accounts::admits_keyless(chat, self.flag)
     }
 
     /// What the broker's `--mode` says about clients without a key, if it says anything and that is known.
@@ -101,13 +103,15 @@ impl Received {
         if topic.secret.is_some() || !self.is_shut_out(chat) {
             return;
         }
-        let user = chat.id_of(NameKind::User, &self.author());
+        let user = channels::id_of(chat, NameKind::User, &self.author());
         let is_own = |of: &ConversationId| match *of {
-            ConversationId::Channel(channel) => user.is_some_and(|user| chat.is_member(user, channel)),
+            ConversationId::Channel(channel) => {
+                user.is_some_and(|user| chat.channels.is_member(user, channel))
+            }
             ConversationId::User(owner) => user == Some(owner),
         };
         if let Some(of) = conversation_of(chat, topic).filter(is_own) {
-            *topic = chat.pass(of);
+            *topic = channels::pass(chat, of);
         }
     }
 
@@ -131,7 +135,7 @@ impl Received {
         let Body::Write(operation) = &self.body else { return Ok(()) };
         let needs_account =
             self.access.sender == Sender::OpenClient && self.access.registration != Registration::Open;
-        if needs_account && self.authenticated_user.is_none() && !chat.is_taken(&self.author()) {
+        if needs_account && self.authenticated_user.is_none() && !chat.accounts.is_taken(&self.author()) {
             return Err(Reason::InvitationRequired);
         }
         if let (Operation::SetAdmission(SetAdmission { registration, keyless, .. }), Some(route)) =
@@ -154,16 +158,18 @@ impl Received {
 /// The secret with which clients without a key get what is published under that topic, or an empty one if nobody has any. `None` if the
 /// topic itself is enough.
 pub fn required_pass(chat: &ChatState, flag: RegistrationRule, topic: &ConversationTopic) -> Option<String> {
-    if topic.secret.is_some() || chat.admits_keyless(flag) {
+    if topic.secret.is_some() || accounts::admits_keyless(chat, flag) {
         return None;
     }
-    Some(conversation_of(chat, topic).and_then(|of| chat.pass(of).secret).unwrap_or_default())
+    Some(conversation_of(chat, topic).and_then(|of| channels::pass(chat, of).secret).unwrap_or_default())
 }
 
 fn conversation_of(chat: &ChatState, topic: &ConversationTopic) -> Option<ConversationId> {
     let name = names::refer(topic.of.name()).ok()?;
     match topic.of {
-        ConversationName::Channel(_) => chat.id_of(NameKind::Channel, &name).map(ConversationId::Channel),
-        ConversationName::User(_) => chat.id_of(NameKind::User, &name).map(ConversationId::User),
+        ConversationName::Channel(_) => {
+            channels::id_of(chat, NameKind::Channel, &name).map(ConversationId::Channel)
+        }
+        ConversationName::User(_) => channels::id_of(chat, NameKind::User, &name).map(ConversationId::User),
     }
 }

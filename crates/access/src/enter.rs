@@ -8,7 +8,7 @@
 //! An invitation lets a new user register, or an existing user set a new password. A retry finds that the invitation is
 //! used and the password is set, and continues like any login.
 
-use papo_chat::{ChatState, Password, invited_email_to_keep};
+use papo_chat::{ChatState, Password, accounts, channels, credentials, invitations, invited_email_to_keep};
 use papo_protocol::clock::WallTime;
 use papo_protocol::log::{Name, NameKind};
 use papo_protocol::operation::Field;
@@ -35,7 +35,7 @@ impl Received {
 
     /// Whether this is a login to a name with a password. Then the password must be checked, whatever the log decided.
     pub fn is_to_be_checked(&self, chat: &ChatState) -> bool {
-        self.is_login() && chat.is_protected(&self.author())
+        self.is_login() && accounts::is_protected(chat, &self.author())
     }
 
     /// Stores the hash of the password that is being set.
@@ -62,9 +62,9 @@ impl Received {
         }
         // Only somebody who was invited under this name learns that it is no person's.
         if let Some((invitation, author)) = self.invitation.as_ref().zip(self.author.as_ref())
-            && chat.is_invitation_for(invitation.reveal(), author, at.now)
+            && invitations::is_invitation_for(chat, invitation.reveal(), author, at.now)
         {
-            chat.require_invitable(author)?;
+            invitations::require_invitable(chat, author)?;
         }
         let made = self.hash().and_then(|hash| hash.clone());
         // The invitation comes before the session, because it may make a logged-in user an administrator.
@@ -86,7 +86,7 @@ impl Received {
         let Some(password) = self.password.clone() else { return self.enter_without_password(chat, &author) };
         let known = match self.known_password(chat) {
             Some(known) => known,
-            None if chat.is_taken(&author) => return Err(Refusal::UserExists.into()),
+            None if chat.accounts.is_taken(&author) => return Err(Refusal::UserExists.into()),
             None if self.invitation.is_some() => return Err(self.refusal(chat, at)),
             None if made.is_some() => return Ok(Step::Order),
             None => return Ok(Step::Hash(password)),
@@ -107,13 +107,13 @@ impl Received {
     /// Why a login fails that neither its password nor its invitation lets in.
     fn refusal(&self, chat: &ChatState, at: &Moment) -> Reason {
         self.invitation.as_ref().map_or(Reason::WrongPassword, |invitation| {
-            chat.refusal_of_invitation(invitation.reveal(), &self.author(), at.now).into()
+            invitations::refusal_of_invitation(chat, invitation.reveal(), &self.author(), at.now).into()
         })
     }
 
     /// The last steps of a login whose password is right.
     fn let_in(&self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
-        let author = chat.id_of(NameKind::User, &self.author());
+        let author = channels::id_of(chat, NameKind::User, &self.author());
         let next = match author.and_then(|user| invited_email_to_keep(chat, user)) {
             Some(keep) => {
                 // All attempts share one entry.
@@ -133,10 +133,10 @@ impl Received {
     /// A client may have saved its session under the address with which it logged in.
     fn resume_by_address(&mut self, chat: &ChatState, now: WallTime) {
         if self.invitation.is_none()
-            && let Some(owner) = chat.account_with_login_address(&self.author().display)
+            && let Some(owner) = chat.accounts.account_with_login_address(&self.author().display)
             && let Some(session) =
-                self.session.as_deref().and_then(|session| chat.verify_session(session, now))
-            && chat.owns(&owner, &session)
+                self.session.as_deref().and_then(|session| credentials::verify_session(chat, session, now))
+            && credentials::owns(chat, &owner, &session)
         {
             self.author = Some(owner);
         }
@@ -149,12 +149,14 @@ impl Received {
         let Some(tried) = self.password.clone().filter(|_| self.invitation.is_none()) else {
             return Ok(None);
         };
-        let Some(owner) = chat.account_with_login_address(&typed.display) else { return Ok(None) };
+        let Some(owner) = chat.accounts.account_with_login_address(&typed.display) else { return Ok(None) };
         let is_registering = self.hash().is_some_and(|hash| hash.is_some());
-        let Some(password) = chat.password(&owner).filter(|_| !is_registering) else { return Ok(None) };
+        let Some(password) = accounts::password(chat, &owner).filter(|_| !is_registering) else {
+            return Ok(None);
+        };
         match at.found(password) {
             // An account with that very name is tried first.
-            None if chat.password(&typed).is_some_and(|own| at.found(own) != Some(None)) => {}
+            None if accounts::password(chat, &typed).is_some_and(|own| at.found(own) != Some(None)) => {}
             None => return Ok(Some(Step::Check { password: password.clone(), tried: vec![tried] })),
             Some(Some(_)) => self.author = Some(owner),
             Some(None) => return Err(Reason::WrongPassword),
@@ -165,16 +167,17 @@ impl Received {
     /// Returns the password that proves the author's name. Bots, expelled people, and unused names where registration is not
     /// open, appear to have one too. So strangers cannot tell them apart, not even from the response time.
     fn known_password(&self, chat: &ChatState) -> Option<Password> {
-        let is_open = self.access.registration == Registration::Open && !chat.is_protected(&self.author());
-        chat.password(&self.author()).cloned().or_else(|| (!is_open).then(Password::unusable))
+        let is_open =
+            self.access.registration == Registration::Open && !accounts::is_protected(chat, &self.author());
+        accounts::password(chat, &self.author()).cloned().or_else(|| (!is_open).then(Password::unusable))
     }
 
     fn enter_without_password(&self, chat: &ChatState, author: &Name) -> Result<Step, Reason> {
         if self.access.registration != Registration::Open {
             Err(Reason::InvitationRequired)
-        } else if chat.is_protected(author) {
+        } else if accounts::is_protected(chat, author) {
             Err(Refusal::UserExists.into())
-        } else if !self.may_go_without_password() && !chat.is_taken(author) {
+        } else if !self.may_go_without_password() && !chat.accounts.is_taken(author) {
             Err(Reason::PasswordRequired)
         } else {
             // Only the log knows whether this is a retry of the login that took the name.
@@ -187,11 +190,11 @@ impl Received {
     pub(crate) fn invitation_grant(&self, chat: &ChatState, now: WallTime) -> Option<InvitationGrant> {
         // A login with a session need not name anybody. Its account would get the number that stands for operators.
         let author = self.author.as_ref()?;
-        let single = chat.invitation_grant(self.invitation.as_ref()?.reveal(), author, now);
+        let single = invitations::invitation_grant(chat, self.invitation.as_ref()?.reveal(), author, now);
         single
             .filter(|grant| self.admits_issuer_of(chat, *grant))
             .or_else(|| self.link_grant(chat, now))
-            .filter(|grant| grant.is_named() || !chat.is_taken(author))
+            .filter(|grant| grant.is_named() || !chat.accounts.is_taken(author))
     }
 
     /// Returns what the request's invitation allows, if it is an open link. Administrators make links, so these end when
@@ -199,7 +202,7 @@ impl Received {
     fn link_grant(&self, chat: &ChatState, now: WallTime) -> Option<InvitationGrant> {
         let invitation =
             self.invitation.as_ref().filter(|_| self.access.registration != Registration::Closed)?;
-        chat.invitation_link_grant(invitation.reveal(), now)
+        chat.invitations.invitation_link_grant(invitation.reveal(), now)
     }
 
     /// Logs the author in, with an invitation and a new password.
@@ -226,7 +229,7 @@ impl Received {
 
     /// Checks the password of a request that has a session too. Returns the step that does so, until it is found right.
     pub(crate) fn confirm_password(&self, chat: &ChatState, at: &Moment) -> Result<Option<Step>, Reason> {
-        let known = chat.password(&self.author()).cloned().ok_or(Refusal::Denied)?;
+        let known = accounts::password(chat, &self.author()).cloned().ok_or(Refusal::Denied)?;
         let tried = vec![self.password.clone().ok_or(Reason::PasswordRequired)?];
         match at.found(&known) {
             None => Ok(Some(Step::Check { password: known, tried })),
@@ -253,7 +256,7 @@ impl Received {
             }
             Some(Some(0)) => self.after_code(chat, at, Step::Answer(self.done(chat, at))),
             Some(Some(_)) => {
-                self.authenticated_user = chat.id_of(NameKind::User, &self.author());
+                self.authenticated_user = channels::id_of(chat, NameKind::User, &self.author());
                 self.after_code(chat, at, next)
             }
             Some(None) if self.password.is_some() => Err(Reason::WrongPassword),

@@ -1,8 +1,8 @@
 //! The requests that decide who somebody is, or whose effect depends on that. The core says what must be written first.
 
 use papo_chat::{
-    ChatState, address_gives_away, is_repeated_status, limits_to_carry_over, missed_deactivation,
-    traces_before_deleting, traces_before_erasing_address,
+    ChatState, accounts, address_gives_away, administration, channels, invitations, is_repeated_status,
+    limits_to_carry_over, missed_deactivation, traces_before_deleting, traces_before_erasing_address,
 };
 use papo_protocol::log::{Index, NameKind, NameRef, Text};
 use papo_protocol::operation::{
@@ -48,15 +48,18 @@ impl Received {
         }
         if let Operation::DeleteAccount(DeleteAccount { user }) = operation
             && let Some((by, user)) = author.zip(self.whose(chat, user.as_ref()))
-            && let Some(revocation) = chat.invitation_to_revoke(by, user)
+            && let Some(revocation) = invitations::invitation_to_revoke(chat, by, user)
         {
             // People who delete their own account may have no right to revoke.
             return Ok(PreliminaryWrite::step(chat, author.filter(|_| by != user), revocation.into(), None));
         }
-        let twin = |user| chat.twin_to_deactivate(author, id_of(chat, user)?).map(Operation::from);
+        let twin =
+            |user| administration::twin_to_deactivate(chat, author, id_of(chat, user)?).map(Operation::from);
         let first = match operation {
             Operation::Deactivate(Deactivate { user }) => twin(user),
-            Operation::Ban(Ban { user, .. }) if !user.name().is_some_and(|name| chat.is_admin(name)) => {
+            Operation::Ban(Ban { user, .. })
+                if !user.name().is_some_and(|name| accounts::is_admin(chat, name)) =>
+            {
                 twin(user)
             }
             Operation::SetDirectoryStatus(status) if is_repeated_status(status, chat, author)? => {
@@ -92,7 +95,7 @@ impl Received {
         if !is_own && address_gives_away(change, chat, user) {
             self.require_right_to_invite(chat, Some(user))?;
         }
-        chat.require_unsuspended_address(user, change.email.as_ref().and_then(Text::as_str))?;
+        chat.accounts.require_unsuspended_address(user, change.email.as_ref().and_then(Text::as_str))?;
         let erases_own = is_own && change.email.is_none();
         Ok(traces_before_erasing_address(chat, user).filter(|_| erases_own).map(Operation::from))
     }
@@ -112,5 +115,5 @@ impl Received {
 }
 
 fn id_of(chat: &ChatState, user: &NameRef) -> Option<Index> {
-    chat.id_of(NameKind::User, user.name()?)
+    channels::id_of(chat, NameKind::User, user.name()?)
 }

@@ -3,8 +3,8 @@
 //! An importer reads the log, sends only what is missing, and says how far it has read. The chat must remember all imports
 //! after that. Importers of release 2ec15c8 do not say it, so their messages are looked up in the views.
 
-use papo_chat::ChatState;
 use papo_chat::views::{ALL, List, Order, Tables};
+use papo_chat::{ChatState, channels};
 use papo_protocol::RestoreStep;
 use papo_protocol::clock::{Lamport, WallTime};
 use papo_protocol::log::{Index, RequestId};
@@ -46,7 +46,7 @@ impl Received {
     /// The next step of an import or a restore.
     pub(crate) fn import_step(&self, chat: &ChatState) -> Result<Step, Reason> {
         // Records go by names, and one that was freed may be somebody else's by now.
-        if self.known.is_some_and(|known| known < chat.name_freed_at()) {
+        if self.known.is_some_and(|known| known < channels::name_freed_at(chat)) {
             return Err(Reason::Behind);
         }
         self.step_if_remembered_from(chat.imports_remembered_from())

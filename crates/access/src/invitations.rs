@@ -1,6 +1,6 @@
 //! Who may invite whom, and how an invitation is made.
 
-use papo_chat::{ChatState, Invitation};
+use papo_chat::{ChatState, Invitation, accounts, channels, invitations};
 use papo_protocol::log::{Index, Name, NameKind};
 use papo_protocol::wire::reply::{Answer, Reason};
 use papo_protocol::wire::request::{Body, Registration};
@@ -24,7 +24,7 @@ impl Received {
     ) -> Result<(), Refusal> {
         let Some(author) = self.authenticated_user else { return Ok(()) };
         let is_open = self.access.registration != Registration::Closed;
-        if is_open && chat.may_give_away(author, user.unwrap_or(author)) {
+        if is_open && chat.accounts.may_give_away(author, user.unwrap_or(author)) {
             Ok(())
         } else {
             Err(Refusal::Denied)
@@ -34,25 +34,30 @@ impl Received {
     /// Whether an invitation counts under the present registration. One that is closed accepts only an operator's.
     pub(crate) fn admits_issuer_of(&self, chat: &ChatState, grant: InvitationGrant) -> bool {
         // A request without `register` counts as closed in every chat, and can still replace a password.
-        let is_closed =
-            self.route.is_some_and(|route| chat.registration_rule(route.flag) == RegistrationRule::Closed);
-        let only_resets =
-            !is_closed && !self.register && grant.is_named() && chat.password(&self.author()).is_some();
-        self.access.registration != Registration::Closed || chat.issuer_of(grant).is_none() || only_resets
+        let is_closed = self
+            .route
+            .is_some_and(|route| chat.accounts.registration_rule(route.flag) == RegistrationRule::Closed);
+        let only_resets = !is_closed
+            && !self.register
+            && grant.is_named()
+            && accounts::password(chat, &self.author()).is_some();
+        self.access.registration != Registration::Closed
+            || chat.invitations.issuer_of(grant).is_none()
+            || only_resets
     }
 
     /// Refuses an invitation or a link that this user may not make.
     pub(crate) fn limit_inviting(&self, chat: &ChatState, author: Index) -> Result<(), Refusal> {
         if let Body::Invitation { is_admin, user } = &self.body {
-            let user = user.as_ref().and_then(|user| chat.id_of(NameKind::User, user));
+            let user = user.as_ref().and_then(|user| channels::id_of(chat, NameKind::User, user));
             self.require_right_to_invite(chat, user)?;
             // The new password would outlast the decision of a provider, or replace one that the author need not know.
             let is_escape =
-                user == Some(author) && (chat.is_without_password(author) || self.is_guarded(chat));
+                user == Some(author) && (chat.accounts.is_without_password(author) || self.is_guarded(chat));
             if *is_admin || is_escape {
                 return Err(Refusal::Denied);
             }
-            if !chat.allows_password(None) {
+            if !chat.credentials.allows_password(None) {
                 return Err(Refusal::PasswordsOff);
             }
         }
@@ -75,15 +80,15 @@ impl Received {
         is_admin: bool,
     ) -> Result<Step, Reason> {
         if let Some(name) = user {
-            chat.require_invitable(name)?;
+            invitations::require_invitable(chat, name)?;
         }
         let author = self.authenticated_user;
         let (id, until) = match user {
             Some(name) if self.has_had_prelude => {
-                chat.noted_invitation(author, name).ok_or(Refusal::InvitationUsed)?
+                chat.invitations.noted_invitation(author, name).ok_or(Refusal::InvitationUsed)?
             }
             Some(name) => {
-                let operation = chat.invitation_note(name, is_admin).into();
+                let operation = invitations::invitation_note(chat, name, is_admin).into();
                 // All attempts share one note, or a late one would end the invitation that was returned.
                 let subject = format!("{is_admin} {}", name.key).into();
                 return Ok(Step::PreliminaryWrite(Box::new(PreliminaryWrite {
@@ -99,7 +104,8 @@ impl Received {
             },
         };
         let invitation = Invitation { id, until, is_admin, user: user.map(|user| user.key.clone()) };
-        let invitation = chat.sign_invitation_by(author, &invitation).ok_or(Reason::Unavailable)?;
+        let invitation =
+            invitations::sign_invitation_by(chat, author, &invitation).ok_or(Reason::Unavailable)?;
         Ok(Step::Answer(Answer::Invitation(invitation.into())))
     }
 
@@ -109,13 +115,15 @@ impl Received {
             self.invitation.as_ref().filter(|_| self.access.registration != Registration::Closed);
         let code = invitation.ok_or(Refusal::InvitationUsed)?.reveal();
         let user = self.authenticated_user.ok_or(Reason::InvalidSession)?;
-        let (link, mail) = match chat.mailed_guest_link(code, user, at.now) {
+        let (link, mail) = match invitations::mailed_guest_link(chat, code, user, at.now) {
             Some((link, mail)) => (link, Some(mail)),
-            None if chat.has_accepted_mail(code, user) => return Ok(Step::Answer(self.done(chat, at))),
-            None => (chat.guest_link(code).ok_or(Refusal::InvitationUsed)?, None),
+            None if invitations::has_accepted_mail(chat, code, user) => {
+                return Ok(Step::Answer(self.done(chat, at)));
+            }
+            None => (chat.invitations.guest_link(code).ok_or(Refusal::InvitationUsed)?, None),
         };
         // An entry would use up a place of the link. A mail must be used up all the same.
-        if mail.is_none() && chat.has_channels_of_link(user, link) {
+        if mail.is_none() && invitations::has_channels_of_link(chat, user, link) {
             return Ok(Step::Answer(self.done(chat, at)));
         }
         if let Body::Write(Operation::AcceptInvitation(accept)) = &mut self.body {

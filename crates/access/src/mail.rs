@@ -1,7 +1,7 @@
 //! The requests that concern e-mail.
 
 use papo_chat::{
-    ChatState, choice_to_stop_mail, note_before_reading, reset_note, traces_before_erasing_address,
+    ChatState, choice_to_stop_mail, mail, note_before_reading, reset_note, traces_before_erasing_address,
 };
 use papo_protocol::query::Query;
 use papo_protocol::wire::names;
@@ -72,7 +72,7 @@ impl Received {
     fn confirm_email(&mut self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
         let (user, code) =
             self.authenticated_user.zip(self.invitation.as_ref()).ok_or(Refusal::BadMailLink)?;
-        let Some(address) = chat.confirmed_address(user, code.reveal(), at.now)? else {
+        let Some(address) = mail::confirmed_address(chat, user, code.reveal(), at.now)? else {
             return Ok(Step::Answer(self.done(chat, at)));
         };
         if let Some(traces) = traces_before_erasing_address(chat, user) {

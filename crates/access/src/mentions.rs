@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use papo_chat::ChatState;
+use papo_chat::{ChatState, channels, handles, preferences};
 use papo_markup::{Crowd, MAX_MENTIONS};
 use papo_protocol::log::{Entry, Index, Name, NameKind, NameRef};
 use papo_protocol::operation::{Mentions, ScheduleFields, SendMessage, SendToChannel, Uncalled};
@@ -41,26 +41,26 @@ impl<'a> Readers<'a> {
             return None;
         }
         let text = operation.handler_mut().mentions_mut()?.0.as_str()?.to_owned();
-        let of = chat.requested_conversation(operation)?;
+        let of = preferences::requested_conversation(chat, operation)?;
         let thread = match &*operation {
             Operation::EditMessage(edit) => edit.thread,
             message => message.extensions()?.reply_to,
         };
-        let author = author.and_then(|author| chat.id_of(NameKind::User, author));
+        let author = author.and_then(|author| channels::id_of(chat, NameKind::User, author));
         Some((text, Self { chat, of, author, is_thread: thread.is_some() }))
     }
 
     fn has(&self, user: Index) -> bool {
         match self.of {
-            _ if self.chat.is_removed(user) => false,
-            ConversationId::Channel(channel) => self.chat.is_member(user, channel),
+            _ if self.chat.accounts.is_removed(user) => false,
+            ConversationId::Channel(channel) => self.chat.channels.is_member(user, channel),
             ConversationId::User(other) => user == other,
         }
     }
 
     fn may_read(&self, user: Index) -> bool {
         match self.of {
-            ConversationId::Channel(channel) => self.chat.may_read(Some(user), channel),
+            ConversationId::Channel(channel) => self.chat.channels.may_read(Some(user), channel),
             ConversationId::User(other) => user == other,
         }
     }
@@ -69,23 +69,27 @@ impl<'a> Readers<'a> {
     fn crowd(&self) -> Option<Index> {
         let ConversationId::Channel(channel) = self.of else { return None };
         // An edit must not let somebody announce what they may not post.
-        let may_post = self.author.is_none_or(|author| self.chat.may_post(author, channel));
+        let may_post = self.author.is_none_or(|author| channels::may_post(self.chat, author, channel));
         (!self.is_thread && may_post).then_some(channel)
     }
 
     /// Tells the author whom a handle has not called, unless that would reveal who is in a private channel.
     fn missed_by_handle(&self, handle: Index) -> Vec<Uncalled> {
-        let channel = self.chat.channel_of_handle(handle).filter(|it| self.chat.may_read(self.author, *it));
-        let members = channel.into_iter().flat_map(|channel| self.chat.members(channel));
+        let channel = self
+            .chat
+            .handles
+            .channel_of_handle(handle)
+            .filter(|it| self.chat.channels.may_read(self.author, *it));
+        let members = channel.into_iter().flat_map(|channel| self.chat.channels.members(channel));
         let is_outside = |user: &Index| {
             !self.has(*user)
                 && Some(*user) != self.author
-                && !self.chat.is_removed(*user)
-                && !self.chat.is_bot(*user)
+                && !self.chat.accounts.is_removed(*user)
+                && !self.chat.accounts.is_bot(*user)
         };
         let missed = |user| Uncalled {
-            text: format!("@{}", self.chat.account_name(handle).display),
-            user: Some(self.chat.account_name(user).display),
+            text: format!("@{}", self.chat.accounts.account_name(handle).display),
+            user: Some(self.chat.accounts.account_name(user).display),
             ambiguous: false,
         };
         members.filter(is_outside).take(MAX_UNCALLED).map(missed).collect()
@@ -93,17 +97,19 @@ impl<'a> Readers<'a> {
 
     /// Warns of a handle that may not reach whom its author means. The result never depends on who is in a channel that they cannot read.
     fn doubt_about_handle(&self, handle: Index, called: &Mentions) -> Option<Uncalled> {
-        let (chat, name) = (self.chat, self.chat.account_name(handle));
-        let channel = chat.channel_of_handle(handle)?;
-        let is_shown = chat.may_read(self.author, channel);
-        let is_other = |user| Some(user) != self.author && !chat.is_removed(user);
+        let (chat, name) = (self.chat, self.chat.accounts.account_name(handle));
+        let channel = chat.handles.channel_of_handle(handle)?;
+        let is_shown = chat.channels.may_read(self.author, channel);
+        let is_other = |user| Some(user) != self.author && !chat.accounts.is_removed(user);
         let is_called = |user| {
-            is_shown && chat.is_member(user, channel) || called.0.contains(&chat.account_name(user).into())
+            is_shown && chat.channels.is_member(user, channel)
+                || called.0.contains(&chat.accounts.account_name(user).into())
         };
         let ambiguous = chat
+            .accounts
             .also_known_as(&name)
-            .any(|user| is_other(user) && self.has(user) && !chat.is_bot(user) && !is_called(user));
-        let may_call_nobody = !is_shown || !chat.members(channel).any(is_other);
+            .any(|user| is_other(user) && self.has(user) && !chat.accounts.is_bot(user) && !is_called(user));
+        let may_call_nobody = !is_shown || !chat.channels.members(channel).any(is_other);
         (ambiguous || may_call_nobody).then(|| Uncalled {
             text: format!("@{}", name.display),
             user: None,
@@ -114,9 +120,10 @@ impl<'a> Readers<'a> {
     /// The name of an account comes first, because nobody else can take it.
     fn find(&self, spelling: &str) -> Option<Meant> {
         let name = names::refer(spelling).ok()?;
-        let account = self.chat.user(&name).and_then(|_| self.chat.id_of(NameKind::User, &name));
+        let account =
+            self.chat.accounts.user(&name).and_then(|_| channels::id_of(self.chat, NameKind::User, &name));
         if let Some(user) =
-            account.filter(|user| self.author.is_none_or(|author| self.chat.may_see(author, *user)))
+            account.filter(|user| self.author.is_none_or(|author| self.chat.channels.may_see(author, *user)))
         {
             return Some(Meant::User(user));
         }
@@ -124,10 +131,10 @@ impl<'a> Readers<'a> {
             return Some(Meant::Crowd(crowd, spelling.to_owned()));
         }
         // Messages from before the log held mentions come without an author, and no handle existed then.
-        if let Some(handle) = self.author.and_then(|author| self.chat.find_handle(author, &name)) {
+        if let Some(handle) = self.author.and_then(|author| handles::find_handle(self.chat, author, &name)) {
             return Some(Meant::Handle(handle));
         }
-        let mut fitting = self.chat.also_known_as(&name).filter(|user| self.has(*user));
+        let mut fitting = self.chat.accounts.also_known_as(&name).filter(|user| self.has(*user));
         let first = fitting.next()?;
         Some(if fitting.all(|user| user == first) {
             Meant::User(first)
@@ -163,7 +170,7 @@ pub(crate) fn recall_former_handles(
     let mentions = message.extensions().into_iter().flat_map(|extensions| &extensions.mentions.0);
     let ids = mentions.filter_map(|name| if let NameRef::ById(id) = name { Some(*id) } else { None });
     let (former, others): (Vec<_>, Vec<_>) =
-        ids.partition(|name| chat.channel_of_former_handle(*name).is_some());
+        ids.partition(|name| chat.handles.channel_of_former_handle(*name).is_some());
     if former.is_empty() {
         return;
     }
@@ -201,7 +208,7 @@ pub(crate) fn require_named(
     let (text, readers) =
         Readers::of(chat, Some(author), &mut target.operation.clone()).ok_or(Refusal::Denied)?;
     let (meant, _) = papo_markup::all_mentions(&text, |spelling| readers.find(spelling));
-    let user = mention.user.name().and_then(|name| chat.id_of(NameKind::User, name));
+    let user = mention.user.name().and_then(|name| channels::id_of(chat, NameKind::User, name));
     // For a name beyond the limit, the effect of a `mention` would show whether a handle has called that person.
     if meant.len() > MAX_MENTIONS && meant.iter().any(|meant| matches!(meant, Meant::Handle(_))) {
         return Err(Refusal::Denied);
@@ -209,9 +216,9 @@ pub(crate) fn require_named(
     let names = |meant: &Meant, user| match *meant {
         Meant::User(named) => named == user,
         // The answer must not tell who is in a channel that the author cannot read.
-        Meant::Handle(handle) => chat
-            .channel_of_handle(handle)
-            .is_some_and(|channel| chat.may_read(readers.author, channel) && chat.is_member(user, channel)),
+        Meant::Handle(handle) => chat.handles.channel_of_handle(handle).is_some_and(|channel| {
+            chat.channels.may_read(readers.author, channel) && chat.channels.is_member(user, channel)
+        }),
         Meant::Crowd(..) | Meant::Ambiguous(_) => false,
     };
     if user.is_some_and(|user| meant.iter().any(|meant| names(meant, user))) {
@@ -239,12 +246,12 @@ pub fn find_mentions(
         Meant::Crowd(..) | Meant::Ambiguous(_) => None,
     });
     let mut users: Vec<_> = named.take(MAX_MENTIONS).collect();
-    let members = crowd(Crowd::Here).into_iter().flat_map(|channel| chat.members(channel));
+    let members = crowd(Crowd::Here).into_iter().flat_map(|channel| chat.channels.members(channel));
     let earlier = if let Operation::EditMessage(edit) = &*operation { &edit.mentions.0[..] } else { &[] };
     let former_handles: Vec<_> =
         earlier.iter().filter(|name| matches!(name, NameRef::ById(_))).cloned().collect();
     let earlier: Vec<_> =
-        earlier.iter().filter_map(|user| chat.id_of(NameKind::User, user.name()?)).collect();
+        earlier.iter().filter_map(|user| channels::id_of(chat, NameKind::User, user.name()?)).collect();
     let is_here = |user: &Index| if earlier.is_empty() { is_online(*user) } else { earlier.contains(user) };
     let here = members.filter(|user| is_here(user) && Some(*user) != readers.author && !users.contains(user));
     let here: Vec<_> = here.take(MAX_MENTIONS + 1).collect();
@@ -253,7 +260,7 @@ pub fn find_mentions(
     let is_crowded = was_crowded || users.len() + here.len() > MAX_MENTIONS;
     users.extend(here.into_iter().filter(|_| !is_crowded));
     if let Some((_, mentions, all)) = operation.handler_mut().mentions_mut() {
-        let names = users.into_iter().map(|user| chat.account_name(user).into());
+        let names = users.into_iter().map(|user| chat.accounts.account_name(user).into());
         mentions.0 = names.chain(former_handles).take(MAX_MENTIONS).collect();
         all.0 = is_crowded || crowd(Crowd::All).is_some();
     }
@@ -278,7 +285,7 @@ pub(crate) fn uncalled_if_sent(chat: &ChatState, author: &Name, keys: &ScheduleF
 pub(crate) fn uncalled(chat: &ChatState, author: &Name, mut operation: Operation) -> Vec<Uncalled> {
     let Some((text, readers)) = Readers::of(chat, Some(author), &mut operation) else { return Vec::new() };
     // The retry of an erased message succeeds whatever conversation it names.
-    if !readers.author.is_some_and(|author| chat.may_open(author, readers.of)) {
+    if !readers.author.is_some_and(|author| channels::may_open(chat, author, readers.of)) {
         return Vec::new();
     }
     let Some((_, mentions, all)) = operation.handler_mut().mentions_mut() else { return Vec::new() };
@@ -290,7 +297,7 @@ pub(crate) fn uncalled(chat: &ChatState, author: &Name, mut operation: Operation
         handles.flat_map(|handle| readers.missed_by_handle(handle)).take(MAX_UNCALLED).collect();
     let missed = meant.into_iter().filter_map(|meant| match meant {
         Meant::Handle(handle) => {
-            let name = chat.account_name(handle);
+            let name = chat.accounts.account_name(handle);
             if mentions.0.iter().any(|called| called.name() == Some(&name)) {
                 readers.doubt_about_handle(handle, mentions)
             } else {
@@ -299,10 +306,10 @@ pub(crate) fn uncalled(chat: &ChatState, author: &Name, mut operation: Operation
         }
         Meant::User(user) if Some(user) == readers.author => None,
         Meant::User(user) => {
-            let name = chat.account_name(user);
+            let name = chat.accounts.account_name(user);
             let is_called =
                 readers.has(user) && (all.0 || mentions.0.iter().any(|it| it.name() == Some(&name)));
-            let is_outside = !readers.has(user) && !chat.is_removed(user);
+            let is_outside = !readers.has(user) && !chat.accounts.is_removed(user);
             (!is_called).then(|| Uncalled {
                 user: is_outside.then(|| name.display.clone()),
                 ..written(&name.display)

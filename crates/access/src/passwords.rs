@@ -1,6 +1,6 @@
 //! Enforces the chat's rules for passwords.
 
-use papo_chat::ChatState;
+use papo_chat::{ChatState, accounts, channels, credentials, invitations};
 use papo_protocol::log::NameKind;
 use papo_protocol::wire::reply::Reason;
 use papo_protocol::wire::request::Body;
@@ -17,7 +17,9 @@ impl Received {
     }
 
     pub(crate) fn session_kind(&self, chat: &ChatState) -> SessionKind {
-        self.session.as_deref().map_or(SessionKind::Program, |session| chat.session_kind(session))
+        self.session
+            .as_deref()
+            .map_or(SessionKind::Program, |session| credentials::session_kind(chat, session))
     }
 
     pub(crate) fn is_from_page(&self, chat: &ChatState) -> bool {
@@ -26,7 +28,7 @@ impl Received {
 
     /// Whether the request needs a reasonable new password, and the present one.
     pub(crate) fn is_guarded(&self, chat: &ChatState) -> bool {
-        chat.guards_passwords() || self.is_from_page(chat)
+        credentials::guards_passwords(chat) || self.is_from_page(chat)
     }
 
     /// Lets the next step of a login or a change of password pass, if the rules allow it.
@@ -36,7 +38,10 @@ impl Received {
         at: &Moment,
         next: Step,
     ) -> Result<Step, Reason> {
-        if !chat.allows_password(None) && self.uses_password(chat, at, &next) && !self.is_exempt(chat, at) {
+        if !chat.credentials.allows_password(None)
+            && self.uses_password(chat, at, &next)
+            && !self.is_exempt(chat, at)
+        {
             return Err(Refusal::PasswordsOff.into());
         }
         if let Step::Hash(new) = &next
@@ -49,8 +54,8 @@ impl Received {
 
     /// Whether that step sets a password, or lets the author in by one.
     fn uses_password(&self, chat: &ChatState, at: &Moment, next: &Step) -> bool {
-        let session = self.session.as_deref().and_then(|it| chat.verify_session(it, at.now));
-        let has_session = session.is_some_and(|it| chat.owns(&self.author(), &it));
+        let session = self.session.as_deref().and_then(|it| credentials::verify_session(chat, it, at.now));
+        let has_session = session.is_some_and(|it| credentials::owns(chat, &self.author(), &it));
         match next {
             Step::Hash(_) => true,
             // Only a right password gets past its check, so a stranger does not learn who is exempt.
@@ -62,8 +67,8 @@ impl Received {
     /// Whether an operator lets the author use a password while they are off.
     fn is_exempt(&self, chat: &ChatState, at: &Moment) -> bool {
         match self.invitation.as_ref().filter(|_| self.is_invited(chat, at)) {
-            Some(invitation) => chat.is_operators_invitation(invitation.reveal()),
-            None => chat.allows_password(chat.id_of(NameKind::User, &self.author())),
+            Some(invitation) => invitations::is_operators_invitation(chat, invitation.reveal()),
+            None => chat.credentials.allows_password(channels::id_of(chat, NameKind::User, &self.author())),
         }
     }
 
@@ -78,13 +83,15 @@ impl Received {
         at: &Moment,
         is_needed: bool,
     ) -> Result<Option<Step>, Reason> {
-        let is_checked = chat.password(&self.author()).is_some() && (is_needed || self.password.is_some());
+        let is_checked =
+            accounts::password(chat, &self.author()).is_some() && (is_needed || self.password.is_some());
         if is_checked { self.confirm_password(chat, at) } else { Ok(None) }
     }
 
     fn drop_password(&self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
         // The thief of a session could connect a login of their own, so single sign-on is no proof here.
-        let check = self.check_present_password(chat, at, chat.allows_password(self.authenticated_user))?;
+        let check =
+            self.check_present_password(chat, at, chat.credentials.allows_password(self.authenticated_user))?;
         check.map_or_else(|| self.after_code(chat, at, Step::Order), Ok)
     }
 }

@@ -1,6 +1,6 @@
 //! Writes that a servidor makes for a request, before it goes on with that.
 
-use papo_chat::{ChatState, export_note};
+use papo_chat::{ChatState, export_note, programs};
 use papo_protocol::log::{Index, RequestId, Salt, WriteRequest};
 use papo_protocol::operation::AuditNote;
 use papo_protocol::query::Query;
@@ -45,11 +45,12 @@ impl Received {
         salt: Salt,
     ) -> WriteRequest {
         let attempt = format!("{} {:?} {:?}", self.service(), self.id(fallback), self.session);
-        let id = chat.derive_token("", preliminary.subject.reveal().as_bytes(), attempt.as_bytes());
+        let id =
+            programs::derive_token(chat, "", preliminary.subject.reveal().as_bytes(), attempt.as_bytes());
         // An authenticated sign-on would connect its identity again, if that was disconnected meanwhile.
         let is_sign_on = matches!(preliminary.operation, Operation::SingleSignOn(_));
         WriteRequest {
-            author: preliminary.author.map(|user| chat.account_name(user)),
+            author: preliminary.author.map(|user| chat.accounts.account_name(user)),
             authenticated_user: preliminary.author.filter(|_| !is_sign_on),
             request_id: RequestId::Operator(id.unwrap_or_default()),
             payload: preliminary.operation.into(),
@@ -83,7 +84,7 @@ impl Received {
             _ => return None,
         };
         // The log has no place for a name that nobody has.
-        let user = user.filter(|user| chat.user(user).is_some());
+        let user = user.filter(|user| chat.accounts.user(user).is_some());
         let operation = AuditNote { action, user: user.map(Into::into) }.into();
         Some(PreliminaryWrite {
             author: self.authenticated_user,

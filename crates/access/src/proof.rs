@@ -1,6 +1,6 @@
 //! Whether the author of a request must be proven, and the proof.
 
-use papo_chat::ChatState;
+use papo_chat::{ChatState, accounts, channels, credentials, programs};
 use papo_protocol::SessionClaims;
 use papo_protocol::clock::WallTime;
 use papo_protocol::log::{Index, Name, NameKind};
@@ -32,7 +32,12 @@ impl Received {
             }
             Body::Invitation { .. } => self.access.sender != Sender::Operator,
             _ if !is_trusted || self.has_hook() => true,
-            Body::Read(_) if self.session.as_deref().is_some_and(|session| chat.is_restricted(session)) => {
+            Body::Read(_)
+                if self
+                    .session
+                    .as_deref()
+                    .is_some_and(|session| credentials::is_restricted(chat, session)) =>
+            {
                 true
             }
             Body::Read(query) => match query.facts().audience {
@@ -40,8 +45,9 @@ impl Received {
                 Audience::Authenticated => true,
                 Audience::AuthenticatedOrOperator => self.access.sender != Sender::Operator,
                 Audience::ReadersOf(channel) => {
-                    let channel = channel.name().and_then(|name| chat.id_of(NameKind::Channel, name));
-                    channel.is_some_and(|channel| !chat.may_read(None, channel))
+                    let channel =
+                        channel.name().and_then(|name| channels::id_of(chat, NameKind::Channel, name));
+                    channel.is_some_and(|channel| !chat.channels.may_read(None, channel))
                 }
             },
             Body::Write(operation) => {
@@ -49,7 +55,7 @@ impl Received {
                     requester if requester.may_be_operator() => self.access.sender != Sender::Operator,
                     requester => requester == Requester::Authenticated,
                 };
-                is_private || self.session.is_some() || chat.is_protected(&self.author())
+                is_private || self.session.is_some() || accounts::is_protected(chat, &self.author())
             }
             // These need a key instead.
             Body::Import { .. } | Body::Restore(_) | Body::Export { .. } => false,
@@ -77,24 +83,25 @@ impl Received {
 
     /// Whether the session of the request belongs to a deleted account.
     pub(crate) fn is_of_deleted_account(&self, chat: &ChatState) -> bool {
-        self.session.as_deref().is_some_and(|session| chat.is_of_deleted_account(session))
+        self.session.as_deref().is_some_and(|session| credentials::is_of_deleted_account(chat, session))
     }
 
     /// Returns the session of the request, if it is valid and belongs to the author. If the request names no author,
     /// the session's user becomes the author.
     pub(crate) fn proof(&mut self, chat: &ChatState, now: WallTime) -> Option<SessionClaims> {
-        let session = chat.verify_session(self.session.as_deref()?, now)?;
-        let author = self.author.get_or_insert_with(|| chat.owner(&session));
-        self.authenticated_user = Some(session.user()).filter(|_| chat.owns(author, &session));
+        let session = credentials::verify_session(chat, self.session.as_deref()?, now)?;
+        let author = self.author.get_or_insert_with(|| credentials::owner(chat, &session));
+        self.authenticated_user = Some(session.user()).filter(|_| credentials::owns(chat, author, &session));
         self.authenticated_user.map(|_| session)
     }
 
     /// Whether the sender may have lost the right to something that a read found, which began after the entry `began`.
     pub fn may_have_lost_access(&self, chat: &ChatState, now: WallTime, began: Index) -> bool {
         let has_ended = |session: &str| {
-            chat.verify_session(session, now).is_none() && chat.verify_hook(session).is_none()
+            credentials::verify_session(chat, session, now).is_none()
+                && programs::verify_hook(chat, session).is_none()
         };
-        chat.access_narrowed_at(self.authenticated_user) > began
+        chat.channels.access_narrowed_at(self.authenticated_user) > began
             || self.authenticated_user.is_some() && self.session.as_deref().is_some_and(has_ended)
     }
 

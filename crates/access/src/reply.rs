@@ -1,7 +1,7 @@
 //! Builds the reply to a write.
 
-use papo_chat::ChatState;
 use papo_chat::replica::Answer as Verdict;
+use papo_chat::{ChatState, channels, files};
 use papo_protocol::log::NameKind;
 use papo_protocol::operation::OperationReply;
 use papo_protocol::wire::reply::{Answer, Reason};
@@ -21,14 +21,15 @@ impl Received {
             Verdict::Written { outcome: Outcome::Done, index } => {
                 let mut done = self.reply(chat, at);
                 if matches!(self.body, Body::Write(Operation::CreateInvitationLink(_))) {
-                    done.invitation = chat.invitation_link_at(index);
+                    done.invitation = chat.invitations.invitation_link_at(index);
                 }
                 if matches!(self.body, Body::Write(Operation::StartUpload(_))) {
                     (done.file, done.chunk_bytes) =
-                        (Some(chat.file_started_at(index)), Some(CHUNK_BYTES as u32));
+                        (Some(files::file_started_at(chat, index)), Some(CHUNK_BYTES as u32));
                 }
                 let is_sign_on = matches!(self.body, Body::Write(Operation::SingleSignOn(_)));
-                done.registered = is_sign_on && chat.id_of(NameKind::User, &self.author()) == Some(index);
+                done.registered =
+                    is_sign_on && channels::id_of(chat, NameKind::User, &self.author()) == Some(index);
                 self.show_token(chat, &mut done);
                 return Ok(Answer::Done(self.service(), done));
             }

@@ -1,6 +1,6 @@
 //! Which requests need a code of the second factor, and what a session may do while it lacks a required one.
 
-use papo_chat::ChatState;
+use papo_chat::{ChatState, channels, credentials};
 use papo_protocol::log::{Index, NameKind, NameRef};
 use papo_protocol::operation::UseCode;
 use papo_protocol::query::Query;
@@ -26,7 +26,8 @@ impl Received {
     }
 
     pub(crate) fn user_with_second_factor(&self, chat: &ChatState) -> Option<Index> {
-        chat.id_of(NameKind::User, self.author.as_ref()?).filter(|user| chat.has_second_factor(*user))
+        channels::id_of(chat, NameKind::User, self.author.as_ref()?)
+            .filter(|user| chat.credentials.has_second_factor(*user))
     }
 
     /// Returns `next` once the author's code is used up, or if they have no second factor. Call it only after their password,
@@ -36,7 +37,7 @@ impl Received {
             return Ok(next);
         };
         let typed = self.code.as_ref().ok_or(Refusal::CodeRequired)?.reveal();
-        let code = chat.check_code(user, typed, at.now)?;
+        let code = credentials::check_code(chat, user, typed, at.now)?;
         let is_wrong = code == UseCode::default();
         // A retry is no further guess, unless the right codes have changed since.
         let subject = if is_wrong {
@@ -83,7 +84,8 @@ impl Received {
         if let Some(check) = self.check_present_password(chat, at, false)? {
             return Ok(check);
         }
-        let has_no_code = is_own && user.is_some_and(|user| chat.has_just_used_last_code(user, at.now));
+        let has_no_code =
+            is_own && user.is_some_and(|user| chat.credentials.has_just_used_last_code(user, at.now));
         if has_no_code && self.password.is_some() {
             Ok(Step::Order)
         } else {
@@ -100,7 +102,7 @@ impl Received {
         );
         // Every request passes here, and finding a session's kind checks its signature again.
         let is_exempt = || self.has_token() || self.session_kind(chat) == SessionKind::SignOn;
-        if is_allowed || !chat.needs_second_factor(user) || is_exempt() {
+        if is_allowed || !credentials::needs_second_factor(chat, user) || is_exempt() {
             Ok(())
         } else {
             Err(Refusal::SecondFactorRequired.into())

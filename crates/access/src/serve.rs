@@ -1,7 +1,7 @@
 //! The stages between the arrival of a request and its write or its answer.
 
 use papo_chat::replica::ClientRequest;
-use papo_chat::{ChatState, Password};
+use papo_chat::{ChatState, Password, credentials};
 use papo_protocol::clock::WallTime;
 use papo_protocol::log::{Index, RequestId, Salt, WriteRequest};
 use papo_protocol::query::{Audience, Query};
@@ -111,12 +111,16 @@ impl Received {
         // A session may be newer than the applied state. Then the request is checked again once that state is applied.
         let is_settled = !may_have_closed && self.is_open(chat, now) && target.is_none();
         // The client may also have seen the end of an upgrade that is not applied here yet.
-        let is_supported = |write: &WriteRequest| write.payload.required_version() <= chat.cluster_version();
+        let is_supported =
+            |write: &WriteRequest| write.payload.required_version() <= chat.cluster.cluster_version();
         let write = is_settled.then(|| self.write_request(chat, fallback, salt, is_online)).flatten();
         match write.filter(is_supported) {
             Some(write) => ClientRequest::Write(Box::new(write)),
             None => {
-                let valid_from = self.session.as_deref().and_then(|session| chat.session_valid_from(session));
+                let valid_from = self
+                    .session
+                    .as_deref()
+                    .and_then(|session| credentials::session_valid_from(chat, session));
                 ClientRequest::Read {
                     min_index: seen.max(self.seen).max(target.max(valid_from).unwrap_or(0)),
                 }
@@ -165,7 +169,9 @@ impl Received {
             Body::Import { .. } | Body::Restore(_) => self.import_step(chat),
             Body::Invitation { user, is_admin } => self.invite(chat, at, user.as_ref(), *is_admin),
             &Body::Export { after, limit } => Ok(Step::Records { after, limit }),
-            Body::Features => Ok(Step::Answer(Answer::Features(Features::at(chat.cluster_version())))),
+            Body::Features => {
+                Ok(Step::Answer(Answer::Features(Features::at(chat.cluster.cluster_version()))))
+            }
             Body::Status => Ok(Step::Status),
         }
     }
@@ -181,7 +187,7 @@ impl Received {
 
     fn read_step(&mut self, chat: &ChatState, at: &Moment, mut query: Query) -> Result<Step, Reason> {
         let facts = query.facts();
-        if facts.is_live && self.service().since_version() > chat.cluster_version() {
+        if facts.is_live && self.service().since_version() > chat.cluster.cluster_version() {
             return Err(Reason::UpgradeUnfinished);
         }
         if facts.audience == Audience::Tools && self.access.sender == Sender::Client {

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use papo_chat::{ChatState, is_repeated_logout};
+use papo_chat::{ChatState, channels, credentials, is_repeated_logout};
 use papo_protocol::log::{NameKind, RequestId};
 use papo_protocol::operation::OperationReply;
 use papo_protocol::query::Query;
@@ -21,7 +21,8 @@ impl Received {
     ) -> Result<Option<Step>, Reason> {
         let is_repeated = match &self.body {
             Body::Write(Operation::DeleteAccount(deletion)) if self.is_of_deleted_account(chat) => {
-                let owner = self.session.as_deref().and_then(|session| chat.deleted_owner(session));
+                let owner =
+                    self.session.as_deref().and_then(|session| credentials::deleted_owner(chat, session));
                 if deletion.user.is_some() && !self.is_retry(chat, owner) {
                     return Err(Reason::InvalidSession);
                 }
@@ -56,11 +57,14 @@ impl Received {
         done.session = self.next_session(chat, at);
         // A request with a token that is not valid may have been proven by its password.
         let keeps_token = self.has_token() && done.session == self.session;
-        let is_signed_on =
-            done.session.as_deref().is_some_and(|it| chat.session_kind(it) == SessionKind::SignOn);
+        let is_signed_on = done
+            .session
+            .as_deref()
+            .is_some_and(|it| credentials::session_kind(chat, it) == SessionKind::SignOn);
         if !keeps_token
             && !is_signed_on
-            && chat.id_of(NameKind::User, &self.author()).is_some_and(|it| chat.needs_second_factor(it))
+            && channels::id_of(chat, NameKind::User, &self.author())
+                .is_some_and(|it| credentials::needs_second_factor(chat, it))
         {
             (done.second_factor_required, done.inbox) = (true, None);
         }
@@ -70,19 +74,27 @@ impl Received {
     /// single sign-on: the provider must be asked again in time.
     fn next_session(&self, chat: &ChatState, at: &Moment) -> Option<String> {
         let author = self.author();
-        let before = self.session.as_deref().and_then(|session| chat.verify_session(session, at.now));
-        let id = before.filter(|session| chat.owns(&author, session)).map(|session| session.id());
-        let is_limited = chat.is_without_password(chat.id_of(NameKind::User, &author)?);
+        let before =
+            self.session.as_deref().and_then(|session| credentials::verify_session(chat, session, at.now));
+        let id =
+            before.filter(|session| credentials::owns(chat, &author, session)).map(|session| session.id());
+        let is_limited = chat.accounts.is_without_password(channels::id_of(chat, NameKind::User, &author)?);
         let is_kept = self.has_token() || self.session_kind(chat) == SessionKind::SignOn;
         match &self.body {
             Body::Write(Operation::SingleSignOn(login)) => {
                 let until = at.now.plus(Duration::from_secs(login.session_seconds.into()));
-                chat.sign_session_until(&author, at.now, SessionKind::SignOn.id(at.random), until)
+                credentials::sign_session_until(
+                    chat,
+                    &author,
+                    at.now,
+                    SessionKind::SignOn.id(at.random),
+                    until,
+                )
             }
             _ if is_limited || id.is_some() && is_kept => id.and(self.session.clone()),
             _ => {
                 let kind = if self.is_from_page(chat) { SessionKind::Page } else { SessionKind::Program };
-                chat.sign_session(&author, at.now, id.unwrap_or_else(|| kind.id(at.random)))
+                credentials::sign_session(chat, &author, at.now, id.unwrap_or_else(|| kind.id(at.random)))
             }
         }
     }

@@ -1,6 +1,6 @@
 //! The requests that make and use a setup link.
 
-use papo_chat::ChatState;
+use papo_chat::{ChatState, invitations};
 use papo_protocol::query::Query;
 use papo_protocol::wire::reply::Reason;
 use papo_protocol::wire::request::Body;
@@ -24,7 +24,7 @@ impl Received {
     ) -> Result<Option<Step>, Reason> {
         let Body::Read(Query::MakeSetupLink(_)) = self.body else { return Ok(None) };
         // The read refuses these, and a refusal is no act.
-        if self.authenticated_user.is_some() || chat.has_admin() {
+        if self.authenticated_user.is_some() || chat.accounts.has_admin() {
             return Ok(None);
         }
         Ok(self.audit_note(chat, at.random).map(|note| Step::PreliminaryWrite(Box::new(note))))
@@ -37,13 +37,14 @@ impl Received {
             return Ok(Step::Order);
         }
         let code = self.invitation.as_ref().ok_or(Refusal::InvitationUsed)?;
-        chat.check_setup_link(code.reveal(), at.now)?;
+        invitations::check_setup_link(chat, code.reveal(), at.now)?;
         Ok(Step::Order)
     }
 
     /// Whether a login has a setup link that still works, for a name that is taken.
     pub(crate) fn sets_up_taken_name(&self, chat: &ChatState, at: &Moment) -> bool {
-        let link = self.invitation.as_ref().map(|code| chat.check_setup_link(code.reveal(), at.now));
-        matches!(link, Some(Ok(_))) && chat.is_taken(&self.author())
+        let link =
+            self.invitation.as_ref().map(|code| invitations::check_setup_link(chat, code.reveal(), at.now));
+        matches!(link, Some(Ok(_))) && chat.accounts.is_taken(&self.author())
     }
 }

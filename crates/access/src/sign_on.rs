@@ -1,6 +1,6 @@
 //! What a gateway reports from a provider of single sign-on. Its key stands for a session.
 
-use papo_chat::{ChatState, provider_dismissal};
+use papo_chat::{ChatState, credentials, logins, provider_dismissal};
 use papo_protocol::wire::reply::Reason;
 use papo_protocol::wire::request::{Body, Registration};
 use papo_protocol::{Operation, Refusal};
@@ -16,9 +16,9 @@ impl Received {
                 Some((user, write)) => PreliminaryWrite::step(chat, Some(user), write, None),
                 None => Step::Answer(self.done(chat, at)),
             },
-            Body::Write(Operation::SsoEmail(told)) => match chat.account_to_tell(told)? {
+            Body::Write(Operation::SsoEmail(told)) => match logins::account_to_tell(chat, told)? {
                 Some(user) => {
-                    self.author = Some(chat.account_name(user));
+                    self.author = Some(chat.accounts.account_name(user));
                     self.ordinary_step(chat)
                 }
                 None => Step::Answer(self.done(chat, at)),
@@ -30,7 +30,7 @@ impl Received {
     /// Decides whose account an identity of single sign-on enters.
     fn sign_on(&mut self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
         let Body::Write(Operation::SingleSignOn(login)) = &self.body else { return Err(Reason::BadRequest) };
-        let known = chat.account_of_identity(&login.identity);
+        let known = credentials::account_of_identity(chat, &login.identity);
         if self.has_token() {
             return Err(Refusal::Denied.into());
         }
@@ -48,8 +48,12 @@ impl Received {
     /// Answers `sso_claims`, which is not logged as it is.
     fn weigh_claims(&self, chat: &ChatState, at: &Moment) -> Result<Step, Reason> {
         let Body::Write(Operation::SsoClaims(said)) = &self.body else { return Err(Reason::BadRequest) };
-        let next =
-            chat.sign_on_step(&said.0, &self.author(), self.access.registration != Registration::Closed);
+        let next = logins::sign_on_step(
+            chat,
+            &said.0,
+            &self.author(),
+            self.access.registration != Registration::Closed,
+        );
         match (next.write, next.refusal) {
             (Some(write), refusal) => Ok(PreliminaryWrite::step(chat, next.author, write, refusal)),
             (None, Some(refusal)) => Err(refusal.into()),

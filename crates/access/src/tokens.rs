@@ -3,7 +3,7 @@
 //! A token is derived from its request and the session key. Only its hash is stored, yet a retry at another servidor must return the same
 //! token.
 
-use papo_chat::ChatState;
+use papo_chat::{ChatState, channels, programs};
 use papo_protocol::log::{NameKind, RequestId, Salt};
 use papo_protocol::operation::OperationReply;
 use papo_protocol::wire::reply::Reason;
@@ -58,7 +58,7 @@ impl Received {
             | Body::Restore(_)
             | Body::Export { .. } => false,
         };
-        if !only_reads && self.session.as_deref().is_some_and(|token| chat.is_read_token(token)) {
+        if !only_reads && self.session.as_deref().is_some_and(|token| chat.programs.is_read_token(token)) {
             return Err(Refusal::ReadOnlyToken.into());
         }
         Ok(())
@@ -67,13 +67,13 @@ impl Received {
     /// Makes the request a message of its hook, in the hook's channel, or the preview or the file of one. Otherwise a hook can only
     /// ask for `features`, which shows a gateway that the token is valid.
     pub(crate) fn prove_hook(&mut self, chat: &ChatState) -> Result<(), Reason> {
-        let hook = self.session.as_deref().and_then(|token| chat.verify_hook(token));
+        let hook = self.session.as_deref().and_then(|token| programs::verify_hook(chat, token));
         match (hook, &mut self.request.body) {
             (Some((user, channel)), Body::Write(Operation::SendToChannel(message)))
                 if message.extensions.reply_to.is_none() =>
             {
                 message.channel = channel.into();
-                (self.author, self.authenticated_user) = (Some(chat.account_name(user)), Some(user));
+                (self.author, self.authenticated_user) = (Some(chat.accounts.account_name(user)), Some(user));
                 Ok(())
             }
             // Only a gateway may request a preview, and only for a message of the same author. A file holds a text that is too long.
@@ -86,7 +86,7 @@ impl Received {
                     | Operation::CancelUpload(_),
                 ),
             ) => {
-                (self.author, self.authenticated_user) = (Some(chat.account_name(user)), Some(user));
+                (self.author, self.authenticated_user) = (Some(chat.accounts.account_name(user)), Some(user));
                 Ok(())
             }
             (Some(_), Body::Features) => Ok(()),
@@ -102,8 +102,12 @@ impl Received {
         let Some((prefix, digest)) = operation.handler_mut().token_mut() else { return };
         // An operator has no session, and sends a secret instead.
         let secret = session.as_deref().or_else(|| new.as_ref().map(|new| new.reveal()));
-        let drawn =
-            chat.derive_token(prefix, secret.map_or(&random, str::as_bytes), format!("{id:?}").as_bytes());
+        let drawn = programs::derive_token(
+            chat,
+            prefix,
+            secret.map_or(&random, str::as_bytes),
+            format!("{id:?}").as_bytes(),
+        );
         *digest = TokenDigest::of(drawn.as_deref().unwrap_or_default());
         *token = drawn.map(Into::into);
     }
@@ -111,21 +115,21 @@ impl Received {
     /// Call it before the write is ordered.
     pub(crate) fn note_own_tokens(&mut self, chat: &ChatState) {
         if self.body.operation().is_some_and(Operation::ends_tokens)
-            && let Some(user) = chat.id_of(NameKind::User, &self.author())
+            && let Some(user) = channels::id_of(chat, NameKind::User, &self.author())
         {
-            self.own_tokens = chat.own_tokens(user);
+            self.own_tokens = chat.programs.own_tokens(user);
         }
     }
 
     pub(crate) fn list_ended_tokens(&self, chat: &ChatState, reply: &mut OperationReply) {
-        let ended = self.own_tokens.iter().filter(|(id, _)| chat.has_token_ended(*id));
+        let ended = self.own_tokens.iter().filter(|(id, _)| chat.programs.has_token_ended(*id));
         reply.list_ended_tokens(&ended.map(|(_, label)| label.as_str()).collect::<Vec<_>>());
     }
 
     /// Adds the token to the reply, unless an earlier attempt has stored another one.
     pub(crate) fn show_token(&self, chat: &ChatState, reply: &mut OperationReply) {
         let token = self.token.as_ref().map(|token| token.reveal());
-        reply.id = token.and_then(|token| chat.token_id(token));
+        reply.id = token.and_then(|token| chat.programs.token_id(token));
         reply.token = token.filter(|_| reply.id.is_some()).map(str::to_owned);
     }
 }

@@ -1,7 +1,7 @@
 //! Builds the write that the core orders, and checks it against the entry that it refers to.
 
-use papo_chat::ChatState;
 use papo_chat::operation::{Rule, WithRule};
+use papo_chat::{ChatState, apps, preferences, records};
 use papo_protocol::log::{Entry, Index, MessageExtras, Payload, RequestId, Salt, WriteRequest};
 use papo_protocol::wire::reply::Reason;
 use papo_protocol::wire::request::{Body, Request};
@@ -46,7 +46,8 @@ impl Received {
         self.note_own_tokens(chat);
         if let Body::Write(operation) = &mut self.request.body {
             if let Some(extensions) = operation.extensions_mut() {
-                extensions.bot = self.request.authenticated_user.is_some_and(|user| chat.is_bot(user));
+                extensions.bot =
+                    self.request.authenticated_user.is_some_and(|user| chat.accounts.is_bot(user));
             }
             find_mentions(chat, self.request.author.as_ref(), operation, is_online);
             operation.handler_mut().use_random(salt);
@@ -54,15 +55,15 @@ impl Received {
         }
         let mut extras = MessageExtras {
             no_preview: self.extras.no_preview,
-            keeps_tokens: self.extras.keep_tokens && chat.rules().ends_own_tokens(),
+            keeps_tokens: self.extras.keep_tokens && chat.cluster.rules().ends_own_tokens(),
             writing: self.extras.writing,
             chat: self.extras.chat,
             call: self.extras.call && self.body.operation().and_then(Operation::text).is_some(),
             ..MessageExtras::default()
         };
         if let Body::Write(operation) = &self.body {
-            extras.keywords = chat.match_keywords(operation, self.replaced_text.as_deref());
-            let is_repeat = chat.repeats_text(operation, self.authenticated_user.unwrap_or(0));
+            extras.keywords = preferences::match_keywords(chat, operation, self.replaced_text.as_deref());
+            let is_repeat = apps::repeats_text(chat, operation, self.authenticated_user.unwrap_or(0));
             extras.unchanged_at = self.unchanged_at.or(is_repeat.then_some(chat.last_applied()));
         }
         let payload = match (self.body.payload()?, self.extras.expect) {
@@ -89,12 +90,12 @@ impl Received {
         let is_in_view = matches!(operation, Operation::Interact(request) if request.view.is_some());
         let missing = if is_in_view { Refusal::ViewChanged } else { Refusal::NoSuchMessage };
         let entry = entry.filter(|entry| Some(entry.index) == target).ok_or(missing)?;
-        let record = chat.target(entry).ok_or(Refusal::NoSuchMessage)?;
+        let record = records::target(chat, entry).ok_or(Refusal::NoSuchMessage)?;
         if let Some(expectation) = &mut extras.expect {
             expectation.settle_link(&record)?;
         }
         operation.rule_mut().authorize(chat, &author, &record)?;
-        extras.no_preview |= chat.keeps_link_without_preview(operation, &record);
+        extras.no_preview |= chat.previews.keeps_link_without_preview(operation, &record);
         if let Operation::EditMessage(edit) = operation {
             self.unchanged_at = edit.repeats(&record).then_some(self.looked_up_at);
             *replaced_text = record.text().map(str::to_owned);

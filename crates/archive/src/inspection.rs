@@ -204,8 +204,8 @@ impl Inspection {
         let mut last = self.head.last;
         while replay.chat.last_applied() == last.index {
             let fetched = fetch(source, last.index, Index::MAX, FULL_PIECE)?;
-            let is_same_chat =
-                fetched.piece.previous == last.fingerprint && fetched.page.history == replay.chat.history();
+            let is_same_chat = fetched.piece.previous == last.fingerprint
+                && fetched.page.history == replay.chat.cluster.history();
             let Some(end) = fetched.end.filter(|_| is_same_chat) else { break };
             let mut rest = &fetched.piece.entries[..];
             while let Some(entry) = take_entry(&mut rest)?.filter(|entry| entry.time <= self.erase_before) {

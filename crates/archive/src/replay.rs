@@ -1,6 +1,6 @@
 //! Applies entries to find out what they erase, and when.
 
-use papo_chat::ChatState;
+use papo_chat::{ChatState, timekeeping};
 use papo_protocol::clock::LARGE_STEP_NANOS;
 use papo_protocol::log::{Entry, ErasableData, Index};
 
@@ -27,7 +27,7 @@ impl Replay {
         if entry.index > self.erased_upto {
             self.undated.extend(result.erasures());
         }
-        if self.chat.wall_time().nanos_after(entry.time) > LARGE_STEP_NANOS {
+        if timekeeping::wall_time(&self.chat).nanos_after(entry.time) > LARGE_STEP_NANOS {
             return Vec::new();
         }
         std::mem::take(&mut self.undated)

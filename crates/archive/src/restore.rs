@@ -364,11 +364,12 @@ impl<'a> Replay<'a> {
     fn lost_files(&mut self, chat: &ChatState) -> Result<BTreeSet<FileId>, Error> {
         self.require_chunks()?;
         let files: BTreeSet<_> = self.lost.values().map(|(chunk, ..)| chunk.file).collect();
-        let described = files.iter().filter_map(|id| Some(format!("{id} {:?}", chat.file_info(*id)?.name)));
+        let described =
+            files.iter().filter_map(|id| Some(format!("{id} {:?}", chat.files.file_info(*id)?.name)));
         self.report.lost_files.extend(described);
         self.report.damage.extend(self.lost.values().filter_map(|(.., damage)| damage.clone()));
         let can_stay = |file: &FileId| {
-            let is_complete = chat.file_progress(*file).is_some_and(|(_, is_complete)| is_complete);
+            let is_complete = chat.files.file_progress(*file).is_some_and(|(_, is_complete)| is_complete);
             is_complete && !self.erased_files.contains(file)
         };
         Ok(files.into_iter().filter(|file| !can_stay(file)).collect())

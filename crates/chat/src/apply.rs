@@ -1,17 +1,21 @@
 use papo_protocol::accounts::roles::OPERATOR;
-use papo_protocol::log::{Entry, ErasableData, Index, MessageExtras, NameKind, NameRef, Payload};
+use papo_protocol::clock::LARGE_STEP_NANOS;
+use papo_protocol::log::{
+    Bootstrap, Entry, ErasableData, Index, MessageExtras, Name, NameKind, NameRef, Payload,
+};
 use papo_protocol::operation::{Field, Operation, Requester};
-use papo_protocol::{ConversationId, Delivery, Outcome, Refusal, RequestKey, Timeline};
+use papo_protocol::{CLUSTER_VERSION, ConversationId, Delivery, Outcome, Refusal, RequestKey, Timeline};
 
-use super::ending::Ending;
-use super::operation::ApplyContext;
-use super::record::ViewUpdate;
-use super::requests::dedup_table::RecordedOutcome;
-use super::requests::fingerprint::ContentHash;
-use super::state::ChatState;
-use super::views::Change;
-use crate::operation::WithRule;
+use crate::consequences::Scene;
+use crate::ending::Ending;
+use crate::operation::{ApplyContext, WithRule};
 use crate::query::WithQueryRule;
+use crate::views::Change;
+use crate::{
+    ChatState, ContentHash, RecordedOutcome, Rules, ViewUpdate, accounts, administration, apps, calls,
+    channels, credentials, files, invitations, logins, mail, messages, preferences, previews, records,
+    recovery, retention, schedule, timekeeping,
+};
 
 /// The result of applying one entry.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -54,9 +58,9 @@ impl ChatState {
     pub fn apply(&mut self, entry: &Entry) -> ApplyResult {
         assert_eq!(entry.index, self.applied.index + 1, "entries are applied one after the other");
         self.advance_time(entry);
-        self.dedup_table.advance(entry.index, self.steady_time());
+        self.dedup_table.advance(entry.index, timekeeping::steady_time(self));
         if let NameRef::New(name) = &entry.author {
-            self.introduce_user(entry.index, name);
+            self.accounts.introduce_user(entry.index, name);
         }
         self.retention.note(entry);
         let result = self.apply_unless_duplicate(entry);
@@ -75,7 +79,8 @@ impl ChatState {
         let author = entry.author.id(entry.index);
         let key = entry.request_id.as_ref().map(|id| RequestKey::of_user(author, id));
         let unproven = entry.request_id.as_ref().filter(|_| !entry.is_authenticated);
-        let waiting_key = unproven.map(|id| RequestKey::of(self.user_names().key(author), id)).or(key);
+        let waiting_key =
+            unproven.map(|id| RequestKey::of(self.accounts.user_names().key(author), id)).or(key);
         let result = ApplyResult {
             index: entry.index,
             outcome: Outcome::Done,
@@ -90,29 +95,29 @@ impl ChatState {
             let RecordedOutcome { index, outcome } = known;
             return ApplyResult { outcome, retry_of: Some(index), is_discarded: has_texts(entry), ..result };
         }
-        let context = self.context_of(entry);
+        let context = self.cluster.context_of(entry);
         let operation = entry.payload.operation();
         let erases = operation.map(|operation| operation.rule().erases(self, context)).unwrap_or_default();
-        let (act, newcomer) = (self.act_of(entry, context), self.newcomer(entry));
-        let watched = operation.and_then(|operation| self.watch_account(operation, context, act));
-        let before = self.watch_in_apps(entry, context);
+        let (act, newcomer) = (administration::act_of(self, entry, context), self.accounts.newcomer(entry));
+        let watched = operation.and_then(|operation| recovery::watch_account(self, operation, context, act));
+        let before = apps::watch_in_apps(self, entry, context);
         let result = match self.carry_out(entry, context) {
             Ok(()) => {
-                self.audit(entry, act);
+                administration::audit(self, entry, act);
                 if let Some(user) = newcomer {
-                    self.add_to_directory(user, entry);
+                    self.accounts.add_to_directory(user, entry);
                 }
-                self.note_history(context.author);
-                self.note_in_apps(entry, context, before);
-                self.note_in_mail(entry, context);
+                self.accounts.note_history(context.author);
+                apps::note_in_apps(self, entry, context, before);
+                mail::note_in_mail(self, entry, context);
                 if let Some((operation, before)) = operation.zip(watched) {
-                    self.note_in_recovery(operation, context, act, before);
+                    recovery::note_in_recovery(self, operation, context, act, before);
                 }
                 // The steps of a restore must leave the chat as it was.
                 if operation.is_some() {
-                    self.expire_in_logins();
+                    logins::expire_in_logins(self);
                 }
-                self.note_changed_people(entry);
+                accounts::note_changed_people(self, entry);
                 self.accepted(entry, context, erases, result)
             }
             Err(refusal) => {
@@ -123,7 +128,7 @@ impl ChatState {
         };
         if let Some(key) = key {
             let recorded = RecordedOutcome { index: entry.index, outcome: result.outcome };
-            if self.rules().bounds_import_ids() && entry.payload.is_imported() {
+            if self.cluster.rules().bounds_import_ids() && entry.payload.is_imported() {
                 self.dedup_table.remember_import(key, recorded);
             } else {
                 self.dedup_table.remember(key, recorded);
@@ -136,7 +141,7 @@ impl ChatState {
     pub fn content_hash_of(&self, entry: &Entry) -> ContentHash {
         let mut payload = entry.payload.clone();
         if let Some(operation) = payload.operation_mut() {
-            self.put_names(operation, entry.index);
+            channels::put_names(self, operation, entry.index);
         }
         self.content_hash(&mut payload)
     }
@@ -152,11 +157,11 @@ impl ChatState {
                     if name.key.is_empty() {
                         return ContentHash::UNKNOWN;
                     }
-                    names_may_differ |= kind == NameKind::Channel && self.has_aliases(name);
+                    names_may_differ |= kind == NameKind::Channel && self.channels.has_aliases(name);
                 }
                 // An import names a deleted account by its id, and does so in each attempt.
                 Field::ExistingName(NameKind::User, _, NameRef::ById(user))
-                    if self.is_deleted_partner(*user) => {}
+                    if channels::is_deleted_partner(self, *user) => {}
                 // A servidor's own write may hold any id, but the hash of its entry is made of the name.
                 // An entry holds 0 for a name that nobody had, and takes effect anyway if it does not need that name.
                 Field::ExistingName(_, _, NameRef::ById(_)) => names_may_differ = true,
@@ -175,21 +180,21 @@ impl ChatState {
             Payload::AddDesiredMember { name } => self.cluster.add_desired_member(name)?,
             Payload::RemoveDesiredMember { name } => self.cluster.remove_desired_member(name)?,
             Payload::SessionKey(key) => {
-                self.set_session_key(key);
+                self.accounts.set_session_key(key);
                 self.end(Ending::SessionKey);
             }
             Payload::Chat(operation)
             | Payload::Message { operation, .. }
             | Payload::Checked { operation, .. }
             | Payload::Imported { operation, .. } => {
-                let is_deleted = self.user_names().is_deleted(context.author);
+                let is_deleted = self.accounts.user_names().is_deleted(context.author);
                 if is_deleted || !context.is_authenticated && self.needs_proof(operation, context.author) {
                     return Err(Refusal::NotAuthenticated);
                 }
-                if !context.is_imported && self.is_overtaken_by_recovery(entry, operation) {
+                if !context.is_imported && recovery::is_overtaken_by_recovery(self, entry, operation) {
                     return Err(Refusal::NotAuthenticated);
                 }
-                if context.is_imported && self.is_handle(context.author) {
+                if context.is_imported && self.accounts.is_handle(context.author) {
                     return Err(Refusal::HandleTaken);
                 }
                 // Files come only with a restore.
@@ -198,7 +203,10 @@ impl ChatState {
                 {
                     return Err(Refusal::Denied);
                 }
-                if !context.is_imported && self.is_guest(context.author) && !operation.facts().for_guests {
+                if !context.is_imported
+                    && self.channels.is_guest(context.author)
+                    && !operation.facts().for_guests
+                {
                     return Err(Refusal::Denied);
                 }
                 if let Some(expected) = entry.payload.expectation() {
@@ -216,39 +224,39 @@ impl ChatState {
                     keeps_tokens,
                 } = entry.extras();
                 if writing.after.is_none() {
-                    self.require_allowance(operation, context)?;
+                    self.apps.require_allowance(operation, context)?;
                 }
-                let ends_tokens = !keeps_tokens && self.will_end_tokens(operation, context);
+                let ends_tokens = !keeps_tokens && recovery::will_end_tokens(self, operation, context);
                 let appointments = self.accounts.appointments();
                 match scheduled {
-                    Some(scheduled) => self.send_scheduled(scheduled, operation, context)?,
-                    None if call => self.start_call(operation, context)?,
-                    None => self.apply_writing(operation, context, writing)?,
+                    Some(scheduled) => schedule::send_scheduled(self, scheduled, operation, context)?,
+                    None if call => calls::start_call(self, operation, context)?,
+                    None => messages::apply_writing(self, operation, context, writing)?,
                 }
                 if ends_tokens {
-                    self.end_tokens_with_sessions(context.author);
+                    recovery::end_tokens_with_sessions(self, context.author);
                 }
                 if operation.text().is_some() || self.accounts.appointments() > appointments {
-                    self.note_use();
+                    self.accounts.note_use();
                 }
                 if !keywords.is_empty()
                     && let Some(conversation) = operation.handler().conversation()
                 {
-                    self.call_by_keywords(conversation.id(entry.index), keywords);
+                    preferences::call_by_keywords(self, conversation.id(entry.index), keywords);
                 }
                 if no_preview {
-                    self.decline_preview_of(operation, entry.index);
+                    previews::decline_preview_of(self, operation, entry.index);
                 }
             }
             Payload::Restore(step) => self.restore(step, context)?,
             Payload::Purge { channel, entries } => {
-                self.advance_purge(*channel, entries.is_empty())?;
+                self.channels.advance_purge(*channel, entries.is_empty())?;
                 self.erasures.extend(entries.iter().copied().map(ErasableData::Text));
-                entries.iter().for_each(|entry| self.end_files_of(*entry));
+                entries.iter().for_each(|entry| files::end_files_of(self, *entry));
                 self.note(Change::Purged { channel: *channel, entries: entries.clone() });
             }
-            Payload::Files(upkeep) => self.keep_up_files(upkeep),
-            Payload::Expire(expiry) => self.expire(expiry)?,
+            Payload::Files(upkeep) => files::keep_up_files(self, upkeep),
+            Payload::Expire(expiry) => retention::expire(self, expiry)?,
             Payload::Fork(step) => self.apply_fork_step(entry.index, step)?,
             Payload::ReplaceVoters(voters) => {
                 self.cluster.replace_desired_members(voters.iter().map(|voter| voter.id.name.clone()));
@@ -268,7 +276,7 @@ impl ChatState {
             Requester::Authenticated => true,
             Requester::AuthenticatedOrOperator | Requester::Operator => author != OPERATOR,
             Requester::Anybody | Requester::Servidor
-                if author == OPERATOR && self.rules().trusts_operator() =>
+                if author == OPERATOR && self.cluster.rules().trusts_operator() =>
             {
                 false
             }
@@ -300,7 +308,7 @@ impl ChatState {
         }
         let conversation = operation.handler().conversation().map(|conversation| conversation.id(index));
         if let Some(ConversationId::User(recipient)) = conversation {
-            self.note_history(recipient);
+            self.accounts.note_history(recipient);
         }
         let timelines = conversation.map(|conversation| Timeline::of(context.author, conversation));
         let view_update =
@@ -309,24 +317,91 @@ impl ChatState {
         let own = ConversationId::User(context.author);
         // Nobody listens for a deleted account, and everybody might be able to guess its topic.
         let conversation = match conversation {
-            ConversationId::User(other) if !self.is_deleted_partner(other) => conversation,
-            ConversationId::User(_) if self.has_private_topic(own) => own,
+            ConversationId::User(other) if !channels::is_deleted_partner(self, other) => conversation,
+            ConversationId::User(_) if self.channels.has_private_topic(own) => own,
             ConversationId::User(_) => return ApplyResult { view_update, ..result },
             ConversationId::Channel(_) => conversation,
         };
-        let previous = self.advance_tip(conversation, index);
+        let previous = self.channels.advance_tip(conversation, index);
         if context.is_imported {
             return ApplyResult { view_update, ..result };
         }
         // A private message is copied to the author's own inbox, if the topic of that is secret.
         let is_sent = matches!(conversation, ConversationId::User(_)) && conversation != own;
-        let copy = Some(own).filter(|own| is_sent && self.has_private_topic(*own));
-        let copy = copy.map(|inbox| (self.topic(inbox), self.advance_tip(inbox, index)));
-        let topic = self.topic(conversation);
-        let aliases = if is_message { self.alias_topics(conversation) } else { Vec::new() };
-        let delivery =
-            self.record(entry).map(|record| Box::new(Delivery { record, topic, previous, copy, aliases }));
+        let copy = Some(own).filter(|own| is_sent && self.channels.has_private_topic(*own));
+        let copy = copy.map(|inbox| (channels::topic(self, inbox), self.channels.advance_tip(inbox, index)));
+        let topic = channels::topic(self, conversation);
+        let aliases = if is_message { self.channels.alias_topics(conversation) } else { Vec::new() };
+        let delivery = records::record(self, entry)
+            .map(|record| Box::new(Delivery { record, topic, previous, copy, aliases }));
         ApplyResult { delivery, view_update, ..result }
+    }
+
+    /// Says what the next entry withdraws or erases if it is accepted. Applying it may erase the names that this needs.
+    pub fn withdrawal(&self, entry: &Entry) -> Option<String> {
+        if let Payload::SessionKey(_) = entry.payload {
+            return Some("all sessions were ended by `papo logout`".to_owned());
+        }
+        let operation = entry.payload.operation()?;
+        let new_author = if let NameRef::New(name) = &entry.author { Name::of_text(name) } else { None };
+        let mut scene = Scene::new(self, operation, self.cluster.context_of(entry));
+        scene.new_author = new_author.as_ref();
+        operation.consequences().withdrawal(scene)
+    }
+
+    /// Applies the bootstrap entry. A log has only one; another would change nothing.
+    pub(super) fn bootstrap(&mut self, bootstrap: &Bootstrap) {
+        if self.accounts.session_key().is_none() {
+            self.cluster.found(bootstrap);
+            self.accounts.set_session_key(&bootstrap.session_key);
+            self.dedup_table.reseed(&bootstrap.session_key);
+            self.raise_cluster_version(bootstrap.cluster_version);
+        }
+    }
+
+    /// Raises the cluster version; it is never lowered.
+    ///
+    /// # Panics
+    /// If this build does not support it. Applying entries differently would make this replica diverge from
+    /// the others.
+    pub(super) fn raise_cluster_version(&mut self, version: u32) {
+        assert!(
+            version <= CLUSTER_VERSION,
+            "the log needs cluster version {version}, and this build supports {CLUSTER_VERSION} at most"
+        );
+        let before = self.cluster.rules();
+        let comes = |rule: fn(Rules) -> bool| rule(Rules::of(version)) && !rule(before);
+        if comes(Rules::lists_devices) {
+            credentials::expect_unknown_sessions(self);
+        }
+        if comes(Rules::pauses_tokens) {
+            credentials::begin_pausing_tokens(self);
+        }
+        if comes(Rules::ends_links_with_holders) {
+            invitations::end_links_of_former_holders(self);
+        }
+        self.cluster.raise_version(version, self.applied.index + 1);
+        if comes(Rules::has_inheritance) {
+            administration::begin_inheritance(self);
+        }
+    }
+
+    /// Advances to the time of the entry that is applied next.
+    pub(super) fn advance_time(&mut self, entry: &Entry) {
+        let wall_before = timekeeping::wall_time(self);
+        let rules = self.cluster.rules();
+        let previous = std::mem::replace(&mut self.applied.time, entry.time);
+        let Some(reading) = self.timekeeping.clock.follow(entry, previous, rules) else { return };
+        if !self.cluster.rules().logs_clock() {
+            return self.timekeeping.note_jump(entry, previous);
+        }
+        self.timekeeping.note(entry, reading);
+        let now = timekeeping::wall_time(self);
+        self.timekeeping.latest = self.timekeeping.latest.max(now);
+        if wall_before.nanos_after(now) > LARGE_STEP_NANOS {
+            self.credentials.set_back_second_factors(now);
+            mail::forget_mails_after(self, now);
+        }
     }
 }
 

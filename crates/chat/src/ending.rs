@@ -2,7 +2,10 @@
 
 use papo_protocol::log::Index;
 
-use super::ChatState;
+use crate::{
+    ChatState, accounts, apps, attention, calls, channels, files, handles, mail, previews, programs,
+    recovery, schedule,
+};
 
 /// Something that has ended. An id is that of the account, or of the channel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -28,6 +31,12 @@ pub(super) enum EndedSessions {
 }
 
 impl ChatState {
+    /// Tells the subjects that repeat parts of a message's text that it is replaced or gone.
+    pub(super) fn end_text(&mut self, message: Index) {
+        previews::remove_preview(self, message);
+        apps::remove_thread_title(self, message);
+    }
+
     /// Tells every subject what the entry that is being applied has ended.
     pub(super) fn end(&mut self, ending: Ending) {
         // This pattern keeps a new subject from compiling until it is added below.
@@ -47,8 +56,10 @@ impl ChatState {
             calls: _,
             apps: _,
             retention: _,
-            logins: _,
-            mails: _,
+            credentials: _,
+            outbox: _,
+            invitations: _,
+            preferences: _,
             recovery: _,
             // These keep nothing for a session, an account or a channel. A preview ends with the text of its message.
             previews: _,
@@ -57,20 +68,23 @@ impl ChatState {
             erasures: _,
         } = self;
         let index = applied.index + 1;
-        self.end_in_channels(ending, index);
-        self.end_in_programs(ending);
-        self.end_in_handles(ending, index);
-        self.end_in_files(ending);
-        self.end_in_messages(ending);
-        self.end_in_attention(ending);
-        self.end_in_calls(ending);
-        self.end_in_apps(ending);
-        self.end_in_schedule(ending);
-        self.end_in_mail(ending);
-        self.end_in_recovery(ending);
-        self.end_in_retention(ending);
-        self.end_in_logins(ending);
+        channels::end_in_channels(self, ending, index);
+        programs::end_in_programs(self, ending);
+        handles::end_in_handles(self, ending, index);
+        files::end_in_files(self, ending);
+        self.messages.end_in_messages(ending);
+        // Reminders are found by the saved messages, which are among the preferences.
+        attention::end_in_attention(self, ending);
+        crate::preferences::end_in_preferences(self, ending);
+        calls::end_in_calls(self, ending);
+        apps::end_in_apps(self, ending);
+        schedule::end_in_schedule(self, ending);
+        mail::end_in_mail(self, ending);
+        recovery::end_in_recovery(self, ending);
+        self.retention.end_in_retention(ending);
+        crate::invitations::end_in_invitations(self, ending);
+        crate::credentials::end_in_credentials(self, ending);
         // Accounts go last, because the other subjects still ask who has the name.
-        self.end_in_accounts(ending, index);
+        accounts::end_in_accounts(self, ending, index);
     }
 }

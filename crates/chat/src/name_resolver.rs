@@ -2,8 +2,8 @@ use papo_protocol::PasswordHash;
 use papo_protocol::log::{Entry, Index, Name, NameKind, NameRef, Payload, Salt};
 use papo_protocol::operation::{Field, Operation, UploadChunk};
 
-use super::names::Names;
-use super::state::ChatState;
+use crate::names::Names;
+use crate::{ChatState, channels};
 
 /// Replaces names by ids on the way into the log, and salts texts.
 ///
@@ -104,7 +104,7 @@ impl NameResolver {
     /// The id of the user or channel with that name.
     pub fn id_of(&mut self, chat: &ChatState, kind: NameKind, name: &Name) -> Option<Index> {
         // Entries that are not applied yet are newer: the name may belong to another user by now.
-        self.names(kind).find(name).or_else(|| chat.id_of(kind, name))
+        self.names(kind).find(name).or_else(|| channels::id_of(chat, kind, name))
     }
 
     fn introduce(&mut self, kind: NameKind, index: Index, name: &Name, salt: Salt) -> NameRef {

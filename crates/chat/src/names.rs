@@ -6,7 +6,7 @@ use papo_protocol::Refusal;
 use papo_protocol::log::{Index, Name, NameKind, NameRef, Text};
 use serde::{Deserialize, Serialize, Serializer};
 
-use super::snapshot::Texts;
+use crate::erasable_text::Texts;
 
 /// The names of users, or those of channels, by id.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]

@@ -20,15 +20,16 @@ use papo_protocol::voters::{ServerId, VoterHistory};
 use papo_replica::replica as generic;
 
 use crate::ChatState;
+use crate::channels::recent_tips;
 
-pub use actions::Output;
+pub use self::actions::Output;
+pub use self::recovery::Recovery;
+pub use self::snapshot::{Snapshot, UnusableSnapshot};
+pub use self::state_machine::Chat;
 pub use papo_replica::replica::{
     Ack, Availability, FETCH_BYTES, FETCH_ENTRIES, HardState, Heartbeat, Hello, PeerStatus, RequestLimits,
     RequestToken, Role, Settings, Status, StepDownReason, Timing, VoteGranted, WriteId,
 };
-pub use recovery::Recovery;
-pub use snapshot::{Snapshot, UnusableSnapshot};
-pub use state_machine::Chat;
 
 /// An event for [`Replica::handle`].
 pub type Input = generic::Input<Chat>;
@@ -155,7 +156,7 @@ impl Replica {
             return self.applied_history.clear();
         }
         let after = self.record_applied(now);
-        let tips = self.inner.state().state.recent_tips(after);
+        let tips = recent_tips(&self.inner.state().state, after);
         self.outputs.extend(tips.map(|(topic, index)| Output::PublishLastIndex { topic, index }));
     }
 

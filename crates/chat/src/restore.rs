@@ -8,13 +8,12 @@ use papo_protocol::log::{Entry, NameKind, NameRef, Payload, Text};
 use papo_protocol::operation::{Field, Operation, Provision, SetDirectoryEntry};
 use papo_protocol::{Provenance, Record, Refusal, Reservation, RestoreStep};
 
-use super::operation::ApplyContext;
-use super::state::ChatState;
 use crate::handles::operations::free_handle::freeing_for_backup;
-use crate::logins::invitations::grant_for_backup;
+use crate::invitations::codes::grant_for_backup;
 use crate::logins::operations::admission::is_admission_in_force;
-use crate::operation::WithRule;
+use crate::operation::{ApplyContext, WithRule};
 use crate::query::WithQueryRule;
+use crate::{ChatState, cluster, records, schedule};
 
 impl ChatState {
     /// Returns an accepted operation as it is exported; `None` for those of deleted channels, and for uploads. A backup
@@ -26,9 +25,9 @@ impl ChatState {
         let entry = &mut self.for_backup(entry)?;
         let index = entry.index;
         if let Operation::ScheduleMessage(scheduled) = entry.payload.operation_mut()? {
-            self.prepare_scheduled_for_backup(entry.author.id(index), index, scheduled);
+            schedule::prepare_scheduled_for_backup(self, entry.author.id(index), index, scheduled);
         }
-        let is_gone = |channel: &NameRef| self.channel_names().is_deleted(channel.id(index));
+        let is_gone = |channel: &NameRef| self.channels.channel_names().is_deleted(channel.id(index));
         match entry.payload.operation_mut()? {
             Operation::DeleteChannel(_) => {}
             Operation::CreateInvitationLink(link) => {
@@ -99,7 +98,7 @@ impl ChatState {
     pub(super) fn with_provenance(&self, entry: &Entry) -> Option<(Record, Provenance)> {
         let index = entry.index;
         // A backup keeps the mentions of former handles, which its ids tell apart.
-        let mut record = self.record_with(entry, entry.payload.operation()?.clone());
+        let mut record = records::record_with(self, entry, entry.payload.operation()?.clone());
         record.files_mut().for_each(|file| file.url = None);
         if let (Operation::SetRetention(exported), Some(Operation::SetRetention(logged))) =
             (&mut record.operation, entry.payload.operation())
@@ -126,29 +125,29 @@ impl ChatState {
         if record.may_be_imported() && !entry.payload.is_imported() {
             record.request_id = None;
         }
-        let context = self.context_of(entry);
+        let context = self.cluster.context_of(entry);
         let mut operation = entry.payload.operation()?.clone();
         let names = operation.fields_mut().into_iter().filter_map(Field::into_name);
         let ids = [context.author].into_iter().chain(names.map(|(_, name)| name.id(entry.index))).collect();
         let ApplyContext { is_authenticated: authenticated, is_restored: restored, is_tracked, .. } = context;
         let tracked = is_tracked && record.operation.text().is_some();
-        let binding = self.is_binding_expulsion(index);
+        let binding = self.administration.is_binding_expulsion(index);
         Some((record, Provenance { ids, authenticated, restored, tracked, binding }))
     }
 
     pub(super) fn restore(&mut self, step: &RestoreStep, context: ApplyContext) -> Result<(), Refusal> {
         let user = context.author;
         match step {
-            _ if self.user_names().is_deleted(user) => Err(Refusal::NoSuchUser),
-            _ if self.is_handle(user) => Err(Refusal::UserExists),
+            _ if self.accounts.user_names().is_deleted(user) => Err(Refusal::NoSuchUser),
+            _ if self.accounts.is_handle(user) => Err(Refusal::UserExists),
             RestoreStep::Record { operation, .. } => {
                 operation.rule().apply(self, context)?;
-                self.note_restore_step();
+                cluster::note_restore_step(self);
                 Ok(())
             }
             // A name that is only reserved is not listed yet.
             RestoreStep::Reserve(Reservation::Locked)
-                if self.accounts.has(user) && self.user_names().is_listed(user) =>
+                if self.accounts.has(user) && self.accounts.user_names().is_listed(user) =>
             {
                 Err(Refusal::UserExists)
             }
@@ -158,27 +157,6 @@ impl ChatState {
                 }
                 Ok(())
             }
-        }
-    }
-
-    pub(super) fn context_of(&self, entry: &Entry) -> ApplyContext {
-        let native = ApplyContext {
-            index: entry.index,
-            time: entry.first_written().0,
-            author: entry.author.id(entry.index),
-            is_authenticated: entry.is_authenticated,
-            is_imported: false,
-            is_restored: false,
-            is_tracked: self.cluster.is_tracked(entry.index),
-        };
-        match entry.payload {
-            Payload::Restore(RestoreStep::Record { is_authenticated, is_tracked, .. }) => {
-                ApplyContext { is_authenticated, is_imported: true, is_restored: true, is_tracked, ..native }
-            }
-            Payload::Imported { .. } => {
-                ApplyContext { is_authenticated: true, is_imported: true, is_tracked: false, ..native }
-            }
-            _ => native,
         }
     }
 }

@@ -1,34 +1,32 @@
 use std::fmt;
 
 use papo_protocol::clock::{Lamport, WallTime};
-use papo_protocol::log::{Bootstrap, Entry, ErasableData, Index, Name, NameKind, NameRef, RequestId};
-use papo_protocol::operation::{Field, Operation};
-use papo_protocol::{CLUSTER_VERSION, Record, RequestKey};
+use papo_protocol::log::{ErasableData, Index};
 use papo_replica::HistoryDigest;
 use serde::{Deserialize, Serialize};
 
-use super::accounts::Accounts;
-use super::administration::Administration;
-use super::apps::Apps;
-use super::attention::Attention;
-use super::calls::Calls;
-use super::channels::Channels;
-use super::cluster::Cluster;
-use super::cluster::rules::Rules;
-use super::files::Files;
-use super::handles::Handles;
-use super::logins::Logins;
-use super::mail::Mails;
-use super::messages::Messages;
-use super::names::Names;
-use super::previews::Previews;
-use super::programs::Programs;
-use super::recovery::Recovery;
-use super::requests::dedup_table::{DedupTable, RecordedOutcome};
-use super::retention::Retention;
-use super::schedule::Schedule;
-use super::timekeeping::Timekeeping;
-use super::views::Change;
+use crate::accounts::Accounts;
+use crate::administration::Administration;
+use crate::apps::Apps;
+use crate::attention::Attention;
+use crate::calls::Calls;
+use crate::channels::Channels;
+use crate::cluster::Cluster;
+use crate::credentials::Credentials;
+use crate::files::Files;
+use crate::handles::Handles;
+use crate::invitations::Invitations;
+use crate::messages::Messages;
+use crate::outbox::Outbox;
+use crate::preferences::Preferences;
+use crate::previews::Previews;
+use crate::programs::Programs;
+use crate::recovery::Recovery;
+use crate::requests::dedup_table::DedupTable;
+use crate::retention::Retention;
+use crate::schedule::Schedule;
+use crate::timekeeping::Timekeeping;
+use crate::views::Change;
 
 /// The state of the chat after some number of entries.
 ///
@@ -37,24 +35,46 @@ use super::views::Change;
 pub struct ChatState {
     pub(super) applied: Applied,
     pub(super) dedup_table: DedupTable,
-    pub(super) cluster: Cluster,
-    pub(super) timekeeping: Timekeeping,
-    pub(super) accounts: Accounts,
-    pub(super) channels: Channels,
-    pub(super) handles: Handles,
-    pub(super) programs: Programs,
-    pub(super) files: Files,
-    pub(super) messages: Messages,
-    pub(super) previews: Previews,
-    pub(super) schedule: Schedule,
-    pub(super) attention: Attention,
-    pub(super) calls: Calls,
-    pub(super) apps: Apps,
-    pub(super) retention: Retention,
-    pub(super) logins: Logins,
-    pub(super) mails: Mails,
-    pub(super) recovery: Recovery,
-    pub(super) administration: Administration,
+    /// See [`crate::cluster`].
+    pub cluster: Cluster,
+    /// See [`crate::timekeeping`].
+    pub timekeeping: Timekeeping,
+    /// See [`crate::accounts`].
+    pub accounts: Accounts,
+    /// See [`crate::channels`].
+    pub channels: Channels,
+    /// See [`crate::handles`].
+    pub handles: Handles,
+    /// See [`crate::programs`].
+    pub programs: Programs,
+    /// See [`crate::files`].
+    pub files: Files,
+    /// See [`crate::messages`].
+    pub messages: Messages,
+    /// See [`crate::previews`].
+    pub previews: Previews,
+    /// See [`crate::schedule`].
+    pub schedule: Schedule,
+    /// See [`crate::attention`].
+    pub attention: Attention,
+    /// See [`crate::calls`].
+    pub calls: Calls,
+    /// See [`crate::apps`].
+    pub apps: Apps,
+    /// See [`crate::retention`].
+    pub retention: Retention,
+    /// See [`crate::credentials`].
+    pub credentials: Credentials,
+    /// See [`crate::outbox`].
+    pub outbox: Outbox,
+    /// See [`crate::invitations`].
+    pub invitations: Invitations,
+    /// See [`crate::preferences`].
+    pub preferences: Preferences,
+    /// See [`crate::recovery`].
+    pub recovery: Recovery,
+    /// See [`crate::administration`].
+    pub administration: Administration,
     /// What the entry that is being applied changes in the views. Empty between entries.
     #[serde(skip)]
     pub(super) changes: Vec<Change>,
@@ -78,9 +98,9 @@ impl fmt::Debug for ChatState {
         f.debug_struct("ChatState")
             .field("last_applied", &self.applied.index)
             .field("digest", &self.applied.digest)
-            .field("cluster_version", &self.cluster_version())
-            .field("users", &self.users().len())
-            .field("channels", &self.channels().len())
+            .field("cluster_version", &self.cluster.cluster_version())
+            .field("users", &self.accounts.users().len())
+            .field("channels", &self.channels.channels().len())
             .finish_non_exhaustive()
     }
 }
@@ -116,8 +136,10 @@ impl ChatState {
             calls: Calls::default(),
             apps: Apps::default(),
             retention: Retention::default(),
-            logins: Logins::default(),
-            mails: Mails::default(),
+            credentials: Credentials::default(),
+            outbox: Outbox::default(),
+            invitations: Invitations::default(),
+            preferences: Preferences::default(),
             recovery: Recovery::default(),
             administration: Administration::default(),
             changes: Vec::new(),
@@ -145,158 +167,8 @@ impl ChatState {
         self.applied.digest
     }
 
-    /// The id of the user or channel with that name.
-    pub fn id_of(&self, kind: NameKind, name: &Name) -> Option<Index> {
-        self.names(kind).find(name)
-    }
-
-    fn names(&self, kind: NameKind) -> &Names {
-        match kind {
-            NameKind::User => self.user_names(),
-            NameKind::Channel => self.channel_names(),
-        }
-    }
-
-    /// The last entry that deleted an account or a channel, and so freed its name; 0 for none.
-    pub fn name_freed_at(&self) -> Index {
-        self.account_deleted_at().max(self.channel_deleted_at())
-    }
-
     /// Notes what the entry that is being applied changes in the views.
     pub(super) fn note(&mut self, change: Change) {
         self.changes.push(change);
-    }
-
-    /// Returns the operation in an entry, with names; `None` if there is none. Only a
-    /// [`ViewUpdate`](super::ViewUpdate) shows that it was accepted.
-    pub fn record(&self, entry: &Entry) -> Option<Record> {
-        let mut operation = entry.payload.operation()?.clone();
-        if let Some((_, mentions, _)) = operation.handler_mut().mentions_mut() {
-            // The name of a former handle is erased, and the reader may have no right to know its successor.
-            mentions.0.retain(|name| self.channel_of_former_handle(name.id(0)).is_none());
-        }
-        Some(self.record_with(entry, operation))
-    }
-
-    /// Returns the record of an entry, given its operation with ids.
-    pub(super) fn record_with(&self, entry: &Entry, mut operation: Operation) -> Record {
-        let (time, clock) = entry.first_written();
-        let request_id = match &entry.request_id {
-            Some(RequestId::Client(id)) => Some(id.clone()),
-            _ => None,
-        };
-        let from = self.user_names().display(entry.author.id(entry.index)).to_owned();
-        self.put_names(&mut operation, entry.index);
-        if let Some(extensions) = operation.extensions_mut() {
-            self.describe_files(entry.index, &mut extensions.files);
-        } else if let Operation::SetRetention(setting) = &mut operation {
-            setting.replaced = false;
-        } else if let Operation::SetAdmission(choice) = &mut operation {
-            choice.replaced = false;
-        }
-        Record { index: entry.index, time, clock, from, operation, request_id }
-    }
-
-    /// Gives the operation of the entry `index` names instead of ids. In a request, which holds names
-    /// already, each becomes the [canonical name](ChatState::canonical_name).
-    pub(crate) fn put_names(&self, operation: &mut Operation, index: Index) {
-        for field in operation.fields_mut() {
-            if let Field::ExistingName(kind, _, name) | Field::NewName(kind, _, name) = field {
-                *name = match name {
-                    NameRef::ByName(name) => self.canonical_name(kind, name).into(),
-                    // The index of a request is 0. Its ids are of deleted accounts, which no name would find again.
-                    NameRef::ById(id) if *id == 0 || index == 0 => continue,
-                    _ => self.names(kind).name(name.id(index)).into(),
-                };
-            }
-        }
-    }
-
-    /// Returns a name with the spellings that the log has of it, if the name is in use. The servidor that
-    /// introduced it may have had other Unicode tables.
-    pub(crate) fn canonical_name(&self, kind: NameKind, name: &Name) -> Name {
-        let names = self.names(kind);
-        names.find(name).map_or_else(|| name.clone(), |id| names.name(id))
-    }
-
-    /// The outcome of a [user's](RequestKey::of_user) request, if it got one within the last 24 hours of log
-    /// time (and up to an hour more).
-    pub fn recall(&self, key: &RequestKey) -> Option<RecordedOutcome> {
-        self.recall_attempt(*key, false)
-    }
-
-    /// The outcome of an earlier attempt of a write.
-    pub fn recall_attempt(&self, key: RequestKey, is_import: bool) -> Option<RecordedOutcome> {
-        if !self.rules().separates_import_ids() {
-            return self.dedup_table.recall(key);
-        }
-        // Cluster version 1 remembered imports among the other requests.
-        let of_version_1 = || {
-            let earlier = is_import.then(|| self.dedup_table.recall_apart(key, false))?;
-            earlier.filter(|earlier| !self.cluster.is_tracked(earlier.index))
-        };
-        self.dedup_table.recall_apart(key, is_import).or_else(of_version_1)
-    }
-
-    /// The index from which on every request is remembered.
-    pub(super) fn requests_remembered_from(&self) -> Index {
-        self.dedup_table.remembered_from()
-    }
-
-    /// How many request ids are remembered, besides those of imports.
-    pub fn request_ids(&self) -> u64 {
-        self.dedup_table.requests.len() as u64
-    }
-
-    /// The first entry from which the ids of all imported records are remembered; 0 if none of the last day is forgotten.
-    pub const fn imports_remembered_from(&self) -> Index {
-        self.dedup_table.imports_remembered_from()
-    }
-
-    /// About how many bytes of memory the names of users and channels take.
-    pub fn name_memory(&self) -> u64 {
-        self.user_names().memory() + self.channel_names().memory()
-    }
-
-    /// About how many bytes of memory the state takes for what grows with the history: names, files, edits and deletions.
-    pub fn history_memory(&self) -> u64 {
-        self.name_memory() + self.file_memory() + self.messages.memory() + self.previews.memory()
-    }
-
-    /// Applies the bootstrap entry. A log has only one; another would change nothing.
-    pub(super) fn bootstrap(&mut self, bootstrap: &Bootstrap) {
-        if self.session_key().is_none() {
-            self.cluster.found(bootstrap);
-            self.set_session_key(&bootstrap.session_key);
-            self.dedup_table.reseed(&bootstrap.session_key);
-            self.raise_cluster_version(bootstrap.cluster_version);
-        }
-    }
-
-    /// Raises the cluster version; it is never lowered.
-    ///
-    /// # Panics
-    /// If this build does not support it. Applying entries differently would make this replica diverge from
-    /// the others.
-    pub(super) fn raise_cluster_version(&mut self, version: u32) {
-        assert!(
-            version <= CLUSTER_VERSION,
-            "the log needs cluster version {version}, and this build supports {CLUSTER_VERSION} at most"
-        );
-        let before = self.rules();
-        let comes = |rule: fn(Rules) -> bool| rule(Rules::of(version)) && !rule(before);
-        if comes(Rules::lists_devices) {
-            self.expect_unknown_sessions();
-        }
-        if comes(Rules::pauses_tokens) {
-            self.begin_pausing_tokens();
-        }
-        if comes(Rules::ends_links_with_holders) {
-            self.end_links_of_former_holders();
-        }
-        self.cluster.raise_version(version, self.applied.index + 1);
-        if comes(Rules::has_inheritance) {
-            self.begin_inheritance();
-        }
     }
 }

@@ -11,10 +11,10 @@ use papo_protocol::query::PAGE_BYTES;
 use papo_protocol::wire::reply::{ExportPage, size_bound};
 use papo_protocol::{Provenance, Record};
 
-use super::ChatState;
-use super::administration::audit::{actor_of, details_of, is_import};
-use super::consequences::Act;
-use super::views::{Call, List, Order, Rows, UnnamedCall};
+use crate::administration::audit::{actor_of, details_of, is_import};
+use crate::consequences::Act;
+use crate::views::{Call, List, Order, Rows, UnnamedCall};
+use crate::{ChatState, administration, invitations};
 
 /// What the views know about a page of entries.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -63,7 +63,7 @@ impl ChatState {
         is_exported: bool,
         found: &Supplements,
     ) -> Vec<(Record, Provenance)> {
-        if !self.rules().has_supplements() {
+        if !self.cluster.rules().has_supplements() {
             return Vec::new();
         }
         let is_lost = |act: &&Act| !is_exported || is_import(**act, entry) || !self.is_repeated(entry, **act);
@@ -76,11 +76,13 @@ impl ChatState {
     /// Whether restoring the exported record of an entry repeats its act.
     fn is_repeated(&self, entry: &Entry, act: Act) -> bool {
         match entry.payload.operation() {
-            _ if self.is_deleted_channel(act.channel) => false,
+            _ if self.channels.is_deleted_channel(act.channel) => false,
             // A backup lacks the tokens that have ended, but has the hooks of its channels.
             Some(Operation::RevokeToken(_)) => act.channel != 0,
             Some(Operation::SetPassword(set)) => set.hash.as_ref().is_some_and(|it| it.as_str().is_some()),
-            Some(Operation::Ban(Ban { channel: None, .. })) => self.is_binding_expulsion(entry.index),
+            Some(Operation::Ban(Ban { channel: None, .. })) => {
+                self.administration.is_binding_expulsion(entry.index)
+            }
             _ => true,
         }
     }
@@ -98,15 +100,15 @@ impl ChatState {
             }
             _ => 0,
         };
-        let is_deleted = self.is_deleted_channel(act.channel);
+        let is_deleted = self.channels.is_deleted_channel(act.channel);
         let fields = PastActFields {
             action: act.action.as_str().to_owned(),
             number,
             source,
-            user: self.user_of_act(act).map(NameRef::ById),
+            user: administration::user_of_act(self, act).map(NameRef::ById),
             other: details.other.map(NameRef::ById),
             channel: (act.channel != 0 && !is_deleted).then_some(NameRef::ById(act.channel)),
-            deleted_channel: self.lasting_id(NameKind::Channel, act.channel).filter(|_| is_deleted),
+            deleted_channel: self.apps.lasting_id(NameKind::Channel, act.channel).filter(|_| is_deleted),
             was_private: act.is_private,
             id: details.created.or(details.revoked),
             days: details.days,
@@ -115,7 +117,7 @@ impl ChatState {
             export: details.export.map(Into::into),
             server: details.server,
             version: details.version,
-            invitee: self.open_invitee(entry.index),
+            invitee: invitations::open_invitee(self, entry.index),
         };
         let author = actor.unwrap_or(OPERATOR);
         Entry { time, lamport: clock, ..supplement(entry, author, PastAct(Box::new(fields)).into()) }
@@ -127,7 +129,9 @@ impl ChatState {
         let mentions = operation.handler_mut().mentions_mut()?.1;
         let mentioned: Vec<_> = mentions.0.iter().map(|name| name.id(0)).collect();
         let lacks_handle = mentioned.iter().any(|name| {
-            self.channel_of_former_handle(*name).is_some_and(|channel| self.is_deleted_channel(channel))
+            self.handles
+                .channel_of_former_handle(*name)
+                .is_some_and(|channel| self.channels.is_deleted_channel(channel))
         });
         // The import that has brought the entry may have stopped before its supplement.
         if calls.kind == UnnamedCall::Handle && entry.payload.is_imported() && !lacks_handle {
@@ -135,7 +139,7 @@ impl ChatState {
         }
         let is_lost = |(user, call): &&(Index, Call)| {
             let is_unnamed = call.named_at().is_none() || lacks_handle && !mentioned.contains(user);
-            is_unnamed && self.user_names().is_listed(*user)
+            is_unnamed && self.accounts.user_names().is_listed(*user)
         };
         let users: Vec<_> =
             calls.users.iter().filter(is_lost).map(|(user, _)| NameRef::ById(*user)).collect();

@@ -5,7 +5,7 @@
 
 use caseless::Caseless;
 use hmac::{Hmac, KeyInit, Mac};
-use papo_chat::ChatState;
+use papo_chat::{ChatState, channels, credentials};
 use papo_protocol::Operation;
 use papo_protocol::log::{Index, NameKind};
 use papo_protocol::wire::names;
@@ -51,8 +51,8 @@ fn session_for(chat: &ChatState, request: &Request) -> Option<String> {
     let login: Index = login.parse().ok().filter(|login| *login <= chat.last_applied())?;
     let author = request.author.as_ref();
     // The login gave the user's id, unless the name had written something before.
-    let user = author.and_then(|author| chat.id_of(NameKind::User, author)).unwrap_or(login);
-    chat.sign_session_if(user, login, |session_key, name| {
+    let user = author.and_then(|author| channels::id_of(chat, NameKind::User, author)).unwrap_or(login);
+    credentials::sign_session_if(chat, user, login, |session_key, name| {
         let mut mac = Hmac::<Sha256>::new_from_slice(session_key).expect("HMAC takes keys of any length");
         mac.update(b"papo session v1\0");
         mac.update(&login.to_le_bytes());

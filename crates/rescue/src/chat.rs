@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use papo_bucket::{Bucket, BucketError};
 use papo_chat::query::{self, Asker, WithQueryRule};
-use papo_chat::{ChatState, ChunkAddress, Live, Supplements};
+use papo_chat::{ChatState, ChunkAddress, Live, Supplements, files};
 use papo_import::Chat;
 use papo_protocol::clock::Instant;
 use papo_protocol::log::Index;
@@ -148,7 +148,7 @@ impl RescuedChat {
             (None, None) => return Ok(Err(Refusal::NoSuchFile)),
         };
         if let Err(why) = &bytes {
-            let name = self.state.file_info(file).unwrap_or_default().name;
+            let name = self.state.files.file_info(file).unwrap_or_default().name;
             self.report.lost_files.add(format!("{file} {name:?}: {why}"));
         }
         // A bucket that was not asked has lost nothing.
@@ -162,7 +162,7 @@ impl RescuedChat {
             return Ok(Err("it is in a bucket, and --files-bucket was not given".to_owned()));
         };
         let (sender, result) = mpsc::channel();
-        bucket.get(self.state.folder_of(file), key, move |bytes| drop(sender.send(bytes)));
+        bucket.get(files::folder_of(&self.state, file), key, move |bytes| drop(sender.send(bytes)));
         match result.recv()? {
             Ok(bytes) => Ok(Ok(bytes)),
             Err(error @ (BucketError::NoSuchObject | BucketError::Damaged)) => Ok(Err(error.to_string())),

@@ -4,6 +4,7 @@
 
 use std::io;
 
+use papo_chat::messages;
 use papo_protocol::Operation;
 use papo_protocol::consequences::{Decision, Matter, Ruling};
 use papo_protocol::log::{Entry, ErasableData, Index, NameRef};
@@ -19,8 +20,8 @@ impl Replay {
         if self.plan.adds_deletions {
             self.finish_bulk_deletions()?;
         }
-        self.report.has_unfinished_deletion = self.state.bulk_deletion(None).is_some();
-        self.report.deletions += self.state.drop_nameless_channels();
+        self.report.has_unfinished_deletion = messages::bulk_deletion(&self.state, None).is_some();
+        self.report.deletions += self.state.channels.drop_nameless_channels();
         Ok(())
     }
 
@@ -74,7 +75,7 @@ impl Replay {
     /// Deletes the rest of a person's messages, as the coordinator would have. A restored chat does not go on with that.
     fn finish_bulk_deletions(&mut self) -> io::Result<()> {
         let mut begun = None;
-        while let Some(deletion) = self.state.bulk_deletion(begun) {
+        while let Some(deletion) = messages::bulk_deletion(&self.state, begun) {
             let (writes, rest) = self.copy.tables(|tables| deletion.run(tables))?;
             for (author, operation) in writes {
                 let is_accepted = self.apply(&self.next_entry(author, operation))?;

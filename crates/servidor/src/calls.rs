@@ -8,6 +8,7 @@ mod polls;
 use std::sync::mpsc;
 use std::time::Duration;
 
+use papo_chat::calls;
 use papo_chat::replica::Replica;
 use papo_livekit::{Listing, Rooms};
 use papo_protocol::clock::Now;
@@ -70,12 +71,12 @@ impl Calls {
             self.listing = None;
             self.take_listing(now, replica, requests, &listing);
         }
-        let has_calls = replica.chat().has_running_calls();
+        let has_calls = replica.chat().calls.has_running_calls();
         if !self.polls.start_if_due(now.instant, has_calls) {
             return;
         }
         if let Some(rooms) = &self.rooms {
-            self.listing = replica.chat().call_room_prefix().map(|prefix| rooms.list(prefix));
+            self.listing = calls::call_room_prefix(replica.chat()).map(|prefix| rooms.list(prefix));
             return;
         }
         // Another servidor has started these calls, and their media may still flow.

@@ -72,7 +72,7 @@ impl Pushes {
             match self.notifier.resume(done, chat, live, now.instant, replica.wall_time(now)) {
                 NotifierStep::Read(read) => self.read(read, indexing),
                 NotifierStep::Send(notifications) if notifications.is_empty() => {}
-                NotifierStep::Send(withheld) if chat.is_rehearsal() => {
+                NotifierStep::Send(withheld) if chat.cluster.is_rehearsal() => {
                     tracing::info!(count = withheld.len(), "a rehearsal sends no pushes: see `papo promote`");
                 }
                 NotifierStep::Send(notifications) => self.send(notifications),

@@ -216,7 +216,8 @@ impl<B> ClientRequests<B> {
         let fallback = RequestId::Broker { incarnation: dispatch.incarnation, counter: dispatch.counter };
         let deadline = now.instant + std::time::Duration::from_millis(dispatch.deadline_ms.into());
         let token = self.submitter.token();
-        let (salt, is_online) = (self.submitter.salt(), &|user| self.live.is_online(user, now.instant));
+        let (salt, is_online) =
+            (self.submitter.salt(), &|user| self.live.online.is_online(user, now.instant));
         let checked = contain("arrive", service, || {
             if request.lacks_key() {
                 return Err(Failure::key_required(service));
@@ -340,7 +341,7 @@ impl<B> ClientRequests<B> {
 
     /// Returns the signals to publish, each with its topic.
     pub fn take_signals(&mut self) -> Vec<(ConversationTopic, Signal)> {
-        self.live.take_signals()
+        self.live.signals.take_signals()
     }
 
     /// The servidor's `--registration`.
@@ -355,7 +356,7 @@ impl<B> ClientRequests<B> {
 
     /// See [`Live::take_notices`].
     pub(crate) fn take_notices(&mut self) -> Vec<(ConversationTopic, Index)> {
-        self.live.take_notices()
+        self.live.signals.take_notices()
     }
 
     fn moment(&mut self, now: Now, replica: &Replica, checked: Option<Checked>) -> Moment {

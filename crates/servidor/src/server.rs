@@ -17,6 +17,7 @@ use std::sync::{Arc, mpsc};
 use std::time::{Duration, Instant};
 
 use papo_chat::replica::{Input, Message, Replica, WriteId};
+use papo_chat::{files, mail};
 use papo_protocol::Availability;
 use papo_protocol::log::ClusterId;
 use papo_protocol::voters::DiskId;
@@ -304,7 +305,7 @@ impl<N: Net> Server<N> {
         self.keep_up();
         if let Some(mail) = self.requests.workers.mail.take_outgoing() {
             self.mails.send(mail);
-        } else if self.replica.chat().waiting_mails() == 0 {
+        } else if mail::waiting_mails(self.replica.chat()) == 0 {
             self.mails.rest();
         }
         self.proxies.turn(&mut self.net, self.replica.has_unapplied());
@@ -429,19 +430,19 @@ impl<N: Net> Server<N> {
         let places = self.requests.review_places(self.clocks.now(), &self.replica);
         self.metrics.show_places(if self.replica.coordinates() { &places } else { &[] });
         let chat = self.replica.chat();
-        self.mails.show_waiting(chat.waiting_mails());
-        self.metrics.rehearsal.set(i64::from(chat.is_rehearsal()));
+        self.mails.show_waiting(mail::waiting_mails(chat));
+        self.metrics.rehearsal.set(i64::from(chat.cluster.is_rehearsal()));
         self.metrics.show_request_ids(chat.request_ids(), self.requests.request_id_threshold(chat));
-        let indexed = self.indexing.keep_search_index(self.replica.chat().cluster_version());
+        let indexed = self.indexing.keep_search_index(self.replica.chat().cluster.cluster_version());
         self.metrics.search_indexed.set(int(indexed));
         self.rewrites.update_metrics(&self.writer);
         self.metrics.disk_owes(self.probes.backlog());
         self.metrics.brokers.set(int(self.brokers.alive()));
         if let Some(usage) = self.disk.last() {
-            let (chat, files) = (self.replica.chat(), self.replica.chat().file_usage());
+            let (chat, files) = (self.replica.chat(), self.replica.chat().files.file_usage());
             self.metrics.disk_usage(DiskUsage { used: usage.used + files.written, ..usage });
             self.metrics
-                .show_files(files, self.requests.storage.own_room(chat).unwrap_or(0).min(chat.room()));
+                .show_files(files, self.requests.storage.own_room(chat).unwrap_or(0).min(files::room(chat)));
         }
     }
 

@@ -48,7 +48,7 @@ impl Storage {
     pub(crate) fn own_room(&mut self, chat: &ChatState) -> Option<u64> {
         let disk = self.disk.last()?;
         self.measured.take_if(|(known, _)| *known != disk);
-        let (_, written) = self.measured.get_or_insert((disk, chat.file_usage().written));
+        let (_, written) = self.measured.get_or_insert((disk, chat.files.file_usage().written));
         let by_bytes = (*written + disk.free).saturating_sub(self.settings.reserve(disk));
         // Each chunk is a file on the disk, however small it is.
         Some(by_bytes.min(disk.spare_files.saturating_mul(CHUNK_BYTES as u64).saturating_add(*written)))

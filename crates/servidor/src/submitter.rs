@@ -139,7 +139,7 @@ impl Context<'_> {
     ) -> RequestToken {
         let salt = self.salt();
         let write = Box::new(WriteRequest {
-            author: user.map(|user| self.replica.chat().account_name(user)),
+            author: user.map(|user| self.replica.chat().accounts.account_name(user)),
             authenticated_user: user,
             request_id,
             payload,

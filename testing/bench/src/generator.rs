@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use fastrand::Rng;
-use papo_chat::{ChatState, NameResolver};
+use papo_chat::{ChatState, NameResolver, credentials};
 use papo_protocol::clock::{Lamport, WallTime};
 use papo_protocol::log::{
     Bootstrap, ClusterId, Entry, Epoch, ErasableData, Index, Name, NameRef, Payload, RequestId, Salt,
@@ -140,7 +140,7 @@ impl Founding {
     }
 
     pub(crate) fn session(&self, user: &str) -> String {
-        self.chat.sign_session(&name(user), self.time, 1).expect("the user has an account")
+        credentials::sign_session(&self.chat, &name(user), self.time, 1).expect("the user has an account")
     }
 
     pub(crate) fn act(&mut self, author: &str, operation: impl Into<Operation>) -> Index {
@@ -150,7 +150,7 @@ impl Founding {
     fn append(&mut self, author: Option<&Name>, payload: Payload) -> Index {
         let index = self.chat.last_applied() + 1;
         let salt = Salt(u128::from(index).to_le_bytes());
-        let is_authenticated = author.is_some_and(|author| self.chat.has_account(author));
+        let is_authenticated = author.is_some_and(|author| self.chat.accounts.has_account(author));
         let (author, payload) = NameResolver::default().resolve(&self.chat, index, author, payload, salt);
         let (lamport, time) = (Lamport::new(index), self.time);
         let entry =
@@ -328,6 +328,7 @@ impl<'a> Generator<'a> {
 
 #[cfg(test)]
 mod tests {
+    use papo_chat::credentials;
     use papo_protocol::Outcome;
 
     use super::*;
@@ -350,6 +351,6 @@ mod tests {
         }
         assert!(!erasures.is_empty());
         assert_eq!(erasures, generator.erasures);
-        assert!(chat.verify_session(&team.session, WallTime::UNIX_EPOCH).is_some());
+        assert!(credentials::verify_session(&chat, &team.session, WallTime::UNIX_EPOCH).is_some());
     }
 }

@@ -1,5 +1,6 @@
 //! Random writes of bots, and of the people who use them. Most need a preparation that chance alone would not make.
 
+use papo_chat::accounts;
 use papo_protocol::Operation;
 use papo_protocol::log::Index;
 use serde_json::{Value, json};
@@ -37,10 +38,10 @@ pub(crate) fn act(
     channel: &str,
     random: &mut fastrand::Rng,
 ) {
-    if Some(chat.state.cluster_version()) < Operation::introduced_in(service) {
+    if Some(chat.state.cluster.cluster_version()) < Operation::introduced_in(service) {
         return;
     }
-    let admin = USERS.into_iter().find(|user| chat.state.is_admin(&name(user))).unwrap_or(person);
+    let admin = USERS.into_iter().find(|user| accounts::is_admin(&chat.state, &name(user))).unwrap_or(person);
     if chat.user(BOT).is_none() {
         write(chat, admin, "bot", &json!({"name": BOT}));
     }

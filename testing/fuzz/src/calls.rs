@@ -18,14 +18,16 @@ impl MemoryChat {
         let mut extras = MessageExtras::default();
         extras.call = true;
         let payload = Payload::message(message, extras);
-        let call = self.append(Some(&name(author)), self.state.has_account(&name(author)), None, payload)?;
+        let call =
+            self.append(Some(&name(author)), self.state.accounts.has_account(&name(author)), None, payload)?;
         self.live.announce(&self.state, self.accepted.last().expect("the start is there"));
         Ok(call)
     }
 
     /// Judges a poll as a coordinator does, and returns what LiveKit must do.
     pub fn supervise_calls(&mut self, rooms: Option<&[CallRoom]>) -> Vec<CallAction> {
-        let mut actions = self.live.supervise_calls(&self.state, self.now, self.time, rooms);
+        let mut actions =
+            self.live.calls.supervise_calls(&mut self.live.signals, &self.state, self.now, self.time, rooms);
         actions.retain(|action| {
             let CallAction::Log(operation) = action else { return true };
             let id = RequestId::Operator(format!("{:016x}", self.state.last_applied()));

@@ -7,7 +7,10 @@ use papo_chat::operation::WithRule;
 use papo_chat::query::{Asker, Plan, WithQueryRule};
 use papo_chat::search::NoIndex;
 use papo_chat::views::{List, Rows, Tables, was_accepted};
-use papo_chat::{ChatState, Invitation, Live, NameResolver, Sweeper, ViewUpdate};
+use papo_chat::{
+    ChatState, Invitation, Live, NameResolver, Sweeper, ViewUpdate, accounts, attention, channels,
+    descriptions, files, invitations, preferences, records, schedule,
+};
 use papo_protocol::clock::{Instant, Lamport, WallTime, timestamp};
 use papo_protocol::log::{Bootstrap, ClusterId, Entry, Index, Name, NameKind, Payload, RequestId, Salt};
 use papo_protocol::operation::{
@@ -135,7 +138,8 @@ impl MemoryChat {
         if let Some(target) = rule.entry_to_authorize(&self.state) {
             let entry =
                 self.tables.entry(target).filter(|entry| is_view || was_accepted(&self.tables, entry));
-            let record = entry.and_then(|entry| self.state.target(&entry)).ok_or(Refusal::NoSuchMessage)?;
+            let record =
+                entry.and_then(|entry| records::target(&self.state, &entry)).ok_or(Refusal::NoSuchMessage)?;
             rule.authorize(&self.state, &name(author), &record)?;
             rule.check_limits(&self.tables, self.user(author).unwrap_or(0))?;
         }
@@ -146,15 +150,15 @@ impl MemoryChat {
                 TokenDigest::of(&format!("{prefix}{}.{}", self.time.as_nanos(), self.state.last_applied()));
         }
         if let Some(extensions) = operation.extensions_mut() {
-            extensions.bot =
-                self.state.id_of(NameKind::User, &name(author)).is_some_and(|user| self.state.is_bot(user));
+            extensions.bot = channels::id_of(&self.state, NameKind::User, &name(author))
+                .is_some_and(|user| self.state.accounts.is_bot(user));
         }
         Ok(operation.into())
     }
 
     /// Authorizes and appends an operation.
     pub fn write(&mut self, author: &str, has_session: bool, operation: Operation) -> Result<Index, Refusal> {
-        let is_authenticated = has_session && self.state.has_account(&name(author));
+        let is_authenticated = has_session && self.state.accounts.has_account(&name(author));
         self.append(Some(&name(author)), is_authenticated, None, self.authorize(author, operation)?)
     }
 
@@ -181,9 +185,16 @@ impl MemoryChat {
     /// Logs the user in with an invitation for the name, and a new password.
     pub fn invite(&mut self, user: &str, is_admin: bool) {
         let (id, until) = (self.state.last_applied(), self.time.plus(Duration::from_secs(60)));
-        let invitation =
-            self.state.sign_invitation(&Invitation { id, until, is_admin, user: Some(user.to_owned()) });
-        let grant = self.state.invitation_grant(&invitation.expect("it is founded"), &name(user), self.time);
+        let invitation = invitations::sign_invitation(
+            &self.state,
+            &Invitation { id, until, is_admin, user: Some(user.to_owned()) },
+        );
+        let grant = invitations::invitation_grant(
+            &self.state,
+            &invitation.expect("it is founded"),
+            &name(user),
+            self.time,
+        );
         let hash = Some(PasswordHash::new(&format!("$argon2id${id}")));
         self.write(user, false, Login { hash, grant }.into()).expect("an invitation opens every name");
     }
@@ -217,12 +228,12 @@ impl MemoryChat {
 
     /// Logs the read markers, as a coordinator does from time to time.
     pub fn save_markers(&mut self) {
-        for batch in self.live.save(&self.state) {
+        for batch in self.live.markers.save(&self.state) {
             let id = RequestId::Operator(format!("{:016x}", self.state.last_applied()));
             self.append(None, false, Some(id), Operation::from(batch).into())
                 .expect("markers are never refused");
         }
-        self.live.saved();
+        self.live.markers.saved();
     }
 
     /// Logs that the wall clock is that far ahead of the timestamps.
@@ -238,10 +249,11 @@ impl MemoryChat {
 
     /// Sends the first scheduled message that is due, as a coordinator would. Returns its index.
     pub fn send_due_message(&mut self) -> Index {
-        let due = self.state.due_messages(self.time).expect("one is due").run(&self.tables).remove(0);
+        let due =
+            schedule::due_messages(&self.state, self.time).expect("one is due").run(&self.tables).remove(0);
         let message = due.message(&self.state).expect("it waits");
         let (id, payload) = due.attempt(&self.state, message, self.salt());
-        let author = self.state.account_name(due.author());
+        let author = self.state.accounts.account_name(due.author());
         self.append(Some(&author), true, Some(id), payload).expect("it is sent")
     }
 
@@ -254,20 +266,25 @@ impl MemoryChat {
 
     /// Erases the statuses that have ended, as a coordinator does.
     pub fn end_statuses(&mut self) {
-        self.log_all(self.state.ended_statuses(self.time).map(Operation::from).collect());
+        self.log_all(preferences::ended_statuses(&self.state, self.time).map(Operation::from).collect());
     }
 
     /// Logs the reminders that are due, as a coordinator does.
     pub fn remind(&mut self) {
-        for (user, remind) in self.state.due_reminders(self.time).collect::<Vec<_>>() {
-            self.append(Some(&self.state.account_name(user)), true, None, Operation::from(remind).into())
-                .expect("it is due");
+        for (user, remind) in attention::due_reminders(&self.state, self.time).collect::<Vec<_>>() {
+            self.append(
+                Some(&self.state.accounts.account_name(user)),
+                true,
+                None,
+                Operation::from(remind).into(),
+            )
+            .expect("it is due");
         }
     }
 
     /// Erases the texts of deleted channels, as a coordinator does.
     pub fn purge(&mut self) {
-        while let Some(channel) = self.state.channel_to_purge() {
+        while let Some(channel) = self.state.channels.channel_to_purge() {
             let rows = self.tables.all(List::Timeline(Timeline::Channel(channel)));
             let entries = rows.iter().take(4).map(|row| row.index).collect();
             self.append(None, false, None, Payload::Purge { channel, entries }).expect("it is deleted");
@@ -291,12 +308,12 @@ impl MemoryChat {
 
     /// The id of a user who has logged in.
     pub fn user(&self, user: &str) -> Option<Index> {
-        self.state.user(&name(user)).and(self.state.id_of(NameKind::User, &name(user)))
+        self.state.accounts.user(&name(user)).and(channels::id_of(&self.state, NameKind::User, &name(user)))
     }
 
     /// An entry as history shows it.
     pub fn record(&self, index: Index) -> Option<Record> {
-        self.state.record(&self.tables.present(index)?)
+        records::record(&self.state, &self.tables.present(index)?)
     }
 
     /// All accepted operations.
@@ -324,7 +341,7 @@ impl MemoryChat {
     }
 
     fn act_among(&mut self, services: &[&'static str], random: &mut fastrand::Rng) {
-        let channels: Vec<String> = self.state.channels().map(str::to_owned).collect();
+        let channels: Vec<String> = self.state.channels.channels().map(str::to_owned).collect();
         let mut pick = |names: &[&'static str]| names[random.usize(..names.len())];
         let [mut author, user, other, third] = [(); 4].map(|()| pick(&USERS));
         let (mut channel, title) = (pick(&CHANNELS).to_owned(), pick(&CHANNELS));
@@ -338,7 +355,7 @@ impl MemoryChat {
         let text = format!("texto {}", random.u16(..));
         let colors = [Some("#a30200"), Some("good"), Some(""), None];
         let color = colors[self.state.last_applied() as usize % colors.len()];
-        let color = color.filter(|_| service != "edit" || self.state.cluster_version() >= 3);
+        let color = color.filter(|_| service != "edit" || self.state.cluster.cluster_version() >= 3);
         let mut keys = json!({
             "markers": [],
             "channel": channel, "dst": user, "with": user, "user": user, "users": [user, other, third],
@@ -348,7 +365,7 @@ impl MemoryChat {
             "display_name": text, "admin": random.u8(..3) > 0, "uses": random.u8(1..3), "expires_in": 0,
             "level": random.choice(["all", "mentions", "none", "default"]), "seconds": random.choice([0, 1_000_000]),
             "id": self.any_id(service, random), "name": random.choice(BOTS), "identity": user, "color": color,
-            "days": 2, "earlier": random.bool(), "also_to_channel": self.state.cluster_version() >= 3 && random.u8(..4) == 0,
+            "days": 2, "earlier": random.bool(), "also_to_channel": self.state.cluster.cluster_version() >= 3 && random.u8(..4) == 0,
             "remind_at": timestamp::format(self.time), "favourite": random.bool(), "text": text,
             "email": format!("{other}@example.org"), "external_id": text, "secret": "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ",
         });
@@ -425,7 +442,8 @@ impl MemoryChat {
         .contains(&service)
             && random.bool()
         {
-            author = USERS.into_iter().find(|user| self.state.is_admin(&name(user))).unwrap_or(author);
+            author =
+                USERS.into_iter().find(|user| accounts::is_admin(&self.state, &name(user))).unwrap_or(author);
         }
         if service == "remove_emoji" {
             return self.remove_any_emoji(author, random);
@@ -509,7 +527,7 @@ impl MemoryChat {
             true,
             StartUpload::new(name, is_complete.then_some(bytes.len() as u64)).into(),
         )?;
-        let file = self.state.file_started_at(start);
+        let file = files::file_started_at(&self.state, start);
         for (offset, bytes) in (0..).step_by(CHUNK_BYTES).zip(bytes.chunks(CHUNK_BYTES)) {
             let media = Some(Media { media_type: "image/gif".to_owned(), pixels: None });
             self.write(
@@ -524,14 +542,14 @@ impl MemoryChat {
     /// Uploads a text file of one chunk.
     pub fn upload_text(&mut self, author: &str, name: &str, text: &str) -> FileId {
         let start = self.must(author, "upload", json!({"name": name, "size": text.len()}));
-        let file = self.state.file_started_at(start);
+        let file = files::file_started_at(&self.state, start);
         self.write(author, true, UploadChunk::new(file, 0, text.as_bytes(), true).into()).expect("it fits");
         file
     }
 
     /// Logs the texts of the files that were sent, as a coordinator does.
     pub fn note_file_texts(&mut self) {
-        for chunk in self.state.files_awaiting_text().collect::<Vec<_>>() {
+        for chunk in self.state.files.files_awaiting_text().collect::<Vec<_>>() {
             let bytes = self.tables.log[chunk.entry as usize - 1].bytes().unwrap_or_default();
             let note = Operation::from(NoteFileText::new(chunk.file, &String::from_utf8_lossy(bytes)));
             self.append(None, false, None, note.into()).expect("the file has waited for it");
@@ -572,14 +590,15 @@ impl MemoryChat {
     }
 
     fn may_be_mentioned(&self, user: &str, of: ConversationRef<'_>) -> bool {
-        let id = self.state.id_of(NameKind::User, &name(user));
-        if id.and_then(|id| self.state.channel_of_handle(id)).is_some() {
+        let id = channels::id_of(&self.state, NameKind::User, &name(user));
+        if id.and_then(|id| self.state.handles.channel_of_handle(id)).is_some() {
             return true;
         }
-        self.state.user(&name(user)).is_some()
+        self.state.accounts.user(&name(user)).is_some()
             && match of {
                 ConversationRef::Channel(channel) => {
-                    self.state.channel_info(Some(&name(user)), &name(channel.display())).is_some()
+                    descriptions::channel_info(&self.state, Some(&name(user)), &name(channel.display()))
+                        .is_some()
                 }
                 ConversationRef::User(dst) => dst.display() == user,
             }

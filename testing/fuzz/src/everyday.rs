@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use papo_chat::{channels, credentials, handles, schedule};
 use papo_protocol::clock::timestamp;
 use papo_protocol::log::{NameKind, Salt};
 use papo_protocol::operation::NoteDevices;
@@ -46,7 +47,7 @@ pub(crate) fn act(
     channel: &str,
     random: &mut fastrand::Rng,
 ) {
-    if chat.state.cluster_version() < 4 {
+    if chat.state.cluster.cluster_version() < 4 {
         return;
     }
     let text = format!("texto {}", random.u32(1 << 16..));
@@ -57,8 +58,8 @@ pub(crate) fn act(
             write_as_anybody(chat, service, &keys);
         }
         "free_handle" | "device_note" | "end_device" | "keywords" | "notify_default"
-            if chat.state.cluster_version() < 5 => {}
-        "status_ended" | "device_listed" | "device_used" if chat.state.cluster_version() < 6 => {}
+            if chat.state.cluster.cluster_version() < 5 => {}
+        "status_ended" | "device_listed" | "device_used" if chat.state.cluster.cluster_version() < 6 => {}
         "status_ended" => {
             write(chat, person, "set_status", &json!({"text": text, "until": timestamp::format(chat.time)}));
             chat.end_statuses();
@@ -72,16 +73,21 @@ pub(crate) fn act(
         }
         "device_note" | "device_listed" | "device_used" | "end_device" => {
             let id = random.u64(..3);
-            let session = chat.state.sign_session(&name(person), chat.time, id).unwrap_or_default();
-            let claims = Vec::from_iter(chat.state.verify_session(&session, chat.time));
+            let session =
+                credentials::sign_session(&chat.state, &name(person), chat.time, id).unwrap_or_default();
+            let claims = Vec::from_iter(credentials::verify_session(&chat.state, &session, chat.time));
             let label = DeviceLabel::new(DeviceProgram::Firefox, DeviceSystem::Linux);
             let notes = match service {
                 "device_note" => vec![NoteDevices::new(claims.clone(), label).into()],
-                _ => Vec::from_iter(chat.state.note_before_giving(&session, label)),
+                _ => Vec::from_iter(credentials::note_before_giving(&chat.state, &session, label)),
             };
             chat.log_all(notes);
             if service == "device_used" {
-                chat.log_all(chat.state.notes_of_uses(claims, chat.time.plus(Duration::from_hours(2))));
+                chat.log_all(credentials::notes_of_uses(
+                    &chat.state,
+                    claims,
+                    chat.time.plus(Duration::from_hours(2)),
+                ));
             }
             if service == "end_device" {
                 let id = if id == 2 { DeviceId::Older } else { DeviceId::Session(id) };
@@ -111,15 +117,17 @@ pub(crate) fn act(
 /// A handle that the author may mention.
 pub(crate) fn any_handle(chat: &mut MemoryChat, author: &str) -> Option<&'static str> {
     let author = chat.user(author)?;
-    let (word, handle) =
-        HANDLES.into_iter().find_map(|it| Some((it, chat.state.find_handle(author, &name(it))?)))?;
-    chat.called_channels.extend(chat.state.channel_of_handle(handle));
+    let (word, handle) = HANDLES
+        .into_iter()
+        .find_map(|it| Some((it, handles::find_handle(&chat.state, author, &name(it))?)))?;
+    chat.called_channels.extend(chat.state.handles.channel_of_handle(handle));
     Some(word)
 }
 
 /// Whether the handle of this channel may have called somebody.
 pub(crate) fn was_called(chat: &MemoryChat, channel: &str) -> bool {
-    chat.state.id_of(NameKind::Channel, &name(channel)).is_some_and(|it| chat.called_channels.contains(&it))
+    channels::id_of(&chat.state, NameKind::Channel, &name(channel))
+        .is_some_and(|it| chat.called_channels.contains(&it))
 }
 
 fn write_as_anybody(chat: &mut MemoryChat, service: &str, keys: &serde_json::Value) -> Option<u64> {
@@ -169,9 +177,9 @@ fn schedule(
 
 /// Does what a coordinator does with the messages that are due, as if some of them were refused.
 fn send_or_return(chat: &mut MemoryChat, random: &mut fastrand::Rng) {
-    let Some(read) = chat.state.due_messages(chat.time) else { return };
+    let Some(read) = schedule::due_messages(&chat.state, chat.time) else { return };
     for due in read.run(&chat.tables) {
-        let author = chat.state.account_name(due.author());
+        let author = chat.state.accounts.account_name(due.author());
         let salt = Salt(random.u128(..).to_le_bytes());
         let message = if random.bool() { due.message(&chat.state) } else { Err(Refusal::Archived) };
         let attempt = message.map(|message| due.attempt(&chat.state, message, salt));
@@ -190,7 +198,7 @@ fn mail(chat: &mut MemoryChat, service: &str, person: &str, random: &mut fastran
     });
     match service {
         "mail_invitation" | "test_mail" => _ = write_as_anybody(chat, service, &keys),
-        "invited_email" if chat.state.cluster_version() < 5 => {}
+        "invited_email" if chat.state.cluster.cluster_version() < 5 => {}
         "mail_note" => {
             let note = json!({
                 "happening": random.choice(["forgot", "unread", "back", "sent", "discarded"]),

@@ -1,5 +1,6 @@
 //! Random writes about who somebody is. Most need a preparation that chance alone would not make.
 
+use papo_chat::accounts;
 use papo_protocol::Operation;
 use serde_json::{Value, json};
 
@@ -29,7 +30,7 @@ pub(crate) fn act(
     [author, user, other]: [&str; 3],
     random: &mut fastrand::Rng,
 ) {
-    let admin = USERS.into_iter().find(|user| chat.state.is_admin(&name(user))).unwrap_or(author);
+    let admin = USERS.into_iter().find(|user| accounts::is_admin(&chat.state, &name(user))).unwrap_or(author);
     let mut keys = json!({
         "user": user, "other": other, "identity": user, "same": random.bool(), "admit": random.bool(), "guarded": random.bool(),
         "state": random.choice(["active", "inactive", "deleted"]), "traces": format!("A{}", random.u32(..)),
@@ -41,7 +42,7 @@ pub(crate) fn act(
             write(chat, Some(user), "sso_login", &keys);
             write(chat, Some(user), service, &keys);
         }
-        "sso_dismiss" | "reinstate" if chat.state.cluster_version() < 5 => {}
+        "sso_dismiss" | "reinstate" if chat.state.cluster.cluster_version() < 5 => {}
         "sso_dismiss" => write(chat, Some(user), service, &keys),
         "reinstate" => write(chat, Some(admin), service, &json!({"user": user, "login": keys["same"]})),
         "keep_traces" => write(chat, Some(author), service, &keys),
@@ -51,11 +52,12 @@ pub(crate) fn act(
             write(chat, Some(admin), service, &keys);
         }
         "accept_invitation" => {
-            let is_guest = |user: &&str| chat.user(user).is_some_and(|user| chat.state.is_guest(user));
+            let is_guest =
+                |user: &&str| chat.user(user).is_some_and(|user| chat.state.channels.is_guest(user));
             let Some(guest) = USERS.into_iter().find(is_guest) else { return };
             write(chat, Some(admin), "invitation_link", &json!({"guest_of": ["geral"]}));
-            let link = chat.state.invitation_link_at(chat.state.last_applied());
-            let Some(id) = link.and_then(|link| chat.state.guest_link(&link)) else { return };
+            let link = chat.state.invitations.invitation_link_at(chat.state.last_applied());
+            let Some(id) = link.and_then(|link| chat.state.invitations.guest_link(&link)) else { return };
             write(chat, Some(guest), service, &json!({"id": id}));
         }
         _ => write(chat, Some(admin), service, &keys),

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use papo_chat::views::Change;
-use papo_chat::{ChatState, ViewUpdate};
+use papo_chat::{ChatState, ViewUpdate, preferences};
 use papo_protocol::log::{Entry, Index, NameRef};
 use papo_protocol::operation::{ConversationRef, EVERYBODY, MarkAsRead, Mentions, MentionsAll};
 use papo_protocol::query::UnreadMessage;
@@ -75,7 +75,7 @@ fn ids(mentions: &Mentions, all: MentionsAll) -> Vec<Index> {
 
 fn members(chat: &ChatState, timeline: Timeline) -> Vec<Index> {
     match timeline {
-        Timeline::Channel(channel) => chat.members(channel).collect(),
+        Timeline::Channel(channel) => chat.channels.members(channel).collect(),
         Timeline::Pair(one, other) => vec![one, other],
         Timeline::Inbox(_) => Vec::new(),
     }
@@ -103,7 +103,7 @@ impl Marks {
         let Some(operation) = entry.payload.native_operation() else { return };
         match operation {
             Operation::CreateGroup(_) => _ = self.groups.insert(at),
-            _ if chat.cluster_version() < 3 => {}
+            _ if chat.cluster.cluster_version() < 3 => {}
             Operation::EditMessage(edit) => {
                 self.mention(chat, edit.target, &ids(&edit.mentions, edit.mentions_all), at);
                 // A name makes a follower also of somebody whom a handle had called before.
@@ -177,11 +177,12 @@ impl Marks {
         self.mention(chat, index, &ids(&keys.mentions, keys.mentions_all), index);
         let is_reminder =
             of == ConversationId::User(author) && self.messages[&index].mentions.contains_key(&author);
-        if is_reminder && chat.cluster_version() >= 5 {
+        if is_reminder && chat.cluster.cluster_version() >= 5 {
             self.flag(author, place, index).held = index;
         }
         for user in members(chat, place.0).into_iter().filter(|user| *user != author) {
-            let by_default = self.is_private(place.0) || chat.notify_level(user, of) == NotifyLevel::All;
+            let by_default =
+                self.is_private(place.0) || preferences::notify_level(chat, user, of) == NotifyLevel::All;
             if place.1.is_none_or(|root| *self.follows.get(&(root, user)).unwrap_or(&by_default)) {
                 self.flag(user, place, index);
             } else if also_to_channel && !self.messages[&index].mentions.contains_key(&user) {
@@ -198,9 +199,10 @@ impl Marks {
         // A handle calls only when it is added, and makes nobody follow a thread.
         let mut by_handle = Vec::new();
         for handle in users {
-            let Some(team) = chat.channel_of_handle(*handle) else { continue };
-            for user in
-                members(chat, place.0).into_iter().filter(|it| *it != author && chat.is_member(*it, team))
+            let Some(team) = chat.handles.channel_of_handle(*handle) else { continue };
+            for user in members(chat, place.0)
+                .into_iter()
+                .filter(|it| *it != author && chat.channels.is_member(*it, team))
             {
                 if let Some(earlier) = before.get(&user) {
                     message.mentions.insert(user, *earlier);

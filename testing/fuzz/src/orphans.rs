@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use papo_chat::operation::Rule;
 use papo_chat::query::{Asker, Plan, QueryRule};
-use papo_chat::{ChatState, Live};
+use papo_chat::{ChatState, Live, channels, descriptions, records};
 use papo_protocol::clock::Instant;
 use papo_protocol::log::{Entry, Index, Name, NameKind, NameRef};
 use papo_protocol::operation::{ConversationRef, DeleteMessage};
@@ -50,19 +50,22 @@ impl Orphans {
     pub fn find(&self, chat: &ChatState) -> Option<String> {
         let actors = Actors::of(chat);
         let mut settled = BTreeSet::new();
-        for name in chat.channels() {
+        for name in chat.channels.channels() {
             // The name is erased already if a later entry deletes the channel.
-            let Some(channel) = chat.id_of(NameKind::Channel, &spelled(name)) else { continue };
-            let members: Vec<Index> = chat.members(channel).filter(|user| actors.has(*user)).collect();
-            let is_public = chat.may_read(None, channel);
+            let Some(channel) = channels::id_of(chat, NameKind::Channel, &spelled(name)) else { continue };
+            let members: Vec<Index> =
+                chat.channels.members(channel).filter(|user| actors.has(*user)).collect();
+            let is_public = chat.channels.may_read(None, channel);
             let manages = |user: &Index| {
-                let rights = || chat.rights(*user, ConversationId::Channel(channel));
-                chat.may_read(Some(*user), channel) && rights().here.iter().any(|right| right == "transfer")
+                let rights = || channels::rights(chat, *user, ConversationId::Channel(channel));
+                chat.channels.may_read(Some(*user), channel)
+                    && rights().here.iter().any(|right| right == "transfer")
             };
-            let about =
-                members.first().and_then(|user| chat.channel_info(Some(&actors.names[user]), &spelled(name)));
+            let about = members
+                .first()
+                .and_then(|user| descriptions::channel_info(chat, Some(&actors.names[user]), &spelled(name)));
             let waits = actors.admins.is_empty()
-                && (members.iter().all(|user| chat.is_guest(*user))
+                && (members.iter().all(|user| chat.channels.is_guest(*user))
                     || is_public && !self.owned.contains(&channel));
             if waits || actors.may_delete_unread(chat, name) {
                 settled.insert(channel);
@@ -74,14 +77,16 @@ impl Orphans {
         }
         let is_orphan = |((author, conversation), entry): &(&(Index, ConversationId), &Entry)| {
             let others: Vec<Index> = match *conversation {
-                ConversationId::Channel(id) if chat.is_deleted_channel(id) || settled.contains(&id) => {
+                ConversationId::Channel(id)
+                    if chat.channels.is_deleted_channel(id) || settled.contains(&id) =>
+                {
                     return false;
                 }
-                ConversationId::Channel(id) => chat.members(id).collect(),
+                ConversationId::Channel(id) => chat.channels.members(id).collect(),
                 ConversationId::User(user) if !actors.has(user) && !actors.has(*author) => return false,
                 ConversationId::User(user) => vec![user],
             };
-            let record = chat.target(entry).expect("it is a message");
+            let record = records::target(chat, entry).expect("it is a message");
             let deletes = |name| DeleteMessage::new(entry.index).authorize(chat, name, &record).is_ok();
             let likely = [author].into_iter().chain(&others).filter_map(|user| actors.names.get(user));
             !likely.chain(actors.names.values()).any(deletes)
@@ -107,7 +112,7 @@ impl Actors {
             people.extend(page.people.into_iter().filter(|person| !person.removed));
             after = page.next;
         }
-        let id = |name: &str| chat.id_of(NameKind::User, &spelled(name));
+        let id = |name: &str| channels::id_of(chat, NameKind::User, &spelled(name));
         let admins: Vec<Index> = people.iter().filter(|it| it.admin).filter_map(|it| id(&it.user)).collect();
         let is_kept = |owner: &String| people.iter().any(|person| person.user == *owner && !person.guest);
         let actors = people
@@ -122,13 +127,18 @@ impl Actors {
 
     /// Whether the channel is among those that administrators are offered to delete.
     fn may_delete_unread(&self, chat: &ChatState, channel: &str) -> bool {
-        let id = chat.id_of(NameKind::Channel, &spelled(channel));
-        self.admins.first().filter(|_| id.is_some_and(|id| !chat.may_read(None, id))).is_some_and(|admin| {
-            let QueryReply::Directory(directory) = ask(chat, Some(*admin), &Directory {}) else {
-                unreachable!()
-            };
-            directory.abandoned.iter().any(|name| chat.id_of(NameKind::Channel, &spelled(name)) == id)
-        })
+        let id = channels::id_of(chat, NameKind::Channel, &spelled(channel));
+        self.admins.first().filter(|_| id.is_some_and(|id| !chat.channels.may_read(None, id))).is_some_and(
+            |admin| {
+                let QueryReply::Directory(directory) = ask(chat, Some(*admin), &Directory {}) else {
+                    unreachable!()
+                };
+                directory
+                    .abandoned
+                    .iter()
+                    .any(|name| channels::id_of(chat, NameKind::Channel, &spelled(name)) == id)
+            },
+        )
     }
 }
 

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use papo_chat::administration;
 use papo_fuzz::MemoryChat;
 use papo_protocol::log::Payload;
 use papo_protocol::wire::reply::Reason;
@@ -66,7 +67,7 @@ fn an_end_date_ends_all_links_of_a_guest_and_their_author_is_offered_new_ones() 
     assert_eq!(ask(chat, "ana", "notices", json!({})).unwrap()["notices"], json!([]));
 
     chat.time = chat.time.plus(2 * DAY);
-    let end = chat.state.due_deactivations(chat.time).next().unwrap();
+    let end = administration::due_deactivations(&chat.state, chat.time).next().unwrap();
     chat.append(None, false, None, end.into()).unwrap();
     assert_eq!([&first, &second].map(|link| accept(chat, "gustavo", link)), [ENDED, ENDED]);
     let notices = ask(chat, "ana", "notices", json!({})).unwrap();
@@ -79,7 +80,7 @@ fn an_end_date_ends_all_links_of_a_guest_and_their_author_is_offered_new_ones() 
 fn a_guest_who_was_mailed_a_place_does_not_take_the_link_along() {
     let chat = &mut chat(CLUSTER_VERSION);
     let link = make(chat, "ana", "invitation_link", json!({"guest_of": ["obra"]}));
-    let id = chat.state.guest_link(&link);
+    let id = chat.state.invitations.guest_link(&link);
     let [gus, eva] = ["gus", "eva"]
         .map(|user| mail(chat, "ana", json!({"email": format!("{user}@example.org"), "link_id": id})));
     assert_eq!(accept(chat, "gus", &gus).unwrap()["guest"], true);
@@ -200,7 +201,7 @@ fn the_tokens_of_somebody_with_single_sign_on_pause_30_days_after_the_last_one_o
     assert_eq!(after(chat, 29), [true; 3]);
     assert_eq!(after(chat, 2), [false, true, true]);
     let paused = send(chat, OPERATOR, "read_tokens", json!({})).unwrap()["paused"].take();
-    assert_eq!(paused, json!([chat.state.token_id(tokens[0].as_str().unwrap())]));
+    assert_eq!(paused, json!([chat.state.programs.token_id(tokens[0].as_str().unwrap())]));
     sign_on(chat);
     assert_eq!(after(chat, 29), [true; 3]);
     assert_eq!(after(chat, 2), [false, true, true]);

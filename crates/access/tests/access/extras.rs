@@ -1,5 +1,6 @@
 //! The keys that released requests and entries have no field for.
 
+use papo_chat::credentials;
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::TIME;
 use papo_protocol::{Refusal, SessionKind};
@@ -70,6 +71,6 @@ fn a_login_comes_from_the_page_by_its_key_or_by_the_id_of_an_earlier_gateway() {
         let chat = &mut chat_with_link(false);
         let reply =
             send(chat, CLIENT, "login", json!({"user": "ana", "password": PASSWORD, key: value})).unwrap();
-        assert_eq!(chat.state.session_kind(reply["session"].as_str().unwrap()), kind);
+        assert_eq!(credentials::session_kind(&chat.state, reply["session"].as_str().unwrap()), kind);
     }
 }

@@ -84,7 +84,7 @@ impl Worlds {
 fn events(chat: &mut MemoryChat, since: Index) -> Value {
     let sync = ask(chat, "gil", "sync", json!({"since": 0})).unwrap();
     chat.accepted.iter().filter(|it| it.index > since).for_each(|it| chat.live.announce(&chat.state, it));
-    let mut signals = chat.live.take_signals();
+    let mut signals = chat.live.signals.take_signals();
     signals.retain(|(topic, _)| sync["topics"].as_array().unwrap().contains(&json!(topic)));
     json!([sync, signals])
 }

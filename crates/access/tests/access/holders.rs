@@ -50,7 +50,7 @@ fn no_request_takes_a_handle_for_an_account() {
             values["bot"] = user.into();
             let chat = &mut chat.clone();
             let answer = ask(chat, "ana", service, fill(template, &values));
-            assert!(!chat.state.has_account(&name("carla")), "{service}");
+            assert!(!chat.state.accounts.has_account(&name("carla")), "{service}");
             answer.is_ok()
         });
         assert!(of_nobody || !of_handle, "{service} {template}");

@@ -1,6 +1,6 @@
 //! Invitations for the names of bots, hooks and handles.
 
-use papo_chat::Invitation;
+use papo_chat::{Invitation, invitations};
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::TIME;
 use papo_protocol::wire::reply::Reason;
@@ -30,7 +30,7 @@ fn invite(chat: &mut MemoryChat) -> Result<Value, Reason> {
 /// Signs an invitation without any check, as earlier releases did.
 fn signed_for(chat: &MemoryChat, user: &str) -> Value {
     let (until, user) = (TIME.plus(INVITATION_LIFETIME), Some(user.to_owned()));
-    json!(chat.state.sign_invitation(&Invitation { id: 777, until, is_admin: false, user }))
+    json!(invitations::sign_invitation(&chat.state, &Invitation { id: 777, until, is_admin: false, user }))
 }
 
 fn log_in(chat: &mut MemoryChat, invitation: &Value) -> Result<Value, Reason> {

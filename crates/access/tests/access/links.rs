@@ -1,6 +1,7 @@
 //! Invitation links on their way through a servidor.
 
 use papo_access::{Checked, Moment, Received, Step};
+use papo_chat::credentials;
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::{TIME, name};
 use papo_protocol::operation::{CreateInvitationLink, Login};
@@ -41,7 +42,7 @@ fn a_link_registers_a_free_name_unless_registration_is_closed() {
     let mut chat = MemoryChat::new(TIME);
     chat.invite("ana", true);
     let index = chat.must("ana", "invitation_link", json!({}));
-    let link = chat.state.invitation_link_at(index).expect("it is new");
+    let link = chat.state.invitations.invitation_link_at(index).expect("it is new");
     assert_eq!(register(&chat, "bia", &link, Registration::Invite), Ok(Step::Order));
     assert_eq!(register(&chat, "ana", &link, Registration::Invite), Err(Refusal::UserExists.into()));
     assert_eq!(register(&chat, "bia", &link, Registration::Closed), Err(Refusal::InvitationUsed.into()));
@@ -54,7 +55,7 @@ fn a_link_registers_a_free_name_unless_registration_is_closed() {
         [(Registration::Invite, Ok(Step::Order)), (Registration::Closed, Err(Refusal::Denied.into()))]
     {
         let mut create = request("ana", CreateInvitationLink::default().into(), registration);
-        create.session = chat.state.sign_session(&name("ana"), TIME, 1);
+        create.session = credentials::sign_session(&chat.state, &name("ana"), TIME, 1);
         assert_eq!(create.step(&chat.state, &Moment { now: TIME, random: 0, checked: None }), step);
     }
 }

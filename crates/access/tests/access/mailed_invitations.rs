@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use papo_chat::{Invitation, MailContent, MailFailure, MailStep, Mailer};
+use papo_chat::{Invitation, MailContent, MailFailure, MailStep, Mailer, invitations, mail, timekeeping};
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::{TIME, name};
 use papo_protocol::log::Payload;
@@ -19,7 +19,7 @@ const ENDED: Result<Value, Reason> = Err(Reason::Refused(Refusal::InvitationUsed
 /// Ana and Bia administer it.
 pub(crate) fn chat(version: u32) -> MemoryChat {
     let mut chat = MemoryChat::of_version(version, TIME);
-    chat.live.turn_on_mail();
+    chat.live.mail.turn_on_mail();
     chat.invite("ana", true);
     chat.invite("bia", false);
     chat.must("ana", "role", json!({"user": "bia", "admin": true}));
@@ -33,14 +33,14 @@ pub(crate) fn chat(version: u32) -> MemoryChat {
 pub(crate) fn deliver(chat: &mut MemoryChat, answer: &Result<(), MailFailure>) -> Vec<String> {
     let mut mailer = Mailer::new(Duration::from_hours(1));
     let mut codes = Vec::new();
-    for _ in 0..10 * chat.state.waiting_mails() {
+    for _ in 0..10 * mail::waiting_mails(&chat.state) {
         chat.now = chat.now + Duration::from_mins(1);
         let mut steps = mailer.poll(&chat.state, &chat.live, chat.now, chat.time);
         while let Some(step) = steps.pop() {
             match step {
                 MailStep::Read(_) => {}
                 MailStep::Write(author, operation) => {
-                    let author = author.map(|user| chat.state.account_name(user));
+                    let author = author.map(|user| chat.state.accounts.account_name(user));
                     chat.append(author.as_ref(), author.is_some(), None, operation.into()).unwrap();
                 }
                 MailStep::Send(mail) => {
@@ -54,12 +54,12 @@ pub(crate) fn deliver(chat: &mut MemoryChat, answer: &Result<(), MailFailure>) -
             }
         }
     }
-    assert_eq!(chat.state.waiting_mails(), 0);
+    assert_eq!(mail::waiting_mails(&chat.state), 0);
     codes
 }
 
 pub(crate) fn mail(chat: &mut MemoryChat, by: &str, keys: Value) -> String {
-    if chat.state.cluster_version() == 4 {
+    if chat.state.cluster.cluster_version() == 4 {
         return mail_in_version_4(chat, by, &keys);
     }
     ask(chat, by, "mail_invitation", keys).unwrap();
@@ -73,19 +73,23 @@ fn mail_in_version_4(chat: &mut MemoryChat, by: &str, keys: &Value) -> String {
     let account = keys["user"].as_str();
     let (id, until) = match account.map(name) {
         Some(account) => {
-            let note = Operation::from(chat.state.invitation_note(&account, false));
+            let note = Operation::from(invitations::invitation_note(&chat.state, &account, false));
             chat.append(Some(&name(by)), true, None, note.into()).unwrap();
-            chat.state.noted_invitation(author, &account).unwrap()
+            chat.state.invitations.noted_invitation(author, &account).unwrap()
         }
-        None => (entry, chat.state.wall_time().plus(INVITATION_LIFETIME)),
+        None => (entry, timekeeping::wall_time(&chat.state).plus(INVITATION_LIFETIME)),
     };
     let code = match keys["link_id"].as_u64() {
         Some(link) => (1..entry)
-            .filter_map(|index| chat.state.invitation_link_at(index))
-            .find(|code| chat.state.guest_link(code) == Some(link)),
+            .filter_map(|index| chat.state.invitations.invitation_link_at(index))
+            .find(|code| chat.state.invitations.guest_link(code) == Some(link)),
         None => {
             let user = account.map(|account| name(account).key);
-            chat.state.sign_invitation_by(author, &Invitation { id, until, is_admin: false, user })
+            invitations::sign_invitation_by(
+                &chat.state,
+                author,
+                &Invitation { id, until, is_admin: false, user },
+            )
         }
     };
     let reader = account.and_then(|account| chat.user(account)).unwrap_or(0);
@@ -100,7 +104,7 @@ pub(crate) fn make(chat: &mut MemoryChat, by: &str, service: &str, keys: Value) 
 
 fn guest_link(chat: &mut MemoryChat, channel: &str) -> u64 {
     let code = make(chat, "ana", "invitation_link", json!({"guest_of": [channel]}));
-    chat.state.guest_link(&code).unwrap()
+    chat.state.invitations.guest_link(&code).unwrap()
 }
 
 fn provision(chat: &mut MemoryChat, user: &str) {
@@ -160,12 +164,12 @@ fn either_of_two_mails_works_until_one_is_used_or_they_are_revoked() {
             assert!(!stores_address(chat));
         }
 
-        let grant = chat.state.invitation_grant(&codes[0], &name("eva"), chat.time);
+        let grant = invitations::invitation_grant(&chat.state, &codes[0], &name("eva"), chat.time);
         ask(chat, "ana", "mail_invitation", keys).unwrap();
         assert_eq!(listed(chat, "mail"), ["waiting"]);
         let id = listed(chat, "id").remove(0);
         chat.must("ana", "revoke_invitation", json!({ "id": id }));
-        assert_eq!(chat.state.waiting_mails(), 0);
+        assert_eq!(mail::waiting_mails(&chat.state), 0);
         assert_eq!(codes.map(|code| accept(chat, "eva", &code)), [ENDED, ENDED]);
         let on_its_way = Login { hash: Some(PasswordHash::new("$argon2id$")), grant };
         assert_eq!(chat.write("eva", false, on_its_way.into()), Err(Refusal::InvitationUsed));
@@ -215,7 +219,7 @@ fn the_mail_of_a_guest_makes_one_account_and_another_adds_its_channels() {
     assert_eq!(accept(chat, "evita", &codes[1]), Err(Refusal::AddressTaken.into()));
     for (link, code) in links.into_iter().zip(codes) {
         ask(chat, "eva", "accept_invitation", json!({ "invitation": code })).unwrap();
-        assert!(chat.state.has_channels_of_link(chat.user("eva").unwrap(), link));
+        assert!(invitations::has_channels_of_link(&chat.state, chat.user("eva").unwrap(), link));
     }
     assert!(listed(chat, "id").is_empty());
 
@@ -331,9 +335,11 @@ fn all_invitations_of_an_issuer_end_for_good_and_later_ones_work() {
             }
             accept(&mut chat.clone(), "eva", &of_ana).unwrap();
             for (user, code) in &later {
-                let grant = chat.state.invitation_grant(code, &name(user), chat.time);
-                let grant = grant.or_else(|| chat.state.invitation_link_grant(code, chat.time)).expect(user);
-                assert_eq!(chat.state.issuer_of(grant), chat.user("bia"), "{user}");
+                let grant = invitations::invitation_grant(&chat.state, code, &name(user), chat.time);
+                let grant = grant
+                    .or_else(|| chat.state.invitations.invitation_link_grant(code, chat.time))
+                    .expect(user);
+                assert_eq!(chat.state.invitations.issuer_of(grant), chat.user("bia"), "{user}");
                 accept(chat, user, code).expect(user);
             }
         }

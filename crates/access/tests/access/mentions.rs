@@ -35,7 +35,7 @@ fn send(chat: &MemoryChat, mut keys: Value, text: &str, online: &[&str]) -> Valu
     check::operation(&mut operation, Origin::Here).expect("it is valid");
     let mut request =
         Received::from(Request { author: Some(name("Ana")), ..Request::new(Body::Write(operation)) });
-    let is_online = |user| online.contains(&&*chat.state.account_name(user).display);
+    let is_online = |user| online.contains(&&*chat.state.accounts.account_name(user).display);
     let write = request.write_request(&chat.state, &RequestId::Client("1".into()), Salt([1; 16]), &is_online);
     let fields = json!(write.expect("a write").payload.operation().expect("a message").fields());
     let written = Verdict::Written { outcome: Outcome::Done, index: 1 };

@@ -62,7 +62,7 @@ pub(crate) fn team() -> (MemoryChat, Value) {
         "controls",
         json!({"target": offer, "controls": r#"[{"action_id": "ok", "label": "Sim"}]"#}),
     );
-    chat.live.offer_calls();
+    chat.live.calls.offer_calls();
     let values = json!({
         "interaction": interaction, "offer": offer, "call": chat.start_call("olga", json!({"channel": "avisos"})).unwrap(),
         "question": chat.must("mara", "message", json!({"dst": "robo", "message": "ajuda"})),

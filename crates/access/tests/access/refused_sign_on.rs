@@ -1,5 +1,6 @@
 //! What the provider says about somebody's role counts even if they are not let in.
 
+use papo_chat::accounts;
 use papo_chat::views::Tables;
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::{TIME, name};
@@ -21,7 +22,7 @@ fn a_refusal_takes_the_role_that_a_login_would_and_writes_nothing_else() {
             let reply = send(chat, OPERATOR, "sso_dismiss", json!({"user": "nova", "identity": identity}));
             assert!(reply.unwrap()["session"].is_null());
         }
-        assert_eq!(["ana", "bia"].map(|user| chat.state.is_admin(&name(user))), [true, false]);
+        assert_eq!(["ana", "bia"].map(|user| accounts::is_admin(&chat.state, &name(user))), [true, false]);
         assert_eq!(chat.state.last_applied(), before + 1);
         assert!(chat.tables.entry(before + 1).unwrap().payload.required_version() <= version);
         let event = chat.ask("ana", "audit", json!({})).unwrap()["events"][0].take();

@@ -1,6 +1,7 @@
 //! Takes a request from its bytes to its answer as a servidor does, in a chat that can be copied for each case.
 
 use papo_access::{Checked, Moment, Received, Step};
+use papo_chat::credentials;
 use papo_chat::query::{Asker, Plan, WithQueryRule};
 use papo_chat::replica::{Answer as Verdict, ClientRequest};
 use papo_chat::search::NoIndex;
@@ -24,7 +25,7 @@ pub(crate) const OPERATOR: Access = Access { sender: Sender::Operator, ..CLIENT 
 pub(crate) const PASSWORD: &str = "um bom segredo";
 
 pub(crate) fn session(chat: &MemoryChat, user: &str) -> Value {
-    json!(chat.state.sign_session(&name(user), chat.time, 1))
+    json!(credentials::sign_session(&chat.state, &name(user), chat.time, 1))
 }
 
 /// Sends a request with a new session of that user.

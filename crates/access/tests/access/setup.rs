@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use papo_chat::SETUP_LINK_LIFETIME;
+use papo_chat::{SETUP_LINK_LIFETIME, accounts, credentials};
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::{TIME, name, operation_at};
 use papo_protocol::Refusal;
@@ -41,10 +41,10 @@ fn a_link_makes_one_account_and_one_administrator() {
 
     register(chat, "ana", &link).unwrap();
     assert_eq!(register(chat, "bia", &link), Err(Refusal::InvitationUsed.into()));
-    assert!(!chat.state.has_admin(), "registering appoints nobody");
+    assert!(!chat.state.accounts.has_admin(), "registering appoints nobody");
     let keys = json!({"invitation": link, "request_id": "once"});
     ask(chat, "ana", "setup", keys.clone()).unwrap();
-    assert!(chat.state.is_admin(&name("ana")) && chat.state.guards_passwords());
+    assert!(accounts::is_admin(&chat.state, &name("ana")) && credentials::guards_passwords(&chat.state));
 
     ask(chat, "ana", "setup", keys).expect("a retry gets the same answer");
     assert_eq!(set_up(chat, "ana", &link), Err(Refusal::SetupEnded.into()));
@@ -59,14 +59,14 @@ fn a_link_makes_one_account_and_one_administrator() {
 fn an_existing_account_keeps_its_password_and_the_chat_its_rules() {
     let chat = &mut MemoryChat::new(TIME);
     chat.invite("ana", false);
-    let password = chat.state.password(&name("ana")).cloned();
+    let password = accounts::password(&chat.state, &name("ana")).cloned();
     let link = link(chat);
     assert_eq!(register(chat, "ana", &link), Err(Refusal::UserExists.into()));
     send(chat, OPERATOR, "require_second_factor", json!({})).unwrap();
     send(chat, OPERATOR, "password_rules", json!({"guarded": false})).unwrap();
     set_up(chat, "ana", &link).unwrap();
-    assert!(chat.state.is_admin(&name("ana")) && !chat.state.guards_passwords());
-    assert_eq!(chat.state.password(&name("ana")).cloned(), password);
+    assert!(accounts::is_admin(&chat.state, &name("ana")) && !credentials::guards_passwords(&chat.state));
+    assert_eq!(accounts::password(&chat.state, &name("ana")).cloned(), password);
 }
 
 #[test]

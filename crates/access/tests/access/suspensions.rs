@@ -1,5 +1,6 @@
 //! Only `reinstate` lifts a suspension, and a review points to what a thief has really reached.
 
+use papo_chat::{credentials, logins};
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::name;
 use papo_protocol::operation::SsoClaims;
@@ -75,7 +76,7 @@ fn a_provider_that_repeats_a_suspended_address_does_not_lift_the_suspension() {
     recover(chat);
     let mut claims = SsoClaims::new("own".to_owned());
     (claims.0.email, claims.0.verified) = (Some("nina@example.net".into()), true);
-    let step = chat.state.sign_on_step(&claims.0, &name("nina"), true);
+    let step = logins::sign_on_step(&chat.state, &claims.0, &name("nina"), true);
     assert!(step.refusal.is_none() && !matches!(step.write, Some(Operation::SsoEmail(_))), "{step:?}");
 }
 
@@ -90,7 +91,8 @@ fn a_suspended_login_is_marked_and_only_reinstate_connects_it_again() {
     refuse(chat);
     chat.must("bia", "connect_login", keys.clone());
     recover(chat);
-    let step = chat.state.sign_on_step(&SsoClaims::new("thief".to_owned()).0, &name("somebody"), true);
+    let step =
+        logins::sign_on_step(&chat.state, &SsoClaims::new("thief".to_owned()).0, &name("somebody"), true);
     assert_eq!(step.refusal, Some(Refusal::LoginSuspended));
     refuse(chat);
 
@@ -99,7 +101,7 @@ fn a_suspended_login_is_marked_and_only_reinstate_connects_it_again() {
     assert_eq!(chat.tries("ana", "connect_login", keys.clone()), Err(Refusal::LoginSuspended));
     assert_eq!(chat.tries("hugo", "sso_login", keys.clone()), Err(Refusal::LoginSuspended));
     chat.must("ana", "reinstate", keys);
-    assert_eq!(chat.state.account_of_identity("thief"), Some(name("hugo")));
+    assert_eq!(credentials::account_of_identity(&chat.state, "thief"), Some(name("hugo")));
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use papo_chat::credentials;
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::{TIME, name};
 use papo_protocol::Refusal;
@@ -29,7 +30,7 @@ impl Chat {
     }
 
     fn session(&self, user: &str) -> Value {
-        json!(self.0.state.sign_session(&name(user), TIME, 1))
+        json!(credentials::sign_session(&self.0.state, &name(user), TIME, 1))
     }
 
     fn ask(&mut self, session: &Value, service: &str, mut keys: Value) -> Result<Value, Reason> {
@@ -72,7 +73,7 @@ fn a_repeated_logout_succeeds_again_and_ends_no_later_session() {
         let ended = chat.session("bia");
         let logout = json!({"all": all, "request_id": "first"});
         let answer = chat.ask(&ended, "logout", logout.clone()).expect("the session is valid");
-        let later = json!(chat.0.state.sign_session(&name("bia"), TIME, 2));
+        let later = json!(credentials::sign_session(&chat.0.state, &name("bia"), TIME, 2));
 
         assert_eq!(chat.ask(&ended, "logout", logout), Ok(answer));
         assert_eq!(chat.ask(&ended, "logout", json!({"all": all, "request_id": "second"})), INVALID);

@@ -49,11 +49,11 @@ pub(super) fn fork(
     };
     // It comes first, so that an archiver is never given one of these entries by a servidor that knows of no rehearsal.
     append(disk, Payload::Fork(ForkStep::Begin { history, until }))?;
-    if disk.chat().cluster_version() < OLDEST_SERVED_VERSION {
+    if disk.chat().cluster.cluster_version() < OLDEST_SERVED_VERSION {
         append(disk, Payload::RaiseClusterVersion(OLDEST_SERVED_VERSION))?;
     }
     disk.flush()?;
-    let in_bucket = disk.chat().chunks_in_bucket();
+    let in_bucket = disk.chat().files.chunks_in_bucket();
     let mut count = Count { done: 0, total: in_bucket.len() as u64 };
     for some in in_bucket.chunks(PARALLEL) {
         progress(Step::Files, count);

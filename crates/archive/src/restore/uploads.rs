@@ -5,7 +5,7 @@ use std::io;
 
 use papo_bucket::object_store::path::Path;
 use papo_bucket::{BlockingBucket, BucketError};
-use papo_chat::ChatState;
+use papo_chat::{ChatState, files};
 use papo_protocol::log::{ClusterId, Entry};
 
 use super::disk::failed;
@@ -44,7 +44,8 @@ impl<'a> Uploads<'a> {
     /// Returns whether an earlier attempt has uploaded the chunk of this entry, which then stays in the bucket.
     pub(super) fn reuse(&mut self, chat: &ChatState, entry: &Entry) -> bool {
         let Some(chunk) = entry.chunk() else { return false };
-        let object = chunk.bucket_key().map(|key| self.to.bucket.object(&chat.folder_of(chunk.file), &key));
+        let object =
+            chunk.bucket_key().map(|key| self.to.bucket.object(&files::folder_of(chat, chunk.file), &key));
         object.is_some_and(|object| self.leftovers.remove(&object))
     }
 
@@ -52,7 +53,7 @@ impl<'a> Uploads<'a> {
     pub(super) fn put(&self, chat: &ChatState, entries: &[Entry]) -> Result<(), Error> {
         let chunks = entries.iter().filter_map(|entry| {
             let chunk = entry.chunk()?;
-            Some((chat.folder_of(chunk.file), chunk, entry.bytes()?))
+            Some((files::folder_of(chat, chunk.file), chunk, entry.bytes()?))
         });
         let results = in_parallel(chunks, |(folder, chunk, bytes)| {
             let key = chunk.bucket_key().ok_or_else(|| failed(format!("file {} has no key", chunk.file)))?;

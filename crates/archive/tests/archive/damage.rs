@@ -57,7 +57,7 @@ fn a_partial_restore_has_the_messages_after_a_lost_file_and_names_it() {
     assert_eq!((report.digest, report.lost_files.len()), (world.chat.state.digest(), 1));
     let mut chat = ChatState::new();
     entries.iter().for_each(|entry| drop(chat.apply(entry)));
-    assert_eq!((world.chat.state.file_usage().files, chat.file_usage().files), (1, 1));
+    assert_eq!((world.chat.state.files.file_usage().files, chat.files.file_usage().files), (1, 1));
     assert!(entries.iter().any(papo_protocol::log::Entry::lacks_bytes));
 }
 

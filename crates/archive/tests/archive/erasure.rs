@@ -56,7 +56,7 @@ fn a_restore_to_an_earlier_time_names_the_texts_files_owners_and_links_that_retu
     let said =
         world.chat.must("bia", "publish", json!({"channel": "geral", "message": "oi", "files": [file]}));
     let made = world.chat.must("ana", "invitation_link", json!({"uses": 1}));
-    let link = world.chat.state.invitation_link_at(made).unwrap();
+    let link = world.chat.state.invitations.invitation_link_at(made).unwrap();
     let until = world.chat.time;
     world.settle();
     world.chat.must("bia", "detach", json!({"target": said, "file": file}));
@@ -70,7 +70,7 @@ fn a_restore_to_an_earlier_time_names_the_texts_files_owners_and_links_that_retu
     }
     world.chat.must("ana", "retention", json!({"days": 0}));
     world.chat.must("ana", "transfer", json!({"channel": "geral", "user": "caio"}));
-    let grant = world.chat.state.invitation_link_grant(&link, world.chat.time).unwrap();
+    let grant = world.chat.state.invitations.invitation_link_grant(&link, world.chat.time).unwrap();
     world.chat.must("nova", "login", json!({"hash": "$argon2id$x", "grant": grant}));
     world.settle();
 

@@ -146,10 +146,10 @@ impl Source for &World {
             applied: state.last_applied(),
             digest: state.digest(),
             is_current: true,
-            history: state.history(),
-            is_rehearsal: state.is_rehearsal(),
+            history: state.cluster.history(),
+            is_rehearsal: state.cluster.is_rehearsal(),
             time: self.chat.time,
-            cluster_version: state.cluster_version(),
+            cluster_version: state.cluster.cluster_version(),
             is_known_place: self.knows_place,
             settled: Some(self.settled.unwrap_or(self.chat.time)),
         })

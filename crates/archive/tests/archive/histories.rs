@@ -1,7 +1,7 @@
 //! A chat, its restored copies and other chats stay apart.
 
 use papo_archive::{Error, Turn};
-use papo_chat::Invitation;
+use papo_chat::{Invitation, channels, credentials, files, invitations};
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::name;
 use papo_protocol::log::{ClusterId, Payload};
@@ -100,19 +100,36 @@ fn nothing_of_a_lost_account_opens_the_one_that_gets_its_index() {
     assert_eq!(original.chat.user("perdido"), Some(user));
 
     let (old, new) = (&original.chat.state, &copy.chat.state);
-    let opens_copy = |session: Option<String>| new.verify_session(&session.unwrap(), START).is_some();
+    let opens_copy =
+        |session: Option<String>| credentials::verify_session(new, &session.unwrap(), START).is_some();
     assert!(
-        opens_copy(old.sign_session(&name("ana"), START, 1))
-            && opens_copy(new.sign_session(&name("novo"), START, 1))
+        opens_copy(credentials::sign_session(old, &name("ana"), START, 1))
+            && opens_copy(credentials::sign_session(new, &name("novo"), START, 1))
     );
-    assert!(!opens_copy(old.sign_session(&name("perdido"), START, 1)));
-    assert!(old.verify_session(&new.sign_session(&name("ana"), START, 1).unwrap(), START).is_none());
+    assert!(!opens_copy(credentials::sign_session(old, &name("perdido"), START, 1)));
+    assert!(
+        credentials::verify_session(
+            old,
+            &credentials::sign_session(new, &name("ana"), START, 1).unwrap(),
+            START
+        )
+        .is_none()
+    );
     let invitation = Invitation { id: 999, until: START.plus(DAY), is_admin: true, user: None };
     let admits = [(old, new), (new, new), (new, old)].map(|(from, to)| {
-        to.invitation_grant(&from.sign_invitation(&invitation).unwrap(), &name("zeca"), START).is_some()
+        invitations::invitation_grant(
+            to,
+            &invitations::sign_invitation(from, &invitation).unwrap(),
+            &name("zeca"),
+            START,
+        )
+        .is_some()
     });
     assert_eq!(admits, [true, true, false]);
-    assert_ne!(old.topic(ConversationId::User(user)).secret, new.topic(ConversationId::User(user)).secret);
-    assert_ne!(old.file_started_at(user), new.file_started_at(user));
-    assert_eq!(old.file_started_at(shared), new.file_started_at(shared));
+    assert_ne!(
+        channels::topic(old, ConversationId::User(user)).secret,
+        channels::topic(new, ConversationId::User(user)).secret
+    );
+    assert_ne!(files::file_started_at(old, user), files::file_started_at(new, user));
+    assert_eq!(files::file_started_at(old, shared), files::file_started_at(new, shared));
 }

@@ -1,7 +1,7 @@
 //! The chat has lost a file.
 
 use papo_archive::Plan;
-use papo_chat::ChatState;
+use papo_chat::{ChatState, files};
 use papo_fuzz::MemoryChat;
 use papo_protocol::operation::{StartUpload, UploadChunk};
 use serde_json::json;
@@ -18,8 +18,8 @@ fn restored_files(world: &World) -> (u64, usize) {
     for entry in &entries {
         chat.apply(entry);
     }
-    assert!(chat.chunks_in_bucket().is_empty());
-    (chat.file_usage().files, report.lost_files.len())
+    assert!(chat.files.chunks_in_bucket().is_empty());
+    (chat.files.file_usage().files, report.lost_files.len())
 }
 
 #[test]
@@ -44,12 +44,12 @@ fn a_file_that_a_bucket_has_lost_is_restored_as_lost_on_the_disks() {
     let mut world = World::new();
     let start = StartUpload { in_bucket: true, ..StartUpload::new("notas.txt", None) };
     let started = world.chat.write("ana", true, start.into()).unwrap();
-    let file = world.chat.state.file_started_at(started);
+    let file = files::file_started_at(&world.chat.state, started);
     let seal = "0".repeat(64).as_str().into();
     let chunk = UploadChunk { in_bucket: true, seal, ..UploadChunk::new(file, 0, LOST, true) };
     world.chat.write("ana", true, chunk.into()).unwrap();
     world.chat.must("ana", "publish", json!({"channel": "geral", "files": [file]}));
-    assert!(world.chat.state.is_in_bucket(file));
+    assert!(world.chat.state.files.is_in_bucket(file));
     world.lost.push(LOST.to_vec());
     world.settle();
     assert_eq!(restored_files(&world), (1, 1));

@@ -6,6 +6,7 @@ use papo_protocol::RegistrationRule;
 use papo_protocol::log::Index;
 use serde::{Deserialize, Serialize};
 
+use super::Accounts;
 use crate::ChatState;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -21,39 +22,24 @@ pub(crate) struct Admission {
     is_in_use: bool,
 }
 
-impl ChatState {
-    /// Whether the chat has ever had an administrator, or people from another product.
-    fn has_team(&self) -> bool {
-        let has_team = self.accounts.appointments() > 0 || self.admission().has_imported_people;
-        has_team && self.rules().closes_for_team()
-    }
+/// Whether the chat has ever had an administrator, or people from another product.
+fn has_team(chat: &ChatState) -> bool {
+    let has_team = chat.accounts.appointments() > 0 || chat.accounts.admission().has_imported_people;
+    has_team && chat.cluster.rules().closes_for_team()
+}
 
+impl Accounts {
     /// The rule in force, where the servidores have that flag.
     pub fn registration_rule(&self, flag: RegistrationRule) -> RegistrationRule {
         if flag == RegistrationRule::Auto { self.admission().registration } else { flag }
     }
 
-    /// Whether anybody may register, where the servidores have that flag.
-    pub fn is_open_to_newcomers(&self, flag: RegistrationRule) -> bool {
-        match self.registration_rule(flag) {
-            RegistrationRule::Auto => !self.has_team(),
-            RegistrationRule::Open => true,
-            RegistrationRule::Invite | RegistrationRule::Closed => false,
-        }
-    }
-
-    /// Whether clients with neither a key nor an account may read and talk, where the servidores have that flag.
-    pub fn admits_keyless(&self, flag: RegistrationRule) -> bool {
-        let is_new = !self.has_team() && self.is_open_to_newcomers(flag);
-        !self.rules().closes_for_team() || self.admission().keyless.unwrap_or(is_new)
-    }
-
     pub(crate) const fn admission(&self) -> &Admission {
-        &self.accounts.admission
+        &self.admission
     }
 
     pub(crate) const fn admission_mut(&mut self) -> &mut Admission {
-        &mut self.accounts.admission
+        &mut self.admission
     }
 
     pub(crate) const fn note_imported_people(&mut self) {
@@ -62,11 +48,26 @@ impl ChatState {
 
     /// Call it after somebody has been appointed here, or has written a message here.
     pub(crate) const fn note_use(&mut self) {
-        self.accounts.admission.is_in_use |= self.accounts.appointments() > 0;
+        self.admission.is_in_use |= self.appointments() > 0;
     }
 
     /// Whether a backup that arrives now is merged into a team's chat, instead of bringing its own back.
     pub(crate) const fn is_in_use(&self) -> bool {
         self.admission().is_in_use
     }
+}
+
+/// Whether anybody may register, where the servidores have that flag.
+pub fn is_open_to_newcomers(chat: &ChatState, flag: RegistrationRule) -> bool {
+    match chat.accounts.registration_rule(flag) {
+        RegistrationRule::Auto => !has_team(chat),
+        RegistrationRule::Open => true,
+        RegistrationRule::Invite | RegistrationRule::Closed => false,
+    }
+}
+
+/// Whether clients with neither a key nor an account may read and talk, where the servidores have that flag.
+pub fn admits_keyless(chat: &ChatState, flag: RegistrationRule) -> bool {
+    let is_new = !has_team(chat) && is_open_to_newcomers(chat, flag);
+    !chat.cluster.rules().closes_for_team() || chat.accounts.admission().keyless.unwrap_or(is_new)
 }

@@ -19,8 +19,8 @@ use serde::{Deserialize, Serialize};
 use super::Accounts;
 use super::devices::Devices;
 use crate::ChatState;
+use crate::erasable_text::Texts;
 use crate::operation::ApplyContext;
-use crate::snapshot::Texts;
 use crate::timekeeping::spent_ids::SpentIds;
 
 /// A password that is in force.
@@ -142,7 +142,7 @@ impl Accounts {
     }
 
     /// The entry that has deleted the user's account.
-    pub(super) fn deletion_of(&self, user: Index) -> Option<Index> {
+    pub(crate) fn deletion_of(&self, user: Index) -> Option<Index> {
         let account = self.by_user.get(&user)?;
         (account.state == AccountState::Deleted).then_some(account.valid_from)
     }
@@ -216,7 +216,8 @@ impl Accounts {
         self.indexes.admins.iter().copied()
     }
 
-    pub(crate) fn has_admin(&self) -> bool {
+    /// Whether the chat has an administrator.
+    pub fn has_admin(&self) -> bool {
         self.admins().next().is_some()
     }
 
@@ -328,38 +329,30 @@ impl Accounts {
     }
 }
 
-impl ChatState {
-    /// The password of that user, if the name has one.
-    pub fn password(&self, user: &Name) -> Option<&Password> {
-        self.accounts.password(self.accounts.names.find(user)?)
-    }
+/// The password of that user, if the name has one.
+pub fn password<'a>(chat: &'a ChatState, user: &Name) -> Option<&'a Password> {
+    chat.accounts.password(chat.accounts.names.find(user)?)
+}
 
-    /// Whether nobody can speak under that name without proving it.
-    pub fn is_protected(&self, user: &Name) -> bool {
-        self.accounts.names.find(user).is_some_and(|user| self.accounts.is_protected(user))
-    }
+/// Whether nobody can speak under that name without proving it.
+pub fn is_protected(chat: &ChatState, user: &Name) -> bool {
+    chat.accounts.names.find(user).is_some_and(|user| chat.accounts.is_protected(user))
+}
 
+impl Accounts {
     /// Whether the user has an account with which to prove the name.
     pub fn has_account(&self, user: &Name) -> bool {
-        self.accounts.names.find(user).is_some_and(|user| self.accounts.has(user))
+        self.names.find(user).is_some_and(|user| self.has(user))
     }
 
     /// Whether only a token or single sign-on proves that account.
     pub fn is_without_password(&self, user: Index) -> bool {
-        self.accounts.state(user) == Some(&AccountState::Passwordless)
-    }
-
-    /// Whether the user was reactivated, and still lacks the password that they had.
-    pub(crate) fn has_returned_without_password(&self, user: Index) -> bool {
-        self.rules().resets_lost_passwords()
-            && self.is_without_password(user)
-            && self.accounts.get(user).is_some_and(|account| account.has_lost_password)
+        self.state(user) == Some(&AccountState::Passwordless)
     }
 
     /// The account that somebody means who logs in with this address. Of several, it is the first that has had it confirmed.
     pub fn account_with_login_address(&self, address: &str) -> Option<Name> {
-        let may_log_in =
-            |user: &Index| self.accounts.password(*user).is_some() && !self.has_suspended_address(*user);
+        let may_log_in = |user: &Index| self.password(*user).is_some() && !self.has_suspended_address(*user);
         let user = self
             .accounts_with_address(address)
             .filter(may_log_in)
@@ -369,17 +362,24 @@ impl ChatState {
 
     /// Whether an administrator has removed the user from the chat.
     pub fn is_removed(&self, user: Index) -> bool {
-        self.accounts.state(user) == Some(&AccountState::Expelled)
+        self.state(user) == Some(&AccountState::Expelled)
     }
 
     /// Refuses a user under whose name anybody can speak.
     pub(crate) fn require_protected(&self, user: Index) -> Result<(), Refusal> {
-        if self.accounts.is_protected(user) { Ok(()) } else { Err(Refusal::NoPassword) }
+        if self.is_protected(user) { Ok(()) } else { Err(Refusal::NoPassword) }
     }
+}
 
-    /// Ends the password and all sessions of an account, until it is reactivated.
-    pub(crate) fn expel(&mut self, user: Index, index: Index) {
-        self.erasures.extend(self.accounts.password_data_to_erase(user));
-        self.accounts.set_state(user, AccountState::Expelled, index);
-    }
+/// Whether the user was reactivated, and still lacks the password that they had.
+pub(crate) fn has_returned_without_password(chat: &ChatState, user: Index) -> bool {
+    chat.cluster.rules().resets_lost_passwords()
+        && chat.accounts.is_without_password(user)
+        && chat.accounts.get(user).is_some_and(|account| account.has_lost_password)
+}
+
+/// Ends the password and all sessions of an account, until it is reactivated.
+pub(crate) fn expel(chat: &mut ChatState, user: Index, index: Index) {
+    chat.erasures.extend(chat.accounts.password_data_to_erase(user));
+    chat.accounts.set_state(user, AccountState::Expelled, index);
 }

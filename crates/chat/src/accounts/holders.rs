@@ -2,8 +2,8 @@
 
 use papo_protocol::log::{Index, Name, Text};
 
+use super::Accounts;
 use super::bots::Bot;
-use crate::ChatState;
 
 /// Who or what has a name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -18,12 +18,12 @@ pub(crate) enum Holder {
     Handle,
 }
 
-impl ChatState {
+impl Accounts {
     pub(crate) fn holder(&self, name: Index) -> Holder {
-        match self.accounts.bots.get(&name) {
+        match self.bots.get(&name) {
             Some(Bot::Program { .. }) => Holder::Bot,
             Some(Bot::Hook) => Holder::Hook,
-            None if self.accounts.handles.contains(&name) => Holder::Handle,
+            None if self.handles.contains(&name) => Holder::Handle,
             None => Holder::Person,
         }
     }
@@ -43,25 +43,25 @@ impl ChatState {
     /// Whether an account or a handle has the name with this id.
     pub(crate) fn is_held(&self, name: Index) -> bool {
         match self.holder(name) {
-            Holder::Person | Holder::Bot | Holder::Hook => self.accounts.has(name),
+            Holder::Person | Holder::Bot | Holder::Hook => self.has(name),
             Holder::Handle => true,
         }
     }
 
     /// Whether an account or a handle has this name, so that nobody can register it.
     pub fn is_taken(&self, name: &Name) -> bool {
-        self.accounts.names.find(name).is_some_and(|name| self.is_held(name))
+        self.names.find(name).is_some_and(|name| self.is_held(name))
     }
 
     pub(crate) fn add_name_of_handle(&mut self, handle: Index, name: &Text) {
-        self.accounts.names.introduce(handle, name);
-        self.accounts.handles.insert(handle);
+        self.names.introduce(handle, name);
+        self.handles.insert(handle);
     }
 
     /// Frees the name at the entry `index`.
     pub(crate) fn free_name_of_handle(&mut self, handle: Index, index: Index) {
-        self.accounts.handles.remove(&handle);
-        self.accounts.names.release_name(handle);
-        self.accounts.deleted_at = index;
+        self.handles.remove(&handle);
+        self.names.release_name(handle);
+        self.deleted_at = index;
     }
 }

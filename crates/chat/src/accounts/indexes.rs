@@ -18,14 +18,14 @@ use super::spellings::Spellings;
 use crate::shortlist::Shortlist;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Indexes {
+pub(crate) struct Indexes {
     /// Has the folded names of each account, the traces that it keeps, and those of its address and its `externalId`.
-    pub(super) shortlist: Shortlist,
-    pub(super) spellings: Spellings,
+    pub(crate) shortlist: Shortlist,
+    pub(crate) spellings: Spellings,
     pub(super) admins: BTreeSet<Index>,
     pub(super) person_ids: BTreeMap<Index, PersonId>,
     /// The people whom a directory sees, the oldest first. A directory pages through them by their positions.
-    pub(super) directory: Vec<(PersonId, Index)>,
+    pub(crate) directory: Vec<(PersonId, Index)>,
 }
 
 impl Accounts {

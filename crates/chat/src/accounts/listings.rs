@@ -7,13 +7,13 @@ use papo_protocol::log::Index;
 use papo_protocol::operation::DirectoryStatus;
 use serde::{Deserialize, Serialize};
 
-use crate::ChatState;
+use super::Accounts;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Listings {
+pub(crate) struct Listings {
     by_user: BTreeMap<Index, Listing>,
     /// The accounts that a directory has made, and that no message or import has touched.
-    untouched: BTreeSet<Index>,
+    pub(crate) untouched: BTreeSet<Index>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -32,22 +32,18 @@ impl Listings {
     }
 }
 
-impl ChatState {
+impl Accounts {
     pub(crate) fn is_managed(&self, user: Index) -> bool {
-        self.accounts
-            .listings
-            .by_user
-            .get(&user)
-            .is_some_and(|it| it.status != Some(DirectoryStatus::Deleted))
+        self.listings.by_user.get(&user).is_some_and(|it| it.status != Some(DirectoryStatus::Deleted))
     }
 
     pub(crate) fn directory_status(&self, user: Index) -> Option<DirectoryStatus> {
-        self.accounts.listings.by_user.get(&user)?.status
+        self.listings.by_user.get(&user)?.status
     }
 
     /// Whether the directory has ended the user's access, so that it may give it back.
     pub(crate) fn is_suspended_by_directory(&self, user: Index) -> bool {
-        self.accounts.listings.by_user.get(&user).is_some_and(|listing| {
+        self.listings.by_user.get(&user).is_some_and(|listing| {
             listing.was_active
                 && listing.status.map_or(listing.is_returning, |it| it != DirectoryStatus::Active)
         })
@@ -67,32 +63,24 @@ impl ChatState {
     }
 
     pub(crate) fn note_reactivation(&mut self, user: Index) {
-        if let Some(listing) = self.accounts.listings.by_user.get_mut(&user) {
+        if let Some(listing) = self.listings.by_user.get_mut(&user) {
             listing.is_returning = false;
         }
     }
 
     fn listing(&mut self, user: Index) -> &mut Listing {
         let is_active = !self.is_removed(user);
-        let listing = self.accounts.listings.by_user.entry(user).or_default();
+        let listing = self.listings.by_user.entry(user).or_default();
         listing.was_active |= is_active;
         listing
     }
 
-    /// Whether a directory has made the account, and nothing would be lost or given away with it.
-    pub(crate) fn is_blank(&self, user: Index) -> bool {
-        self.accounts.listings.untouched.contains(&user)
-            && self.is_claimable(user)
-            && !self.is_guest(user)
-            && self.channels_of(user).next().is_none()
-    }
-
     pub(crate) fn note_blank(&mut self, user: Index) {
-        self.accounts.listings.untouched.insert(user);
+        self.listings.untouched.insert(user);
     }
 
     /// Call it when something is written by or to the user, or an import or a twin gives them a past.
     pub(crate) fn note_history(&mut self, user: Index) {
-        self.accounts.listings.untouched.remove(&user);
+        self.listings.untouched.remove(&user);
     }
 }

@@ -9,12 +9,10 @@
 
 pub(super) mod admission;
 pub(super) mod bots;
-mod candidates;
 pub(super) mod credentials;
 pub(super) mod devices;
-mod directory;
+pub(crate) mod directory;
 pub(super) mod holders;
-pub(super) mod identify;
 mod indexes;
 pub(super) mod listings;
 pub(super) mod notices;
@@ -24,7 +22,7 @@ pub(super) mod reads;
 mod recent_people;
 pub(super) mod roles;
 pub(super) mod sessions;
-mod spellings;
+pub(crate) mod spellings;
 pub(super) mod traces;
 pub(super) mod twins;
 
@@ -47,41 +45,51 @@ use self::recent_people::RecentPeople;
 use self::sessions::SessionKey;
 use self::traces::Traces;
 use self::twins::Twins;
-use super::ChatState;
-use super::ending::Ending;
-use super::names::Names;
-use super::operation::ApplyContext;
-use super::snapshot::Texts;
-use super::views::Change;
+use crate::ChatState;
+use crate::ending::Ending;
+use crate::erasable_text::Texts;
+use crate::names::Names;
+use crate::operation::ApplyContext;
+use crate::views::Change;
 
+pub use self::admission::*;
+pub use self::credentials::*;
+pub(crate) use self::directory::*;
+pub(crate) use self::notices::*;
+pub(crate) use self::profiles::*;
+pub(crate) use self::recent_people::*;
+pub use self::roles::*;
+pub(crate) use self::traces::*;
+
+/// The state of this subject.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Accounts {
-    names: Names,
+pub struct Accounts {
+    pub(crate) names: Names,
     by_user: BTreeMap<Index, Account>,
     session_key: Option<SessionKey>,
     /// The last entry that deleted an account, or freed the name of a handle.
-    deleted_at: Index,
+    pub(crate) deleted_at: Index,
     /// The users who were imported from another system or provisioned, and have not logged in here yet.
     unclaimed: BTreeSet<Index>,
-    directory: Directory,
-    listings: Listings,
+    pub(crate) directory: Directory,
+    pub(crate) listings: Listings,
     traces: Traces,
-    twins: Twins,
+    pub(crate) twins: Twins,
     /// The deleted accounts whose people are still recognised, each with whether it was deactivated or a guest's.
-    departed: BTreeMap<Index, bool>,
-    notices: StoredNotices,
-    bots: BTreeMap<Index, Bot>,
+    pub(crate) departed: BTreeMap<Index, bool>,
+    pub(crate) notices: StoredNotices,
+    pub(crate) bots: BTreeMap<Index, Bot>,
     /// The names that handles have.
     handles: BTreeSet<Index>,
     /// The people who have registered the name of former hooks.
     named_by_hooks: BTreeSet<Index>,
-    profiles: Profiles,
+    pub(crate) profiles: Profiles,
     admission: Admission,
     recent_people: RecentPeople,
     /// How often somebody has become an administrator.
     appointments: u64,
     #[serde(skip)]
-    indexes: Indexes,
+    pub(crate) indexes: Indexes,
 }
 
 impl Accounts {
@@ -97,31 +105,24 @@ impl Accounts {
     }
 }
 
-impl ChatState {
+impl Accounts {
     /// The display names of all users, in the order of their first login.
     pub fn users(&self) -> impl ExactSizeIterator<Item = &str> + DoubleEndedIterator {
-        self.accounts.names.iter()
+        self.names.iter()
     }
 
     /// The user's display name, found in any spelling; `None` if there is no such user.
     pub fn user(&self, name: &Name) -> Option<&str> {
-        self.accounts.names.find_listed(name).map(|id| self.accounts.names.display(id))
+        self.names.find_listed(name).map(|id| self.names.display(id))
     }
 
     /// The account that a request names.
-    pub(super) fn named_user(&self, name: &NameRef) -> Result<Index, Refusal> {
-        name.name().and_then(|name| self.accounts.names.find_listed(name)).ok_or(Refusal::NoSuchUser)
-    }
-
-    /// Lets the devices of a user know that their tokens or bots have changed. An operator has none.
-    pub(super) fn note_person(&mut self, user: Index) {
-        if user != OPERATOR {
-            self.note(Change::Account { user });
-        }
+    pub(crate) fn named_user(&self, name: &NameRef) -> Result<Index, Refusal> {
+        name.name().and_then(|name| self.names.find_listed(name)).ok_or(Refusal::NoSuchUser)
     }
 
     /// Makes an account without a password for a bot or for another person, and returns its id. The caller replaces its topics.
-    pub(super) fn add_account(
+    pub(crate) fn add_account(
         &mut self,
         context: ApplyContext,
         name: &NameRef,
@@ -129,79 +130,86 @@ impl ChatState {
     ) -> Result<Index, Refusal> {
         let user = name.id(context.index);
         match name {
-            NameRef::New(name) => self.accounts.names.introduce(user, name),
-            _ if user == 0 || self.accounts.names.is_deleted(user) => return Err(Refusal::UserExists),
+            NameRef::New(name) => self.names.introduce(user, name),
+            _ if user == 0 || self.names.is_deleted(user) => return Err(Refusal::UserExists),
             _ if self.is_handle(user) => return Err(Refusal::UserExists),
             // A restore has reserved the name.
             _ if context.is_restored => {}
-            _ if self.accounts.has(user) || self.accounts.names.is_listed(user) => {
+            _ if self.has(user) || self.names.is_listed(user) => {
                 return Err(Refusal::UserExists);
             }
             // Nothing would tell its messages from those of the hooks that had the name.
             _ if bot != Some(Bot::Hook) && self.is_hook(user) => return Err(Refusal::UserExists),
             _ => {}
         }
-        self.accounts.set_state(user, AccountState::Passwordless, context.index);
-        self.accounts.bots.extend(bot.map(|bot| (user, bot)));
+        self.set_state(user, AccountState::Passwordless, context.index);
+        self.bots.extend(bot.map(|bot| (user, bot)));
         Ok(user)
     }
 
-    pub(super) fn user_names(&self) -> &Names {
-        &self.accounts.names
+    pub(crate) fn user_names(&self) -> &Names {
+        &self.names
     }
 
     /// Gives a name its id. The user is not listed yet.
-    pub(super) fn introduce_user(&mut self, user: Index, name: &Text) {
-        self.accounts.names.introduce(user, name);
-    }
-
-    pub(super) fn list_user(&mut self, user: Index) {
-        if self.accounts.names.is_listed(user) {
-            return;
-        }
-        // Clients add new people at the end of their lists, and `people_updates` relies on the order of those.
-        if self.accounts.names.listed_after(user).next().is_some() {
-            self.accounts.recent_people = RecentPeople::after(self.last_applied() + 1);
-        }
-        self.accounts.names.list(user);
-        self.accounts.reindex(user);
+    pub(crate) fn introduce_user(&mut self, user: Index, name: &Text) {
+        self.names.introduce(user, name);
     }
 
     /// Whether the name was first that of a bot, a hook or a provisioned person.
-    pub(super) fn was_named_by_another(&self, user: Index) -> bool {
+    pub(crate) fn was_named_by_another(&self, user: Index) -> bool {
         self.is_bot(user) || self.was_hook(user) || self.is_provisioned(user)
     }
 
     /// The last entry that deleted an account; 0 for none.
-    pub(super) fn account_deleted_at(&self) -> Index {
-        self.accounts.deleted_at
+    pub(crate) fn account_deleted_at(&self) -> Index {
+        self.deleted_at
     }
+}
 
-    /// Leaves only the id of an account, and frees its name.
-    fn forget_user_in_accounts(&mut self, user: Index, index: Index) {
-        self.remove_from_directory(user);
-        self.remove_display_name(user);
-        self.set_claimed_traces(user, index, None);
-        self.accounts.listings.remove(user);
-        self.accounts.twins.remove(user);
-        self.accounts.notices.remove(&user);
-        self.accounts.bots.remove(&user);
-        self.accounts.unclaimed.remove(&user);
-        self.accounts.set_state(user, AccountState::Deleted, index);
-        self.accounts.names.release_name(user);
-        self.accounts.deleted_at = index;
-        self.accounts.reindex(user);
-        self.note_changed_person(user);
+/// Lets the devices of a user know that their tokens or bots have changed. An operator has none.
+pub(crate) fn note_person(chat: &mut ChatState, user: Index) {
+    if user != OPERATOR {
+        chat.note(Change::Account { user });
     }
+}
 
-    pub(super) fn end_in_accounts(&mut self, ending: Ending, index: Index) {
-        match ending {
-            Ending::AccountDeleted(user) => self.forget_user_in_accounts(user, index),
-            Ending::Sessions(..)
-            | Ending::SessionKey
-            | Ending::Credentials(_)
-            | Ending::AccountDeactivated(_)
-            | Ending::ChannelDeleted(_) => {}
-        }
+pub(crate) fn list_user(chat: &mut ChatState, user: Index) {
+    if chat.accounts.names.is_listed(user) {
+        return;
+    }
+    // Clients add new people at the end of their lists, and `people_updates` relies on the order of those.
+    if chat.accounts.names.listed_after(user).next().is_some() {
+        chat.accounts.recent_people = RecentPeople::after(chat.last_applied() + 1);
+    }
+    chat.accounts.names.list(user);
+    chat.accounts.reindex(user);
+}
+
+/// Leaves only the id of an account, and frees its name.
+fn forget_user_in_accounts(chat: &mut ChatState, user: Index, index: Index) {
+    remove_from_directory(chat, user);
+    remove_display_name(chat, user);
+    set_claimed_traces(chat, user, index, None);
+    chat.accounts.listings.remove(user);
+    chat.accounts.twins.remove(user);
+    chat.accounts.notices.remove(&user);
+    chat.accounts.bots.remove(&user);
+    chat.accounts.unclaimed.remove(&user);
+    chat.accounts.set_state(user, AccountState::Deleted, index);
+    chat.accounts.names.release_name(user);
+    chat.accounts.deleted_at = index;
+    chat.accounts.reindex(user);
+    note_changed_person(chat, user);
+}
+
+pub(crate) fn end_in_accounts(chat: &mut ChatState, ending: Ending, index: Index) {
+    match ending {
+        Ending::AccountDeleted(user) => forget_user_in_accounts(chat, user, index),
+        Ending::Sessions(..)
+        | Ending::SessionKey
+        | Ending::Credentials(_)
+        | Ending::AccountDeactivated(_)
+        | Ending::ChannelDeleted(_) => {}
     }
 }

@@ -27,62 +27,61 @@ pub(crate) enum NoticeKind {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub(super) struct StoredNotice {
-    pub(super) kind: NoticeKind,
-    pub(super) by: Index,
-    pub(super) about: Index,
-    pub(super) link: Option<u64>,
+pub(crate) struct StoredNotice {
+    pub(crate) kind: NoticeKind,
+    pub(crate) by: Index,
+    pub(crate) about: Index,
+    pub(crate) link: Option<u64>,
 }
 
 /// The notices of each reader. A repeated act only renews its time, so nobody can push another notice out.
 pub(super) type StoredNotices = BTreeMap<Index, BTreeMap<StoredNotice, WallTime>>;
 
-impl ChatState {
-    pub(crate) fn tell_owner(&mut self, context: ApplyContext, user: Index, kind: NoticeKind) {
-        self.tell(context, user, StoredNotice { kind, by: context.author, about: user, link: None });
-    }
+pub(crate) fn tell_owner(chat: &mut ChatState, context: ApplyContext, user: Index, kind: NoticeKind) {
+    tell(chat, context, user, StoredNotice { kind, by: context.author, about: user, link: None });
+}
 
-    /// Call it before a user loses their role, if they have one.
-    pub(crate) fn tell_of_leaving_admin(&mut self, context: ApplyContext, user: Index) {
-        if !self.accounts.is_admin(user) {
-            return;
-        }
-        let others: Vec<_> = self.accounts.admins().filter(|admin| *admin != user).collect();
-        for admin in others {
-            self.tell(
-                context,
-                admin,
-                StoredNotice { kind: NoticeKind::AdminLeft, by: context.author, about: user, link: None },
-            );
-        }
+/// Call it before a user loses their role, if they have one.
+pub(crate) fn tell_of_leaving_admin(chat: &mut ChatState, context: ApplyContext, user: Index) {
+    if !chat.accounts.is_admin(user) {
+        return;
     }
+    let others: Vec<_> = chat.accounts.admins().filter(|admin| *admin != user).collect();
+    for admin in others {
+        tell(
+            chat,
+            context,
+            admin,
+            StoredNotice { kind: NoticeKind::AdminLeft, by: context.author, about: user, link: None },
+        );
+    }
+}
 
-    /// Also tells the administrator who has caused it, because they may want to replace the link.
-    pub(crate) fn tell_of_ended_link(
-        &mut self,
-        reader: Index,
-        link: u64,
-        holder: Index,
-        by: Index,
-        time: WallTime,
-    ) {
-        if self.accounts.is_admin(reader) {
-            let notice = StoredNotice { kind: NoticeKind::LinkEnded, by, about: holder, link: Some(link) };
-            self.store_notice(reader, notice, time);
-        }
+/// Also tells the administrator who has caused it, because they may want to replace the link.
+pub(crate) fn tell_of_ended_link(
+    chat: &mut ChatState,
+    reader: Index,
+    link: u64,
+    holder: Index,
+    by: Index,
+    time: WallTime,
+) {
+    if chat.accounts.is_admin(reader) {
+        let notice = StoredNotice { kind: NoticeKind::LinkEnded, by, about: holder, link: Some(link) };
+        store_notice(chat, reader, notice, time);
     }
+}
 
-    fn tell(&mut self, context: ApplyContext, reader: Index, notice: StoredNotice) {
-        // Whoever recovers their own account is logged out by that, and needs the notice to find the review.
-        let is_recovery = notice.kind == NoticeKind::SessionsEnded && self.rules().notices_own_recovery();
-        // An upgrade must not bring up old acts.
-        if (reader != context.author || is_recovery) && self.rules().gives_notices() {
-            self.store_notice(reader, notice, context.time);
-        }
+fn tell(chat: &mut ChatState, context: ApplyContext, reader: Index, notice: StoredNotice) {
+    // Whoever recovers their own account is logged out by that, and needs the notice to find the review.
+    let is_recovery = notice.kind == NoticeKind::SessionsEnded && chat.cluster.rules().notices_own_recovery();
+    // An upgrade must not bring up old acts.
+    if (reader != context.author || is_recovery) && chat.cluster.rules().gives_notices() {
+        store_notice(chat, reader, notice, context.time);
     }
+}
 
-    fn store_notice(&mut self, reader: Index, notice: StoredNotice, time: WallTime) {
-        self.accounts.notices.entry(reader).or_default().insert(notice, time);
-        self.note(Change::Account { user: reader });
-    }
+fn store_notice(chat: &mut ChatState, reader: Index, notice: StoredNotice, time: WallTime) {
+    chat.accounts.notices.entry(reader).or_default().insert(notice, time);
+    chat.note(Change::Account { user: reader });
 }

@@ -7,6 +7,7 @@ use papo_protocol::log::{Entry, Index, NameKind, Payload};
 use papo_protocol::operation::Field;
 use serde::{Deserialize, Serialize};
 
+use super::Accounts;
 use super::bots::Bot;
 use crate::ChatState;
 use crate::views::Change;
@@ -43,28 +44,28 @@ impl RecentPeople {
     }
 }
 
-impl ChatState {
-    /// The users who may have changed or been deleted after that entry; `None` if that is not known.
-    pub(super) fn people_changed_since(&self, since: Index) -> Option<BTreeSet<Index>> {
-        self.accounts.recent_people.since(since).filter(|_| since <= self.last_applied())
-    }
+/// The users who may have changed or been deleted after that entry; `None` if that is not known.
+pub(crate) fn people_changed_since(chat: &ChatState, since: Index) -> Option<BTreeSet<Index>> {
+    chat.accounts.recent_people.since(since).filter(|_| since <= chat.last_applied())
+}
 
-    /// Notes whom an accepted entry may have changed.
-    pub(crate) fn note_changed_people(&mut self, entry: &Entry) {
-        if matches!(entry.payload, Payload::Restore(_) | Payload::Fork(_)) {
-            self.accounts.recent_people = RecentPeople::after(entry.index);
-            return;
-        }
-        let mut users = self.changed_without_signal(entry);
-        users.extend(self.changes.iter().filter_map(|change| match change {
-            Change::Person { user } | Change::Account { user } => Some(user),
-            _ => None,
-        }));
-        for user in users {
-            self.accounts.recent_people.note(entry.index, user);
-        }
+/// Notes whom an accepted entry may have changed.
+pub(crate) fn note_changed_people(chat: &mut ChatState, entry: &Entry) {
+    if matches!(entry.payload, Payload::Restore(_) | Payload::Fork(_)) {
+        chat.accounts.recent_people = RecentPeople::after(entry.index);
+        return;
     }
+    let mut users = chat.accounts.changed_without_signal(entry);
+    users.extend(chat.changes.iter().filter_map(|change| match change {
+        Change::Person { user } | Change::Account { user } => Some(user),
+        _ => None,
+    }));
+    for user in users {
+        chat.accounts.recent_people.note(entry.index, user);
+    }
+}
 
+impl Accounts {
     fn changed_without_signal(&self, entry: &Entry) -> BTreeSet<Index> {
         match entry.payload.operation() {
             Some(
@@ -85,15 +86,16 @@ impl ChatState {
                 named.chain([entry.author.id(entry.index)]).collect()
             }
             Some(Operation::DeleteAccount(_)) => {
-                let is_orphan = |bot: &Bot| matches!(bot, Bot::Program { owner } if self.accounts.names.is_deleted(*owner));
-                self.accounts.bots.iter().filter(|(_, bot)| is_orphan(bot)).map(|(user, _)| *user).collect()
+                let is_orphan =
+                    |bot: &Bot| matches!(bot, Bot::Program { owner } if self.names.is_deleted(*owner));
+                self.bots.iter().filter(|(_, bot)| is_orphan(bot)).map(|(user, _)| *user).collect()
             }
             _ => BTreeSet::new(),
         }
     }
+}
 
-    /// Notes that the entry that is being applied changes a person, without a signal to their channels.
-    pub(crate) fn note_changed_person(&mut self, user: Index) {
-        self.accounts.recent_people.note(self.last_applied() + 1, user);
-    }
+/// Notes that the entry that is being applied changes a person, without a signal to their channels.
+pub(crate) fn note_changed_person(chat: &mut ChatState, user: Index) {
+    chat.accounts.recent_people.note(chat.last_applied() + 1, user);
 }

@@ -7,8 +7,8 @@ use papo_protocol::log::{ClusterId, Index};
 use papo_protocol::{ConversationId, INVITATION_PREFIX, SessionClaims};
 use serde::{Deserialize, Serialize};
 
+use super::Accounts;
 use super::devices::Devices;
-use crate::ChatState;
 
 /// The content of an invitation.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -166,20 +166,20 @@ pub(crate) fn unhex(text: &str) -> Option<Vec<u8>> {
     HEXLOWER.decode(text.as_bytes()).ok()
 }
 
-impl ChatState {
+impl Accounts {
     /// `None` before the cluster is founded.
     pub(crate) fn session_key(&self) -> Option<&SessionKey> {
-        self.accounts.session_key.as_ref()
+        self.session_key.as_ref()
     }
 
     /// Ends all sessions and invitations that the key before has signed.
     pub(crate) fn set_session_key(&mut self, key: &[u8]) {
-        self.accounts.session_key = Some(SessionKey::new(key));
-        self.accounts.all_devices_mut().for_each(|devices| *devices = Devices::default());
+        self.session_key = Some(SessionKey::new(key));
+        self.all_devices_mut().for_each(|devices| *devices = Devices::default());
     }
 
     /// See [`SessionKey::fork`].
     pub(crate) fn fork_session_key(&mut self, after: Index, history: ClusterId) {
-        self.accounts.session_key.iter_mut().for_each(|key| key.fork(after, history));
+        self.session_key.iter_mut().for_each(|key| key.fork(after, history));
     }
 }

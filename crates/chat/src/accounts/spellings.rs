@@ -8,7 +8,6 @@ use papo_protocol::name_search::fold;
 use unicode_normalization::UnicodeNormalization;
 use unicode_normalization::char::is_combining_mark;
 
-use crate::ChatState;
 use crate::shortlist::Shortlist;
 
 /// Latin letters, each with the digits and the Greek and Cyrillic letters that look like it in either case.
@@ -39,27 +38,27 @@ const FILLERS: [char; 4] = ['\u{115f}', '\u{1160}', '\u{3164}', '\u{ffa0}'];
 
 /// The names are erasable. So a snapshot leaves this out, and applying an entry must not read it.
 #[derive(Clone, Default)]
-pub(super) struct Spellings {
+pub(crate) struct Spellings {
     by_user: BTreeMap<Index, Spelling>,
-    skeletons: Shortlist,
+    pub(crate) skeletons: Shortlist,
 }
 
 /// What a search needs of an account, so that it looks nothing up for those that it passes over.
 #[derive(Clone, PartialEq, Eq)]
-pub(super) struct Spelling {
+pub(crate) struct Spelling {
     account: Box<str>,
     display_name: Option<Box<str>>,
-    pub(super) is_deactivated: bool,
+    pub(crate) is_deactivated: bool,
 }
 
 impl Spelling {
     /// The folded name by which the account is shown.
-    pub(super) fn shown(&self) -> &str {
+    pub(crate) fn shown(&self) -> &str {
         self.display_name.as_deref().unwrap_or(&self.account)
     }
 
     /// The folded name of the account, and its display name.
-    pub(super) fn names(&self) -> impl Iterator<Item = &str> {
+    pub(crate) fn names(&self) -> impl Iterator<Item = &str> {
         [&self.account].into_iter().chain(&self.display_name).map(|name| &**name)
     }
 }
@@ -84,11 +83,11 @@ impl Spellings {
         self.skeletons.remove(user);
     }
 
-    pub(super) fn all(&self) -> impl ExactSizeIterator<Item = (Index, &Spelling)> {
+    pub(crate) fn all(&self) -> impl ExactSizeIterator<Item = (Index, &Spelling)> {
         self.by_user.iter().map(|(user, spelling)| (*user, spelling))
     }
 
-    pub(super) fn of(&self, user: Index) -> Option<(Index, &Spelling)> {
+    pub(crate) fn of(&self, user: Index) -> Option<(Index, &Spelling)> {
         Some((user, self.by_user.get(&user)?))
     }
 
@@ -113,17 +112,8 @@ impl fmt::Debug for Spellings {
     }
 }
 
-impl ChatState {
-    /// Whether the user's display name could be taken for a name of somebody else whom the reader may see.
-    pub(super) fn has_lookalike(&self, reader: Index, user: Index) -> bool {
-        let Some(display_name) = self.display_name(user) else { return false };
-        let mut bearers = self.accounts.indexes.spellings.skeletons.find(&skeleton(display_name));
-        bearers.any(|other| other != user && self.may_see(reader, other))
-    }
-}
-
 /// Equal for names that a reader could take for each other.
-fn skeleton(name: &str) -> String {
+pub(crate) fn skeleton(name: &str) -> String {
     let latin = |c: char| LOOKALIKES.iter().find(|(_, others)| others.contains(c)).map_or(c, |(it, _)| *it);
     let is_visible = |c: &char| c.is_alphanumeric() && !is_combining_mark(*c) && !FILLERS.contains(c);
     let letters: String =

@@ -8,9 +8,9 @@ use papo_protocol::Trace;
 use papo_protocol::log::{ErasableData, Index, Text};
 use serde::{Deserialize, Serialize};
 
+use super::Accounts;
 use crate::ChatState;
-use crate::erasable_text::ErasableText;
-use crate::snapshot::Texts;
+use crate::erasable_text::{ErasableText, Texts};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Traces {
@@ -33,20 +33,23 @@ impl Traces {
     }
 }
 
-impl ChatState {
+impl Accounts {
+    /// Whether this is a deleted account that its person's next login will point to.
+    pub(crate) fn is_remembered(&self, user: Index) -> bool {
+        self.departed.contains_key(&user)
+    }
+
     pub(crate) fn erased_traces(&self, user: Index) -> &str {
-        self.accounts.traces.erased.get(&user).map_or("", |traces| &traces.text)
+        self.traces.erased.get(&user).map_or("", |traces| &traces.text)
     }
 
     pub(crate) fn claimed_traces(&self, user: Index) -> Option<&str> {
-        self.accounts.traces.claimed.get(&user).map(|traces| &*traces.text)
+        self.traces.claimed.get(&user).map(|traces| &*traces.text)
     }
 
     /// The provider's claims, unless an administrator knows better.
-    pub(super) fn hints(&self, user: Index) -> &str {
-        self.claimed_traces(user)
-            .filter(|_| !self.accounts.traces.overruled.contains(&user))
-            .unwrap_or_default()
+    pub(crate) fn hints(&self, user: Index) -> &str {
+        self.claimed_traces(user).filter(|_| !self.traces.overruled.contains(&user)).unwrap_or_default()
     }
 
     /// What must be left to recognise the user once their address and their entry in the directory are erased.
@@ -63,24 +66,24 @@ impl ChatState {
         let traces: Vec<_> = values.into_iter().filter_map(kept).collect();
         (!traces.is_empty()).then(|| traces.join(" ").into())
     }
+}
 
-    pub(crate) fn set_erased_traces(&mut self, user: Index, index: Index, traces: Option<&Text>) {
-        self.erasures.extend(replace(&mut self.accounts.traces.erased, user, index, traces));
-        self.accounts.reindex(user);
-    }
+pub(crate) fn set_erased_traces(chat: &mut ChatState, user: Index, index: Index, traces: Option<&Text>) {
+    chat.erasures.extend(replace(&mut chat.accounts.traces.erased, user, index, traces));
+    chat.accounts.reindex(user);
+}
 
-    pub(crate) fn set_claimed_traces(&mut self, user: Index, index: Index, traces: Option<&Text>) {
-        self.erasures.extend(replace(&mut self.accounts.traces.claimed, user, index, traces));
-        self.accounts.traces.overruled.remove(&user);
-        self.accounts.reindex(user);
-    }
+pub(crate) fn set_claimed_traces(chat: &mut ChatState, user: Index, index: Index, traces: Option<&Text>) {
+    chat.erasures.extend(replace(&mut chat.accounts.traces.claimed, user, index, traces));
+    chat.accounts.traces.overruled.remove(&user);
+    chat.accounts.reindex(user);
+}
 
-    /// Call it when an administrator decides an address. Earlier ones then no longer point to the account.
-    pub(super) fn overrule_traces(&mut self, user: Index, index: Index) {
-        self.set_erased_traces(user, index, None);
-        if self.accounts.traces.claimed.contains_key(&user) {
-            self.accounts.traces.overruled.insert(user);
-        }
+/// Call it when an administrator decides an address. Earlier ones then no longer point to the account.
+pub(super) fn overrule_traces(chat: &mut ChatState, user: Index, index: Index) {
+    set_erased_traces(chat, user, index, None);
+    if chat.accounts.traces.claimed.contains_key(&user) {
+        chat.accounts.traces.overruled.insert(user);
     }
 }
 

@@ -6,6 +6,7 @@ use papo_protocol::log::Index;
 use papo_protocol::{MAX_PLACES, Refusal};
 use serde::{Deserialize, Serialize};
 
+use super::Administration;
 use crate::ChatState;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -36,25 +37,25 @@ impl Places {
     }
 }
 
-impl ChatState {
+impl Administration {
     /// The places that the chat remembers, including those of the chat from which it was restored.
     pub fn archive_places(&self) -> impl Iterator<Item = &str> {
-        self.administration.places.recorded.keys().map(String::as_str)
-    }
-
-    /// Whether the chat has recorded this place since its last restore, and has not retired it.
-    pub fn is_known_place(&self, place: &str) -> bool {
-        let restored = self.fork().map_or(0, |fork| fork.index);
-        self.administration.places.recorded.get(place).is_some_and(|index| *index > restored)
-    }
-
-    /// Whether recording this place would succeed, and change something.
-    pub fn may_record_place(&self, place: &str) -> bool {
-        !place.is_empty() && !self.is_known_place(place) && self.administration.places.has_room_for(place)
+        self.places.recorded.keys().map(String::as_str)
     }
 
     /// Whether one of the newest retirements names this place, and follows that entry.
     pub fn is_retired_after(&self, place: &str, entry: Index) -> bool {
-        self.administration.places.retired.iter().any(|(retired, index)| retired == place && *index > entry)
+        self.places.retired.iter().any(|(retired, index)| retired == place && *index > entry)
     }
+}
+
+/// Whether the chat has recorded this place since its last restore, and has not retired it.
+pub fn is_known_place(chat: &ChatState, place: &str) -> bool {
+    let restored = chat.cluster.fork().map_or(0, |fork| fork.index);
+    chat.administration.places.recorded.get(place).is_some_and(|index| *index > restored)
+}
+
+/// Whether recording this place would succeed, and change something.
+pub fn may_record_place(chat: &ChatState, place: &str) -> bool {
+    !place.is_empty() && !is_known_place(chat, place) && chat.administration.places.has_room_for(place)
 }

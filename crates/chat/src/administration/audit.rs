@@ -17,42 +17,40 @@ use crate::views::Change;
 /// Records that follow each other within this time count as one import.
 const IMPORT_PAUSE: Duration = Duration::from_mins(1);
 
-impl ChatState {
-    /// The act that the next entry is, if it is accepted. Applying it may remove what this needs.
-    pub(crate) fn act_of(&self, entry: &Entry, context: ApplyContext) -> Option<Act> {
-        Some(Act::new(match &entry.payload {
-            Payload::SessionKey(_) => AuditAction::EndSessions,
-            Payload::RaiseClusterVersion(_) => AuditAction::Upgrade,
-            Payload::AddDesiredMember { .. } => AuditAction::AddServer,
-            Payload::RemoveDesiredMember { .. } => AuditAction::RemoveServer,
-            Payload::Fork(ForkStep::Begin { .. }) => AuditAction::Restore,
-            Payload::Fork(ForkStep::Promote) => AuditAction::Promote,
-            Payload::Imported { .. } => return None,
-            payload => {
-                let operation = payload.operation()?;
-                return operation.consequences().audited_act(Scene::new(self, operation, context));
-            }
-        }))
-    }
-
-    /// Puts an accepted entry into the trail, if it is an act or begins an import.
-    pub(crate) fn audit(&mut self, entry: &Entry, mut act: Option<Act>) {
-        if act.is_none() && entry.payload.is_imported() {
-            let last = self.administration.imported_at.replace(entry.time);
-            act = last
-                .is_none_or(|last| last.plus(IMPORT_PAUSE) < entry.time)
-                .then_some(Act::new(AuditAction::Import));
+/// The act that the next entry is, if it is accepted. Applying it may remove what this needs.
+pub(crate) fn act_of(chat: &ChatState, entry: &Entry, context: ApplyContext) -> Option<Act> {
+    Some(Act::new(match &entry.payload {
+        Payload::SessionKey(_) => AuditAction::EndSessions,
+        Payload::RaiseClusterVersion(_) => AuditAction::Upgrade,
+        Payload::AddDesiredMember { .. } => AuditAction::AddServer,
+        Payload::RemoveDesiredMember { .. } => AuditAction::RemoveServer,
+        Payload::Fork(ForkStep::Begin { .. }) => AuditAction::Restore,
+        Payload::Fork(ForkStep::Promote) => AuditAction::Promote,
+        Payload::Imported { .. } => return None,
+        payload => {
+            let operation = payload.operation()?;
+            return operation.consequences().audited_act(Scene::new(chat, operation, context));
         }
-        if let Some(act) = act {
-            // Before a deletion removes the row that names the author.
-            self.changes.insert(0, Change::Audited(act));
-        }
-    }
+    }))
+}
 
-    /// To whom an act was done. The erased name of a handle must not look like a deleted account.
-    pub(crate) fn user_of_act(&self, act: Act) -> Option<Index> {
-        Some(act.user).filter(|user| *user != 0 && self.channel_of_former_handle(*user).is_none())
+/// Puts an accepted entry into the trail, if it is an act or begins an import.
+pub(crate) fn audit(chat: &mut ChatState, entry: &Entry, mut act: Option<Act>) {
+    if act.is_none() && entry.payload.is_imported() {
+        let last = chat.administration.imported_at.replace(entry.time);
+        act = last
+            .is_none_or(|last| last.plus(IMPORT_PAUSE) < entry.time)
+            .then_some(Act::new(AuditAction::Import));
     }
+    if let Some(act) = act {
+        // Before a deletion removes the row that names the author.
+        chat.changes.insert(0, Change::Audited(act));
+    }
+}
+
+/// To whom an act was done. The erased name of a handle must not look like a deleted account.
+pub(crate) fn user_of_act(chat: &ChatState, act: Act) -> Option<Index> {
+    Some(act.user).filter(|user| *user != 0 && chat.handles.channel_of_former_handle(*user).is_none())
 }
 
 /// Whether the act stands for an import into this log. Its entry is then only the first record of that.

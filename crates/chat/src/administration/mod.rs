@@ -19,17 +19,23 @@ use papo_protocol::clock::WallTime;
 use papo_protocol::log::Index;
 use serde::{Deserialize, Serialize};
 
-use super::erasable_text::ErasableText;
+use crate::erasable_text::ErasableText;
 
+pub use self::archives::*;
+pub(crate) use self::audit::*;
+pub use self::deactivation::*;
+pub(crate) use self::team::*;
+
+/// The state of this subject.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Administration {
+pub struct Administration {
     /// When the last record was imported or restored.
     imported_at: Option<WallTime>,
     /// The expulsions that were in force while channels were inherited, and so may have decided who owns one.
     binding_expulsions: BTreeSet<Index>,
     /// The numbers that a restored audit trail has for the channels which were deleted before its backup, by their lasting ids.
     past_channels: BTreeMap<String, Index>,
-    places: archives::Places,
+    places: Places,
     team_name: Option<ErasableText>,
     are_device_copies_off: bool,
 }

@@ -4,8 +4,7 @@ use papo_protocol::log::ErasableData;
 
 use super::Administration;
 use crate::ChatState;
-use crate::erasable_text::ErasableText;
-use crate::snapshot::Texts;
+use crate::erasable_text::{ErasableText, Texts};
 
 impl Administration {
     /// Reads the name that a snapshot lacks.
@@ -14,22 +13,22 @@ impl Administration {
     }
 }
 
-impl ChatState {
+impl Administration {
     /// The name that an administrator has given the team.
     pub fn team_name(&self) -> Option<&str> {
-        let name = self.administration.team_name.as_ref()?;
+        let name = self.team_name.as_ref()?;
         Some(&*name.text).filter(|text| !text.is_empty())
     }
 
     /// Whether an administrator has turned off the copy of recent messages that the page keeps on devices.
     pub const fn are_device_copies_off(&self) -> bool {
-        self.administration.are_device_copies_off
+        self.are_device_copies_off
     }
+}
 
-    /// Replaces the name, and erases the one before.
-    pub(super) fn set_team_name(&mut self, name: Option<ErasableText>) {
-        if let Some(earlier) = std::mem::replace(&mut self.administration.team_name, name) {
-            self.erasures.push(ErasableData::Text(earlier.set));
-        }
+/// Replaces the name, and erases the one before.
+pub(super) fn set_team_name(chat: &mut ChatState, name: Option<ErasableText>) {
+    if let Some(earlier) = std::mem::replace(&mut chat.administration.team_name, name) {
+        chat.erasures.push(ErasableData::Text(earlier.set));
     }
 }

@@ -14,9 +14,7 @@ pub(super) struct KeptAnswer {
     pub(super) until: WallTime,
 }
 
-impl ChatState {
-    pub(super) fn erase_answers(&mut self, is_meant: impl Fn(&KeptAnswer) -> bool) {
-        let erased = self.apps.answers.extract_if(.., |_, answer| is_meant(answer));
-        self.erasures.extend(erased.map(|(_, answer)| ErasableData::Text(answer.entry)));
-    }
+pub(super) fn erase_answers(chat: &mut ChatState, is_meant: impl Fn(&KeptAnswer) -> bool) {
+    let erased = chat.apps.answers.extract_if(.., |_, answer| is_meant(answer));
+    chat.erasures.extend(erased.map(|(_, answer)| ErasableData::Text(answer.entry)));
 }

@@ -3,8 +3,9 @@
 use papo_protocol::log::{ErasableData, Index, Name, NameKind, NameRef};
 use papo_protocol::{ConversationId, LastingId, Record, Refusal};
 
-use crate::ChatState;
+use super::Apps;
 use crate::messages::operations::target;
+use crate::{ChatState, channels};
 
 /// The subscription for the start of a chat.
 pub(super) const CHAT_STARTED: &str = "assistant_thread_started";
@@ -15,7 +16,7 @@ pub(super) fn partner_in_chat(chat: &ChatState, author: &Name, root: &Record) ->
     partner.filter(|_| root.thread().is_none()).ok_or(Refusal::NoSuchMessage)
 }
 
-impl ChatState {
+impl Apps {
     /// Whether each message that a person writes to the bot outside threads starts a chat. Apps with Slack's `agent_view` do not
     /// subscribe to that event, and expect plain messages.
     pub(super) fn has_chats(&self, bot: Index) -> bool {
@@ -23,22 +24,22 @@ impl ChatState {
             && self.is_subscribed(bot, CHAT_STARTED)
     }
 
-    /// Returns the channel if both may read it. Otherwise the bot would learn of it, or would summarise it for an outsider.
-    pub(super) fn shared_context(&self, user: Index, bot: Index, id: LastingId) -> Option<Index> {
-        let channel = self.holder_of_id(NameKind::Channel, id)?;
-        [user, bot]
-            .iter()
-            .all(|reader| self.may_open(*reader, ConversationId::Channel(channel)))
-            .then_some(channel)
-    }
-
     /// The entry that holds the title of the thread with this root.
     pub(super) fn thread_title(&self, root: Index) -> Option<Index> {
-        self.apps.titles.get(root).flatten()
+        self.titles.get(root).flatten()
     }
+}
 
-    pub(crate) fn remove_thread_title(&mut self, root: Index) {
-        self.erasures.extend(self.thread_title(root).map(ErasableData::Text));
-        self.apps.titles.remove(root);
-    }
+/// Returns the channel if both may read it. Otherwise the bot would learn of it, or would summarise it for an outsider.
+pub(super) fn shared_context(chat: &ChatState, user: Index, bot: Index, id: LastingId) -> Option<Index> {
+    let channel = chat.apps.holder_of_id(NameKind::Channel, id)?;
+    [user, bot]
+        .iter()
+        .all(|reader| channels::may_open(chat, *reader, ConversationId::Channel(channel)))
+        .then_some(channel)
+}
+
+pub(crate) fn remove_thread_title(chat: &mut ChatState, root: Index) {
+    chat.erasures.extend(chat.apps.thread_title(root).map(ErasableData::Text));
+    chat.apps.titles.remove(root);
 }

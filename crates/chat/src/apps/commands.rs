@@ -22,14 +22,14 @@ pub(super) fn built_in() -> impl Iterator<Item = &'static str> {
     BUILT_IN.split(' ')
 }
 
-impl ChatState {
-    pub(super) fn remove_commands(&mut self, is_meant: impl Fn(&str, &Command) -> bool) {
-        let removed = self.apps.commands.extract_if(.., |name, command| is_meant(name, command));
-        self.erasures.extend(removed.map(|(_, command)| ErasableData::Text(command.description.set)));
-    }
+pub(super) fn remove_commands(chat: &mut ChatState, is_meant: impl Fn(&str, &Command) -> bool) {
+    let removed = chat.apps.commands.extract_if(.., |name, command| is_meant(name, command));
+    chat.erasures.extend(removed.map(|(_, command)| ErasableData::Text(command.description.set)));
+}
 
-    /// Whether the user may run the commands of that bot, and press its buttons.
-    pub(super) fn may_use_bot(&self, user: Index, bot: Index) -> bool {
-        self.owner_of_bot(bot).is_some() && !self.is_removed(bot) && self.require_reach(user, bot).is_ok()
-    }
+/// Whether the user may run the commands of that bot, and press its buttons.
+pub(super) fn may_use_bot(chat: &ChatState, user: Index, bot: Index) -> bool {
+    chat.accounts.owner_of_bot(bot).is_some()
+        && !chat.accounts.is_removed(bot)
+        && chat.channels.require_reach(user, bot).is_ok()
 }

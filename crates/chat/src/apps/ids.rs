@@ -1,14 +1,16 @@
 //! The ids of accounts and channels that outlast a restore. Names can be used again, and a restore changes indices.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use papo_protocol::apps::ids::{LENGTH, RADIX, write};
 use papo_protocol::consequences::Origin;
 use papo_protocol::log::{Entry, Index, NameKind, RequestId};
-use papo_protocol::{LastingId, Operation, Record};
+use papo_protocol::query::{ChannelId, LastingIds, UserId};
+use papo_protocol::{ConversationId, LastingId, Operation, Record};
 use serde::{Deserialize, Serialize};
 
-use crate::ChatState;
+use super::Apps;
+use crate::{ChatState, channels, handles};
 
 const COUNT: u64 = 10 * (RADIX as u64).pow(LENGTH - 1);
 
@@ -78,30 +80,30 @@ impl Seed {
     }
 }
 
-impl ChatState {
-    /// Derives an id from the first accepted operation that an account writes, or that introduces an account or a channel.
-    pub(super) fn give_lasting_ids(&mut self, entry: &Entry, operation: &Operation) {
-        let author = entry.author.id(entry.index);
-        if author != 0 {
-            self.give_user_id(author, entry);
-        }
-        // Most entries are messages, which introduce nothing.
-        if operation.text().is_some() {
-            return;
-        }
-        let Some((origin, named)) = operation.handler().effects(&entry.author).introduced else {
-            return;
-        };
-        let named = if named == 0 { entry.index } else { named };
-        match origin.kind() {
-            NameKind::User => self.give_user_id(named, entry),
-            NameKind::Channel if origin != Origin::Alias => self.give_channel_id(named, entry),
-            NameKind::Channel => {}
-        }
+/// Derives an id from the first accepted operation that an account writes, or that introduces an account or a channel.
+pub(super) fn give_lasting_ids(chat: &mut ChatState, entry: &Entry, operation: &Operation) {
+    let author = entry.author.id(entry.index);
+    if author != 0 {
+        chat.apps.give_user_id(author, entry);
     }
+    // Most entries are messages, which introduce nothing.
+    if operation.text().is_some() {
+        return;
+    }
+    let Some((origin, named)) = operation.handler().effects(&entry.author).introduced else {
+        return;
+    };
+    let named = if named == 0 { entry.index } else { named };
+    match origin.kind() {
+        NameKind::User => chat.apps.give_user_id(named, entry),
+        NameKind::Channel if origin != Origin::Alias => give_channel_id(chat, named, entry),
+        NameKind::Channel => {}
+    }
+}
 
+impl Apps {
     fn give_user_id(&mut self, user: Index, entry: &Entry) {
-        let ids = &mut self.apps.ids;
+        let ids = &mut self.ids;
         if !ids.users.by_index.contains_key(&user) {
             let seed = Seed::of(entry);
             let id = ids.users.add(user, seed);
@@ -110,26 +112,10 @@ impl ChatState {
         }
     }
 
-    fn give_channel_id(&mut self, channel: Index, entry: &Entry) {
-        let seed = Seed::of(entry);
-        let holder = self.apps.ids.channels.by_id.get(&seed.id(0));
-        let has_come_back =
-            seed.is_unique() && holder.is_some_and(|holder| self.channel_names().is_deleted(*holder));
-        // An import merges a public channel with its namesake here. Bots still know it by the id that it had.
-        let is_merged = entry.payload.is_imported()
-            && matches!(entry.payload.operation(), Some(Operation::CreateChannel(_)));
-        let channels = &mut self.apps.ids.channels;
-        if has_come_back {
-            channels.assign(channel, seed.id(0));
-        } else if !channels.by_index.contains_key(&channel) || is_merged {
-            channels.add(channel, seed);
-        }
-    }
-
     const fn id_table(&self, kind: NameKind) -> &Table {
         match kind {
-            NameKind::User => &self.apps.ids.users,
-            NameKind::Channel => &self.apps.ids.channels,
+            NameKind::User => &self.ids.users,
+            NameKind::Channel => &self.ids.channels,
         }
     }
 
@@ -138,8 +124,8 @@ impl ChatState {
     }
 
     /// The id of a channel's handle. It outlasts a rename of the handle, and does not reveal the id of the channel.
-    pub(super) fn handle_id(&self, channel: Index) -> Option<String> {
-        self.apps.ids.channels.by_index.get(&channel).map(|id| write(Seed::default().id(*id)))
+    pub(crate) fn handle_id(&self, channel: Index) -> Option<String> {
+        self.ids.channels.by_index.get(&channel).map(|id| write(Seed::default().id(*id)))
     }
 
     /// All that came after an entry, also the deleted ones.
@@ -152,7 +138,7 @@ impl ChatState {
     }
 
     /// The account or the channel may be deleted.
-    pub(super) fn find_lasting_id(&self, kind: NameKind, id: &str) -> Option<Index> {
+    pub(crate) fn find_lasting_id(&self, kind: NameKind, id: &str) -> Option<Index> {
         self.holder_of_id(kind, LastingId::parse(id)?)
     }
 
@@ -161,6 +147,66 @@ impl ChatState {
     }
 
     pub(crate) fn team_id(&self) -> String {
-        write(self.apps.ids.team.unwrap_or_default())
+        write(self.ids.team.unwrap_or_default())
     }
+}
+
+fn give_channel_id(chat: &mut ChatState, channel: Index, entry: &Entry) {
+    let seed = Seed::of(entry);
+    let holder = chat.apps.ids.channels.by_id.get(&seed.id(0));
+    let has_come_back =
+        seed.is_unique() && holder.is_some_and(|holder| chat.channels.channel_names().is_deleted(*holder));
+    // An import merges a public channel with its namesake here. Bots still know it by the id that it had.
+    let is_merged =
+        entry.payload.is_imported() && matches!(entry.payload.operation(), Some(Operation::CreateChannel(_)));
+    let channels = &mut chat.apps.ids.channels;
+    if has_come_back {
+        channels.assign(channel, seed.id(0));
+    } else if !channels.by_index.contains_key(&channel) || is_merged {
+        channels.add(channel, seed);
+    }
+}
+
+/// Leaves out what is deleted, and what the asker may not know of.
+pub(crate) fn lasting_ids(
+    chat: &ChatState,
+    asker: Index,
+    users: &BTreeSet<Index>,
+    channels: &BTreeSet<Index>,
+) -> LastingIds {
+    let handles = handles::usable_handles(chat, asker).filter(|(handle, _)| users.contains(handle));
+    let handles = handles.filter_map(|(handle, channel)| {
+        Some(UserId {
+            id: chat.apps.handle_id(channel)?,
+            user: chat.accounts.user_names().display(handle).to_owned(),
+        })
+    });
+    let others = users.iter().copied().filter(|user| *user != asker && is_known(chat, asker, *user));
+    let users = [asker].into_iter().chain(others).filter_map(|user| {
+        let id = chat.apps.lasting_id(NameKind::User, user)?;
+        Some(UserId { id, user: chat.accounts.user_names().display(user).to_owned() })
+    });
+    let readable =
+        channels.iter().filter(|channel| channels::may_open(chat, asker, ConversationId::Channel(**channel)));
+    let channels = readable.filter_map(|&channel| {
+        Some(ChannelId {
+            id: chat.apps.lasting_id(NameKind::Channel, channel)?,
+            channel: chat.channels.channel_names().display(channel).to_owned(),
+            title: chat.channels.present_name(channel),
+            private: !chat.channels.may_read(None, channel),
+            group: chat.channels.is_group(channel),
+        })
+    });
+    LastingIds {
+        team: chat.apps.team_id(),
+        users: users.collect(),
+        channels: channels.collect(),
+        handles: handles.collect(),
+    }
+}
+
+pub(crate) fn is_known(chat: &ChatState, asker: Index, user: Index) -> bool {
+    chat.accounts.user_names().has(user)
+        && !chat.accounts.is_handle(user)
+        && chat.channels.may_see(asker, user)
 }

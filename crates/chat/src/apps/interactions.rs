@@ -11,9 +11,10 @@ use papo_protocol::operation::{BotTab, ConversationRef, ExpireInteractions};
 use papo_protocol::{ANSWER_TIME, ConversationId, InteractionKind, InteractionState, Refusal, Signal};
 use serde::{Deserialize, Serialize};
 
-use crate::ChatState;
+use super::Apps;
 use crate::operation::ApplyContext;
 use crate::views::Change;
+use crate::{ChatState, channels};
 
 /// After this time, the person is told that the bot has not answered.
 pub(super) const LIFETIME: Duration = Duration::from_mins(2);
@@ -90,61 +91,61 @@ pub(super) struct Interactions {
     ended: BTreeMap<Index, Interaction>,
 }
 
-impl ChatState {
-    /// Returns an interaction of the author, if they may write in that conversation.
-    pub(super) fn new_interaction(
-        &self,
-        context: ApplyContext,
-        bot: Index,
-        conversation: ConversationRef<'_>,
-    ) -> Result<Interaction, Refusal> {
-        if context.is_imported || self.is_bot(context.author) {
-            return Err(Refusal::Denied);
-        }
-        match conversation {
-            ConversationRef::Channel(channel) => _ = self.require_writer(context, channel)?,
-            ConversationRef::User(other) => {
-                self.user_names().require(other, Refusal::NoSuchRecipient)?;
-                self.require_reach(context.author, other.id(context.index))?;
-            }
-        }
-        let waiting = &self.apps.interactions.waiting;
-        let of_user = waiting.values().filter(|interaction| interaction.user == context.author);
-        if waiting.len() >= MAX_WAITING || of_user.count() >= MAX_OF_USER {
-            return Err(Refusal::TooManyInteractions);
-        }
-        Ok(Interaction {
-            bot,
-            user: context.author,
-            conversation: conversation.id(context.index),
-            thread: None,
-            message: None,
-            command: None,
-            kind: None,
-            view: None,
-            menu: None,
-            tab: None,
-            has_opened_view: false,
-            is_claimed: false,
-            time: context.time,
-            state: InteractionState::Waiting,
-        })
+/// Returns an interaction of the author, if they may write in that conversation.
+pub(super) fn new_interaction(
+    chat: &ChatState,
+    context: ApplyContext,
+    bot: Index,
+    conversation: ConversationRef<'_>,
+) -> Result<Interaction, Refusal> {
+    if context.is_imported || chat.accounts.is_bot(context.author) {
+        return Err(Refusal::Denied);
     }
-
-    pub(super) fn add_interaction(&mut self, context: ApplyContext, interaction: Interaction) {
-        let ended = &mut self.apps.interactions.ended;
-        while let Some((_, oldest)) = ended.first_key_value()
-            && (ended.len() > MAX_ENDED || oldest.time.plus(ANSWER_TIME) < context.time)
-        {
-            ended.pop_first();
+    match conversation {
+        ConversationRef::Channel(channel) => _ = channels::require_writer(chat, context, channel)?,
+        ConversationRef::User(other) => {
+            chat.accounts.user_names().require(other, Refusal::NoSuchRecipient)?;
+            chat.channels.require_reach(context.author, other.id(context.index))?;
         }
-        self.prompt(interaction.bot, context);
-        self.apps.interactions.waiting.insert(context.index, interaction);
-        self.note(Change::Interaction { entry: context.index });
     }
+    let waiting = &chat.apps.interactions.waiting;
+    let of_user = waiting.values().filter(|interaction| interaction.user == context.author);
+    if waiting.len() >= MAX_WAITING || of_user.count() >= MAX_OF_USER {
+        return Err(Refusal::TooManyInteractions);
+    }
+    Ok(Interaction {
+        bot,
+        user: context.author,
+        conversation: conversation.id(context.index),
+        thread: None,
+        message: None,
+        command: None,
+        kind: None,
+        view: None,
+        menu: None,
+        tab: None,
+        has_opened_view: false,
+        is_claimed: false,
+        time: context.time,
+        state: InteractionState::Waiting,
+    })
+}
 
+pub(super) fn add_interaction(chat: &mut ChatState, context: ApplyContext, interaction: Interaction) {
+    let ended = &mut chat.apps.interactions.ended;
+    while let Some((_, oldest)) = ended.first_key_value()
+        && (ended.len() > MAX_ENDED || oldest.time.plus(ANSWER_TIME) < context.time)
+    {
+        ended.pop_first();
+    }
+    chat.apps.prompt(interaction.bot, context);
+    chat.apps.interactions.waiting.insert(context.index, interaction);
+    chat.note(Change::Interaction { entry: context.index });
+}
+
+impl Apps {
     pub(super) fn interaction(&self, entry: Index) -> Option<&Interaction> {
-        let Interactions { waiting, ended } = &self.apps.interactions;
+        let Interactions { waiting, ended } = &self.interactions;
         waiting.get(&entry).or_else(|| ended.get(&entry))
     }
 
@@ -153,117 +154,117 @@ impl ChatState {
     }
 
     pub(super) fn is_waiting(&self, entry: Index) -> bool {
-        self.apps.interactions.waiting.contains_key(&entry)
-    }
-
-    /// The entry with the controls of an interaction's message, or with the Home tab that it has opened.
-    pub(super) fn content_for(&self, interaction: &Interaction) -> Option<Index> {
-        if interaction.kind == Some(InteractionKind::OpenHome) {
-            return self.apps.views.home(interaction.bot, interaction.user).map(|home| home.content.entry);
-        }
-        self.controls_of(interaction.message?)
+        self.interactions.waiting.contains_key(&entry)
     }
 
     /// Succeeds once, and only while the interaction may be carried out.
     pub(super) fn claim_interaction(&mut self, entry: Index, now: WallTime) -> Result<(), Refusal> {
-        let waiting = self.apps.interactions.waiting.get_mut(&entry);
+        let waiting = self.interactions.waiting.get_mut(&entry);
         let free =
             waiting.filter(|interaction| !interaction.is_claimed && now < interaction.delivered_until());
         free.ok_or(Refusal::NoSuchInteraction)?.is_claimed = true;
         Ok(())
     }
 
-    /// A modal shows that the bot has got the interaction. Only a submission needs a further answer.
-    pub(super) fn use_trigger(&mut self, entry: Index) {
-        let Interactions { waiting, ended } = &mut self.apps.interactions;
-        let Some(trigger) = waiting.get_mut(&entry).or_else(|| ended.get_mut(&entry)) else { return };
-        trigger.has_opened_view = true;
-        if !trigger.needs_acknowledgement() {
-            self.end_interaction(entry, InteractionState::Answered);
-        }
-    }
-
-    /// Ends an interaction as answered. Returns the view whose submission that has settled.
-    pub(super) fn answer_interaction(&mut self, entry: Index) -> Option<Index> {
-        self.end_interaction(entry, InteractionState::Answered);
-        let id = self.submitted_view(entry)?.id;
-        let view = self.apps.views.get_mut(id)?;
-        view.submission = None;
-        self.changes.push(view.change());
-        Some(id)
-    }
-
     /// What the bot has not acknowledged, the oldest first.
     pub(super) fn waiting_for(&self, bot: Index) -> impl Iterator<Item = (Index, &Interaction)> {
-        let waiting = self.apps.interactions.waiting.iter().map(|(entry, interaction)| (*entry, interaction));
+        let waiting = self.interactions.waiting.iter().map(|(entry, interaction)| (*entry, interaction));
         waiting.filter(move |(_, interaction)| interaction.bot == bot)
-    }
-
-    pub(super) fn end_interaction(&mut self, entry: Index, state: InteractionState) {
-        let Some(mut interaction) = self.apps.interactions.waiting.remove(&entry) else { return };
-        if interaction.state == InteractionState::Waiting {
-            interaction.state = state;
-            self.note(Change::Interaction { entry });
-        }
-        self.erasures.push(ErasableData::Text(entry));
-        self.apps.interactions.ended.insert(entry, interaction);
-    }
-
-    pub(super) fn expire_interactions(&mut self, is_meant: impl Fn(&Interaction) -> bool) {
-        let meant = self.apps.interactions.waiting.iter().filter(|(_, interaction)| is_meant(interaction));
-        for entry in meant.map(|(entry, _)| *entry).collect::<Vec<_>>() {
-            self.end_interaction(entry, InteractionState::Expired);
-        }
-    }
-
-    /// Takes what a bot writes in a conversation for its answer. The bot may not have meant it so, and therefore delivery goes on.
-    pub(super) fn assume_answer(&mut self, bot: Index, written_in: ConversationId) {
-        for (entry, interaction) in &mut self.apps.interactions.waiting {
-            let is_there = match written_in {
-                ConversationId::Channel(_) => interaction.conversation == written_in,
-                ConversationId::User(user) => interaction.user == user,
-            };
-            let is_open =
-                interaction.state == InteractionState::Waiting && !interaction.needs_acknowledgement();
-            if is_there && interaction.bot == bot && is_open {
-                interaction.state = InteractionState::Answered;
-                self.changes.push(Change::Interaction { entry: *entry });
-            }
-        }
     }
 
     /// The write that ends the interactions, answers and modals whose time is over, if there are any.
     pub fn overdue_interactions(&self, now: WallTime) -> Option<ExpireInteractions> {
-        let overdue = self.apps.interactions.waiting.iter().take_while(|(_, it)| it.is_overdue(now));
-        let has_others = self.apps.answers.values().any(|answer| answer.until <= now)
-            || self.apps.views.modals().any(|view| view.is_overdue(now));
+        let overdue = self.interactions.waiting.iter().take_while(|(_, it)| it.is_overdue(now));
+        let has_others = self.answers.values().any(|answer| answer.until <= now)
+            || self.views.modals().any(|view| view.is_overdue(now));
         let upto = overdue.last().map(|(entry, _)| *entry).or(has_others.then_some(0))?;
         Some(ExpireInteractions { upto })
     }
+}
 
-    pub(super) fn expire_interactions_upto(&mut self, upto: Index) {
-        while let Some((entry, _)) = self.apps.interactions.waiting.range(..=upto).next() {
-            self.end_interaction(*entry, InteractionState::Expired);
+/// The entry with the controls of an interaction's message, or with the Home tab that it has opened.
+pub(super) fn content_for(chat: &ChatState, interaction: &Interaction) -> Option<Index> {
+    if interaction.kind == Some(InteractionKind::OpenHome) {
+        return chat.apps.views.home(interaction.bot, interaction.user).map(|home| home.content.entry);
+    }
+    chat.messages.controls_of(interaction.message?)
+}
+
+/// A modal shows that the bot has got the interaction. Only a submission needs a further answer.
+pub(super) fn use_trigger(chat: &mut ChatState, entry: Index) {
+    let Interactions { waiting, ended } = &mut chat.apps.interactions;
+    let Some(trigger) = waiting.get_mut(&entry).or_else(|| ended.get_mut(&entry)) else { return };
+    trigger.has_opened_view = true;
+    if !trigger.needs_acknowledgement() {
+        end_interaction(chat, entry, InteractionState::Answered);
+    }
+}
+
+/// Ends an interaction as answered. Returns the view whose submission that has settled.
+pub(super) fn answer_interaction(chat: &mut ChatState, entry: Index) -> Option<Index> {
+    end_interaction(chat, entry, InteractionState::Answered);
+    let id = chat.apps.submitted_view(entry)?.id;
+    let view = chat.apps.views.get_mut(id)?;
+    view.submission = None;
+    chat.changes.push(view.change());
+    Some(id)
+}
+
+fn end_interaction(chat: &mut ChatState, entry: Index, state: InteractionState) {
+    let Some(mut interaction) = chat.apps.interactions.waiting.remove(&entry) else { return };
+    if interaction.state == InteractionState::Waiting {
+        interaction.state = state;
+        chat.note(Change::Interaction { entry });
+    }
+    chat.erasures.push(ErasableData::Text(entry));
+    chat.apps.interactions.ended.insert(entry, interaction);
+}
+
+pub(super) fn expire_interactions(chat: &mut ChatState, is_meant: impl Fn(&Interaction) -> bool) {
+    let meant = chat.apps.interactions.waiting.iter().filter(|(_, interaction)| is_meant(interaction));
+    for entry in meant.map(|(entry, _)| *entry).collect::<Vec<_>>() {
+        end_interaction(chat, entry, InteractionState::Expired);
+    }
+}
+
+/// Takes what a bot writes in a conversation for its answer. The bot may not have meant it so, and therefore delivery goes on.
+pub(super) fn assume_answer(chat: &mut ChatState, bot: Index, written_in: ConversationId) {
+    for (entry, interaction) in &mut chat.apps.interactions.waiting {
+        let is_there = match written_in {
+            ConversationId::Channel(_) => interaction.conversation == written_in,
+            ConversationId::User(user) => interaction.user == user,
+        };
+        let is_open = interaction.state == InteractionState::Waiting && !interaction.needs_acknowledgement();
+        if is_there && interaction.bot == bot && is_open {
+            interaction.state = InteractionState::Answered;
+            chat.changes.push(Change::Interaction { entry: *entry });
         }
     }
+}
 
-    /// Wakes the bot for a new interaction, or tells the person what has become of it. Returns the receiver too.
-    pub(crate) fn interaction_signal(&self, entry: Index) -> Option<(Index, Signal)> {
-        let &Interaction { bot, user, conversation, thread, state, kind, ref command, .. } =
-            self.interaction(entry).filter(|interaction| interaction.is_signalled())?;
-        let receiver = if state == InteractionState::Waiting { bot } else { user };
-        let shows_place = receiver == user && self.may_open(user, conversation);
-        let (channel, with) = if shows_place { self.conversation_keys(conversation) } else { (None, None) };
-        let signal = Signal::Interaction {
-            interaction: entry,
-            state,
-            bot: self.user_names().display(bot).to_owned(),
-            command: command.clone(),
-            kind,
-            channel,
-            with,
-            thread: thread.filter(|_| shows_place),
-        };
-        self.user_names().is_listed(receiver).then_some((receiver, signal))
+pub(super) fn expire_interactions_upto(chat: &mut ChatState, upto: Index) {
+    while let Some((entry, _)) = chat.apps.interactions.waiting.range(..=upto).next() {
+        end_interaction(chat, *entry, InteractionState::Expired);
     }
+}
+
+/// Wakes the bot for a new interaction, or tells the person what has become of it. Returns the receiver too.
+pub(crate) fn interaction_signal(chat: &ChatState, entry: Index) -> Option<(Index, Signal)> {
+    let &Interaction { bot, user, conversation, thread, state, kind, ref command, .. } =
+        chat.apps.interaction(entry).filter(|interaction| interaction.is_signalled())?;
+    let receiver = if state == InteractionState::Waiting { bot } else { user };
+    let shows_place = receiver == user && channels::may_open(chat, user, conversation);
+    let (channel, with) =
+        if shows_place { channels::conversation_keys(chat, conversation) } else { (None, None) };
+    let signal = Signal::Interaction {
+        interaction: entry,
+        state,
+        bot: chat.accounts.user_names().display(bot).to_owned(),
+        command: command.clone(),
+        kind,
+        channel,
+        with,
+        thread: thread.filter(|_| shows_place),
+    };
+    chat.accounts.user_names().is_listed(receiver).then_some((receiver, signal))
 }

@@ -42,14 +42,29 @@ use self::news::Watch;
 use self::open_views::OpenViews;
 use self::retries::Retries;
 use self::settings::BotSettings;
-use super::ChatState;
-use super::ending::Ending;
-use super::messages::revisions::Revisions;
-use super::operation::ApplyContext;
-use super::snapshot::Texts;
+use crate::ChatState;
+use crate::ending::Ending;
+use crate::erasable_text::Texts;
+use crate::messages::revisions::Revisions;
+use crate::operation::ApplyContext;
 
+pub(crate) use self::answers::*;
+pub(crate) use self::assistants::*;
+pub(crate) use self::commands::*;
+pub(crate) use self::ids::*;
+pub(crate) use self::interactions::*;
+pub(crate) use self::listeners::*;
+pub(crate) use self::named::*;
+pub(crate) use self::news::*;
+pub(crate) use self::open_views::*;
+pub(crate) use self::proof::*;
+pub use self::repeats::*;
+pub(crate) use self::settings::*;
+pub(crate) use self::subscriptions::*;
+
+/// The state of this subject.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Apps {
+pub struct Apps {
     commands: BTreeMap<String, Command>,
     interactions: Interactions,
     listeners: BTreeMap<Index, Listener>,
@@ -74,62 +89,63 @@ impl Apps {
     }
 }
 
-impl ChatState {
-    /// Returns the user, if that is a bot with tokens.
-    fn require_bot(&self, user: Index) -> Result<Index, Refusal> {
-        self.owner_of_bot(user).map(|_| user).ok_or(Refusal::NotABot)
-    }
+/// Returns the user, if that is a bot with tokens.
+fn require_bot(chat: &ChatState, user: Index) -> Result<Index, Refusal> {
+    chat.accounts.owner_of_bot(user).map(|_| user).ok_or(Refusal::NotABot)
+}
 
-    /// Call it before an entry is applied. A message is always a change and never news, and imports bring no events.
-    pub(super) fn watch_in_apps(&mut self, entry: &Entry, context: ApplyContext) -> Option<Watch> {
-        let operation = entry
-            .payload
-            .operation()
-            .filter(|operation| operation.text().is_none() && !context.is_imported)?;
-        self.changes.extend(self.repetition(entry, operation));
-        self.watch_for_news(entry, operation)
-    }
+/// Call it before an entry is applied. A message is always a change and never news, and imports bring no events.
+pub(crate) fn watch_in_apps(chat: &mut ChatState, entry: &Entry, context: ApplyContext) -> Option<Watch> {
+    let operation =
+        entry.payload.operation().filter(|operation| operation.text().is_none() && !context.is_imported)?;
+    chat.changes.extend(repetition(chat, entry, operation));
+    watch_for_news(chat, entry, operation)
+}
 
-    /// Call it for every accepted entry.
-    pub(super) fn note_in_apps(&mut self, entry: &Entry, context: ApplyContext, before: Option<Watch>) {
-        let Some(operation) = entry.payload.operation() else { return };
-        self.give_lasting_ids(entry, operation);
-        if let Some(before) = before {
-            self.note_news(entry.index, &before);
-        }
-        if !context.is_imported {
-            self.note_for_listeners(operation, context);
-        }
+/// Call it for every accepted entry.
+pub(crate) fn note_in_apps(
+    chat: &mut ChatState,
+    entry: &Entry,
+    context: ApplyContext,
+    before: Option<Watch>,
+) {
+    let Some(operation) = entry.payload.operation() else { return };
+    give_lasting_ids(chat, entry, operation);
+    if let Some(before) = before {
+        note_news(chat, entry.index, &before);
     }
-
-    /// The original of a restored chat has delivered its backlog, or still does. Its modals may have been submitted.
-    pub(super) fn skip_all_backlogs(&mut self, index: Index) {
-        self.close_modals(|_| true);
-        for bot in self.bots().collect::<Vec<_>>() {
-            self.skip_backlog(bot, index);
-        }
+    if !context.is_imported {
+        note_for_listeners(chat, operation, context);
     }
+}
 
-    pub(super) fn end_in_apps(&mut self, ending: Ending) {
-        match ending {
-            Ending::AccountDeleted(user) => {
-                self.remove_commands(|_, command| command.bot == user);
-                self.expire_interactions(|interaction| interaction.bot == user || interaction.user == user);
-                self.apps.listeners.remove(&user);
-                self.remove_views_of(user);
-                self.apps.retries.remove(&user);
-                self.announce_app(user);
-                self.remove_bot_settings(user);
-                self.apps.address_readers.remove(&user);
-            }
-            Ending::AccountDeactivated(user) => {
-                self.close_modals(|view| view.bot == user || view.user == user);
-                self.announce_app(user);
-            }
-            Ending::ChannelDeleted(channel) => self.expire_interactions(|interaction| {
-                interaction.conversation == ConversationId::Channel(channel)
-            }),
-            Ending::Sessions(..) | Ending::SessionKey | Ending::Credentials(_) => {}
+/// The original of a restored chat has delivered its backlog, or still does. Its modals may have been submitted.
+pub(crate) fn skip_all_backlogs(chat: &mut ChatState, index: Index) {
+    close_modals(chat, |_| true);
+    for bot in chat.accounts.bots().collect::<Vec<_>>() {
+        skip_backlog(chat, bot, index);
+    }
+}
+
+pub(crate) fn end_in_apps(chat: &mut ChatState, ending: Ending) {
+    match ending {
+        Ending::AccountDeleted(user) => {
+            remove_commands(chat, |_, command| command.bot == user);
+            expire_interactions(chat, |interaction| interaction.bot == user || interaction.user == user);
+            chat.apps.listeners.remove(&user);
+            remove_views_of(chat, user);
+            chat.apps.retries.remove(&user);
+            announce_app(chat, user);
+            remove_bot_settings(chat, user);
+            chat.apps.address_readers.remove(&user);
         }
+        Ending::AccountDeactivated(user) => {
+            close_modals(chat, |view| view.bot == user || view.user == user);
+            announce_app(chat, user);
+        }
+        Ending::ChannelDeleted(channel) => expire_interactions(chat, |interaction| {
+            interaction.conversation == ConversationId::Channel(channel)
+        }),
+        Ending::Sessions(..) | Ending::SessionKey | Ending::Credentials(_) => {}
     }
 }

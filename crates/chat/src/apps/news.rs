@@ -10,8 +10,8 @@ use papo_protocol::query::BotEventKind as Kind;
 use papo_protocol::{FileId, Operation};
 
 use super::subscriptions::{ConversationKind, Subscriptions};
-use crate::ChatState;
 use crate::views::{Change, Row};
+use crate::{ChatState, apps};
 
 /// The views store the position in this list.
 const KINDS: [Kind; 11] = [
@@ -80,94 +80,87 @@ pub(crate) struct Watch {
     channel: Option<(News, Vec<Index>)>,
 }
 
-impl ChatState {
-    pub(super) fn watch_for_news(&self, entry: &Entry, operation: &Operation) -> Option<Watch> {
-        if operation.handler().target_entry().is_some() || operation.is_upload() {
-            return None;
-        }
-        let listeners = self.apps.listeners.keys().copied();
-        let bots: Vec<_> = listeners.filter(|bot| self.named_subscriptions(*bot).is_some()).collect();
-        if bots.is_empty() {
-            return None;
-        }
-        let mut copy = operation.clone();
-        let names = copy.fields_mut().into_iter().filter_map(Field::into_name);
-        let named = names.filter(|(kind, _)| *kind == NameKind::User).map(|(_, name)| name.id(entry.index));
-        let users: BTreeSet<_> = named.chain([entry.author.id(entry.index)]).collect();
-        let people = users.into_iter().map(|user| (user, self.appearance(user))).collect();
-        let channel = self.channel_news(entry.index, operation).map(|news| {
-            let readers = bots.iter().copied().filter(|bot| self.may_read(Some(*bot), news.about));
-            (news, readers.collect())
-        });
-        Some(Watch { bots, people, channel })
+pub(super) fn watch_for_news(chat: &ChatState, entry: &Entry, operation: &Operation) -> Option<Watch> {
+    if operation.handler().target_entry().is_some() || operation.is_upload() {
+        return None;
     }
-
-    fn appearance(&self, user: Index) -> Option<Appearance> {
-        self.user_names().is_listed(user).then(|| Appearance {
-            display_name: self.stored_display_name(user).map(|name| name.set),
-            status: self.stored_status(user).map(|(text, _)| text.set),
-            time_zone: self.stored_time_zone(user).map(|zone| zone.set),
-            avatar: self.avatar(user),
-            is_admin: self.accounts.is_admin(user),
-            is_guest: self.is_guest(user),
-            is_removed: self.is_removed(user),
-        })
+    let listeners = chat.apps.listeners.keys().copied();
+    let bots: Vec<_> = listeners.filter(|bot| chat.apps.named_subscriptions(*bot).is_some()).collect();
+    if bots.is_empty() {
+        return None;
     }
+    let mut copy = operation.clone();
+    let names = copy.fields_mut().into_iter().filter_map(Field::into_name);
+    let named = names.filter(|(kind, _)| *kind == NameKind::User).map(|(_, name)| name.id(entry.index));
+    let users: BTreeSet<_> = named.chain([entry.author.id(entry.index)]).collect();
+    let people = users.into_iter().map(|user| (user, appearance(chat, user))).collect();
+    let channel = channel_news(chat, entry.index, operation).map(|news| {
+        let readers = bots.iter().copied().filter(|bot| chat.channels.may_read(Some(*bot), news.about));
+        (news, readers.collect())
+    });
+    Some(Watch { bots, people, channel })
+}
 
-    fn channel_news(&self, entry: Index, operation: &Operation) -> Option<News> {
-        let (kind, channel) = match operation {
-            Operation::CreateChannel(create) if !create.private => (Kind::ChannelCreated, &create.channel),
-            Operation::RenameChannel(rename) => (Kind::ChannelRenamed, &rename.channel),
-            Operation::ArchiveChannel(archive) => (Kind::ChannelArchived, &archive.channel),
-            Operation::UnarchiveChannel(unarchive) => (Kind::ChannelUnarchived, &unarchive.channel),
-            Operation::DeleteChannel(delete) => (Kind::ChannelDeleted, &delete.channel),
-            // Slack has no other events about a channel.
-            _ => return None,
-        };
-        let about = channel.id(entry);
-        Some(News { kind, about, place: self.kind_of_channel(about) })
+fn appearance(chat: &ChatState, user: Index) -> Option<Appearance> {
+    chat.accounts.user_names().is_listed(user).then(|| Appearance {
+        display_name: chat.accounts.stored_display_name(user).map(|name| name.set),
+        status: chat.preferences.stored_status(user).map(|(text, _)| text.set),
+        time_zone: chat.preferences.stored_time_zone(user).map(|zone| zone.set),
+        avatar: chat.files.avatar(user),
+        is_admin: chat.accounts.is_admin(user),
+        is_guest: chat.channels.is_guest(user),
+        is_removed: chat.accounts.is_removed(user),
+    })
+}
+
+fn channel_news(chat: &ChatState, entry: Index, operation: &Operation) -> Option<News> {
+    let (kind, channel) = match operation {
+        Operation::CreateChannel(create) if !create.private => (Kind::ChannelCreated, &create.channel),
+        Operation::RenameChannel(rename) => (Kind::ChannelRenamed, &rename.channel),
+        Operation::ArchiveChannel(archive) => (Kind::ChannelArchived, &archive.channel),
+        Operation::UnarchiveChannel(unarchive) => (Kind::ChannelUnarchived, &unarchive.channel),
+        Operation::DeleteChannel(delete) => (Kind::ChannelDeleted, &delete.channel),
+        // Slack has no other events about a channel.
+        _ => return None,
+    };
+    let about = channel.id(entry);
+    Some(News { kind, about, place: apps::kind_of_channel(chat, about) })
+}
+
+fn person_news(chat: &ChatState, user: Index, before: Option<&Appearance>) -> Option<News> {
+    let kind = match (before, appearance(chat, user).as_ref()) {
+        (before, after) if before == after => return None,
+        (None, _) => Kind::PersonJoined,
+        (Some(before), Some(after)) if before.status != after.status => Kind::StatusChanged,
+        (Some(_), _) => Kind::PersonChanged,
+    };
+    Some(News::outside_channels(kind, user))
+}
+
+fn news_in(chat: &ChatState, change: &Change, bot: Index) -> Option<News> {
+    if matches!(change, Change::Emoji { .. }) {
+        return Some(News::outside_channels(Kind::EmojiChanged, 0));
     }
+    let Change::Left { user, channel, .. } = *change else { return None };
+    // A deleted account leaves all its channels, and one event about that person says so.
+    let is_told =
+        chat.accounts.user_names().is_listed(user) && (user == bot || chat.channels.is_member(bot, channel));
+    let kind = if user == bot { Kind::ChannelLost } else { Kind::Leave };
+    is_told.then(|| News { kind, about: channel, place: apps::kind_of_channel(chat, channel) })
+}
 
-    fn person_news(&self, user: Index, before: Option<&Appearance>) -> Option<News> {
-        let kind = match (before, self.appearance(user).as_ref()) {
-            (before, after) if before == after => return None,
-            (None, _) => Kind::PersonJoined,
-            (Some(before), Some(after)) if before.status != after.status => Kind::StatusChanged,
-            (Some(_), _) => Kind::PersonChanged,
-        };
-        Some(News::outside_channels(kind, user))
-    }
-
-    fn news_in(&self, change: &Change, bot: Index) -> Option<News> {
-        if matches!(change, Change::Emoji { .. }) {
-            return Some(News::outside_channels(Kind::EmojiChanged, 0));
-        }
-        let Change::Left { user, channel, .. } = *change else { return None };
-        // A deleted account leaves all its channels, and one event about that person says so.
-        let is_told = self.user_names().is_listed(user) && (user == bot || self.is_member(bot, channel));
-        let kind = if user == bot { Kind::ChannelLost } else { Kind::Leave };
-        is_told.then(|| News { kind, about: channel, place: self.kind_of_channel(channel) })
-    }
-
-    /// Call it when the watched entry is accepted.
-    pub(super) fn note_news(&mut self, entry: Index, watch: &Watch) {
-        let changed =
-            watch.people.iter().filter_map(|(user, before)| self.person_news(*user, before.as_ref()));
-        let people: Vec<_> = changed.collect();
-        for &bot in &watch.bots {
-            let mut all: Vec<_> =
-                people.iter().copied().filter(|news| self.may_see(bot, news.about)).collect();
-            all.extend(
-                watch.channel.iter().filter(|(_, readers)| readers.contains(&bot)).map(|(news, _)| *news),
-            );
-            all.extend(self.changes.iter().filter_map(|change| self.news_in(change, bot)));
-            all.retain(|news| !Subscriptions::of(self, bot).matching(news.kind, news.place).is_empty());
-            for (number, news) in (0..News::PER_ENTRY).zip(all) {
-                self.note(Change::News {
-                    bot,
-                    row: Row::new(entry * News::PER_ENTRY + number, news.value()),
-                });
-            }
+/// Call it when the watched entry is accepted.
+pub(super) fn note_news(chat: &mut ChatState, entry: Index, watch: &Watch) {
+    let changed = watch.people.iter().filter_map(|(user, before)| person_news(chat, *user, before.as_ref()));
+    let people: Vec<_> = changed.collect();
+    for &bot in &watch.bots {
+        let mut all: Vec<_> =
+            people.iter().copied().filter(|news| chat.channels.may_see(bot, news.about)).collect();
+        all.extend(watch.channel.iter().filter(|(_, readers)| readers.contains(&bot)).map(|(news, _)| *news));
+        all.extend(chat.changes.iter().filter_map(|change| news_in(chat, change, bot)));
+        all.retain(|news| !Subscriptions::of(chat, bot).matching(news.kind, news.place).is_empty());
+        for (number, news) in (0..News::PER_ENTRY).zip(all) {
+            chat.note(Change::News { bot, row: Row::new(entry * News::PER_ENTRY + number, news.value()) });
         }
     }
 }

@@ -11,8 +11,9 @@ use papo_protocol::clock::WallTime;
 use papo_protocol::log::{ErasableData, Index};
 use serde::{Deserialize, Serialize};
 
-use crate::ChatState;
+use super::Apps;
 use crate::views::Change;
+use crate::{ChatState, apps};
 
 /// A modal ends this long after its last change, because a page that is closed tells nobody.
 const LIFETIME: Duration = Duration::from_hours(24);
@@ -113,73 +114,70 @@ impl OpenViews {
     }
 }
 
-impl ChatState {
-    /// Adds a view, or replaces the one with its id.
-    pub(super) fn put_view(&mut self, view: View) -> Result<(), Refusal> {
-        let views = &mut self.apps.views;
-        let namesake = view.content.external.and_then(|external| views.find_external(view.bot, external));
-        if namesake.is_some_and(|other| other.id != view.id) {
-            return Err(Refusal::DuplicateExternalId);
-        }
-        if views.of_stack(view.stack).filter(|other| other.id != view.id).count() >= MAX_DEPTH {
-            return Err(Refusal::PushLimitReached);
-        }
-        self.changes.push(view.change());
-        let user = view.user;
-        let replaced = if view.is_home() {
-            views.home_ids.insert((view.bot, user), view.id);
-            views.homes.insert(view.id, view)
-        } else {
-            views.modals.insert(view.id, view)
-        };
-        self.erasures.extend(replaced.map(|earlier| ErasableData::Text(earlier.content.entry)));
-        let surplus = views
-            .modals()
-            .filter(|view| view.user == user && view.id == view.stack.root)
-            .nth_back(MAX_STACKS);
-        if let Some(root) = surplus.map(|view| view.id) {
-            self.close_modal(root);
-        }
-        Ok(())
+/// Adds a view, or replaces the one with its id.
+pub(super) fn put_view(chat: &mut ChatState, view: View) -> Result<(), Refusal> {
+    let views = &mut chat.apps.views;
+    let namesake = view.content.external.and_then(|external| views.find_external(view.bot, external));
+    if namesake.is_some_and(|other| other.id != view.id) {
+        return Err(Refusal::DuplicateExternalId);
     }
-
-    /// Closes a modal, and those that lie on it.
-    pub(super) fn close_modal(&mut self, id: Index) {
-        let Some(stack) = self.apps.views.get(id).map(|view| view.stack) else { return };
-        let closed: Vec<_> = self.apps.views.modals.extract_if(id.., |_, view| view.stack == stack).collect();
-        for (_, view) in closed {
-            self.erase_view(&view);
-        }
+    if views.of_stack(view.stack).filter(|other| other.id != view.id).count() >= MAX_DEPTH {
+        return Err(Refusal::PushLimitReached);
     }
-
-    pub(super) fn close_modals(&mut self, is_meant: impl Fn(&View) -> bool) {
-        let meant: Vec<_> =
-            self.apps.views.modals().filter(|view| is_meant(view)).map(|view| view.id).collect();
-        for id in meant {
-            self.close_modal(id);
-        }
+    chat.changes.push(view.change());
+    let user = view.user;
+    let replaced = if view.is_home() {
+        views.home_ids.insert((view.bot, user), view.id);
+        views.homes.insert(view.id, view)
+    } else {
+        views.modals.insert(view.id, view)
+    };
+    chat.erasures.extend(replaced.map(|earlier| ErasableData::Text(earlier.content.entry)));
+    let surplus =
+        views.modals().filter(|view| view.user == user && view.id == view.stack.root).nth_back(MAX_STACKS);
+    if let Some(root) = surplus.map(|view| view.id) {
+        close_modal(chat, root);
     }
+    Ok(())
+}
 
-    /// Removes what a bot shows, or what a person is shown.
-    pub(super) fn remove_views_of(&mut self, account: Index) {
-        let is_meant = |view: &View| view.bot == account || view.user == account;
-        self.close_modals(is_meant);
-        let removed: Vec<_> = self.apps.views.homes.extract_if(.., |_, view| is_meant(view)).collect();
-        for (_, home) in removed {
-            self.apps.views.home_ids.remove(&(home.bot, home.user));
-            self.erase_view(&home);
-        }
+/// Closes a modal, and those that lie on it.
+pub(super) fn close_modal(chat: &mut ChatState, id: Index) {
+    let Some(stack) = chat.apps.views.get(id).map(|view| view.stack) else { return };
+    let closed: Vec<_> = chat.apps.views.modals.extract_if(id.., |_, view| view.stack == stack).collect();
+    for (_, view) in closed {
+        erase_view(chat, &view);
     }
+}
 
-    fn erase_view(&mut self, view: &View) {
-        self.erasures.push(ErasableData::Text(view.content.entry));
-        self.erase_answers(|answer| answer.view == Some(view.id));
-        self.note(view.change());
+pub(super) fn close_modals(chat: &mut ChatState, is_meant: impl Fn(&View) -> bool) {
+    let meant: Vec<_> = chat.apps.views.modals().filter(|view| is_meant(view)).map(|view| view.id).collect();
+    for id in meant {
+        close_modal(chat, id);
     }
+}
 
+/// Removes what a bot shows, or what a person is shown.
+pub(super) fn remove_views_of(chat: &mut ChatState, account: Index) {
+    let is_meant = |view: &View| view.bot == account || view.user == account;
+    close_modals(chat, is_meant);
+    let removed: Vec<_> = chat.apps.views.homes.extract_if(.., |_, view| is_meant(view)).collect();
+    for (_, home) in removed {
+        chat.apps.views.home_ids.remove(&(home.bot, home.user));
+        erase_view(chat, &home);
+    }
+}
+
+fn erase_view(chat: &mut ChatState, view: &View) {
+    chat.erasures.push(ErasableData::Text(view.content.entry));
+    apps::erase_answers(chat, |answer| answer.view == Some(view.id));
+    chat.note(view.change());
+}
+
+impl Apps {
     /// The view that still needs an answer to this submission.
     pub(super) fn submitted_view(&self, submission: Index) -> Option<&View> {
-        let view = self.apps.views.get(self.interaction(submission)?.view?)?;
+        let view = self.views.get(self.interaction(submission)?.view?)?;
         (view.submission == Some(submission)).then_some(view)
     }
 }

@@ -31,34 +31,32 @@ pub(super) fn menu_fingerprint(bot: Index, user: Index, block_id: &str, action_i
     fingerprint(&(bot, user, block_id, action_id))
 }
 
-impl ChatState {
-    pub(super) fn sign_offer(&self, offer: &Offer) -> Option<String> {
-        let json = serde_json::to_string(offer).ok()?;
-        Some(format!("{}.{json}", self.offer_signature(&json)?))
-    }
+pub(super) fn sign_offer(chat: &ChatState, offer: &Offer) -> Option<String> {
+    let json = serde_json::to_string(offer).ok()?;
+    Some(format!("{}.{json}", offer_signature(chat, &json)?))
+}
 
-    pub(super) fn verify_offer(&self, proof: &str) -> Option<Offer> {
-        let (signature, json) = proof.split_once('.')?;
-        let is_signed = blake3::Hash::from_hex(signature).ok()? == self.offer_signature(json)?;
-        is_signed.then(|| serde_json::from_str(json).ok())?
-    }
+pub(super) fn verify_offer(chat: &ChatState, proof: &str) -> Option<Offer> {
+    let (signature, json) = proof.split_once('.')?;
+    let is_signed = blake3::Hash::from_hex(signature).ok()? == offer_signature(chat, json)?;
+    is_signed.then(|| serde_json::from_str(json).ok())?
+}
 
-    pub(super) fn sign_suggestion(&self, menu: u64, choice: Choice) -> Option<Suggestion> {
-        Some(Suggestion { proof: self.choice_signature(menu, &choice)?.to_string(), choice })
-    }
+pub(super) fn sign_suggestion(chat: &ChatState, menu: u64, choice: Choice) -> Option<Suggestion> {
+    Some(Suggestion { proof: choice_signature(chat, menu, &choice)?.to_string(), choice })
+}
 
-    pub(super) fn was_suggested(&self, menu: u64, chosen: &Suggestion) -> bool {
-        blake3::Hash::from_hex(&chosen.proof)
-            .is_ok_and(|proof| Some(proof) == self.choice_signature(menu, &chosen.choice))
-    }
+pub(super) fn was_suggested(chat: &ChatState, menu: u64, chosen: &Suggestion) -> bool {
+    blake3::Hash::from_hex(&chosen.proof)
+        .is_ok_and(|proof| Some(proof) == choice_signature(chat, menu, &chosen.choice))
+}
 
-    fn choice_signature(&self, menu: u64, choice: &Choice) -> Option<blake3::Hash> {
-        self.offer_signature(&serde_json::to_string(&(menu, &choice.label, &choice.value)).ok()?)
-    }
+fn choice_signature(chat: &ChatState, menu: u64, choice: &Choice) -> Option<blake3::Hash> {
+    offer_signature(chat, &serde_json::to_string(&(menu, &choice.label, &choice.value)).ok()?)
+}
 
-    /// The signature covers the history, because a restored chat gives the indices in an offer to others.
-    fn offer_signature(&self, json: &str) -> Option<blake3::Hash> {
-        let key = blake3::derive_key("papo ephemeral controls", self.session_key()?.secret());
-        Some(blake3::keyed_hash(&key, format!("{}.{json}", self.history()?).as_bytes()))
-    }
+/// The signature covers the history, because a restored chat gives the indices in an offer to others.
+fn offer_signature(chat: &ChatState, json: &str) -> Option<blake3::Hash> {
+    let key = blake3::derive_key("papo ephemeral controls", chat.accounts.session_key()?.secret());
+    Some(blake3::keyed_hash(&key, format!("{}.{json}", chat.cluster.history()?).as_bytes()))
 }

@@ -8,7 +8,7 @@ use papo_protocol::clock::WallTime;
 use papo_protocol::log::Index;
 use serde::{Deserialize, Serialize};
 
-use crate::ChatState;
+use super::Apps;
 
 /// A bot without subscriptions gets events that it has no listener for, and never acknowledges those. So only a restart within this
 /// time suggests that it has lost work.
@@ -22,11 +22,11 @@ pub(super) struct Retries {
     skipped: Index,
 }
 
-impl ChatState {
+impl Apps {
     pub(super) fn note_retries(&mut self, bot: Index, changed: &[EventRetry], now: WallTime) {
         let end = self.named_subscriptions(bot).is_none().then(|| now.plus(RESTART));
         for retry in changed {
-            let Retries { waiting, skipped } = self.apps.retries.entry(bot).or_default();
+            let Retries { waiting, skipped } = self.retries.entry(bot).or_default();
             if retry.left > 0 && retry.index > *skipped {
                 waiting.insert((retry.index, retry.part), (retry.left, end));
             } else {
@@ -39,16 +39,16 @@ impl ChatState {
     }
 
     pub(super) fn retries_of(&self, bot: Index, now: WallTime) -> Vec<EventRetry> {
-        let waiting = self.apps.retries.get(&bot).into_iter().flat_map(|retries| &retries.waiting);
+        let waiting = self.retries.get(&bot).into_iter().flat_map(|retries| &retries.waiting);
         let due = waiting.filter(|(_, (_, end))| end.is_none_or(|end| now < end));
         due.map(|(&(index, part), &(left, _))| EventRetry { index, part, left }).collect()
     }
 
     pub(super) fn skip_retries(&mut self, bot: Index, skipped: Index) {
-        self.apps.retries.insert(bot, Retries { skipped, ..Retries::default() });
+        self.retries.insert(bot, Retries { skipped, ..Retries::default() });
     }
 
     pub(super) fn skipped_upto(&self, bot: Index) -> Index {
-        self.apps.retries.get(&bot).map_or(0, |retries| retries.skipped)
+        self.retries.get(&bot).map_or(0, |retries| retries.skipped)
     }
 }

@@ -6,6 +6,7 @@ use papo_protocol::log::{ErasableData, Index};
 use papo_protocol::operation::ShortcutKind;
 use serde::{Deserialize, Serialize};
 
+use super::Apps;
 use crate::ChatState;
 use crate::views::Change;
 
@@ -23,7 +24,7 @@ pub(super) struct BotSettings {
     pub(super) escaped_commands: BTreeSet<String>,
 }
 
-impl ChatState {
+impl Apps {
     /// Whether a bot is told that somebody opens a tab of its conversation.
     pub(super) fn hears_opening(&self, bot: Index) -> bool {
         self.bot_settings(bot).is_some_and(|settings| {
@@ -32,7 +33,7 @@ impl ChatState {
     }
 
     pub(super) fn bot_settings(&self, bot: Index) -> Option<&BotSettings> {
-        self.apps.settings.get(&bot)
+        self.settings.get(&bot)
     }
 
     /// Whether the bot has named this event, or no events at all.
@@ -55,18 +56,18 @@ impl ChatState {
 
     /// Whether this is a bot that an administrator lets see everybody's e-mail address.
     pub(crate) fn sees_addresses(&self, user: Index) -> bool {
-        self.apps.address_readers.contains(&user)
+        self.address_readers.contains(&user)
     }
+}
 
-    pub(super) fn remove_bot_settings(&mut self, bot: Index) {
-        let removed = self.apps.settings.remove(&bot);
-        self.erasures.extend(removed.map(|settings| ErasableData::Text(settings.entry)));
-    }
+pub(super) fn remove_bot_settings(chat: &mut ChatState, bot: Index) {
+    let removed = chat.apps.settings.remove(&bot);
+    chat.erasures.extend(removed.map(|settings| ErasableData::Text(settings.entry)));
+}
 
-    /// Lets open pages know that an account has gone or come back, if it is a bot with something in their menus.
-    pub(crate) fn announce_app(&mut self, user: Index) {
-        if self.bot_settings(user).is_some() {
-            self.note(Change::Team);
-        }
+/// Lets open pages know that an account has gone or come back, if it is a bot with something in their menus.
+pub(crate) fn announce_app(chat: &mut ChatState, user: Index) {
+    if chat.apps.bot_settings(user).is_some() {
+        chat.note(Change::Team);
     }
 }

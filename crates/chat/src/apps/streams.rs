@@ -13,8 +13,6 @@ use papo_protocol::log::Index;
 use papo_protocol::query::{StreamProgress, StreamState, SyncStream};
 use serde::{Deserialize, Serialize};
 
-use crate::Live;
-
 /// The least time between two turns at writing.
 const PACE: Duration = Duration::from_secs(1);
 /// The most bytes of the journals of one bot, and of all bots.
@@ -49,7 +47,7 @@ impl Writers {
 }
 
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Streams {
+pub struct Streams {
     all: BTreeMap<Key, Stream>,
     is_follower: bool,
     next_sweep: Instant,
@@ -146,14 +144,13 @@ impl Stream {
     }
 }
 
-impl Live {
+impl Streams {
     /// Forgets the streams that have ended. A servidor that does not coordinate forgets all, because they go on without it.
     pub fn keep_up_streams(&mut self, coordinates: bool, now: Instant) {
-        let streams = &mut self.streams;
-        streams.is_follower = !coordinates;
-        if !coordinates || streams.next_sweep <= now {
-            streams.next_sweep = now + PACE;
-            streams.all.retain(|_, stream| coordinates && now < stream.expires);
+        self.is_follower = !coordinates;
+        if !coordinates || self.next_sweep <= now {
+            self.next_sweep = now + PACE;
+            self.all.retain(|_, stream| coordinates && now < stream.expires);
         }
     }
 }

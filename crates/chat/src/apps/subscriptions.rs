@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use papo_protocol::log::Index;
 use papo_protocol::query::BotEventKind as Kind;
 
+use super::Apps;
 use crate::ChatState;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -37,7 +38,7 @@ impl Subscriptions {
     ];
 
     pub(super) fn of(chat: &ChatState, bot: Index) -> Self {
-        Self(chat.named_subscriptions(bot).cloned())
+        Self(chat.apps.named_subscriptions(bot).cloned())
     }
 
     pub(super) fn has_named(&self, name: &str) -> bool {
@@ -101,18 +102,18 @@ fn names(kind: Kind, place: ConversationKind) -> Vec<&'static str> {
     }
 }
 
-impl ChatState {
+impl Apps {
     pub(super) fn named_subscriptions(&self, bot: Index) -> Option<&BTreeSet<String>> {
         self.bot_settings(bot)?.events.as_ref()
     }
+}
 
-    pub(super) fn kind_of_channel(&self, channel: Index) -> ConversationKind {
-        if self.is_group(channel) {
-            ConversationKind::Group
-        } else if self.may_read(None, channel) {
-            ConversationKind::Public
-        } else {
-            ConversationKind::Private
-        }
+pub(super) fn kind_of_channel(chat: &ChatState, channel: Index) -> ConversationKind {
+    if chat.channels.is_group(channel) {
+        ConversationKind::Group
+    } else if chat.channels.may_read(None, channel) {
+        ConversationKind::Public
+    } else {
+        ConversationKind::Private
     }
 }

@@ -11,8 +11,9 @@ use papo_protocol::clock::Instant;
 use papo_protocol::log::{Epoch, Index};
 use serde::{Deserialize, Serialize};
 
-use super::live::{Live, Place};
 use crate::ChatState;
+use crate::attention::unsaved_markers::UnsavedMarkers;
+use crate::views::Place;
 
 /// How often the coordinator repeats all markers.
 const REPEAT: Duration = Duration::from_secs(5);
@@ -28,7 +29,7 @@ pub struct MarkerCopies {
 }
 
 #[derive(Clone, Debug, Default)]
-pub(super) struct Copies {
+pub(crate) struct Copies {
     /// What this servidor holds, by the epoch of its sender, and by user.
     held: BTreeMap<Epoch, BTreeMap<Index, BTreeMap<Place, Index>>>,
     /// Its own markers that it has not sent yet.
@@ -43,7 +44,7 @@ impl Copies {
     }
 }
 
-impl Live {
+impl UnsavedMarkers {
     /// Returns what to send to all other servidores now. `epoch` is the one in which this servidor coordinates, if it does. Any other
     /// servidor logs its markers at once.
     pub fn take_marker_copies(
@@ -53,7 +54,7 @@ impl Live {
         now: Instant,
     ) -> Option<MarkerCopies> {
         let unsent = std::mem::take(&mut self.copies.unsent);
-        let epoch = epoch.filter(|_| chat.rules().copies_markers())?;
+        let epoch = epoch.filter(|_| chat.cluster.rules().copies_markers())?;
         if self.copies.next_repeat.map_or(self.unsaved_markers() > 0, |time| time <= now) {
             let markers = self.all_unsaved_markers();
             self.copies.next_repeat = (!markers.is_empty()).then(|| now + REPEAT);

@@ -2,7 +2,7 @@
 
 use papo_protocol::log::Index;
 
-use super::live::Place;
+use crate::views::Place;
 
 /// The most markers that are kept for a user. Few people read in more places between two heartbeats.
 const MOST_MARKERS: usize = 8;
@@ -16,7 +16,7 @@ pub(super) struct RecentMarker {
 }
 
 #[derive(Clone, Debug, Default)]
-pub(super) struct RecentMarks {
+pub(crate) struct RecentMarks {
     /// One for each place, the oldest first.
     markers: Vec<RecentMarker>,
     /// The `at` of the last marker that had to make room.

@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::operation::ApplyContext;
 use crate::views::Change;
-use crate::{ChatState, DueTime};
+use crate::{ChatState, DueTime, attention, timekeeping};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Reminder {
@@ -54,71 +54,74 @@ impl Reminders {
     }
 }
 
-impl ChatState {
-    /// Replaces the author's reminder of a saved message.
-    pub(super) fn set_reminder(&mut self, context: ApplyContext, message: Index, time: Option<WallTime>) {
-        let now = self.wall_time();
-        let (user, reminders) = (context.author, &mut self.attention.reminders);
-        // Saving again with the same time must not remind twice.
-        if reminders.get(user, message).map(|reminder| reminder.time) == time {
-            return;
-        }
-        reminders.remove(user, message);
-        if let Some(time) = time {
-            let is_overdue = context.is_restored && time <= now;
-            reminders.all.insert(
-                (user, message),
-                Reminder { time, chosen_by: context.index, appeared: None, is_unread: false, is_overdue },
-            );
-            reminders.pending.insert((time, user, message));
-        }
+/// Replaces the author's reminder of a saved message.
+pub(super) fn set_reminder(
+    chat: &mut ChatState,
+    context: ApplyContext,
+    message: Index,
+    time: Option<WallTime>,
+) {
+    let now = timekeeping::wall_time(chat);
+    let (user, reminders) = (context.author, &mut chat.attention.reminders);
+    // Saving again with the same time must not remind twice.
+    if reminders.get(user, message).map(|reminder| reminder.time) == time {
+        return;
     }
-
-    /// The writes by which the due reminders appear, each with its author. The coordinator submits them.
-    pub fn due_reminders(&self, now: impl Into<DueTime>) -> impl Iterator<Item = (Index, Remind)> {
-        let now = now.into();
-        let is_restoring = self.is_restoring(now.timestamp);
-        let reminders = &self.attention.reminders;
-        let due = now.select(&reminders.pending, |&(_, user, target)| {
-            reminders.get(user, target).map_or(0, |reminder| reminder.chosen_by)
-        });
-        due.filter_map(move |&(_, user, target)| {
-            self.attention
-                .reminders
-                .get(user, target)
-                .filter(|reminder| !(reminder.is_overdue && is_restoring))?;
-            let channel = match self.personal(user).saved.get(&target)? {
-                // By its id, because it may be deleted.
-                ConversationId::Channel(channel) => Some(NameRef::ById(*channel)),
-                ConversationId::User(_) => None,
-            };
-            Some((user, Remind { target, channel }))
-        })
+    reminders.remove(user, message);
+    if let Some(time) = time {
+        let is_overdue = context.is_restored && time <= now;
+        reminders.all.insert(
+            (user, message),
+            Reminder { time, chosen_by: context.index, appeared: None, is_unread: false, is_overdue },
+        );
+        reminders.pending.insert((time, user, message));
     }
+}
 
-    /// Lets the author's reminder of a message appear, if it is due and has not.
-    pub(super) fn remind(&mut self, context: ApplyContext, message: Index) -> Result<(), Refusal> {
-        let now = if context.is_imported { context.time } else { self.wall_time() };
-        let (user, Reminders { all, pending, .. }) = (context.author, &mut self.attention.reminders);
-        let is_due = |reminder: &&mut Reminder| reminder.appeared.is_none() && reminder.time <= now;
-        let Some(reminder) = all.get_mut(&(user, message)).filter(is_due) else {
-            return if context.is_restored { Ok(()) } else { Err(Refusal::NoSuchMessage) };
+/// The writes by which the due reminders appear, each with its author. The coordinator submits them.
+pub fn due_reminders(chat: &ChatState, now: impl Into<DueTime>) -> impl Iterator<Item = (Index, Remind)> {
+    let now = now.into();
+    let is_restoring = chat.cluster.is_restoring(now.timestamp);
+    let reminders = &chat.attention.reminders;
+    let due = now.select(&reminders.pending, |&(_, user, target)| {
+        reminders.get(user, target).map_or(0, |reminder| reminder.chosen_by)
+    });
+    due.filter_map(move |&(_, user, target)| {
+        chat.attention
+            .reminders
+            .get(user, target)
+            .filter(|reminder| !(reminder.is_overdue && is_restoring))?;
+        let channel = match chat.preferences.personal(user).saved.get(&target)? {
+            // By its id, because it may be deleted.
+            ConversationId::Channel(channel) => Some(NameRef::ById(*channel)),
+            ConversationId::User(_) => None,
         };
-        pending.remove(&(reminder.time, user, message));
-        (reminder.appeared, reminder.is_unread) = (Some(context.index), true);
-        self.note(Change::Saved { user });
-        Ok(())
-    }
+        Some((user, Remind { target, channel }))
+    })
+}
 
-    /// The user's reminders that have appeared, of the messages that they can read.
-    pub(super) fn appeared_reminders(&self, user: Index) -> impl Iterator<Item = AppearedReminder> {
-        self.attention.reminders.all.range((user, 0)..=(user, Index::MAX)).filter_map(
-            move |(&(_, message), reminder)| {
-                let (at, conversation) = (reminder.appeared?, self.saved_in(user, message)?);
-                Some(AppearedReminder { at, message, conversation, is_unread: reminder.is_unread })
-            },
-        )
-    }
+/// Lets the author's reminder of a message appear, if it is due and has not.
+pub(super) fn remind(chat: &mut ChatState, context: ApplyContext, message: Index) -> Result<(), Refusal> {
+    let now = if context.is_imported { context.time } else { timekeeping::wall_time(chat) };
+    let (user, Reminders { all, pending, .. }) = (context.author, &mut chat.attention.reminders);
+    let is_due = |reminder: &&mut Reminder| reminder.appeared.is_none() && reminder.time <= now;
+    let Some(reminder) = all.get_mut(&(user, message)).filter(is_due) else {
+        return if context.is_restored { Ok(()) } else { Err(Refusal::NoSuchMessage) };
+    };
+    pending.remove(&(reminder.time, user, message));
+    (reminder.appeared, reminder.is_unread) = (Some(context.index), true);
+    chat.note(Change::Saved { user });
+    Ok(())
+}
+
+/// The user's reminders that have appeared, of the messages that they can read.
+pub(super) fn appeared_reminders(chat: &ChatState, user: Index) -> impl Iterator<Item = AppearedReminder> {
+    chat.attention.reminders.all.range((user, 0)..=(user, Index::MAX)).filter_map(
+        move |(&(_, message), reminder)| {
+            let (at, conversation) = (reminder.appeared?, attention::saved_in(chat, user, message)?);
+            Some(AppearedReminder { at, message, conversation, is_unread: reminder.is_unread })
+        },
+    )
 }
 
 #[derive(Clone, Copy, Debug)]

@@ -5,60 +5,59 @@ use std::collections::BTreeSet;
 use papo_protocol::log::Index;
 use papo_protocol::{ConversationId, Refusal};
 
-use crate::ChatState;
 use crate::operation::ApplyContext;
+use crate::{ChatState, channels};
 
 const MAX_SAVED: usize = 1000;
 
-impl ChatState {
-    /// The conversation of a message that the user has saved, while they can read it.
-    pub(super) fn saved_in(&self, user: Index, message: Index) -> Option<ConversationId> {
-        let conversation = *self.personal(user).saved.get(&message)?;
-        (!self.is_deleted_message(message) && self.may_open(user, conversation)).then_some(conversation)
-    }
+/// The conversation of a message that the user has saved, while they can read it.
+pub(super) fn saved_in(chat: &ChatState, user: Index, message: Index) -> Option<ConversationId> {
+    let conversation = *chat.preferences.personal(user).saved.get(&message)?;
+    (!chat.messages.is_deleted_message(message) && channels::may_open(chat, user, conversation))
+        .then_some(conversation)
+}
 
-    pub(super) fn save(
-        &mut self,
-        context: ApplyContext,
-        message: Index,
-        conversation: ConversationId,
-    ) -> Result<(), Refusal> {
-        let user = context.author;
-        if self.has_just_expired(message) {
-            return Err(Refusal::NoSuchMessage);
-        }
-        let saved = &self.personal(user).saved;
-        if saved.len() >= MAX_SAVED && !saved.contains_key(&message) && !context.is_restored {
-            // The user can neither see nor remove what they have lost access to.
-            let hidden = saved.keys().copied().find(|message| self.saved_in(user, *message).is_none());
-            self.unsave(user, hidden.ok_or(Refusal::TooManySaved)?);
-        }
-        self.attention.personal.entry(user).or_default().saved.insert(message, conversation);
-        Ok(())
+pub(super) fn save(
+    chat: &mut ChatState,
+    context: ApplyContext,
+    message: Index,
+    conversation: ConversationId,
+) -> Result<(), Refusal> {
+    let user = context.author;
+    if chat.messages.has_just_expired(message) {
+        return Err(Refusal::NoSuchMessage);
     }
+    let saved = &chat.preferences.personal(user).saved;
+    if saved.len() >= MAX_SAVED && !saved.contains_key(&message) && !context.is_restored {
+        // The user can neither see nor remove what they have lost access to.
+        let hidden = saved.keys().copied().find(|message| saved_in(chat, user, *message).is_none());
+        unsave(chat, user, hidden.ok_or(Refusal::TooManySaved)?);
+    }
+    chat.preferences.personal.entry(user).or_default().saved.insert(message, conversation);
+    Ok(())
+}
 
-    pub(super) fn unsave(&mut self, user: Index, message: Index) {
-        self.attention.reminders.remove(user, message);
-        if let Some(own) = self.attention.personal.get_mut(&user) {
-            own.saved.remove(&message);
-        }
+pub(super) fn unsave(chat: &mut ChatState, user: Index, message: Index) {
+    chat.attention.reminders.remove(user, message);
+    if let Some(own) = chat.preferences.personal.get_mut(&user) {
+        own.saved.remove(&message);
     }
+}
 
-    /// Takes expired messages out of all lists, because the state keeps no other trace of them.
-    pub(crate) fn unsave_expired(&mut self, messages: &BTreeSet<Index>) {
-        let Some((first, last)) = messages.first().zip(messages.last()) else { return };
-        let near = self
-            .attention
-            .personal
-            .iter()
-            .flat_map(|(user, own)| own.saved.range(first..=last).map(|(message, _)| (*user, *message)));
-        for (user, message) in near.filter(|(_, message)| messages.contains(message)).collect::<Vec<_>>() {
-            self.unsave(user, message);
-        }
+/// Takes expired messages out of all lists, because the state keeps no other trace of them.
+pub(crate) fn unsave_expired(chat: &mut ChatState, messages: &BTreeSet<Index>) {
+    let Some((first, last)) = messages.first().zip(messages.last()) else { return };
+    let near = chat
+        .preferences
+        .personal
+        .iter()
+        .flat_map(|(user, own)| own.saved.range(first..=last).map(|(message, _)| (*user, *message)));
+    for (user, message) in near.filter(|(_, message)| messages.contains(message)).collect::<Vec<_>>() {
+        unsave(chat, user, message);
     }
+}
 
-    /// All messages that the user has saved, including those that they can no longer read.
-    pub(crate) fn saved_messages(&self, user: Index) -> impl Iterator<Item = Index> {
-        self.personal(user).saved.keys().copied()
-    }
+/// All messages that the user has saved, including those that they can no longer read.
+pub(crate) fn saved_messages(chat: &ChatState, user: Index) -> impl Iterator<Item = Index> {
+    chat.preferences.personal(user).saved.keys().copied()
 }

@@ -6,7 +6,7 @@ use papo_protocol::SessionClaims;
 use papo_protocol::clock::WallTime;
 use papo_protocol::log::Index;
 
-use crate::ChatState;
+use crate::{ChatState, channels, credentials};
 
 /// What a room is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -48,50 +48,51 @@ impl fmt::Display for Identity {
     }
 }
 
-impl ChatState {
-    /// How the names of this chat's rooms begin; `None` while the chat must leave LiveKit alone.
-    ///
-    /// A restored chat has the prefix of its original. Once promoted, it closes the rooms that nobody supervises any more.
-    pub fn call_room_prefix(&self) -> Option<String> {
-        self.history_at(0).filter(|_| !self.is_rehearsal()).map(|cluster| format!("papo-{cluster}-"))
-    }
+/// How the names of this chat's rooms begin; `None` while the chat must leave LiveKit alone.
+///
+/// A restored chat has the prefix of its original. Once promoted, it closes the rooms that nobody supervises any more.
+pub fn call_room_prefix(chat: &ChatState) -> Option<String> {
+    chat.cluster
+        .history_at(0)
+        .filter(|_| !chat.cluster.is_rehearsal())
+        .map(|cluster| format!("papo-{cluster}-"))
+}
 
-    fn own_room_prefix(&self) -> Option<String> {
-        Some(format!("{}{}-", self.call_room_prefix()?, self.history()?))
-    }
+fn own_room_prefix(chat: &ChatState) -> Option<String> {
+    Some(format!("{}{}-", call_room_prefix(chat)?, chat.cluster.history()?))
+}
 
-    pub(super) fn room_name(&self, room: Room) -> Option<String> {
-        let prefix = self.own_room_prefix()?;
-        Some(match room {
-            Room::Call(message) => format!("{prefix}call-{message}"),
-            Room::Test(user) => format!("{prefix}test-{user}"),
-        })
-    }
+pub(super) fn room_name(chat: &ChatState, room: Room) -> Option<String> {
+    let prefix = own_room_prefix(chat)?;
+    Some(match room {
+        Room::Call(message) => format!("{prefix}call-{message}"),
+        Room::Test(user) => format!("{prefix}test-{user}"),
+    })
+}
 
-    pub(super) fn room_named(&self, name: &str) -> Option<Room> {
-        match name.strip_prefix(&self.own_room_prefix()?)?.split_once('-')? {
-            ("call", message) => message.parse().ok().map(Room::Call),
-            ("test", user) => user.parse().ok().map(Room::Test),
-            _ => None,
+pub(super) fn room_named(chat: &ChatState, name: &str) -> Option<Room> {
+    match name.strip_prefix(&own_room_prefix(chat)?)?.split_once('-')? {
+        ("call", message) => message.parse().ok().map(Room::Call),
+        ("test", user) => user.parse().ok().map(Room::Test),
+        _ => None,
+    }
+}
+
+/// Whether that participant may enter the room, and stay in it.
+pub(super) fn admits_to_room(chat: &ChatState, room: Room, identity: Identity, now: WallTime) -> bool {
+    let Identity { user, valid_from, session: id, tab: _ } = identity;
+    let has_access = match room {
+        Room::Call(message) => {
+            let conversation = chat.calls.running.get(&message).and_then(|call| call.conversation_of(user));
+            conversation.is_some_and(|conversation| channels::may_join_call(chat, user, conversation))
         }
-    }
-
-    /// Whether that participant may enter the room, and stay in it.
-    pub(super) fn admits_to_room(&self, room: Room, identity: Identity, now: WallTime) -> bool {
-        let Identity { user, valid_from, session: id, tab: _ } = identity;
-        let has_access = match room {
-            Room::Call(message) => {
-                let conversation =
-                    self.calls.running.get(&message).and_then(|call| call.conversation_of(user));
-                conversation.is_some_and(|conversation| self.may_join_call(user, conversation))
-            }
-            Room::Test(owner) => owner == user && self.administers(user),
-        };
-        // The list lacks a session of an earlier release until its use is logged.
-        let until = self.device(user, id).map_or(WallTime::from_nanos(i64::MAX), |device| device.until);
-        has_access
-            && self.is_session_valid(&SessionClaims { user, valid_from, until, id }, now)
-            && !self.is_session_barred(user, id)
-            && !self.has_guest_ended(user, now)
-    }
+        Room::Test(owner) => owner == user && chat.accounts.administers(user),
+    };
+    // The list lacks a session of an earlier release until its use is logged.
+    let until =
+        credentials::device(chat, user, id).map_or(WallTime::from_nanos(i64::MAX), |device| device.until);
+    has_access
+        && credentials::is_session_valid(chat, &SessionClaims { user, valid_from, until, id }, now)
+        && !credentials::is_session_barred(chat, user, id)
+        && !chat.channels.has_guest_ended(user, now)
 }

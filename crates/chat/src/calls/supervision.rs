@@ -14,9 +14,10 @@ use papo_protocol::{CallParticipant, CallRoom, ConversationId, Operation, Signal
 
 use super::RunningCall;
 use super::attendance::Attendance;
+use super::operations::end_call::end_of_call;
 use super::rooms::{Identity, Room};
-use crate::calls::operations::end_call::end_of_call;
-use crate::{ChatState, Live};
+use crate::live::Signals;
+use crate::{ChatState, calls, channels, timekeeping};
 
 const RINGING: Duration = Duration::from_secs(45);
 /// How often a call is signalled without a change, because signals can be lost.
@@ -45,7 +46,7 @@ pub enum CallAction {
 
 /// What the coordinator knows of calls outside the log.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct LiveCalls {
+pub struct LiveCalls {
     is_offered: bool,
     polled_at: Option<Instant>,
     pub(super) unreachable_since: Option<Instant>,
@@ -81,53 +82,54 @@ impl LiveCalls {
         let nobody = Attendance::default();
         let attendance = self.attendances.get(&message).unwrap_or(&nobody);
         let is_rung = |user: &Index| call.rings_for(*user, attendance, time);
-        let (channel, with) = chat.conversation_keys(conversation);
+        let (channel, with) = channels::conversation_keys(chat, conversation);
         Some(CallInfo {
             call: message,
             channel,
             with,
-            user: chat.user_names().display(call.starter).to_owned(),
+            user: chat.accounts.user_names().display(call.starter).to_owned(),
             started: timestamp::format(call.started),
-            users: chat.names_in_call(attendance.present.iter().copied()),
-            ringing: chat.names_in_call(call.unanswered.iter().copied().filter(is_rung)),
+            users: calls::names_in_call(chat, attendance.present.iter().copied()),
+            ringing: calls::names_in_call(chat, call.unanswered.iter().copied().filter(is_rung)),
         })
     }
 }
 
-impl Live {
+impl LiveCalls {
     /// Notes that this servidor has the address of a LiveKit server.
     pub const fn offer_calls(&mut self) {
-        self.calls.is_offered = true;
+        self.is_offered = true;
     }
 
     /// Whether people can start and join calls.
     pub fn are_calls_available(&self, chat: &ChatState) -> bool {
-        self.calls.is_offered && chat.call_room_prefix().is_some()
+        self.is_offered && calls::call_room_prefix(chat).is_some()
     }
 
     /// Judges one poll of LiveKit, and signals what has changed. `rooms` is `None` if LiveKit has not answered.
     pub fn supervise_calls(
         &mut self,
+        signals: &mut Signals,
         chat: &ChatState,
         now: Instant,
         time: WallTime,
         rooms: Option<&[CallRoom]>,
     ) -> Vec<CallAction> {
-        let Some(prefix) = chat.call_room_prefix() else { return Vec::new() };
-        if self.calls.polled_at.replace(now).is_some_and(|last| now.duration_since(last) > LONGEST_GAP) {
-            self.calls.attendances.clear();
-            self.calls.unreachable_since = None;
+        let Some(prefix) = calls::call_room_prefix(chat) else { return Vec::new() };
+        if self.polled_at.replace(now).is_some_and(|last| now.duration_since(last) > LONGEST_GAP) {
+            self.attendances.clear();
+            self.unreachable_since = None;
         }
-        self.calls.attendances.retain(|call, _| chat.calls.running.contains_key(call));
-        self.calls.unreachable_since = rooms.is_none().then(|| self.calls.unreachable_since.unwrap_or(now));
+        self.attendances.retain(|call, _| chat.calls.running.contains_key(call));
+        self.unreachable_since = rooms.is_none().then(|| self.unreachable_since.unwrap_or(now));
 
         let own_rooms = rooms.into_iter().flatten().filter(|room| room.name.starts_with(&prefix));
         let mut actions = Vec::new();
         let staying: BTreeMap<_, _> =
             own_rooms.filter_map(|room| judge_room(chat, room, time, &mut actions)).collect();
         for (&message, call) in &chat.calls.running {
-            let outage = self.calls.unreachable_since;
-            let attendance = self.calls.attendance(message);
+            let outage = self.unreachable_since;
+            let attendance = self.attendance(message);
             let empty_for = match outage {
                 Some(since) => attendance.note_outage(since, now),
                 None => attendance.note_listing(staying.get(&message).map_or(&[], Vec::as_slice), now),
@@ -139,56 +141,57 @@ impl Live {
             }
             let answers = call.unanswered.intersection(&attendance.present);
             actions.extend(answers.map(|user| CallAction::Log(NoteCallAnswer::new(message, *user).into())));
-            self.signal_call_if_due(chat, message, call, now, time);
+            self.signal_call_if_due(signals, chat, message, call, now, time);
         }
         actions
     }
 
     fn signal_call_if_due(
         &mut self,
+        signals: &mut Signals,
         chat: &ChatState,
         message: Index,
         call: &RunningCall,
         now: Instant,
         time: WallTime,
     ) {
-        let Some(info) = self.calls.describe(chat, message, call.timeline.seen_by(call.starter), time) else {
+        let Some(info) = self.describe(chat, message, call.timeline.seen_by(call.starter), time) else {
             return;
         };
-        let signalled = &mut self.calls.attendance(message).signalled;
+        let signalled = &mut self.attendance(message).signalled;
         if signalled.as_ref().is_none_or(|(at, last)| *last != info || *at + REPETITION <= now) {
             *signalled = Some((now, info));
-            self.signal_call(chat, message, time);
+            self.signal_call(signals, chat, message, time);
         }
     }
 
-    pub(crate) fn announce_call(&mut self, chat: &ChatState, message: Index) {
-        self.calls.attendance(message).knows_everybody = true;
-        self.signal_call(chat, message, chat.wall_time());
+    pub(crate) fn announce_call(&mut self, signals: &mut Signals, chat: &ChatState, message: Index) {
+        self.attendance(message).knows_everybody = true;
+        self.signal_call(signals, chat, message, timekeeping::wall_time(chat));
     }
 
-    fn signal_call(&mut self, chat: &ChatState, message: Index, time: WallTime) {
+    fn signal_call(&mut self, signals: &mut Signals, chat: &ChatState, message: Index, time: WallTime) {
         let Some(call) = chat.calls.running.get(&message) else { return };
         for (to, conversation) in receivers(chat, call.timeline) {
-            if let Some(info) = self.calls.describe(chat, message, conversation, time) {
-                self.signal(chat, to, Signal::CallChanged(info));
+            if let Some(info) = self.describe(chat, message, conversation, time) {
+                signals.send(chat, to, Signal::CallChanged(info));
             }
         }
     }
+}
 
-    pub(crate) fn signal_call_end(
-        &mut self,
-        chat: &ChatState,
-        call: Index,
-        timeline: Timeline,
-        seconds: u32,
-        missed: &[Index],
-    ) {
-        for (to, conversation) in receivers(chat, timeline) {
-            let (channel, with) = chat.conversation_keys(conversation);
-            let missed = chat.names_in_call(missed.iter().copied());
-            self.signal(chat, to, Signal::CallEnded { call, channel, with, seconds, missed });
-        }
+pub(crate) fn signal_call_end(
+    signals: &mut Signals,
+    chat: &ChatState,
+    call: Index,
+    timeline: Timeline,
+    seconds: u32,
+    missed: &[Index],
+) {
+    for (to, conversation) in receivers(chat, timeline) {
+        let (channel, with) = channels::conversation_keys(chat, conversation);
+        let missed = calls::names_in_call(chat, missed.iter().copied());
+        signals.send(chat, to, Signal::CallEnded { call, channel, with, seconds, missed });
     }
 }
 
@@ -199,7 +202,7 @@ fn judge_room(
     time: WallTime,
     actions: &mut Vec<CallAction>,
 ) -> Option<(Index, Vec<(Index, bool)>)> {
-    let room = match chat.room_named(&listed.name) {
+    let room = match calls::room_named(chat, &listed.name) {
         // A newer coordinator has started this call.
         Some(Room::Call(message)) if message > chat.last_applied() => return None,
         Some(room @ Room::Call(message)) if chat.calls.running.contains_key(&message) => room,
@@ -211,7 +214,8 @@ fn judge_room(
     };
     let mut staying = Vec::new();
     for CallParticipant { identity, is_active } in &listed.participants {
-        match Identity::parse(identity).filter(|identity| chat.admits_to_room(room, *identity, time)) {
+        match Identity::parse(identity).filter(|identity| calls::admits_to_room(chat, room, *identity, time))
+        {
             Some(identity) => staying.push((identity.user, *is_active)),
             None => {
                 actions.push(CallAction::Remove { room: listed.name.clone(), identity: identity.clone() });
@@ -232,7 +236,7 @@ fn receivers(chat: &ChatState, timeline: Timeline) -> Vec<(ConversationId, Conve
         }
         Timeline::Pair(one, other) => [one, other]
             .into_iter()
-            .filter(|user| chat.user_names().is_listed(*user))
+            .filter(|user| chat.accounts.user_names().is_listed(*user))
             .map(|user| (ConversationId::User(user), timeline.seen_by(user)))
             .collect(),
         Timeline::Inbox(_) => Vec::new(),

@@ -10,9 +10,10 @@ use papo_protocol::log::Index;
 use papo_protocol::operation::EndGuest;
 use serde::{Deserialize, Serialize};
 
+use super::Channels;
 use crate::operation::ApplyContext;
 use crate::views::Change;
-use crate::{ChatState, DueTime};
+use crate::{ChatState, DueTime, channels, timekeeping};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Guest {
@@ -23,10 +24,10 @@ pub(super) struct Guest {
     losses: BTreeSet<Index>,
 }
 
-impl ChatState {
+impl Channels {
     /// Whether that account is a guest's.
     pub fn is_guest(&self, user: Index) -> bool {
-        self.channels.guests.contains_key(&user)
+        self.guests.contains_key(&user)
     }
 
     /// Whether `user` may know that `other` exists.
@@ -34,29 +35,16 @@ impl ChatState {
         !self.is_guest(user) || user == other || self.channels_of(user).any(|id| self.is_member(other, id))
     }
 
-    /// The first `count` listed users with an id above `after` whom `user` may see, ascending.
-    pub(crate) fn visible_users(&self, user: Option<Index>, after: Index, count: usize) -> Vec<Index> {
-        let names = self.user_names();
-        let Some(guest) = user.filter(|user| self.is_guest(*user)) else {
-            return names.listed_after(after).take(count).collect();
-        };
-        let is_wanted = |other: &Index| *other > after && names.is_listed(*other);
-        let members = self.channels_of(guest).flat_map(|id| self.members(id).filter(is_wanted).take(count));
-        let all: BTreeSet<_> = members.chain(Some(guest).filter(is_wanted)).collect();
-        all.into_iter().take(count).collect()
-    }
-
     /// Whether `user` is a guest who may have seen other people at that entry.
     pub(crate) fn sees_others_since(&self, user: Index, entry: Index) -> bool {
-        let Some(guest) = self.channels.guests.get(&user) else { return false };
-        let changes = self.channels_of(user).filter_map(|id| self.channels.members_changed_at.get(&id));
+        let Some(guest) = self.guests.get(&user) else { return false };
+        let changes = self.channels_of(user).filter_map(|id| self.members_changed_at.get(&id));
         changes.chain(guest.losses.last()).any(|change| *change > entry)
     }
 
     /// Whether `user` may read their private conversation with `other`, which outlasts the channel that they shared.
     pub(crate) fn may_look_back(&self, user: Index, other: Index) -> bool {
-        self.channels
-            .guests
+        self.guests
             .get(&user)
             .is_none_or(|guest| guest.partners.contains(&other) || self.may_see(user, other))
     }
@@ -72,79 +60,98 @@ impl ChatState {
 
     pub(crate) fn note_partners(&mut self, one: Index, other: Index) {
         for (user, partner) in [(one, other), (other, one)] {
-            self.channels.guests.entry(user).and_modify(|guest| _ = guest.partners.insert(partner));
-        }
-    }
-
-    /// Call it when a user has lost a channel. A guest may then no longer read even a public one.
-    pub(super) fn note_loss(&mut self, user: Index, index: Index) {
-        if let Some(guest) = self.channels.guests.get_mut(&user) {
-            guest.losses.insert(index);
-            self.channels.left_private_at.insert(user, index);
-            self.note(Change::Barred { user });
+            self.guests.entry(user).and_modify(|guest| _ = guest.partners.insert(partner));
         }
     }
 
     /// The entries after which a name that the user knew may mean another channel.
     pub(crate) fn deletions_for(&self, user: Index) -> &BTreeSet<Index> {
-        self.channels.guests.get(&user).map_or(&self.channels.deletions, |guest| &guest.losses)
-    }
-
-    pub(crate) fn make_guest(&mut self, user: Index, until: Option<WallTime>, index: Index) {
-        self.channels
-            .guests
-            .entry(user)
-            .or_insert_with(|| Guest { losses: self.channels.deletions.clone(), ..Guest::default() });
-        self.set_guest_until(user, until);
-        self.note_loss(user, index);
-    }
-
-    pub(crate) fn make_member(&mut self, user: Index) {
-        if self.remove_guest(user).is_some() {
-            self.pass_on_all();
-            self.note(Change::Person { user });
-        }
+        self.guests.get(&user).map_or(&self.deletions, |guest| &guest.losses)
     }
 
     pub(super) fn remove_guest(&mut self, user: Index) -> Option<Guest> {
-        self.channels.guest_ends.retain(|(_, guest)| *guest != user);
-        self.channels.guests.remove(&user)
-    }
-
-    /// Reads an end date. One that has passed is more likely a slip than a wish to deactivate.
-    pub(crate) fn end_date(
-        &self,
-        context: ApplyContext,
-        until: Option<&str>,
-    ) -> Result<Option<WallTime>, Refusal> {
-        match until.and_then(timestamp::parse) {
-            Some(until) if until <= self.wall_time() && !context.is_restored => Err(Refusal::EndInThePast),
-            until => Ok(until),
-        }
+        self.guest_ends.retain(|(_, guest)| *guest != user);
+        self.guests.remove(&user)
     }
 
     pub(crate) fn guest_until(&self, user: Index) -> Option<WallTime> {
-        self.channels.guests.get(&user)?.until
-    }
-
-    pub(crate) fn set_guest_until(&mut self, user: Index, until: Option<WallTime>) {
-        let guest = Guest { until, ..self.remove_guest(user).unwrap_or_default() };
-        self.channels.guests.insert(user, guest);
-        self.channels.guest_ends.extend(until.filter(|_| !self.is_removed(user)).map(|until| (until, user)));
+        self.guests.get(&user)?.until
     }
 
     pub(crate) fn has_guest_ended(&self, user: Index, now: WallTime) -> bool {
         self.guest_until(user).is_some_and(|until| until <= now)
     }
+}
 
-    /// The writes that deactivate the guests whose date has come. They wait for a restore, which may bring a later date.
-    pub fn ended_guests(&self, now: impl Into<DueTime>) -> impl Iterator<Item = EndGuest> {
-        let now = now.into();
-        let due = self
-            .channels
-            .guest_ends
-            .iter()
-            .take_while(move |(until, _)| *until <= now.certain && !self.is_restoring(now.timestamp));
-        due.map(|(_, user)| EndGuest { user: self.user_names().name(*user).into() })
+/// The first `count` listed users with an id above `after` whom `user` may see, ascending.
+pub(crate) fn visible_users(chat: &ChatState, user: Option<Index>, after: Index, count: usize) -> Vec<Index> {
+    let names = chat.accounts.user_names();
+    let Some(guest) = user.filter(|user| chat.channels.is_guest(*user)) else {
+        return names.listed_after(after).take(count).collect();
+    };
+    let is_wanted = |other: &Index| *other > after && names.is_listed(*other);
+    let members = chat
+        .channels
+        .channels_of(guest)
+        .flat_map(|id| chat.channels.members(id).filter(is_wanted).take(count));
+    let all: BTreeSet<_> = members.chain(Some(guest).filter(is_wanted)).collect();
+    all.into_iter().take(count).collect()
+}
+
+/// Call it when a user has lost a channel. A guest may then no longer read even a public one.
+pub(super) fn note_loss(chat: &mut ChatState, user: Index, index: Index) {
+    if let Some(guest) = chat.channels.guests.get_mut(&user) {
+        guest.losses.insert(index);
+        chat.channels.left_private_at.insert(user, index);
+        chat.note(Change::Barred { user });
     }
+}
+
+pub(crate) fn make_guest(chat: &mut ChatState, user: Index, until: Option<WallTime>, index: Index) {
+    chat.channels
+        .guests
+        .entry(user)
+        .or_insert_with(|| Guest { losses: chat.channels.deletions.clone(), ..Guest::default() });
+    set_guest_until(chat, user, until);
+    note_loss(chat, user, index);
+}
+
+pub(crate) fn make_member(chat: &mut ChatState, user: Index) {
+    if chat.channels.remove_guest(user).is_some() {
+        channels::pass_on_all(chat);
+        chat.note(Change::Person { user });
+    }
+}
+
+/// Reads an end date. One that has passed is more likely a slip than a wish to deactivate.
+pub(crate) fn end_date(
+    chat: &ChatState,
+    context: ApplyContext,
+    until: Option<&str>,
+) -> Result<Option<WallTime>, Refusal> {
+    match until.and_then(timestamp::parse) {
+        Some(until) if until <= timekeeping::wall_time(chat) && !context.is_restored => {
+            Err(Refusal::EndInThePast)
+        }
+        until => Ok(until),
+    }
+}
+
+pub(crate) fn set_guest_until(chat: &mut ChatState, user: Index, until: Option<WallTime>) {
+    let guest = Guest { until, ..chat.channels.remove_guest(user).unwrap_or_default() };
+    chat.channels.guests.insert(user, guest);
+    chat.channels
+        .guest_ends
+        .extend(until.filter(|_| !chat.accounts.is_removed(user)).map(|until| (until, user)));
+}
+
+/// The writes that deactivate the guests whose date has come. They wait for a restore, which may bring a later date.
+pub fn ended_guests(chat: &ChatState, now: impl Into<DueTime>) -> impl Iterator<Item = EndGuest> {
+    let now = now.into();
+    let due = chat
+        .channels
+        .guest_ends
+        .iter()
+        .take_while(move |(until, _)| *until <= now.certain && !chat.cluster.is_restoring(now.timestamp));
+    due.map(|(_, user)| EndGuest { user: chat.accounts.user_names().name(*user).into() })
 }

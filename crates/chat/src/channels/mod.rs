@@ -6,14 +6,18 @@
 
 mod deletion;
 mod guests;
+mod hooks;
 pub(super) mod inheritance;
+pub(crate) mod labels;
 mod memberships;
 mod nameless;
+pub(crate) mod naming;
 pub(super) mod operations;
 mod partners;
 mod passes;
 pub(super) mod permissions;
 pub(super) mod reads;
+pub(crate) mod reply;
 pub(super) mod rights;
 mod tips;
 pub(super) mod topic;
@@ -30,24 +34,38 @@ use self::memberships::Memberships;
 use self::permissions::ChannelAccess;
 use self::tips::Tips;
 use self::topic::PrivateTopics;
-use super::ChatState;
-use super::ending::Ending;
-use super::erasable_text::ErasableText;
-use super::names::Names;
-use super::snapshot::Texts;
-use super::views::Change;
+use crate::ChatState;
+use crate::ending::Ending;
+use crate::erasable_text::{ErasableText, Texts};
+use crate::names::Names;
+use crate::views::Change;
 
+pub(crate) use self::deletion::*;
+pub use self::guests::*;
+pub(crate) use self::inheritance::*;
+pub(crate) use self::labels::*;
+pub use self::memberships::*;
+pub use self::naming::*;
+pub(crate) use self::partners::*;
+pub use self::passes::*;
+pub use self::permissions::*;
+pub use self::rights::*;
+pub use self::topic::*;
+
+/// The state of this subject.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Channels {
-    names: Names,
-    access: BTreeMap<Index, ChannelAccess>,
+pub struct Channels {
+    pub(crate) names: Names,
+    pub(crate) access: BTreeMap<Index, ChannelAccess>,
     /// The subjects of channels.
-    subjects: BTreeMap<Index, ErasableText>,
+    pub(crate) subjects: BTreeMap<Index, ErasableText>,
     /// The last entry that set or removed the subject of each channel.
     subject_changed_at: BTreeMap<Index, Index>,
     /// The channels that new accounts join.
-    defaults: BTreeSet<Index>,
-    memberships: Memberships,
+    pub(crate) defaults: BTreeSet<Index>,
+    pub(crate) memberships: Memberships,
+    /// The channel, the account and the token's id of each hook.
+    hooks: BTreeSet<(Index, Index, u64)>,
     /// The last entry by which each channel has gained or lost a member.
     members_changed_at: BTreeMap<Index, Index>,
     /// The last entry by which each user left a private channel, or lost anything as a guest.
@@ -78,92 +96,92 @@ impl Channels {
     }
 }
 
-impl ChatState {
+impl Channels {
     /// The display names of all channels, in the order in which they were created.
     pub fn channels(&self) -> impl ExactSizeIterator<Item = &str> + DoubleEndedIterator {
-        self.channels.names.iter()
+        self.names.iter()
     }
 
     /// The channel's display name, found in any spelling; `None` if there is no such channel.
     pub fn channel(&self, name: &Name) -> Option<&str> {
-        self.channels.names.find(name).map(|id| self.channels.names.display(id))
+        self.names.find(name).map(|id| self.names.display(id))
     }
 
-    pub(super) fn has_aliases(&self, channel: &Name) -> bool {
-        let access = self.channels.names.find(channel).and_then(|channel| self.channels.access.get(&channel));
+    pub(crate) fn has_aliases(&self, channel: &Name) -> bool {
+        let access = self.names.find(channel).and_then(|channel| self.access.get(&channel));
         access.is_some_and(|access| !access.aliases.is_empty())
     }
 
-    pub(super) fn present_name(&self, channel: Index) -> String {
-        self.title(channel).unwrap_or_else(|| self.channels.names.display(channel)).to_owned()
+    pub(crate) fn present_name(&self, channel: Index) -> String {
+        self.title(channel).unwrap_or_else(|| self.names.display(channel)).to_owned()
     }
 
     /// The entry that gave a channel its present name.
-    pub(super) fn named_at(&self, channel: Index) -> Index {
-        let title = self.channels.access.get(&channel).and_then(|access| access.title.as_ref());
+    pub(crate) fn named_at(&self, channel: Index) -> Index {
+        let title = self.access.get(&channel).and_then(|access| access.title.as_ref());
         title.map_or(channel, |title| title.set)
     }
 
-    pub(super) fn conversation_title(&self, of: ConversationId) -> Option<String> {
+    pub(crate) fn conversation_title(&self, of: ConversationId) -> Option<String> {
         let ConversationId::Channel(channel) = of else { return None };
         self.title(channel).map(str::to_owned)
     }
 
-    /// The values of the keys `channel` and `with` for a conversation.
-    pub(super) fn conversation_keys(&self, of: ConversationId) -> (Option<String>, Option<String>) {
-        match of {
-            ConversationId::Channel(channel) => (Some(self.channels.names.display(channel).to_owned()), None),
-            ConversationId::User(user) => (None, Some(self.partner_name(user))),
-        }
+    pub(crate) fn channel_names(&self) -> &Names {
+        &self.names
     }
 
-    pub(super) fn channel_names(&self) -> &Names {
-        &self.channels.names
+    pub(crate) fn subject(&self, channel: Index) -> Option<&str> {
+        self.subjects.get(&channel).map(|subject| &*subject.text)
     }
 
-    pub(super) fn subject(&self, channel: Index) -> Option<&str> {
-        self.channels.subjects.get(&channel).map(|subject| &*subject.text)
-    }
-
-    pub(super) fn subject_changed_at(&self, channel: Index) -> Index {
-        self.channels.subject_changed_at.get(&channel).copied().unwrap_or(0)
+    pub(crate) fn subject_changed_at(&self, channel: Index) -> Index {
+        self.subject_changed_at.get(&channel).copied().unwrap_or(0)
     }
 
     /// The people of a group; `None` for any other channel.
-    pub(super) fn group(&self, channel: Index) -> Option<&BTreeSet<Index>> {
-        self.channels.access.get(&channel)?.group.as_ref()
+    pub(crate) fn group(&self, channel: Index) -> Option<&BTreeSet<Index>> {
+        self.access.get(&channel)?.group.as_ref()
     }
 
-    pub(super) fn is_default_channel(&self, channel: Index) -> bool {
-        self.channels.defaults.contains(&channel)
+    pub(crate) fn is_default_channel(&self, channel: Index) -> bool {
+        self.defaults.contains(&channel)
     }
 
-    pub(super) fn has_default_channels(&self) -> bool {
-        !self.channels.defaults.is_empty()
+    pub(crate) fn has_default_channels(&self) -> bool {
+        !self.defaults.is_empty()
     }
+}
 
-    fn forget_user_in_channels(&mut self, user: Index, index: Index) {
-        self.remove_guest(user);
-        for channel in self.channels_of(user).collect::<Vec<_>>() {
-            self.leave(user, channel, index);
-            self.note(Change::Left { user, channel, by: None });
-        }
-        self.channels.left_private_at.remove(&user);
+/// The values of the keys `channel` and `with` for a conversation.
+pub(crate) fn conversation_keys(chat: &ChatState, of: ConversationId) -> (Option<String>, Option<String>) {
+    match of {
+        ConversationId::Channel(channel) => (Some(chat.channels.names.display(channel).to_owned()), None),
+        ConversationId::User(user) => (None, Some(partner_name(chat, user))),
     }
+}
 
-    /// Passes on the channels of a user who was just expelled, and replaces the topics that they know.
-    pub(super) fn deactivate_in_channels(&mut self, user: Index, index: Index) {
-        self.channels.guest_ends.retain(|(_, guest)| *guest != user);
-        self.pass_on_all();
-        self.replace_topics_of(user, index);
+fn forget_user_in_channels(chat: &mut ChatState, user: Index, index: Index) {
+    chat.channels.remove_guest(user);
+    for channel in chat.channels.channels_of(user).collect::<Vec<_>>() {
+        leave(chat, user, channel, index);
+        chat.note(Change::Left { user, channel, by: None });
     }
+    chat.channels.left_private_at.remove(&user);
+}
 
-    pub(super) fn end_in_channels(&mut self, ending: Ending, index: Index) {
-        match ending {
-            Ending::AccountDeactivated(user) => self.deactivate_in_channels(user, index),
-            Ending::AccountDeleted(user) => self.forget_user_in_channels(user, index),
-            Ending::ChannelDeleted(channel) => self.forget_channel_in_channels(channel, index),
-            Ending::Sessions(..) | Ending::SessionKey | Ending::Credentials(_) => {}
-        }
+/// Passes on the channels of a user who was just expelled, and replaces the topics that they know.
+fn deactivate_in_channels(chat: &mut ChatState, user: Index, index: Index) {
+    chat.channels.guest_ends.retain(|(_, guest)| *guest != user);
+    pass_on_all(chat);
+    replace_topics_of(chat, user, index);
+}
+
+pub(crate) fn end_in_channels(chat: &mut ChatState, ending: Ending, index: Index) {
+    match ending {
+        Ending::AccountDeactivated(user) => deactivate_in_channels(chat, user, index),
+        Ending::AccountDeleted(user) => forget_user_in_channels(chat, user, index),
+        Ending::ChannelDeleted(channel) => forget_channel_in_channels(chat, channel, index),
+        Ending::Sessions(..) | Ending::SessionKey | Ending::Credentials(_) => {}
     }
 }

@@ -1,14 +1,14 @@
 //! The channels whose deletion is in a part of the log that was lost.
 
-use crate::ChatState;
+use super::Channels;
 
-impl ChatState {
+impl Channels {
     /// Keeps the channels whose names are erased out of [exports](ChatState::exported), and returns their number. Only a deletion
     /// erases such a name, and it does so before the channel's texts are gone.
     ///
     /// No entry may be applied afterwards.
     pub fn drop_nameless_channels(&mut self) -> usize {
-        let names = &mut self.channels.names;
+        let names = &mut self.names;
         let nameless: Vec<_> = names.listed().filter(|channel| names.key(*channel).is_empty()).collect();
         for channel in &nameless {
             names.release_name(*channel);

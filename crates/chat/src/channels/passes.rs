@@ -7,40 +7,41 @@
 use papo_protocol::log::Index;
 use papo_protocol::{ConversationId, ConversationTopic, RegistrationRule};
 
-use crate::ChatState;
+use super::Channels;
+use crate::{ChatState, accounts, channels};
 
-impl ChatState {
-    /// The present pass of a public conversation.
-    pub fn pass(&self, of: ConversationId) -> ConversationTopic {
-        self.topic_set_at(of, Some(self.pass_set_at(of)))
+/// The present pass of a public conversation.
+pub fn pass(chat: &ChatState, of: ConversationId) -> ConversationTopic {
+    channels::topic_set_at(chat, of, Some(pass_set_at(chat, of)))
+}
+
+/// While the chat admits clients without a key, passes stay as they are. So all of them change with that rule.
+fn pass_set_at(chat: &ChatState, of: ConversationId) -> Index {
+    chat.channels.passes.set_at(of).unwrap_or(0).max(chat.accounts.admission().changed_at)
+}
+
+pub(super) fn replace_pass(chat: &mut ChatState, of: ConversationId, index: Index) {
+    if !accounts::admits_keyless(chat, RegistrationRule::Auto) {
+        let before = pass_set_at(chat, of);
+        chat.channels.passes.replace(of, before, index);
     }
+}
 
-    /// While the chat admits clients without a key, passes stay as they are. So all of them change with that rule.
-    fn pass_set_at(&self, of: ConversationId) -> Index {
-        self.channels.passes.set_at(of).unwrap_or(0).max(self.admission().changed_at)
-    }
-
-    pub(super) fn replace_pass(&mut self, of: ConversationId, index: Index) {
-        if !self.admits_keyless(RegistrationRule::Auto) {
-            let before = self.pass_set_at(of);
-            self.channels.passes.replace(of, before, index);
+/// Call it when the rule for clients without a key has changed. Those who listen with a pass are told.
+pub(crate) fn replace_all_passes(chat: &mut ChatState, index: Index) {
+    if accounts::admits_keyless(chat, RegistrationRule::Auto) {
+        let channels = chat.channels.channel_names().listed().map(ConversationId::Channel);
+        for of in channels.filter(|of| !chat.channels.has_private_topic(*of)).collect::<Vec<_>>() {
+            let before = pass_set_at(chat, of);
+            chat.channels.passes.replace(of, before, index);
         }
     }
+    chat.accounts.admission_mut().changed_at = index;
+}
 
-    /// Call it when the rule for clients without a key has changed. Those who listen with a pass are told.
-    pub(crate) fn replace_all_passes(&mut self, index: Index) {
-        if self.admits_keyless(RegistrationRule::Auto) {
-            let channels = self.channel_names().listed().map(ConversationId::Channel);
-            for of in channels.filter(|of| !self.has_private_topic(*of)).collect::<Vec<_>>() {
-                let before = self.pass_set_at(of);
-                self.channels.passes.replace(of, before, index);
-            }
-        }
-        self.admission_mut().changed_at = index;
-    }
-
+impl Channels {
     pub(super) fn remove_pass(&mut self, of: ConversationId) {
-        self.channels.passes.make_public(of);
-        self.channels.passes.drop_notices(of);
+        self.passes.make_public(of);
+        self.passes.drop_notices(of);
     }
 }

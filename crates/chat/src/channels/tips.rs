@@ -4,7 +4,7 @@ use papo_protocol::ConversationId;
 use papo_protocol::log::Index;
 use serde::{Deserialize, Serialize};
 
-use crate::ChatState;
+use super::Channels;
 
 /// How many recently active conversations are kept in the order of their activity.
 const RECENT: usize = 1024;
@@ -48,14 +48,14 @@ impl Tips {
     }
 }
 
-impl ChatState {
+impl Channels {
     /// The index of the last event in that conversation, 0 for none.
     pub fn tip(&self, conversation: ConversationId) -> Index {
-        self.channels.tips.tip(conversation)
+        self.tips.tip(conversation)
     }
 
     /// See [`Tips::advance`].
     pub(crate) fn advance_tip(&mut self, conversation: ConversationId, index: Index) -> Index {
-        self.channels.tips.advance(conversation, index)
+        self.tips.advance(conversation, index)
     }
 }

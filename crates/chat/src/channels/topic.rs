@@ -4,7 +4,8 @@ use papo_protocol::log::Index;
 use papo_protocol::{ConversationId, ConversationName, ConversationTopic};
 use serde::{Deserialize, Serialize};
 
-use crate::state::ChatState;
+use super::Channels;
+use crate::{ChatState, channels};
 
 /// How many [`SyncNotice`]s are remembered.
 const MAX_NOTICES: usize = 1024;
@@ -88,72 +89,76 @@ impl PrivateTopics {
     }
 }
 
-impl ChatState {
-    /// The current topic of that conversation.
-    pub fn topic(&self, of: ConversationId) -> ConversationTopic {
-        self.topic_set_at(of, self.channels.private_topics.set_at(of))
-    }
+/// The current topic of that conversation.
+pub fn topic(chat: &ChatState, of: ConversationId) -> ConversationTopic {
+    topic_set_at(chat, of, chat.channels.private_topics.set_at(of))
+}
 
+impl Channels {
     /// The topics of the later names of a public channel. Clients that take a channel's name for its topic subscribe to these.
     pub(crate) fn alias_topics(&self, of: ConversationId) -> Vec<ConversationTopic> {
         let ConversationId::Channel(channel) = of else { return Vec::new() };
-        let access = self.channels.access.get(&channel).filter(|access| !access.is_private);
-        let names =
-            access.into_iter().flat_map(|access| &access.aliases).map(|id| self.channels.names.display(*id));
+        let access = self.access.get(&channel).filter(|access| !access.is_private);
+        let names = access.into_iter().flat_map(|access| &access.aliases).map(|id| self.names.display(*id));
         names.map(|name| ConversationTopic::public(ConversationName::Channel(name.to_owned()))).collect()
     }
 
-    /// The topic that the conversation got at the entry `index`; its public topic for `None`.
-    pub(super) fn topic_set_at(&self, of: ConversationId, index: Option<Index>) -> ConversationTopic {
-        let name = match of {
-            ConversationId::Channel(channel) => {
-                ConversationName::Channel(self.channels.names.display(channel).to_owned())
-            }
-            ConversationId::User(user) => ConversationName::User(self.user_names().display(user).to_owned()),
-        };
-        let secret = index.zip(self.session_key()).map(|(index, key)| key.topic_secret(of, index));
-        ConversationTopic { of: name, secret }
-    }
-
-    /// The topics on which the devices of a user must hear of the entry `index`.
-    pub(crate) fn notice_topics(&self, user: Index, index: Index) -> impl Iterator<Item = ConversationTopic> {
-        let of = ConversationId::User(user);
-        let notice = |topic_set_at| SyncNotice { index, of, topic_set_at };
-        let notices = self.channels.private_topics.notices.range(notice(None)..=notice(Some(index)));
-        notices.map(move |notice| self.topic_set_at(of, notice.topic_set_at))
-    }
-
-    /// The topics of conversations with activity after `since`, each with the index of the last activity,
-    /// most recent first. At most 1024 of them. Runs in time proportional to the output.
-    ///
-    /// These are followed by the topics whose subscribers must send a `sync` request, each with the index of
-    /// the entry that is the reason.
-    pub fn recent_tips(&self, since: Index) -> impl Iterator<Item = (ConversationTopic, Index)> {
-        let tips =
-            self.channels.tips.recent(since).map(|(conversation, tip)| (self.topic(conversation), tip));
-        let notices = [&self.channels.private_topics, &self.channels.passes]
-            .into_iter()
-            .flat_map(move |it| it.notices.iter().rev().take_while(move |notice| notice.index > since));
-        tips.chain(notices.map(|notice| (self.topic_set_at(notice.of, notice.topic_set_at), notice.index)))
-    }
-
-    /// Replaces every topic that ended sessions of the user may know.
-    pub(crate) fn replace_topics_of(&mut self, user: Index, index: Index) {
-        self.channels.private_topics.change(ConversationId::User(user), index);
-        for channel in self.channels_of(user).map(ConversationId::Channel).collect::<Vec<_>>() {
-            if self.channels.private_topics.is_private(channel) {
-                self.channels.private_topics.change(channel, index);
-            } else {
-                self.replace_pass(channel, index);
-            }
-        }
-    }
-
     pub(crate) fn has_private_topic(&self, of: ConversationId) -> bool {
-        self.channels.private_topics.is_private(of)
+        self.private_topics.is_private(of)
     }
 
     pub(crate) fn make_inbox_public(&mut self, user: Index) {
-        self.channels.private_topics.make_public(ConversationId::User(user));
+        self.private_topics.make_public(ConversationId::User(user));
+    }
+}
+
+/// The topic that the conversation got at the entry `index`; its public topic for `None`.
+pub(super) fn topic_set_at(chat: &ChatState, of: ConversationId, index: Option<Index>) -> ConversationTopic {
+    let name = match of {
+        ConversationId::Channel(channel) => {
+            ConversationName::Channel(chat.channels.names.display(channel).to_owned())
+        }
+        ConversationId::User(user) => {
+            ConversationName::User(chat.accounts.user_names().display(user).to_owned())
+        }
+    };
+    let secret = index.zip(chat.accounts.session_key()).map(|(index, key)| key.topic_secret(of, index));
+    ConversationTopic { of: name, secret }
+}
+
+/// The topics on which the devices of a user must hear of the entry `index`.
+pub(crate) fn notice_topics(
+    chat: &ChatState,
+    user: Index,
+    index: Index,
+) -> impl Iterator<Item = ConversationTopic> {
+    let of = ConversationId::User(user);
+    let notice = |topic_set_at| SyncNotice { index, of, topic_set_at };
+    let notices = chat.channels.private_topics.notices.range(notice(None)..=notice(Some(index)));
+    notices.map(move |notice| topic_set_at(chat, of, notice.topic_set_at))
+}
+
+/// The topics of conversations with activity after `since`, each with the index of the last activity,
+/// most recent first. At most 1024 of them. Runs in time proportional to the output.
+///
+/// These are followed by the topics whose subscribers must send a `sync` request, each with the index of
+/// the entry that is the reason.
+pub fn recent_tips(chat: &ChatState, since: Index) -> impl Iterator<Item = (ConversationTopic, Index)> {
+    let tips = chat.channels.tips.recent(since).map(|(conversation, tip)| (topic(chat, conversation), tip));
+    let notices = [&chat.channels.private_topics, &chat.channels.passes]
+        .into_iter()
+        .flat_map(move |it| it.notices.iter().rev().take_while(move |notice| notice.index > since));
+    tips.chain(notices.map(|notice| (topic_set_at(chat, notice.of, notice.topic_set_at), notice.index)))
+}
+
+/// Replaces every topic that ended sessions of the user may know.
+pub(crate) fn replace_topics_of(chat: &mut ChatState, user: Index, index: Index) {
+    chat.channels.private_topics.change(ConversationId::User(user), index);
+    for channel in chat.channels.channels_of(user).map(ConversationId::Channel).collect::<Vec<_>>() {
+        if chat.channels.private_topics.is_private(channel) {
+            chat.channels.private_topics.change(channel, index);
+        } else {
+            channels::replace_pass(chat, channel, index);
+        }
     }
 }

@@ -6,12 +6,10 @@
 
 use papo_protocol::clock::WallTime;
 use papo_protocol::log::{ClusterId, Index};
-use papo_protocol::operation::Operation;
-use papo_protocol::{ForkStep, Refusal};
 use papo_replica::HistoryDigest;
 use serde::{Deserialize, Serialize};
 
-use crate::ChatState;
+use super::Cluster;
 
 /// Where the chat was restored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -22,14 +20,14 @@ pub struct Fork {
     pub digest: HistoryDigest,
     /// The time of that entry.
     pub until: WallTime,
-    history: ClusterId,
-    is_rehearsal: bool,
+    pub(crate) history: ClusterId,
+    pub(crate) is_rehearsal: bool,
 }
 
-impl ChatState {
+impl Cluster {
     /// The last restore from an archive, if there was one.
     pub fn fork(&self) -> Option<Fork> {
-        self.cluster.forks.last().copied()
+        self.forks.last().copied()
     }
 
     /// Whether this is a restored copy whose original may still be in use. It must then disturb nobody.
@@ -44,39 +42,6 @@ impl ChatState {
 
     /// The history in which an entry was written.
     pub(crate) fn history_at(&self, entry: Index) -> Option<ClusterId> {
-        self.cluster
-            .forks
-            .iter()
-            .rfind(|fork| fork.index < entry)
-            .map(|fork| fork.history)
-            .or(self.cluster.id)
-    }
-
-    pub(crate) fn apply_fork_step(&mut self, index: Index, step: &ForkStep) -> Result<(), Refusal> {
-        match step {
-            &ForkStep::Begin { history, until } => {
-                let (index, digest) = (self.last_applied(), self.digest());
-                self.cluster.forks.push(Fork { index, digest, until, history, is_rehearsal: true });
-                self.fork_session_key(index, history);
-                self.expect_unknown_sessions();
-                self.files.forget_storage();
-                self.forget_calls();
-                self.skip_all_backlogs(index);
-                self.discard_letters(|_, _| true);
-            }
-            ForkStep::MoveToDisks(operation) => {
-                let Operation::UploadChunk(chunk) = &**operation else { return Err(Refusal::Denied) };
-                self.move_to_disks(index, chunk)?;
-            }
-            ForkStep::DropFile(id) => self.drop_file(*id),
-            ForkStep::Promote => {
-                if self.is_rehearsal() {
-                    self.return_overdue_messages();
-                    self.expect_unknown_sessions();
-                }
-                self.cluster.forks.iter_mut().for_each(|fork| fork.is_rehearsal = false);
-            }
-        }
-        Ok(())
+        self.forks.iter().rfind(|fork| fork.index < entry).map(|fork| fork.history).or(self.id)
     }
 }

@@ -4,6 +4,7 @@
 //!
 //! **Uses** no subject, except that a [`fork`] tells `accounts` and `files` that a new history begins.
 
+pub(crate) mod context;
 pub(super) mod desired_members;
 pub(super) mod fork;
 pub(super) mod rules;
@@ -16,20 +17,18 @@ use papo_protocol::log::{Bootstrap, ClusterId, Index};
 use papo_protocol::voters::ServerName;
 use serde::{Deserialize, Serialize};
 
-use self::desired_members::DesiredMembers;
-use self::fork::Fork;
-use self::rules::Rules;
-use super::ChatState;
+use crate::{ChatState, DesiredMembers, Fork, Rules};
 
 /// A restore counts as finished after this long without a step. Until then, it may still bring the end of a reminder.
 const RESTORE_PAUSE: Duration = Duration::from_secs(20);
 
+/// The state of this subject.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Cluster {
+pub struct Cluster {
     id: Option<ClusterId>,
     version: u32,
     desired_members: DesiredMembers,
-    forks: Vec<Fork>,
+    pub(crate) forks: Vec<Fork>,
     /// The entry that put cluster version 2 in force, and with it mentions and read markers.
     tracked_since: Option<Index>,
     /// The time of the last step of a restore.
@@ -73,27 +72,27 @@ impl Cluster {
     }
 }
 
-impl ChatState {
+impl Cluster {
     /// The cluster version, which decides how entries are applied; 0 before the cluster is founded.
     pub fn cluster_version(&self) -> u32 {
-        self.cluster.version
+        self.version
     }
 
     /// The rules of that version.
     pub const fn rules(&self) -> Rules {
-        Rules::of(self.cluster.version)
+        Rules::of(self.version)
     }
 
     /// The desired members; none before the cluster is founded.
     pub fn desired_members(&self) -> &DesiredMembers {
-        &self.cluster.desired_members
+        &self.desired_members
     }
 
-    pub(super) fn is_restoring(&self, now: WallTime) -> bool {
-        self.cluster.restored_at.is_some_and(|step| step.plus(RESTORE_PAUSE) > now)
+    pub(crate) fn is_restoring(&self, now: WallTime) -> bool {
+        self.restored_at.is_some_and(|step| step.plus(RESTORE_PAUSE) > now)
     }
+}
 
-    pub(super) fn note_restore_step(&mut self) {
-        self.cluster.restored_at = Some(self.time());
-    }
+pub(crate) fn note_restore_step(chat: &mut ChatState) {
+    chat.cluster.restored_at = Some(chat.time());
 }

@@ -3,15 +3,10 @@
 //! Each operation says that in its own file, by implementing [`Consequences`]. Those who need to know keep no list of operations.
 
 mod audit;
-mod scene;
+pub(crate) mod scene;
 
-use papo_protocol::log::{Entry, Name, NameRef, Payload};
-
-use super::ChatState;
-use crate::operation::WithRule;
-
-pub use audit::Act;
-pub use scene::Scene;
+pub use self::audit::Act;
+pub use self::scene::Scene;
 
 /// The consequences of one kind of operation. No method has a default, so an operation that leaves one open does not compile.
 pub trait Consequences {
@@ -32,19 +27,5 @@ impl<T: NoConsequences> Consequences for T {
 
     fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
         None
-    }
-}
-
-impl ChatState {
-    /// Says what the next entry withdraws or erases if it is accepted. Applying it may erase the names that this needs.
-    pub fn withdrawal(&self, entry: &Entry) -> Option<String> {
-        if let Payload::SessionKey(_) = entry.payload {
-            return Some("all sessions were ended by `papo logout`".to_owned());
-        }
-        let operation = entry.payload.operation()?;
-        let new_author = if let NameRef::New(name) = &entry.author { Name::of_text(name) } else { None };
-        let mut scene = Scene::new(self, operation, self.context_of(entry));
-        scene.new_author = new_author.as_ref();
-        operation.consequences().withdrawal(scene)
     }
 }

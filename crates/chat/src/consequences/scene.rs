@@ -4,8 +4,8 @@ use papo_protocol::log::{Index, Name, NameKind, NameRef};
 use papo_protocol::operation::Field;
 use papo_protocol::{AuditAction, Operation};
 
-use super::Act;
 use crate::ChatState;
+use crate::consequences::Act;
 use crate::operation::ApplyContext;
 
 /// An operation of the log, and the chat before it is applied.
@@ -15,7 +15,7 @@ pub struct Scene<'a> {
     pub(crate) context: ApplyContext,
     operation: &'a Operation,
     /// The author's name, if the chat does not have it yet.
-    pub(super) new_author: Option<&'a Name>,
+    pub(crate) new_author: Option<&'a Name>,
 }
 
 impl<'a> Scene<'a> {
@@ -28,12 +28,14 @@ impl<'a> Scene<'a> {
     }
 
     pub(crate) fn author(self) -> &'a str {
-        self.new_author
-            .map_or_else(|| self.chat.user_names().display(self.context.author), |name| &name.display)
+        self.new_author.map_or_else(
+            || self.chat.accounts.user_names().display(self.context.author),
+            |name| &name.display,
+        )
     }
 
     pub(crate) fn user(self, user: &NameRef) -> &'a str {
-        self.chat.user_names().display(self.id(user))
+        self.chat.accounts.user_names().display(self.id(user))
     }
 
     pub(crate) fn user_or_author(self, user: Option<&NameRef>) -> &'a str {
@@ -41,7 +43,7 @@ impl<'a> Scene<'a> {
     }
 
     pub(crate) fn channel(self, channel: &NameRef) -> &'a str {
-        self.chat.channel_names().display(self.id(channel))
+        self.chat.channels.channel_names().display(self.id(channel))
     }
 
     /// Names a message without its text.
@@ -62,7 +64,7 @@ impl<'a> Scene<'a> {
                 NameKind::Channel => act.channel = self.id(name),
             }
         }
-        act.is_private = !self.chat.may_read(None, act.channel);
+        act.is_private = !self.chat.channels.may_read(None, act.channel);
         act
     }
 
@@ -74,18 +76,18 @@ impl<'a> Scene<'a> {
 
     /// A change to a way into the author's own account.
     pub(crate) fn own_change(self, action: AuditAction) -> Option<Act> {
-        self.chat.rules().audits_own_changes().then(|| self.own_act(action))
+        self.chat.cluster.rules().audits_own_changes().then(|| self.own_act(action))
     }
 
     /// An act on a message in a channel. The trail gets it only if somebody else wrote that message.
     pub(crate) fn removal(self, action: AuditAction, message: Index, thread: Option<Index>) -> Option<Act> {
         let act = Act { user: self.context.author, deleted: Some((message, thread)), ..self.act(action) };
-        (act.channel != 0 && !self.chat.is_group(act.channel)).then_some(act)
+        (act.channel != 0 && !self.chat.channels.is_group(act.channel)).then_some(act)
     }
 
     /// Leaves out what somebody who administers nothing does to their own things.
     pub(crate) fn unless_personal(self, act: Act) -> Option<Act> {
         let author = self.context.author;
-        (act.user != author || self.chat.administers(author)).then_some(act)
+        (act.user != author || self.chat.accounts.administers(author)).then_some(act)
     }
 }

@@ -5,9 +5,9 @@ use papo_protocol::log::{Index, NameKind};
 use papo_protocol::operation::Field;
 use papo_protocol::{ConversationId, Expectation, Operation, Refusal};
 
-use crate::ChatState;
 use crate::operation::WithRule;
 use crate::query::WithQueryRule;
+use crate::{ChatState, channels};
 
 /// A channel or a person that a write names.
 #[derive(Clone, Copy)]
@@ -58,7 +58,7 @@ impl ChatState {
         }
         for (position, named) in names.into_iter().enumerate() {
             let is_same = match expected.id.filter(|_| position == 0) {
-                Some(id) => self.holder_of_id(named.kind, id) == Some(named.id),
+                Some(id) => self.apps.holder_of_id(named.kind, id) == Some(named.id),
                 None => expected.as_of.is_none_or(|index| self.had_its_name(named, index)),
             };
             // Looking up a message has checked the access. Authors can delete even where they can no longer read.
@@ -88,7 +88,9 @@ impl ChatState {
         let mut names = Vec::new();
         for field in operation.fields_mut() {
             if let Field::ExistingName(kind, key, name) = field {
-                let id = name.name().map_or_else(|| name.id(0), |name| self.id_of(kind, name).unwrap_or(0));
+                let id = name
+                    .name()
+                    .map_or_else(|| name.id(0), |name| channels::id_of(self, kind, name).unwrap_or(0));
                 names.push(Named { kind, key, id });
             }
         }
@@ -98,40 +100,41 @@ impl ChatState {
 
     /// An id is the index of the entry that introduced the name.
     fn had_its_name(&self, named: Named, index: Index) -> bool {
-        named.id <= index && !(named.kind == NameKind::Channel && self.may_have_taken_name(named.id, index))
+        named.id <= index
+            && !(named.kind == NameKind::Channel && self.channels.may_have_taken_name(named.id, index))
     }
 
     fn is_known_to(&self, author: Index, operation: &Operation, Named { kind, id, .. }: Named) -> bool {
         let is_operator = author == OPERATOR && operation.facts().requester.may_be_operator();
         match kind {
-            NameKind::Channel if is_operator => self.channel_names().is_listed(id),
+            NameKind::Channel if is_operator => self.channels.channel_names().is_listed(id),
             NameKind::Channel => {
-                self.may_open(author, ConversationId::Channel(id))
-                    || self.has_hook(id, author)
-                    || self.may_delete_abandoned(author, id)
+                channels::may_open(self, author, ConversationId::Channel(id))
+                    || self.channels.has_hook(id, author)
+                    || channels::may_delete_abandoned(self, author, id)
             }
             NameKind::User => {
-                self.user_names().has(id) && self.may_see(author, id)
-                    || self.may_open(author, ConversationId::User(id))
+                self.accounts.user_names().has(id) && self.channels.may_see(author, id)
+                    || channels::may_open(self, author, ConversationId::User(id))
             }
         }
     }
 
     fn is_public_channel(&self, channel: Index) -> bool {
-        self.channel_names().is_listed(channel) && self.may_read(None, channel)
+        self.channels.channel_names().is_listed(channel) && self.channels.may_read(None, channel)
     }
 
     /// The last entry that changed the text which an operation acts on, or 0. `None` if it acts on no text.
     fn revised_at(&self, operation: &Operation, channel: Option<Index>) -> Option<Index> {
         if let Operation::SetSubject(_) = operation {
-            return channel.map(|channel| self.subject_changed_at(channel));
+            return channel.map(|channel| self.channels.subject_changed_at(channel));
         }
         if let Operation::RenameChannel(_) = operation {
-            return channel.map(|channel| self.renamed_at(channel));
+            return channel.map(|channel| self.channels.renamed_at(channel));
         }
         let message = operation.handler().target_entry()?;
         // For a press, this entry holds the buttons.
         let part = operation.rule().entry_to_authorize(self);
-        self.revision(message).max(part)
+        self.messages.revision(message).max(part)
     }
 }

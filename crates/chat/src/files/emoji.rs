@@ -10,11 +10,10 @@ use papo_protocol::operation::AddEmoji;
 use papo_protocol::{FileId, Refusal};
 use serde::{Deserialize, Serialize};
 
-use super::Place;
-use crate::ChatState;
-use crate::erasable_text::ErasableText;
+use super::{Files, Place};
+use crate::erasable_text::{ErasableText, Texts};
 use crate::operation::ApplyContext;
-use crate::snapshot::Texts;
+use crate::{ChatState, files};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct EmojiSet {
@@ -30,15 +29,15 @@ impl EmojiSet {
     }
 }
 
-impl ChatState {
+impl Files {
     /// The entry, the name and the picture of each emoji that was added after an entry, oldest first.
     pub(crate) fn emoji_after(&self, entry: Index) -> impl Iterator<Item = (Index, &str, FileId)> {
-        let later = self.files.emoji.by_entry.range(entry.saturating_add(1)..);
+        let later = self.emoji.by_entry.range(entry.saturating_add(1)..);
         later.map(|(entry, (name, file))| (*entry, &*name.text, *file))
     }
 
     pub(super) fn emoji_count(&self) -> usize {
-        self.files.emoji.by_entry.len()
+        self.emoji.by_entry.len()
     }
 
     /// The pictures of the emoji with this name.
@@ -47,28 +46,9 @@ impl ChatState {
     }
 
     /// Who has added the emoji with this picture.
-    pub(crate) fn emoji_maker(&self, id: FileId) -> Option<Index> {
-        let file = self.files.by_id.get(&id).filter(|file| matches!(file.place, Place::Emoji(_)));
-        file.map(|file| file.owner).or_else(|| self.files.emoji.lost.get(&id).copied())
-    }
-
-    pub(super) fn may_remove_emoji(&self, user: Index, id: FileId) -> bool {
-        self.administers(user) || self.emoji_maker(id) == Some(user) && !self.is_guest(user)
-    }
-
-    pub(super) fn add_emoji(&mut self, context: ApplyContext, emoji: &AddEmoji) -> Result<(), Refusal> {
-        if !context.is_restored {
-            self.check_emoji(context.author, emoji.file)?;
-        } else if self.require_picture(context.author, emoji.file).is_err() {
-            // A backup lacks the pictures that were removed.
-            self.files.emoji.lost.insert(emoji.file, context.author);
-            self.erasures.push(ErasableData::Text(context.index));
-            return Ok(());
-        }
-        self.put(emoji.file, Place::Emoji(context.index));
-        let name = ErasableText::new(context.index, &emoji.name);
-        self.files.emoji.by_entry.insert(context.index, (name, emoji.file));
-        Ok(())
+    pub(super) fn emoji_maker(&self, id: FileId) -> Option<Index> {
+        let file = self.by_id.get(&id).filter(|file| matches!(file.place, Place::Emoji(_)));
+        file.map(|file| file.owner).or_else(|| self.emoji.lost.get(&id).copied())
     }
 
     fn check_emoji(&self, user: Index, id: FileId) -> Result<(), Refusal> {
@@ -80,14 +60,38 @@ impl ChatState {
         }
         if self.emoji_count() < AddEmoji::MAX_EMOJI { Ok(()) } else { Err(Refusal::TooManyEmoji) }
     }
+}
 
-    /// Erases the name and the picture, if the file is an emoji.
-    pub(super) fn remove_emoji(&mut self, id: FileId) {
-        self.files.emoji.lost.remove(&id);
-        if let Some(Place::Emoji(entry)) = self.files.by_id.get(&id).map(|file| file.place) {
-            self.files.emoji.by_entry.remove(&entry);
-            self.erasures.push(ErasableData::Text(entry));
-            self.end_file(id);
-        }
+pub(super) fn may_remove_emoji(chat: &ChatState, user: Index, id: FileId) -> bool {
+    chat.accounts.administers(user)
+        || chat.files.emoji_maker(id) == Some(user) && !chat.channels.is_guest(user)
+}
+
+pub(super) fn add_emoji(
+    chat: &mut ChatState,
+    context: ApplyContext,
+    emoji: &AddEmoji,
+) -> Result<(), Refusal> {
+    if !context.is_restored {
+        chat.files.check_emoji(context.author, emoji.file)?;
+    } else if chat.files.require_picture(context.author, emoji.file).is_err() {
+        // A backup lacks the pictures that were removed.
+        chat.files.emoji.lost.insert(emoji.file, context.author);
+        chat.erasures.push(ErasableData::Text(context.index));
+        return Ok(());
+    }
+    chat.files.put(emoji.file, Place::Emoji(context.index));
+    let name = ErasableText::new(context.index, &emoji.name);
+    chat.files.emoji.by_entry.insert(context.index, (name, emoji.file));
+    Ok(())
+}
+
+/// Erases the name and the picture, if the file is an emoji.
+pub(super) fn remove_emoji(chat: &mut ChatState, id: FileId) {
+    chat.files.emoji.lost.remove(&id);
+    if let Some(Place::Emoji(entry)) = chat.files.by_id.get(&id).map(|file| file.place) {
+        chat.files.emoji.by_entry.remove(&entry);
+        chat.erasures.push(ErasableData::Text(entry));
+        files::end_file(chat, id);
     }
 }

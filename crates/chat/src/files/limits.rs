@@ -57,38 +57,32 @@ impl Files {
 /// Larger than any store, and small enough that sizes can be added.
 const MOST_BYTES: u64 = 1 << 60;
 
-impl ChatState {
+impl Files {
     /// What all files take.
     pub const fn file_usage(&self) -> FileUsage {
-        self.files.usage
+        self.usage
     }
 
     /// About how many bytes of memory the state takes for all files.
     pub fn file_memory(&self) -> u64 {
-        let FileUsage { files, on_disks, in_bucket, .. } = self.files.usage;
+        let FileUsage { files, on_disks, in_bucket, .. } = self.usage;
         let chunks = (on_disks + in_bucket) / CHUNK_BYTES as u64;
-        files * FILE_MEMORY + self.files.name_bytes.0 + chunks * size_of::<Index>() as u64
+        files * FILE_MEMORY + self.name_bytes.0 + chunks * size_of::<Index>() as u64
     }
 
     /// The sizes of an account's files, added up.
     pub fn file_bytes_of(&self, user: Index) -> u64 {
-        self.files.used.get(&user).copied().unwrap_or(0)
+        self.used.get(&user).copied().unwrap_or(0)
     }
 
     /// The same for everybody who has files.
     pub(super) fn file_bytes_by_user(&self) -> impl Iterator<Item = (Index, u64)> {
-        self.files.used.iter().map(|(user, bytes)| (*user, *bytes)).filter(|(_, bytes)| *bytes > 0)
+        self.used.iter().map(|(user, bytes)| (*user, *bytes)).filter(|(_, bytes)| *bytes > 0)
     }
 
     /// The room that a servidor has last [told](super::FileUpkeep::Room).
     pub fn room_of(&self, servidor: &str) -> Option<u64> {
-        self.files.rooms.get(servidor).copied()
-    }
-
-    /// The total size of the files for which every member has room, as far as they have told.
-    pub fn room(&self) -> u64 {
-        let rooms = self.files.rooms.iter().filter(|(name, _)| self.desired_members().contains(name));
-        rooms.map(|(_, bytes)| *bytes).min().unwrap_or(u64::MAX)
+        self.rooms.get(servidor).copied()
     }
 
     /// Checks that a file of `owner` may grow by `more` bytes, to `size`. `room` is `None` for a file in the bucket.
@@ -99,7 +93,7 @@ impl ChatState {
         limits: FileLimits,
         room: Option<u64>,
     ) -> Result<(), Refusal> {
-        let FileUsage { on_disks, in_bucket, .. } = self.files.usage;
+        let FileUsage { on_disks, in_bucket, .. } = self.usage;
         let exceeds = |used: u64, limit: Option<u64>| {
             more > 0 && used.saturating_add(more) > limit.unwrap_or(MOST_BYTES).min(MOST_BYTES)
         };
@@ -115,4 +109,10 @@ impl ChatState {
             Ok(())
         }
     }
+}
+
+/// The total size of the files for which every member has room, as far as they have told.
+pub fn room(chat: &ChatState) -> u64 {
+    let rooms = chat.files.rooms.iter().filter(|(name, _)| chat.cluster.desired_members().contains(name));
+    rooms.map(|(_, bytes)| *bytes).min().unwrap_or(u64::MAX)
 }

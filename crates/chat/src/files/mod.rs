@@ -8,8 +8,8 @@
 //! **Uses** `accounts` and `channels`.
 
 mod emoji;
-mod limits;
-mod losses;
+pub(crate) mod limits;
+pub(crate) mod losses;
 mod moving;
 pub(super) mod operations;
 pub(super) mod reads;
@@ -27,19 +27,24 @@ use papo_protocol::{
 };
 use serde::{Deserialize, Serialize};
 
-use super::ChatState;
-use super::ending::Ending;
-use super::erasable_text::ErasableText;
-use super::operation::ApplyContext;
-use super::snapshot::Texts;
-use super::views::Change;
+use crate::ending::Ending;
+use crate::erasable_text::{ErasableText, Texts};
+use crate::operation::ApplyContext;
+use crate::views::Change;
+use crate::{ChatState, channels};
 
+pub(crate) use self::emoji::*;
 pub use self::limits::FileUsage;
+pub use self::limits::*;
 pub use self::losses::ChunkId;
+pub use self::losses::*;
+pub(crate) use self::moving::*;
+pub(crate) use self::texts::*;
+pub use self::upload::*;
 
 /// All files that have not ended.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Files {
+pub struct Files {
     by_id: BTreeMap<FileId, File>,
     unsent: BTreeMap<FileId, Unsent>,
     by_message: BTreeSet<(Index, FileId)>,
@@ -47,12 +52,12 @@ pub(super) struct Files {
     awaiting_text: BTreeSet<(Index, FileId)>,
     avatars: BTreeMap<Index, FileId>,
     team_picture: Option<FileId>,
-    emoji: emoji::EmojiSet,
+    emoji: EmojiSet,
     /// The sizes of each account's files, added up.
     used: BTreeMap<Index, u64>,
     usage: FileUsage,
     #[serde(skip)]
-    name_bytes: limits::NameBytes,
+    name_bytes: NameBytes,
     rooms: BTreeMap<ServerName, u64>,
     /// Ended files whose objects may still be in the bucket.
     unswept: BTreeSet<(FileId, Index)>,
@@ -122,10 +127,10 @@ impl Files {
     }
 }
 
-impl ChatState {
+impl Files {
     /// Describes a file, whoever asks.
     pub fn file_info(&self, id: FileId) -> Option<FileInfo> {
-        let File { name, size, media, thumbnail, .. } = self.files.by_id.get(&id)?;
+        let File { name, size, media, thumbnail, .. } = self.by_id.get(&id)?;
         Some(FileInfo {
             id,
             name: name.text.to_string(),
@@ -140,176 +145,64 @@ impl ChatState {
 
     /// How many bytes of a file have arrived, and whether that is all.
     pub fn file_progress(&self, id: FileId) -> Option<(u64, bool)> {
-        let unsent = self.files.unsent.get(&id).map(|unsent| (unsent.received, unsent.is_complete));
-        unsent.or_else(|| Some((self.files.by_id.get(&id)?.size, true)))
+        let unsent = self.unsent.get(&id).map(|unsent| (unsent.received, unsent.is_complete));
+        unsent.or_else(|| Some((self.by_id.get(&id)?.size, true)))
     }
 
     /// Finds the chunk that holds an offset; `None` past the end.
-    pub(super) fn chunk_at(&self, file: FileId, offset: u64) -> Option<ChunkAddress> {
+    fn chunk_at(&self, file: FileId, offset: u64) -> Option<ChunkAddress> {
         self.file_progress(file).filter(|(received, _)| offset < *received)?;
         let (number, skip) = (offset / CHUNK_BYTES as u64, offset % CHUNK_BYTES as u64);
-        let entry = *self.files.by_id.get(&file)?.chunks.get(usize::try_from(number).ok()?)?;
+        let entry = *self.by_id.get(&file)?.chunks.get(usize::try_from(number).ok()?)?;
         Some(ChunkAddress { file, entry, skip: usize::try_from(skip).ok()? })
     }
 
     /// Whether the bytes of a file are in the bucket.
     pub fn is_in_bucket(&self, id: FileId) -> bool {
-        self.files.by_id.get(&id).is_some_and(|file| file.in_bucket)
+        self.by_id.get(&id).is_some_and(|file| file.in_bucket)
     }
 
-    /// The folder of the bucket that has the objects of a file.
-    pub fn folder_of(&self, id: FileId) -> String {
-        self.folder(id, self.files.by_id.get(&id).map_or(0, |file| file.name.set))
-    }
-
-    /// Several chats can share a bucket, and a restore can bring a file back while its earlier objects are being removed.
-    fn folder(&self, id: FileId, upload: Index) -> String {
-        format!("{}/{id}-{upload}", self.history().map(|history| history.to_string()).unwrap_or_default())
-    }
-
-    pub(super) fn may_read_file(&self, user: Index, id: FileId) -> bool {
-        let Some(file) = self.files.by_id.get(&id) else { return false };
-        match file.place {
-            Place::Unsent => file.owner == user,
-            Place::Message(_, ConversationId::User(recipient)) => user == file.owner || user == recipient,
-            Place::Message(_, channel) => self.may_open(user, channel),
-            Place::Avatar => self.may_see(user, file.owner),
-            Place::ThumbnailOf(picture) => self.may_read_file(user, picture),
-            Place::Emoji(_) | Place::TeamPicture => true,
-        }
-    }
-
-    pub(super) fn message_with_file(&self, id: FileId) -> Option<Index> {
-        let Place::Message(message, _) = self.files.by_id.get(&id)?.place else { return None };
+    pub(crate) fn message_with_file(&self, id: FileId) -> Option<Index> {
+        let Place::Message(message, _) = self.by_id.get(&id)?.place else { return None };
         Some(message)
     }
 
     /// The user's profile picture.
     pub fn avatar(&self, user: Index) -> Option<FileId> {
-        self.files.avatars.get(&user).copied()
+        self.avatars.get(&user).copied()
     }
 
     /// The picture of the team.
     pub const fn team_picture(&self) -> Option<FileId> {
-        self.files.team_picture
+        self.team_picture
     }
 
     /// The names of a message's files.
-    pub(super) fn file_names(&self, message: Index) -> Vec<&str> {
-        self.files_of(message).iter().map(|id| &*self.files.by_id[id].name.text).collect()
+    pub(crate) fn file_names(&self, message: Index) -> Vec<&str> {
+        self.files_of(message).iter().map(|id| &*self.by_id[id].name.text).collect()
     }
 
     /// How many entries hold the bytes of a message's files.
     pub fn chunks_in(&self, message: Index) -> usize {
-        self.files_of(message).iter().map(|id| self.files.by_id[id].chunks.len()).sum()
+        self.files_of(message).iter().map(|id| self.by_id[id].chunks.len()).sum()
     }
 
     /// Whether an unsent upload has been idle since before that time.
     pub fn has_upload_idle_since(&self, time: WallTime) -> bool {
-        self.files.unsent.values().any(|unsent| unsent.active_at < time)
-    }
-
-    /// The ended files whose objects may still be in the bucket, each with the entry of its upload, and their folders.
-    pub fn unswept_files(&self) -> impl Iterator<Item = ((FileId, Index), String)> {
-        self.files.unswept.iter().map(|&(id, upload)| ((id, upload), self.folder(id, upload)))
+        self.unsent.values().any(|unsent| unsent.active_at < time)
     }
 
     /// Describes the files that a message has now, and drops the others.
-    pub(super) fn describe_files(&self, message: Index, files: &mut Vec<Attachment>) {
+    pub(crate) fn describe_files(&self, message: Index, files: &mut Vec<Attachment>) {
         files.retain_mut(|file| {
-            let info =
-                self.file_info(file.id).filter(|_| self.files.by_message.contains(&(message, file.id)));
+            let info = self.file_info(file.id).filter(|_| self.by_message.contains(&(message, file.id)));
             file.info = info.map(Box::new);
             file.info.is_some()
         });
         let mut later = self.files_of(message);
         later.retain(|id| files.iter().all(|file| file.id != *id));
-        later.sort_by_key(|id| self.files.by_id[id].name.set);
+        later.sort_by_key(|id| self.by_id[id].name.set);
         files.extend(later.into_iter().filter_map(|id| self.file_info(id)).map(Attachment::from));
-    }
-
-    /// Gives files to the message that is being applied: all of them, or none.
-    pub(super) fn attach(
-        &mut self,
-        context: ApplyContext,
-        conversation: ConversationId,
-        files: &[Attachment],
-    ) -> Result<(), Refusal> {
-        // A backup lacks files that were deleted while it was made, or that were left out.
-        if !context.is_restored {
-            files.iter().try_for_each(|file| self.require_ready(context.author, file.id).map(drop))?;
-        }
-        for Attachment { id, .. } in files {
-            if self.require_ready(context.author, *id).is_ok() {
-                self.put_in_message(*id, context.index, conversation);
-            }
-        }
-        Ok(())
-    }
-
-    /// Gives a file to an earlier message.
-    pub(super) fn attach_later(
-        &mut self,
-        author: Index,
-        file: FileId,
-        message: Index,
-        conversation: ConversationId,
-    ) -> Result<(), Refusal> {
-        self.require_ready(author, file)?;
-        if self.files_of(message).len() >= MAX_FILES {
-            return Err(Refusal::Denied);
-        }
-        self.put_in_message(file, message, conversation);
-        Ok(())
-    }
-
-    fn put_in_message(&mut self, id: FileId, message: Index, conversation: ConversationId) {
-        self.put(id, Place::Message(message, conversation));
-        self.files.by_message.insert((message, id));
-        let file = &self.files.by_id[&id];
-        if file.media.is_none() && file.size > 0 {
-            self.files.awaiting_text.insert((message, id));
-        }
-        self.note(Change::Attached { message, upload: file.name.set });
-    }
-
-    /// Ends one file of a message. Returns the entry of its upload, or `None` if the message lacks it.
-    pub(super) fn detach(&mut self, message: Index, file: FileId) -> Option<Index> {
-        self.files.by_message.take(&(message, file))?;
-        let upload = self.files.by_id[&file].name.set;
-        self.end_file(file);
-        Some(upload)
-    }
-
-    /// Replaces the user's profile picture.
-    pub(super) fn set_avatar(&mut self, user: Index, file: Option<FileId>) -> Result<(), Refusal> {
-        if file == self.avatar(user) {
-            return Ok(());
-        }
-        if let Some(id) = file {
-            self.put_small_picture(user, id, Place::Avatar)?;
-        }
-        let avatars = &mut self.files.avatars;
-        let earlier = match file {
-            Some(id) => avatars.insert(user, id),
-            None => avatars.remove(&user),
-        };
-        earlier.into_iter().for_each(|id| self.end_file(id));
-        Ok(())
-    }
-
-    /// Replaces the picture of the team by one that the user has uploaded. It stays if their account is deleted.
-    pub(super) fn set_team_picture(&mut self, user: Index, file: Option<FileId>) -> Result<(), Refusal> {
-        if file == self.team_picture() {
-            return Ok(());
-        }
-        if let Some(id) = file {
-            self.put_small_picture(user, id, Place::TeamPicture)?;
-        }
-        if let Some(earlier) = std::mem::replace(&mut self.files.team_picture, file) {
-            self.end_file(earlier);
-        }
-        Ok(())
     }
 
     fn put_small_picture(&mut self, user: Index, id: FileId, place: Place) -> Result<(), Refusal> {
@@ -320,48 +213,15 @@ impl ChatState {
         Ok(())
     }
 
-    pub(super) fn end_files_of(&mut self, message: Index) {
-        for id in self.files_of(message) {
-            self.files.by_message.remove(&(message, id));
-            self.end_file(id);
-        }
-    }
-
-    /// Ends the profile picture and the unsent uploads of an account. The files of its messages stay with them.
-    fn forget_user_in_files(&mut self, user: Index) {
-        let unsent = self.files.unsent.keys().filter(|id| self.files.by_id[id].owner == user).copied();
-        for id in unsent.chain(self.files.avatars.remove(&user)).collect::<Vec<_>>() {
-            self.end_file(id);
-        }
-    }
-
-    pub(super) fn keep_up_files(&mut self, upkeep: &FileUpkeep) {
-        match upkeep {
-            FileUpkeep::Room { name, bytes } => {
-                self.files.rooms.insert(name.clone(), *bytes);
-            }
-            FileUpkeep::Expire(time) => {
-                let idle = self.files.unsent.iter().filter(|(_, unsent)| unsent.active_at < *time);
-                for id in idle.map(|(id, _)| *id).collect::<Vec<_>>() {
-                    self.end_file(id);
-                }
-            }
-            FileUpkeep::Delete(id) => self.delete_lost_file(*id),
-            FileUpkeep::Swept(id, upload) => {
-                self.files.unswept.remove(&(*id, *upload));
-            }
-        }
-    }
-
     fn files_of(&self, message: Index) -> Vec<FileId> {
-        let from_there = self.files.by_message.range((message, FileId(0))..);
+        let from_there = self.by_message.range((message, FileId(0))..);
         from_there.take_while(|(of, _)| *of == message).map(|(_, id)| *id).collect()
     }
 
     /// Returns a file that the user has uploaded and not sent. Others do not learn that it exists.
     fn require_unsent(&self, user: Index, id: FileId) -> Result<(&File, &Unsent), Refusal> {
-        let file = self.files.by_id.get(&id).filter(|file| file.owner == user);
-        file.zip(self.files.unsent.get(&id)).ok_or(Refusal::NoSuchFile)
+        let file = self.by_id.get(&id).filter(|file| file.owner == user);
+        file.zip(self.unsent.get(&id)).ok_or(Refusal::NoSuchFile)
     }
 
     fn require_ready(&self, user: Index, id: FileId) -> Result<&File, Refusal> {
@@ -377,37 +237,185 @@ impl ChatState {
     }
 
     fn put(&mut self, id: FileId, place: Place) {
-        self.files.unsent.remove(&id);
-        let file = self.files.by_id.get_mut(&id).expect("it was checked");
+        self.unsent.remove(&id);
+        let file = self.by_id.get_mut(&id).expect("it was checked");
         file.place = place;
         file.chunks.shrink_to_fit();
     }
+}
 
-    /// Erases a file's name, bytes, text and thumbnail, and frees its share of the quotas.
-    fn end_file(&mut self, id: FileId) {
-        let Some((received, _)) = self.file_progress(id) else { return };
-        let file = self.files.by_id.remove(&id).expect("it has a progress");
-        self.files.unsent.remove(&id);
-        if let Place::Message(message, _) = file.place {
-            self.files.awaiting_text.remove(&(message, id));
-        }
-        self.files.release(&file, received);
-        if file.in_bucket {
-            self.files.unswept.insert((id, file.name.set));
-        }
-        self.erasures.extend([file.name.set].into_iter().chain(file.chunks).map(ErasableData::Text));
-        self.erasures.extend(file.text.map(ErasableData::Text));
-        file.thumbnail.into_iter().for_each(|thumbnail| self.end_file(thumbnail));
+/// The folder of the bucket that has the objects of a file.
+pub fn folder_of(chat: &ChatState, id: FileId) -> String {
+    folder(chat, id, chat.files.by_id.get(&id).map_or(0, |file| file.name.set))
+}
+
+/// Several chats can share a bucket, and a restore can bring a file back while its earlier objects are being removed.
+fn folder(chat: &ChatState, id: FileId, upload: Index) -> String {
+    format!("{}/{id}-{upload}", chat.cluster.history().map(|history| history.to_string()).unwrap_or_default())
+}
+
+pub(crate) fn may_read_file(chat: &ChatState, user: Index, id: FileId) -> bool {
+    let Some(file) = chat.files.by_id.get(&id) else { return false };
+    match file.place {
+        Place::Unsent => file.owner == user,
+        Place::Message(_, ConversationId::User(recipient)) => user == file.owner || user == recipient,
+        Place::Message(_, channel) => channels::may_open(chat, user, channel),
+        Place::Avatar => chat.channels.may_see(user, file.owner),
+        Place::ThumbnailOf(picture) => may_read_file(chat, user, picture),
+        Place::Emoji(_) | Place::TeamPicture => true,
     }
+}
 
-    pub(super) fn end_in_files(&mut self, ending: Ending) {
-        match ending {
-            Ending::AccountDeleted(user) => self.forget_user_in_files(user),
-            Ending::Sessions(..)
-            | Ending::SessionKey
-            | Ending::Credentials(_)
-            | Ending::AccountDeactivated(_)
-            | Ending::ChannelDeleted(_) => {}
+/// The ended files whose objects may still be in the bucket, each with the entry of its upload, and their folders.
+pub fn unswept_files(chat: &ChatState) -> impl Iterator<Item = ((FileId, Index), String)> {
+    chat.files.unswept.iter().map(|&(id, upload)| ((id, upload), folder(chat, id, upload)))
+}
+
+/// Gives files to the message that is being applied: all of them, or none.
+pub(crate) fn attach(
+    chat: &mut ChatState,
+    context: ApplyContext,
+    conversation: ConversationId,
+    files: &[Attachment],
+) -> Result<(), Refusal> {
+    // A backup lacks files that were deleted while it was made, or that were left out.
+    if !context.is_restored {
+        files.iter().try_for_each(|file| chat.files.require_ready(context.author, file.id).map(drop))?;
+    }
+    for Attachment { id, .. } in files {
+        if chat.files.require_ready(context.author, *id).is_ok() {
+            put_in_message(chat, *id, context.index, conversation);
         }
+    }
+    Ok(())
+}
+
+/// Gives a file to an earlier message.
+pub(crate) fn attach_later(
+    chat: &mut ChatState,
+    author: Index,
+    file: FileId,
+    message: Index,
+    conversation: ConversationId,
+) -> Result<(), Refusal> {
+    chat.files.require_ready(author, file)?;
+    if chat.files.files_of(message).len() >= MAX_FILES {
+        return Err(Refusal::Denied);
+    }
+    put_in_message(chat, file, message, conversation);
+    Ok(())
+}
+
+fn put_in_message(chat: &mut ChatState, id: FileId, message: Index, conversation: ConversationId) {
+    chat.files.put(id, Place::Message(message, conversation));
+    chat.files.by_message.insert((message, id));
+    let file = &chat.files.by_id[&id];
+    if file.media.is_none() && file.size > 0 {
+        chat.files.awaiting_text.insert((message, id));
+    }
+    chat.note(Change::Attached { message, upload: file.name.set });
+}
+
+/// Ends one file of a message. Returns the entry of its upload, or `None` if the message lacks it.
+pub(crate) fn detach(chat: &mut ChatState, message: Index, file: FileId) -> Option<Index> {
+    chat.files.by_message.take(&(message, file))?;
+    let upload = chat.files.by_id[&file].name.set;
+    end_file(chat, file);
+    Some(upload)
+}
+
+/// Replaces the user's profile picture.
+fn set_avatar(chat: &mut ChatState, user: Index, file: Option<FileId>) -> Result<(), Refusal> {
+    if file == chat.files.avatar(user) {
+        return Ok(());
+    }
+    if let Some(id) = file {
+        chat.files.put_small_picture(user, id, Place::Avatar)?;
+    }
+    let avatars = &mut chat.files.avatars;
+    let earlier = match file {
+        Some(id) => avatars.insert(user, id),
+        None => avatars.remove(&user),
+    };
+    earlier.into_iter().for_each(|id| end_file(chat, id));
+    Ok(())
+}
+
+/// Replaces the picture of the team by one that the user has uploaded. It stays if their account is deleted.
+pub(crate) fn set_team_picture(
+    chat: &mut ChatState,
+    user: Index,
+    file: Option<FileId>,
+) -> Result<(), Refusal> {
+    if file == chat.files.team_picture() {
+        return Ok(());
+    }
+    if let Some(id) = file {
+        chat.files.put_small_picture(user, id, Place::TeamPicture)?;
+    }
+    if let Some(earlier) = std::mem::replace(&mut chat.files.team_picture, file) {
+        end_file(chat, earlier);
+    }
+    Ok(())
+}
+
+pub(crate) fn end_files_of(chat: &mut ChatState, message: Index) {
+    for id in chat.files.files_of(message) {
+        chat.files.by_message.remove(&(message, id));
+        end_file(chat, id);
+    }
+}
+
+/// Ends the profile picture and the unsent uploads of an account. The files of its messages stay with them.
+fn forget_user_in_files(chat: &mut ChatState, user: Index) {
+    let unsent = chat.files.unsent.keys().filter(|id| chat.files.by_id[id].owner == user).copied();
+    for id in unsent.chain(chat.files.avatars.remove(&user)).collect::<Vec<_>>() {
+        end_file(chat, id);
+    }
+}
+
+pub(crate) fn keep_up_files(chat: &mut ChatState, upkeep: &FileUpkeep) {
+    match upkeep {
+        FileUpkeep::Room { name, bytes } => {
+            chat.files.rooms.insert(name.clone(), *bytes);
+        }
+        FileUpkeep::Expire(time) => {
+            let idle = chat.files.unsent.iter().filter(|(_, unsent)| unsent.active_at < *time);
+            for id in idle.map(|(id, _)| *id).collect::<Vec<_>>() {
+                end_file(chat, id);
+            }
+        }
+        FileUpkeep::Delete(id) => delete_lost_file(chat, *id),
+        FileUpkeep::Swept(id, upload) => {
+            chat.files.unswept.remove(&(*id, *upload));
+        }
+    }
+}
+
+/// Erases a file's name, bytes, text and thumbnail, and frees its share of the quotas.
+fn end_file(chat: &mut ChatState, id: FileId) {
+    let Some((received, _)) = chat.files.file_progress(id) else { return };
+    let file = chat.files.by_id.remove(&id).expect("it has a progress");
+    chat.files.unsent.remove(&id);
+    if let Place::Message(message, _) = file.place {
+        chat.files.awaiting_text.remove(&(message, id));
+    }
+    chat.files.release(&file, received);
+    if file.in_bucket {
+        chat.files.unswept.insert((id, file.name.set));
+    }
+    chat.erasures.extend([file.name.set].into_iter().chain(file.chunks).map(ErasableData::Text));
+    chat.erasures.extend(file.text.map(ErasableData::Text));
+    file.thumbnail.into_iter().for_each(|thumbnail| end_file(chat, thumbnail));
+}
+
+pub(crate) fn end_in_files(chat: &mut ChatState, ending: Ending) {
+    match ending {
+        Ending::AccountDeleted(user) => forget_user_in_files(chat, user),
+        Ending::Sessions(..)
+        | Ending::SessionKey
+        | Ending::Credentials(_)
+        | Ending::AccountDeactivated(_)
+        | Ending::ChannelDeleted(_) => {}
     }
 }

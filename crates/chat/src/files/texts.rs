@@ -6,26 +6,26 @@
 use papo_protocol::log::Index;
 use papo_protocol::{FileId, Refusal};
 
-use super::{ChunkAddress, Place};
-use crate::ChatState;
+use super::{Files, Place};
 use crate::views::Change;
+use crate::{ChatState, ChunkAddress};
 
-impl ChatState {
+impl Files {
     /// The first chunks of the files that wait for a [`NoteFileText`], those of the latest message first.
     pub fn files_awaiting_text(&self) -> impl Iterator<Item = ChunkAddress> {
-        self.files.awaiting_text.iter().rev().filter_map(|(_, file)| self.chunk_at(*file, 0))
+        self.awaiting_text.iter().rev().filter_map(|(_, file)| self.chunk_at(*file, 0))
     }
+}
 
-    /// Notes the entry that holds the text of a file. A file gets only one.
-    pub(super) fn set_file_text(&mut self, id: FileId, entry: Index) -> Result<(), Refusal> {
-        let file = self.files.by_id.get_mut(&id).ok_or(Refusal::NoSuchFile)?;
-        let Place::Message(message, _) = file.place else { return Err(Refusal::NoSuchFile) };
-        if !self.files.awaiting_text.remove(&(message, id)) {
-            return Err(Refusal::Denied);
-        }
-        file.text = Some(entry);
-        let upload = file.name.set;
-        self.note(Change::FileText { message, upload });
-        Ok(())
+/// Notes the entry that holds the text of a file. A file gets only one.
+pub(super) fn set_file_text(chat: &mut ChatState, id: FileId, entry: Index) -> Result<(), Refusal> {
+    let file = chat.files.by_id.get_mut(&id).ok_or(Refusal::NoSuchFile)?;
+    let Place::Message(message, _) = file.place else { return Err(Refusal::NoSuchFile) };
+    if !chat.files.awaiting_text.remove(&(message, id)) {
+        return Err(Refusal::Denied);
     }
+    file.text = Some(entry);
+    let upload = file.name.set;
+    chat.note(Change::FileText { message, upload });
+    Ok(())
 }

@@ -18,105 +18,109 @@ use papo_protocol::log::{ErasableData, Index, Name};
 use papo_protocol::operation::Mentions;
 use serde::{Deserialize, Serialize};
 
-use super::ChatState;
-use super::ending::Ending;
-use super::views::Change;
+use crate::ending::Ending;
+use crate::views::Change;
+use crate::{ChatState, HandleCall};
+
+pub(crate) use self::former::*;
 
 /// The most handles of the chat. All of them fit into one reply.
 const MAX_HANDLES: usize = 1000;
 
+/// The state of this subject.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Handles {
+pub struct Handles {
     channels: BTreeMap<Index, Index>,
     authors: BTreeMap<Index, Index>,
     /// The channels of the handles whose names are erased. Messages still mention those.
     former: BTreeMap<Index, Index>,
 }
 
-/// Whom one handle in a message calls.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct HandleCall {
-    /// The id of the handle.
-    pub handle: Index,
-    /// The ids of the users.
-    pub users: Vec<Index>,
+/// The id of the handle with this name, if the author may use it.
+pub fn find_handle(chat: &ChatState, author: Index, name: &Name) -> Option<Index> {
+    let handle = chat.accounts.user_names().find(name)?;
+    may_use_handle(chat, author, chat.handles.channel_of_handle(handle)?).then_some(handle)
 }
 
-impl ChatState {
-    /// The id of the handle with this name, if the author may use it.
-    pub fn find_handle(&self, author: Index, name: &Name) -> Option<Index> {
-        let handle = self.user_names().find(name)?;
-        self.may_use_handle(author, self.channel_of_handle(handle)?).then_some(handle)
-    }
-
+impl Handles {
     /// The channel whose members a handle calls.
     pub fn channel_of_handle(&self, handle: Index) -> Option<Index> {
-        self.handles.channels.get(&handle).copied()
+        self.channels.get(&handle).copied()
     }
 
     /// The channel that had a handle which was renamed or removed.
     pub fn channel_of_former_handle(&self, handle: Index) -> Option<Index> {
-        self.handles.former.get(&handle).copied()
-    }
-
-    /// Colleagues can call a team whose channel is private. A guest knows of no channels but their own.
-    fn may_use_handle(&self, user: Index, channel: Index) -> bool {
-        !self.is_guest(user) || self.is_member(user, channel)
-    }
-
-    /// The handles that the user may mention, each with its channel.
-    pub(super) fn usable_handles(&self, user: Index) -> impl Iterator<Item = (Index, Index)> {
-        let all = self.handles.channels.iter().map(|(handle, channel)| (*handle, *channel));
-        all.filter(move |(_, channel)| self.may_use_handle(user, *channel))
-    }
-
-    /// The handles that call the user, and the newest of those that their channels had before.
-    pub(super) fn handles_of(&self, user: Index) -> impl Iterator<Item = Index> {
-        let joined =
-            move |(handle, channel): (&Index, &Index)| self.is_member(user, *channel).then_some(*handle);
-        let former = self.handles.former.iter().rev().filter_map(joined).take(MAX_HANDLES);
-        self.handles.channels.iter().filter_map(joined).chain(former)
+        self.former.get(&handle).copied()
     }
 
     fn handle_of(&self, channel: Index) -> Option<Index> {
-        self.handles.channels.iter().find_map(|(handle, its)| (*its == channel).then_some(*handle))
+        self.channels.iter().find_map(|(handle, its)| (*its == channel).then_some(*handle))
     }
+}
 
-    /// Whom the handles among the mentions call in a conversation. As with a name, nobody is called into a channel that they are not in.
-    pub(super) fn handle_calls(&self, mentions: &Mentions, conversation: ConversationId) -> Vec<HandleCall> {
-        let takes_part = |user: &Index| match conversation {
-            ConversationId::Channel(channel) => self.is_member(*user, channel),
-            ConversationId::User(recipient) => *user == recipient,
-        };
-        let call = |handle| {
-            let former =
-                self.channel_of_former_handle(handle).filter(|_| self.rules().keeps_former_handles());
-            let users = self.members(self.channel_of_handle(handle).or(former)?).filter(takes_part).collect();
-            Some(HandleCall { handle, users })
-        };
-        mentions.0.iter().filter_map(|name| call(name.id(0))).collect()
-    }
+/// Colleagues can call a team whose channel is private. A guest knows of no channels but their own.
+fn may_use_handle(chat: &ChatState, user: Index, channel: Index) -> bool {
+    !chat.channels.is_guest(user) || chat.channels.is_member(user, channel)
+}
 
-    /// Erases the handle of a channel, if it has one, and frees that name.
-    fn remove_handle(&mut self, channel: Index, index: Index) {
-        let Some(handle) = self.handle_of(channel) else { return };
-        self.handles.channels.remove(&handle);
-        self.handles.authors.remove(&handle);
-        self.handles.former.insert(handle, channel);
-        // The name is in a field of the entry that made the handle, as that of a channel would be.
-        self.erasures.push(ErasableData::ChannelName(handle));
-        self.free_name_of_handle(handle, index);
-        self.note(Change::Team);
-    }
+/// The handles that the user may mention, each with its channel.
+pub(crate) fn usable_handles(chat: &ChatState, user: Index) -> impl Iterator<Item = (Index, Index)> {
+    let all = chat.handles.channels.iter().map(|(handle, channel)| (*handle, *channel));
+    all.filter(move |(_, channel)| may_use_handle(chat, user, *channel))
+}
 
-    pub(super) fn end_in_handles(&mut self, ending: Ending, index: Index) {
-        match ending {
-            Ending::ChannelDeleted(channel) => self.remove_handle(channel, index),
-            Ending::Sessions(..)
-            | Ending::SessionKey
-            | Ending::Credentials(_)
-            | Ending::AccountDeactivated(_)
-            | Ending::AccountDeleted(_) => {}
-        }
+/// The handles that call the user, and the newest of those that their channels had before.
+pub(crate) fn handles_of(chat: &ChatState, user: Index) -> impl Iterator<Item = Index> {
+    let joined =
+        move |(handle, channel): (&Index, &Index)| chat.channels.is_member(user, *channel).then_some(*handle);
+    let former = chat.handles.former.iter().rev().filter_map(joined).take(MAX_HANDLES);
+    chat.handles.channels.iter().filter_map(joined).chain(former)
+}
+
+/// Whom the handles among the mentions call in a conversation. As with a name, nobody is called into a channel that they are not in.
+pub(crate) fn handle_calls(
+    chat: &ChatState,
+    mentions: &Mentions,
+    conversation: ConversationId,
+) -> Vec<HandleCall> {
+    let takes_part = |user: &Index| match conversation {
+        ConversationId::Channel(channel) => chat.channels.is_member(*user, channel),
+        ConversationId::User(recipient) => *user == recipient,
+    };
+    let call = |handle| {
+        let former = chat
+            .handles
+            .channel_of_former_handle(handle)
+            .filter(|_| chat.cluster.rules().keeps_former_handles());
+        let users = chat
+            .channels
+            .members(chat.handles.channel_of_handle(handle).or(former)?)
+            .filter(takes_part)
+            .collect();
+        Some(HandleCall { handle, users })
+    };
+    mentions.0.iter().filter_map(|name| call(name.id(0))).collect()
+}
+
+/// Erases the handle of a channel, if it has one, and frees that name.
+fn remove_handle(chat: &mut ChatState, channel: Index, index: Index) {
+    let Some(handle) = chat.handles.handle_of(channel) else { return };
+    chat.handles.channels.remove(&handle);
+    chat.handles.authors.remove(&handle);
+    chat.handles.former.insert(handle, channel);
+    // The name is in a field of the entry that made the handle, as that of a channel would be.
+    chat.erasures.push(ErasableData::ChannelName(handle));
+    chat.accounts.free_name_of_handle(handle, index);
+    chat.note(Change::Team);
+}
+
+pub(crate) fn end_in_handles(chat: &mut ChatState, ending: Ending, index: Index) {
+    match ending {
+        Ending::ChannelDeleted(channel) => remove_handle(chat, channel, index),
+        Ending::Sessions(..)
+        | Ending::SessionKey
+        | Ending::Credentials(_)
+        | Ending::AccountDeactivated(_)
+        | Ending::AccountDeleted(_) => {}
     }
 }

@@ -7,8 +7,8 @@ use papo_protocol::accounts::roles::OPERATOR;
 use papo_protocol::clock::WallTime;
 use papo_protocol::log::Index;
 
-use super::{Letter, LetterId, LetterKind};
-use crate::{AccountChange, ChatState, Invitation};
+use crate::outbox::{Letter, LetterId, LetterKind};
+use crate::{AccountChange, ChatState, Invitation, channels, credentials, invitations, mail, timekeeping};
 
 /// A mail to send. All names in it are users' text.
 #[derive(Clone, PartialEq, Eq)]
@@ -98,105 +98,119 @@ pub struct Missed {
     pub link: String,
 }
 
-impl ChatState {
-    /// Addresses the content of a letter; `None` if its account has lost the address.
-    pub(super) fn mail(&self, id: LetterId, letter: &Letter, content: MailContent) -> Option<Mail> {
-        let chosen = self.mails.people.get(&id.user).and_then(|it| it.language);
-        Some(Mail {
-            user: (id.user != 0).then(|| self.user_names().display(id.user).to_owned()),
-            display_name: self.display_name(id.user).map(str::to_owned),
-            language: letter.language.or(chosen),
-            team: self.team_name().map(str::to_owned),
-            ..Mail::new(self.address_of(id, letter)?, content)
-        })
-    }
+/// Addresses the content of a letter; `None` if its account has lost the address.
+pub(super) fn mail(chat: &ChatState, id: LetterId, letter: &Letter, content: MailContent) -> Option<Mail> {
+    let chosen = chat.outbox.people.get(&id.user).and_then(|it| it.language);
+    Some(Mail {
+        user: (id.user != 0).then(|| chat.accounts.user_names().display(id.user).to_owned()),
+        display_name: chat.accounts.display_name(id.user).map(str::to_owned),
+        language: letter.language.or(chosen),
+        team: chat.administration.team_name().map(str::to_owned),
+        ..Mail::new(address_of(chat, id, letter)?, content)
+    })
+}
 
-    pub(super) fn address_of<'a>(&'a self, id: LetterId, letter: &'a Letter) -> Option<&'a str> {
-        let own = self.email(id.user).filter(|_| !self.has_suspended_address(id.user));
-        letter.address.as_ref().map_or(own, |address| Some(&address.text))
-    }
+fn address_of<'a>(chat: &'a ChatState, id: LetterId, letter: &'a Letter) -> Option<&'a str> {
+    let own = chat.accounts.email(id.user).filter(|_| !chat.accounts.has_suspended_address(id.user));
+    letter.address.as_ref().map_or(own, |address| Some(&address.text))
+}
 
-    /// Whether an invitation must be noted before this letter can be sent, so that administrators can list and revoke it.
-    pub(super) fn lacks_note(&self, id: LetterId, letter: &Letter) -> bool {
-        letter.kind == LetterKind::Claim
-            && self.allows_password(None)
-            && self.may_send_claim(id, letter)
-            && self.note_of_letter(id).is_none()
-            && self.is_open_mail(id, self.wall_time())
-    }
+/// Whether an invitation must be noted before this letter can be sent, so that administrators can list and revoke it.
+pub(super) fn lacks_note(chat: &ChatState, id: LetterId, letter: &Letter) -> bool {
+    letter.kind == LetterKind::Claim
+        && chat.credentials.allows_password(None)
+        && may_send_claim(chat, id, letter)
+        && note_of_letter(chat, id).is_none()
+        && invitations::is_open_mail(chat, id, timekeeping::wall_time(chat))
+}
 
-    fn note_of_letter(&self, id: LetterId) -> Option<Index> {
-        self.mails.invitations.get(id)?.note
-    }
+fn note_of_letter(chat: &ChatState, id: LetterId) -> Option<Index> {
+    chat.invitations.mailed.get(id)?.note
+}
 
-    /// A later address may be the choice of somebody who could not have invited this person.
-    fn may_send_claim(&self, id: LetterId, letter: &Letter) -> bool {
-        self.may_offer(letter.author, id.user)
-            && self.address_of(id, letter).is_some()
-            && self.email_set_at(id.user) < Some(id.entry)
-    }
+/// A later address may be the choice of somebody who could not have invited this person.
+fn may_send_claim(chat: &ChatState, id: LetterId, letter: &Letter) -> bool {
+    invitations::may_offer(chat, letter.author, id.user)
+        && address_of(chat, id, letter).is_some()
+        && chat.accounts.email_set_at(id.user) < Some(id.entry)
+}
 
-    /// The content of a letter that needs no views; `None` if it is no longer allowed.
-    pub(super) fn content_of(&self, id: LetterId, letter: &Letter, now: WallTime) -> Option<MailContent> {
-        let confirmation =
-            |invitation| self.sign_confirmation(id, invitation, self.address_of(id, letter)?, now);
-        match letter.kind {
-            LetterKind::Invitation { .. } | LetterKind::Claim if !self.is_open_mail(id, now) => None,
-            LetterKind::Invitation { link }
-                if self.administers(letter.author) && (link.is_none() || self.allows_password(None)) =>
-            {
-                self.invitation(letter.author, confirmation(link.unwrap_or(id.entry)), || {
-                    self.sign_mail(id, now)
-                })
-            }
-            LetterKind::Claim if self.may_send_claim(id, letter) => {
-                self.invitation(letter.author, None, || {
-                    let note = self.note_of_letter(id)?;
-                    self.sign_for(letter, note, self.end_of_note(note)?, Some(self.account_name(id.user).key))
-                })
-            }
-            LetterKind::Reset => {
-                Some(MailContent::Reset { code: self.sign_reset_link(id.user, id.entry, now)? })
-            }
-            LetterKind::Confirmation if self.may_choose_address(id.user) => {
-                Some(MailContent::Confirmation { code: confirmation(0)? })
-            }
-            LetterKind::Alert => self.alert_content(id, letter),
-            LetterKind::Test => Some(MailContent::Test),
-            LetterKind::Invitation { .. }
-            | LetterKind::Claim
-            | LetterKind::Confirmation
-            | LetterKind::Unread => None,
+/// The content of a letter that needs no views; `None` if it is no longer allowed.
+pub(super) fn content_of(
+    chat: &ChatState,
+    id: LetterId,
+    letter: &Letter,
+    now: WallTime,
+) -> Option<MailContent> {
+    let confirmation =
+        |invitation| mail::sign_confirmation(chat, id, invitation, address_of(chat, id, letter)?, now);
+    match letter.kind {
+        LetterKind::Invitation { .. } | LetterKind::Claim if !invitations::is_open_mail(chat, id, now) => {
+            None
+        }
+        LetterKind::Invitation { link }
+            if chat.accounts.administers(letter.author)
+                && (link.is_none() || chat.credentials.allows_password(None)) =>
+        {
+            invitation(chat, letter.author, confirmation(link.unwrap_or(id.entry)), || {
+                invitations::sign_mail(chat, id, now)
+            })
+        }
+        LetterKind::Claim if may_send_claim(chat, id, letter) => {
+            invitation(chat, letter.author, None, || {
+                let note = note_of_letter(chat, id)?;
+                sign_for(
+                    chat,
+                    letter,
+                    note,
+                    chat.invitations.end_of_note(note)?,
+                    Some(chat.accounts.account_name(id.user).key),
+                )
+            })
+        }
+        LetterKind::Reset => {
+            Some(MailContent::Reset { code: credentials::sign_reset_link(chat, id.user, id.entry, now)? })
+        }
+        LetterKind::Confirmation if mail::may_choose_address(chat, id.user) => {
+            Some(MailContent::Confirmation { code: confirmation(0)? })
+        }
+        LetterKind::Alert => mail::alert_content(chat, id, letter),
+        LetterKind::Test => Some(MailContent::Test),
+        LetterKind::Invitation { .. } | LetterKind::Claim | LetterKind::Confirmation | LetterKind::Unread => {
+            None
         }
     }
+}
 
-    fn invitation(
-        &self,
-        author: Index,
-        confirmation: Option<String>,
-        sign: impl FnOnce() -> Option<(String, WallTime)>,
-    ) -> Option<MailContent> {
-        let by = (author != OPERATOR).then(|| self.label(author, author));
-        if !self.allows_password(None) {
-            return Some(MailContent::Invitation { by, code: None, until: None, confirmation: None });
-        }
-        let (code, until) = sign()?;
-        Some(MailContent::Invitation {
-            by,
-            code: Some(code),
-            until: (until != WallTime::NEVER).then_some(until),
-            confirmation,
-        })
+fn invitation(
+    chat: &ChatState,
+    author: Index,
+    confirmation: Option<String>,
+    sign: impl FnOnce() -> Option<(String, WallTime)>,
+) -> Option<MailContent> {
+    let by = (author != OPERATOR).then(|| channels::label(chat, author, author));
+    if !chat.credentials.allows_password(None) {
+        return Some(MailContent::Invitation { by, code: None, until: None, confirmation: None });
     }
+    let (code, until) = sign()?;
+    Some(MailContent::Invitation {
+        by,
+        code: Some(code),
+        until: (until != WallTime::NEVER).then_some(until),
+        confirmation,
+    })
+}
 
-    fn sign_for(
-        &self,
-        letter: &Letter,
-        id: u64,
-        until: WallTime,
-        user: Option<String>,
-    ) -> Option<(String, WallTime)> {
-        let issuer = (letter.author != OPERATOR).then_some(letter.author);
-        Some((self.sign_invitation_by(issuer, &Invitation { id, until, is_admin: false, user })?, until))
-    }
+fn sign_for(
+    chat: &ChatState,
+    letter: &Letter,
+    id: u64,
+    until: WallTime,
+    user: Option<String>,
+) -> Option<(String, WallTime)> {
+    let issuer = (letter.author != OPERATOR).then_some(letter.author);
+    Some((
+        invitations::sign_invitation_by(chat, issuer, &Invitation { id, until, is_admin: false, user })?,
+        until,
+    ))
 }

@@ -4,13 +4,13 @@ use std::collections::VecDeque;
 
 use papo_protocol::query::MailAttempt;
 
-use crate::{ChatState, Live};
+use crate::ChatState;
 
 /// How many attempts are remembered.
 const REMEMBERED: usize = 20;
 
 #[derive(Clone, Debug, Default)]
-pub(crate) struct MailHealth {
+pub struct MailHealth {
     is_on: bool,
     /// Why the last attempt has failed, if that was the server's fault and not the recipient's.
     pub(super) problem: Option<String>,
@@ -33,26 +33,24 @@ impl MailHealth {
     }
 }
 
-impl Live {
+impl MailHealth {
     /// Notes that the operator has named a mail server.
     pub const fn turn_on_mail(&mut self) {
-        self.mail.is_on = true;
+        self.is_on = true;
     }
 
     /// Whether this servidor sends mail when it coordinates.
     pub fn sends_mail(&self, chat: &ChatState) -> bool {
-        self.mail.is_on && !chat.is_rehearsal()
+        self.is_on && !chat.cluster.is_rehearsal()
     }
 
     /// Why the mail server takes no mails, if the last attempt has shown that.
     pub fn mail_problem(&self) -> Option<&str> {
-        self.mail.problem.as_deref()
+        self.problem.as_deref()
     }
 }
 
-impl ChatState {
-    /// How many mails wait to be sent.
-    pub fn waiting_mails(&self) -> usize {
-        self.mails.letters.len()
-    }
+/// How many mails wait to be sent.
+pub fn waiting_mails(chat: &ChatState) -> usize {
+    chat.outbox.letters.len()
 }

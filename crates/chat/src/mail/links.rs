@@ -7,9 +7,10 @@ use papo_protocol::Refusal;
 use papo_protocol::clock::WallTime;
 use papo_protocol::log::Index;
 
-use super::{LETTER_LIFETIME, LetterId};
-use crate::ChatState;
+use super::LETTER_LIFETIME;
 use crate::accounts::sessions::unhex;
+use crate::outbox::LetterId;
+use crate::{ChatState, mail};
 
 const CONFIRM: &str = "confirm address";
 const STOP: &str = "stop mail";
@@ -25,82 +26,77 @@ struct Confirmation {
     address: String,
 }
 
-impl ChatState {
-    pub(super) fn sign_confirmation(
-        &self,
-        id: LetterId,
-        invitation: u64,
-        address: &str,
-        now: WallTime,
-    ) -> Option<String> {
-        let until = now.plus(LETTER_LIFETIME).as_nanos();
-        let signed_part =
-            format!("{}.{}.{invitation}.{until}.{}", id.entry, id.user, HEXLOWER.encode(address.as_bytes()));
-        Some(self.session_key()?.sign_code(CONFIRM, &signed_part))
-    }
+pub(super) fn sign_confirmation(
+    chat: &ChatState,
+    id: LetterId,
+    invitation: u64,
+    address: &str,
+    now: WallTime,
+) -> Option<String> {
+    let until = now.plus(LETTER_LIFETIME).as_nanos();
+    let signed_part =
+        format!("{}.{}.{invitation}.{until}.{}", id.entry, id.user, HEXLOWER.encode(address.as_bytes()));
+    Some(chat.accounts.session_key()?.sign_code(CONFIRM, &signed_part))
+}
 
-    fn read_confirmation(&self, code: &str, now: WallTime) -> Option<Confirmation> {
-        let [entry, user, invitation, until, address] = self.session_key()?.read_code(CONFIRM, code)?[..]
-        else {
-            return None;
-        };
-        (now.as_nanos() < until.parse().ok()?).then_some(Confirmation {
-            letter: LetterId { entry: entry.parse().ok()?, user: user.parse().ok()? },
-            invitation: invitation.parse().ok()?,
-            address: String::from_utf8(unhex(address)?).ok()?,
-        })
-    }
+fn read_confirmation(chat: &ChatState, code: &str, now: WallTime) -> Option<Confirmation> {
+    let [entry, user, invitation, until, address] =
+        chat.accounts.session_key()?.read_code(CONFIRM, code)?[..]
+    else {
+        return None;
+    };
+    (now.as_nanos() < until.parse().ok()?).then_some(Confirmation {
+        letter: LetterId { entry: entry.parse().ok()?, user: user.parse().ok()? },
+        invitation: invitation.parse().ok()?,
+        address: String::from_utf8(unhex(address)?).ok()?,
+    })
+}
 
-    fn has_just_registered(&self, user: Index, invitation: u64, now: WallTime) -> bool {
-        let registration = self.mails.people.get(&user).and_then(|it| it.registration);
-        registration.is_some_and(|(id, time)| id == invitation && now < time.plus(AFTER_REGISTERING))
-    }
+fn has_just_registered(chat: &ChatState, user: Index, invitation: u64, now: WallTime) -> bool {
+    let registration = chat.outbox.people.get(&user).and_then(|it| it.registration);
+    registration.is_some_and(|(id, time)| id == invitation && now < time.plus(AFTER_REGISTERING))
+}
 
-    /// Returns the address that a mailed code proves to be the user's; `None` if they have it already.
-    ///
-    /// # Errors
-    /// If the code does not work for this user, or another account has the address.
-    pub fn confirmed_address(
-        &self,
-        user: Index,
-        code: &str,
-        now: WallTime,
-    ) -> Result<Option<String>, Refusal> {
-        let Confirmation { letter: id, invitation, address } =
-            self.read_confirmation(code, now).ok_or(Refusal::BadMailLink)?;
-        if self.email(user) == Some(&address) && !self.has_unconfirmed_address(user) {
-            return Ok(None);
-        }
-        // The code in an invitation names nobody. If it worked for any account, its holder could go on to reset that password.
-        let is_meant = if id.user == 0 {
-            self.has_just_registered(user, invitation, now)
-        } else {
-            id.user == user && self.accounts.valid_from(user) < Some(id.entry)
-        };
-        if !is_meant || self.email_set_at(user) > Some(id.entry) || !self.may_choose_address(user) {
-            return Err(Refusal::BadMailLink);
-        }
-        self.require_unsuspended_address(user, Some(&address))?;
-        if self.accounts_with_address(&address).any(|other| other != user) {
-            return Err(Refusal::AddressTaken);
-        }
-        Ok(Some(address))
+/// Returns the address that a mailed code proves to be the user's; `None` if they have it already.
+///
+/// # Errors
+/// If the code does not work for this user, or another account has the address.
+pub fn confirmed_address(
+    chat: &ChatState,
+    user: Index,
+    code: &str,
+    now: WallTime,
+) -> Result<Option<String>, Refusal> {
+    let Confirmation { letter: id, invitation, address } =
+        read_confirmation(chat, code, now).ok_or(Refusal::BadMailLink)?;
+    if chat.accounts.email(user) == Some(&address) && !chat.accounts.has_unconfirmed_address(user) {
+        return Ok(None);
     }
+    // The code in an invitation names nobody. If it worked for any account, its holder could go on to reset that password.
+    let is_meant = if id.user == 0 {
+        has_just_registered(chat, user, invitation, now)
+    } else {
+        id.user == user && chat.accounts.valid_from(user) < Some(id.entry)
+    };
+    if !is_meant || chat.accounts.email_set_at(user) > Some(id.entry) || !mail::may_choose_address(chat, user)
+    {
+        return Err(Refusal::BadMailLink);
+    }
+    chat.accounts.require_unsuspended_address(user, Some(&address))?;
+    if chat.accounts.accounts_with_address(&address).any(|other| other != user) {
+        return Err(Refusal::AddressTaken);
+    }
+    Ok(Some(address))
+}
 
-    pub(super) fn sign_stop(&self, user: Index) -> Option<String> {
-        Some(self.session_key()?.sign_code(STOP, &format!("{user}.{}", self.last_applied())))
-    }
+pub(super) fn sign_stop(chat: &ChatState, user: Index) -> Option<String> {
+    Some(chat.accounts.session_key()?.sign_code(STOP, &format!("{user}.{}", chat.last_applied())))
+}
 
-    pub(super) fn read_stop(&self, code: &str) -> Option<Index> {
-        let parts = self.session_key()?.read_code(STOP, code)?;
-        let user = parts.first()?.parse().ok()?;
-        // The links of 0.4.0 name no entry.
-        let signed_at: Index = parts.get(1).map_or(Some(0), |entry| entry.parse().ok())?;
-        self.mails.people.get(&user).is_none_or(|person| person.stops_from <= signed_at).then_some(user)
-    }
-
-    /// Ends the links that stop the user's mails, because a thief may have got one.
-    pub(crate) fn end_stop_links(&mut self, user: Index, index: Index) {
-        self.mails.recipient(user).stops_from = index;
-    }
+pub(super) fn read_stop(chat: &ChatState, code: &str) -> Option<Index> {
+    let parts = chat.accounts.session_key()?.read_code(STOP, code)?;
+    let user = parts.first()?.parse().ok()?;
+    // The links of 0.4.0 name no entry.
+    let signed_at: Index = parts.get(1).map_or(Some(0), |entry| entry.parse().ok())?;
+    chat.outbox.people.get(&user).is_none_or(|person| person.stops_from <= signed_at).then_some(user)
 }

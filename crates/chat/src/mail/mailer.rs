@@ -17,12 +17,12 @@ use papo_protocol::operation::NoteMail;
 use papo_protocol::query::MailAttempt;
 
 use self::queue::{Priority, Queue};
-use super::content::{Mail, MailContent};
+use super::LETTER_LIFETIME;
 use super::unread::{Absentee, UnreadCall};
-use super::{LETTER_LIFETIME, LetterId, LetterKind};
-use crate::messages::reads::lookup::first_since;
+use crate::history::reads::lookup::first_since;
+use crate::outbox::{LetterId, LetterKind};
 use crate::views::Tables;
-use crate::{ChatState, DueTime, Live};
+use crate::{ChatState, DueTime, Live, Mail, MailContent, invitations, mail};
 
 /// The pause between two looks at the state.
 const INTERVAL: Duration = Duration::from_millis(100);
@@ -178,11 +178,11 @@ impl Mailer {
         if let Some(step) = self.announce(chat, live, instant) {
             return vec![step];
         }
-        if instant < self.next_poll || !live.sends_mail(chat) {
+        if instant < self.next_poll || !live.mail.sends_mail(chat) {
             return Vec::new();
         }
         self.next_poll = instant + INTERVAL;
-        self.queue.refresh(&chat.mails.letters, instant);
+        self.queue.refresh(&chat.outbox.letters, instant);
         self.reading.take_if(|(_, deadline)| *deadline <= instant);
         let mut steps: Vec<_> = self.search(chat, live, instant, now).into_iter().collect();
         for _ in 0..MOST_CONSIDERED {
@@ -205,8 +205,8 @@ impl Mailer {
 
     /// Tells the log whether mail is on, which applying must know for alerts.
     fn announce(&mut self, chat: &ChatState, live: &Live, instant: Instant) -> Option<MailStep> {
-        let is_on = live.sends_mail(chat);
-        if is_on == chat.mails.is_on || instant < self.next_announcement {
+        let is_on = live.mail.sends_mail(chat);
+        if is_on == chat.outbox.is_on || instant < self.next_announcement {
             return None;
         }
         self.next_announcement = instant + PATIENCE;
@@ -220,11 +220,11 @@ impl Mailer {
             return None;
         }
         let checked = |user| self.checked.get(&user).copied().unwrap_or(0);
-        let users = chat.addressees_after(self.searched).filter(|&user| {
+        let users = chat.accounts.addressees_after(self.searched).filter(|&user| {
             checked(user) < chat.last_applied()
-                && chat.wants_unread_mail(user)
-                && !chat.is_awaited(user)
-                && !chat.is_resting(user, now.wall)
+                && mail::wants_unread_mail(chat, user)
+                && !mail::is_awaited(chat, user)
+                && !mail::is_resting(chat, user, now.wall)
         });
         let mut people: Vec<_> = users.take(BATCH).map(|user| Absentee::new(chat, live, user)).collect();
         for person in &mut people {
@@ -243,7 +243,7 @@ impl Mailer {
     fn due_timestamps(&self, chat: &ChatState, now: DueTime) -> Range<WallTime> {
         let older_than = |age: Duration| {
             let age = i64::try_from(age.as_nanos()).unwrap_or(i64::MAX);
-            chat.timestamp_before(now.certain_timestamp().shifted(-age))
+            chat.timekeeping.timestamp_before(now.certain_timestamp().shifted(-age))
         };
         older_than(self.delay.saturating_add(LETTER_LIFETIME))..older_than(self.delay)
     }
@@ -262,7 +262,7 @@ impl Mailer {
         instant: Instant,
         now: DueTime,
     ) -> Option<MailStep> {
-        let Some(letter) = chat.mails.letters.get(&id) else {
+        let Some(letter) = chat.outbox.letters.get(&id) else {
             self.queue.remove(id);
             return None;
         };
@@ -277,17 +277,17 @@ impl Mailer {
         if letter.time.plus(LETTER_LIFETIME) <= now.certain {
             return self.send(id, None, chat, instant);
         }
-        if chat.lacks_note(id, letter) {
+        if mail::lacks_note(chat, id, letter) {
             self.queue.postpone(id, instant);
             if instant < progress.noting_until {
                 return None;
             }
             self.queue.update(id, |progress| progress.noting_until = instant + PATIENCE);
-            let note = chat.note_for_letter(id);
+            let note = invitations::note_for_letter(chat, id);
             return Some(MailStep::Write((letter.author != OPERATOR).then_some(letter.author), note.into()));
         }
         // A letter that has waited into somebody's evening is discarded, and the search finds them again in the morning.
-        if letter.kind == LetterKind::Unread && !chat.is_resting(id.user, now.wall) {
+        if letter.kind == LetterKind::Unread && !mail::is_resting(chat, id.user, now.wall) {
             self.reading = Some((id, instant + PATIENCE));
             let people = vec![Absentee::new(chat, live, id.user)];
             return Some(MailStep::Read(MailRead {
@@ -296,7 +296,7 @@ impl Mailer {
                 letter: Some(id),
             }));
         }
-        self.send(id, chat.content_of(id, letter, now.wall), chat, instant)
+        self.send(id, mail::content_of(chat, id, letter, now.wall), chat, instant)
     }
 
     /// Sends a letter, or discards it if it has nothing to say.
@@ -307,8 +307,8 @@ impl Mailer {
         chat: &ChatState,
         instant: Instant,
     ) -> Option<MailStep> {
-        let letter = chat.mails.letters.get(&id)?;
-        let Some(mail) = content.and_then(|content| chat.mail(id, letter, content)) else {
+        let letter = chat.outbox.letters.get(&id)?;
+        let Some(mail) = content.and_then(|content| mail::mail(chat, id, letter, content)) else {
             return Some(self.strike_off(id, MailEvent::Discarded, instant));
         };
         let test = letter.kind == LetterKind::Test;
@@ -342,13 +342,14 @@ impl Mailer {
         if let Some(id) = done.letter {
             self.reading.take_if(|(reading, _)| *reading == id)?;
             self.next_poll = instant;
-            let content = done.calls.pop().and_then(|(user, calls)| chat.unread_content(live, user, calls));
+            let content =
+                done.calls.pop().and_then(|(user, calls)| mail::unread_content(chat, live, user, calls));
             return self.send(id, content, chat, instant);
         }
         self.pause_search(instant);
         let mut missing = Vec::new();
         for (user, calls) in done.calls {
-            if chat.unread_content(live, user, calls).is_some() {
+            if mail::unread_content(chat, live, user, calls).is_some() {
                 missing.push(user);
             } else {
                 self.checked.insert(user, done.upto);

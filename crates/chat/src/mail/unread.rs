@@ -7,11 +7,9 @@ use papo_protocol::clock::WallTime;
 use papo_protocol::log::Index;
 use papo_protocol::{ConversationId, NotifyLevel, Record};
 
-use super::content::{MailContent, Missed};
-use crate::attention::live::Place;
-use crate::attention::reads::unread::Reader;
-use crate::views::{List, Order, Tables};
-use crate::{ChatState, Live};
+use crate::attention::reads::unread::reader::Reader;
+use crate::views::{List, Order, Place, Tables};
+use crate::{ChatState, Live, MailContent, Missed, channels, mail, preferences};
 
 /// The most conversations that a mail names, and the most authors of each.
 const MAX_CONVERSATIONS: usize = 20;
@@ -42,13 +40,13 @@ pub(super) struct UnreadCall {
 
 impl Absentee {
     pub(super) fn new(chat: &ChatState, live: &Live, user: Index) -> Self {
-        let channels: Vec<_> = chat.channels_of(user).collect();
+        let channels: Vec<_> = chat.channels.channels_of(user).collect();
         Self {
             user,
-            after: chat.mails.people.get(&user).map_or(0, |it| it.returned_at),
-            groups: channels.iter().copied().filter(|channel| chat.is_group(*channel)).collect(),
+            after: chat.outbox.people.get(&user).map_or(0, |it| it.returned_at),
+            groups: channels.iter().copied().filter(|channel| chat.channels.is_group(*channel)).collect(),
             channels,
-            unsaved: live.markers_of(user),
+            unsaved: live.markers.markers_of(user),
         }
     }
 
@@ -115,65 +113,63 @@ impl UnreadCall {
     }
 }
 
-impl ChatState {
-    /// Whether the user gets mails about unread messages at all. Nobody is behind an unclaimed account yet.
-    pub(super) fn wants_unread_mail(&self, user: Index) -> bool {
-        self.user_names().is_listed(user)
-            && self.is_person(user)
-            && !self.is_removed(user)
-            && !self.is_claimable(user)
-            && !self.has_suspended_address(user)
-            && !self.mails.people.get(&user).is_some_and(|it| it.has_stopped_unread)
-    }
+/// Whether the user gets mails about unread messages at all. Nobody is behind an unclaimed account yet.
+pub(super) fn wants_unread_mail(chat: &ChatState, user: Index) -> bool {
+    chat.accounts.user_names().is_listed(user)
+        && chat.accounts.is_person(user)
+        && !chat.accounts.is_removed(user)
+        && !chat.accounts.is_claimable(user)
+        && !chat.accounts.has_suspended_address(user)
+        && !chat.outbox.people.get(&user).is_some_and(|it| it.has_stopped_unread)
+}
 
-    /// Whether such a mail must wait for the user's working hours, or for the end of their pause.
-    pub(super) fn is_resting(&self, user: Index, now: WallTime) -> bool {
-        self.is_paused(user, now) || self.off_hours(user, now).0
-    }
+/// Whether such a mail must wait for the user's working hours, or for the end of their pause.
+pub(super) fn is_resting(chat: &ChatState, user: Index, now: WallTime) -> bool {
+    chat.preferences.is_paused(user, now) || chat.preferences.off_hours(user, now).0
+}
 
-    /// The mail about these calls, if any is left. The state has moved on while the views were read, so it is asked again.
-    pub(super) fn unread_content(
-        &self,
-        live: &Live,
-        user: Index,
-        mut calls: Vec<UnreadCall>,
-    ) -> Option<MailContent> {
-        let markers = live.markers_of(user);
-        calls.retain(|call| {
-            self.may_open(user, call.conversation)
-                && (call.is_mention || self.first_part_of(call.at).is_none())
-                && self.notify_level(user, call.conversation) != NotifyLevel::None
-                && markers.get(&(call.conversation, call.thread)) < Some(&call.at)
-        });
-        if calls.is_empty() || !self.wants_unread_mail(user) {
-            return None;
+/// The mail about these calls, if any is left. The state has moved on while the views were read, so it is asked again.
+pub(super) fn unread_content(
+    chat: &ChatState,
+    live: &Live,
+    user: Index,
+    mut calls: Vec<UnreadCall>,
+) -> Option<MailContent> {
+    let markers = live.markers.markers_of(user);
+    calls.retain(|call| {
+        channels::may_open(chat, user, call.conversation)
+            && (call.is_mention || chat.messages.first_part_of(call.at).is_none())
+            && preferences::notify_level(chat, user, call.conversation) != NotifyLevel::None
+            && markers.get(&(call.conversation, call.thread)) < Some(&call.at)
+    });
+    if calls.is_empty() || !wants_unread_mail(chat, user) {
+        return None;
+    }
+    let mut missed: Vec<Missed> = Vec::new();
+    let mut positions = BTreeMap::new();
+    for call in calls {
+        let position = *positions.entry(call.conversation).or_insert(missed.len());
+        if position == missed.len() {
+            missed.push(Missed {
+                channel: name_in_mail(chat, call.conversation),
+                link: call.link,
+                ..Missed::default()
+            });
         }
-        let mut missed: Vec<Missed> = Vec::new();
-        let mut positions = BTreeMap::new();
-        for call in calls {
-            let position = *positions.entry(call.conversation).or_insert(missed.len());
-            if position == missed.len() {
-                missed.push(Missed {
-                    channel: self.name_in_mail(call.conversation),
-                    link: call.link,
-                    ..Missed::default()
-                });
-            }
-            let Missed { authors, count, .. } = &mut missed[position];
-            *count += 1;
-            let author = self.label(user, call.author);
-            if authors.len() < MAX_AUTHORS && !authors.contains(&author) {
-                authors.push(author);
-            }
+        let Missed { authors, count, .. } = &mut missed[position];
+        *count += 1;
+        let author = channels::label(chat, user, call.author);
+        if authors.len() < MAX_AUTHORS && !authors.contains(&author) {
+            authors.push(author);
         }
-        let more = missed.len().saturating_sub(MAX_CONVERSATIONS);
-        missed.truncate(MAX_CONVERSATIONS);
-        Some(MailContent::Unread { missed, more, stop: self.sign_stop(user)? })
     }
+    let more = missed.len().saturating_sub(MAX_CONVERSATIONS);
+    missed.truncate(MAX_CONVERSATIONS);
+    Some(MailContent::Unread { missed, more, stop: mail::sign_stop(chat, user)? })
+}
 
-    fn name_in_mail(&self, conversation: ConversationId) -> Option<String> {
-        let ConversationId::Channel(channel) = conversation else { return None };
-        let name = self.title(channel).unwrap_or_else(|| self.channel_names().display(channel));
-        (!self.is_group(channel)).then(|| name.to_owned())
-    }
+fn name_in_mail(chat: &ChatState, conversation: ConversationId) -> Option<String> {
+    let ConversationId::Channel(channel) = conversation else { return None };
+    let name = chat.channels.title(channel).unwrap_or_else(|| chat.channels.channel_names().display(channel));
+    (!chat.channels.is_group(channel)).then(|| name.to_owned())
 }

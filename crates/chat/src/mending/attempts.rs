@@ -7,9 +7,10 @@ use papo_protocol::clock::Instant;
 use papo_protocol::log::Blob;
 use papo_protocol::voters::ServerName;
 
-use super::{Answer, Condition, Context, Finding, Mender, Message, Notice, Outcome, Output, Task};
+use super::Mender;
+use super::events::Purpose;
 use crate::ChunkId;
-use crate::mending::events::Purpose;
+use crate::mending::{Answer, Condition, Context, Finding, Message, Notice, Outcome, Output, Task};
 
 /// How many attempts run at a time, besides those for downloads. Their bytes share a connection with the heartbeats.
 const AT_A_TIME: usize = 4;
@@ -52,7 +53,7 @@ impl Mender {
             // Until it is committed, the others may have another entry at its index.
             return self.troubles.postpone(context, chunk, Condition::Mending);
         }
-        if !context.chat.has_chunk(chunk) {
+        if !context.chat.files.has_chunk(chunk) {
             return self.drop_attempt(chunk);
         }
         self.last_number += 1;
@@ -61,7 +62,7 @@ impl Mender {
     }
 
     pub(super) fn take_finding(&mut self, context: &Context<'_>, chunk: ChunkId, finding: Finding) {
-        if !context.chat.has_chunk(chunk) {
+        if !context.chat.files.has_chunk(chunk) {
             return self.drop_attempt(chunk);
         }
         let Some(Attempt { number, step }) = self.attempts.get_mut(&chunk) else { return };
@@ -98,14 +99,14 @@ impl Mender {
         from: ServerName,
         answer: Answer,
     ) {
-        if !context.chat.has_chunk(chunk) {
+        if !context.chat.files.has_chunk(chunk) {
             return self.drop_attempt(chunk);
         }
         let Some(attempt) = self.attempts.get_mut(&chunk) else { return };
         let number = attempt.number;
         match (&mut attempt.step, answer) {
             // The other servidor has other settings, or the object has just come back.
-            (Step::Asking { .. }, Answer::Has) if context.chat.is_in_bucket(chunk.file) => {
+            (Step::Asking { .. }, Answer::Has) if context.chat.files.is_in_bucket(chunk.file) => {
                 self.fail(context, chunk, Condition::Unmended);
             }
             (Step::Asking { .. }, Answer::Has) if !self.troubles.may_repair(chunk) => {
@@ -130,7 +131,7 @@ impl Mender {
     pub(super) fn end_overdue_attempts(&mut self, context: &Context<'_>) {
         for chunk in self.attempts.keys().copied().collect::<Vec<_>>() {
             match self.attempts[&chunk].step {
-                _ if !context.chat.has_chunk(chunk) => self.drop_attempt(chunk),
+                _ if !context.chat.files.has_chunk(chunk) => self.drop_attempt(chunk),
                 Step::Asking { .. } => self.judge(context, chunk),
                 Step::Fetching { until } if context.now >= until => {
                     self.fail(context, chunk, Condition::Unmended);
@@ -149,7 +150,7 @@ impl Mender {
         let all = context.others.len() + 1;
         let lacking =
             context.others.iter().filter(|name| answers.get(*name) == Some(&Answer::Lacks)).count() + 1;
-        let needed = if context.chat.is_in_bucket(chunk.file) { all / 2 + 1 } else { all };
+        let needed = if context.chat.files.is_in_bucket(chunk.file) { all / 2 + 1 } else { all };
         if lacking >= needed {
             self.fail(context, chunk, Condition::Lost);
         } else {

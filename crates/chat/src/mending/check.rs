@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 use papo_protocol::FileId;
 use papo_protocol::wire::files::CheckProgress;
 
-use super::{Job, Task};
-use crate::mending::events::Purpose;
-use crate::mending::troubles::Troubles;
+use super::events::Purpose;
+use super::troubles::Troubles;
+use crate::mending::{Job, Task};
 use crate::{ChatState, ChunkId};
 
 /// How many chunks are read at a time.
@@ -30,7 +30,7 @@ pub(super) struct Check {
 
 impl Check {
     pub(super) fn new(chat: &ChatState, number: u64, with_bucket: bool) -> Self {
-        let chunks = chat.chunks_after(None, |in_bucket| with_bucket || !in_bucket).count() as u64;
+        let chunks = chat.files.chunks_after(None, |in_bucket| with_bucket || !in_bucket).count() as u64;
         Self { number, with_bucket, chunks, ..Self::default() }
     }
 
@@ -39,7 +39,7 @@ impl Check {
         if self.is_at_end || wanted == 0 {
             return Vec::new();
         }
-        let chunks = chat.chunks_after(self.after, |in_bucket| self.with_bucket || !in_bucket);
+        let chunks = chat.files.chunks_after(self.after, |in_bucket| self.with_bucket || !in_bucket);
         let job = |chunk| Job { chunk, task: Task::Read, purpose: Purpose::Check(self.number) };
         let jobs: Vec<_> = chunks.take(wanted).map(job).collect();
         self.running_jobs += jobs.len();

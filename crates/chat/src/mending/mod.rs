@@ -24,10 +24,10 @@ use self::check::Check;
 use self::events::Purpose;
 use self::passes::{PACES, Pass};
 use self::troubles::Troubles;
+use crate::ChunkId;
 
 pub use self::events::{Answer, Context, Finding, Input, Job, Message, Notice, Outcome, Output, Task};
 pub use self::troubles::{Condition, MOST_REPAIRS};
-pub use crate::ChunkId;
 
 /// How many bad chunks a bookmark lists. The passes find the others again.
 const REMEMBERED: usize = 4096;
@@ -155,7 +155,7 @@ impl Mender {
     fn receive(&mut self, context: &Context<'_>, from: String, message: Message) {
         match message {
             // The file may be deleted, or this servidor behind.
-            Message::Ask { chunk, attempt, .. } if !context.chat.has_chunk(chunk) => {
+            Message::Ask { chunk, attempt, .. } if !context.chat.files.has_chunk(chunk) => {
                 self.send(from, Message::Answer { chunk, attempt, answer: Answer::Unknown });
             }
             Message::Ask { chunk, attempt, with_bytes } => {
@@ -186,7 +186,7 @@ impl Mender {
             Purpose::Check(number) => {
                 self.troubles.hurry(context.now, chunk);
                 if let Some(check) = self.check.as_mut().filter(|check| check.number == number) {
-                    let is_unchecked = finding == Finding::Unknown && context.chat.has_chunk(chunk);
+                    let is_unchecked = finding == Finding::Unknown && context.chat.files.has_chunk(chunk);
                     check.job_done(chunk, is_unchecked, &self.troubles);
                 }
             }

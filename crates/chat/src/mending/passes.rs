@@ -4,9 +4,9 @@ use std::time::Duration;
 
 use papo_protocol::clock::Instant;
 
-use super::{Context, Job, Task};
+use super::events::Purpose;
 use crate::ChunkId;
-use crate::mending::events::Purpose;
+use crate::mending::{Context, Job, Task};
 
 const LONGEST_REST: Duration = Duration::from_hours(24 * 14);
 
@@ -74,7 +74,7 @@ impl Pass {
         if now < self.begins || self.running_jobs > 0 || pace.in_bucket && !coordinates {
             return Vec::new();
         }
-        let chunks = chat.chunks_after(self.after, |in_bucket| in_bucket == pace.in_bucket);
+        let chunks = chat.files.chunks_after(self.after, |in_bucket| in_bucket == pace.in_bucket);
         let job = |chunk| Job { chunk, task: pace.task.clone(), purpose: Purpose::Pass(self.number) };
         let jobs: Vec<_> = chunks.take(pace.chunks_per_tick).map(job).collect();
         self.running_jobs = jobs.len();

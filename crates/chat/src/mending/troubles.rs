@@ -7,8 +7,8 @@ use papo_protocol::FileId;
 use papo_protocol::clock::Instant;
 use papo_protocol::log::Index;
 
-use super::Context;
 use crate::ChunkId;
+use crate::mending::Context;
 
 /// How often a copy is replaced before it is given up. Something removes it on purpose then, such as a virus scanner.
 pub const MOST_REPAIRS: u32 = 3;
@@ -101,7 +101,7 @@ impl Troubles {
 
     /// Sets the condition of a chunk, and gives it another turn after a pause.
     pub(super) fn postpone(&mut self, context: &Context<'_>, chunk: ChunkId, condition: Condition) {
-        let each = if context.chat.is_in_bucket(chunk.file) { PAUSE_IN_BUCKET } else { PAUSE_ON_DISK };
+        let each = if context.chat.files.is_in_bucket(chunk.file) { PAUSE_IN_BUCKET } else { PAUSE_ON_DISK };
         let longest = LONGEST_PAUSE.max(each * self.by_chunk.len() as u32);
         let Some(trouble) = self.by_chunk.get_mut(&chunk) else { return };
         let due = context.now + if condition == Condition::Lost { longest } else { trouble.pause };
@@ -130,7 +130,7 @@ impl Troubles {
             return;
         }
         self.next_forgetting = now + PAUSE_OF_FORGETTING * (self.by_chunk.len() + self.repairs.len()) as u32;
-        let has_ended = |chunk: &ChunkId| chunk.entry <= chat.last_applied() && !chat.has_chunk(*chunk);
+        let has_ended = |chunk: &ChunkId| chunk.entry <= chat.last_applied() && !chat.files.has_chunk(*chunk);
         for chunk in self.by_chunk.keys().copied().filter(has_ended).collect::<Vec<_>>() {
             self.remove(chunk);
         }

@@ -31,7 +31,7 @@ impl Author {
 }
 
 /// Returns the next messages that are not deleted, and the `after` with which to go on.
-pub(super) fn find(
+pub(crate) fn find(
     tables: &dyn Tables,
     author: Author,
     after: Index,
@@ -84,15 +84,13 @@ fn deletion(message: &Entry) -> Option<DeleteMessage> {
     Some(DeleteMessage { target, channel, dst, thread: operation.extensions()?.reply_to })
 }
 
-impl ChatState {
-    pub(crate) fn author(&self, user: Index) -> Author {
-        Author { user, is_bot: self.is_bot(user) }
-    }
+pub(crate) fn author(chat: &ChatState, user: Index) -> Author {
+    Author { user, is_bot: chat.accounts.is_bot(user) }
+}
 
-    /// The deletion to go on with: the one that was begun, while it is unfinished.
-    pub fn bulk_deletion(&self, begun: Option<BulkDeletion>) -> Option<BulkDeletion> {
-        let (&user, &upto) = self.messages.bulk_deletions.first_key_value()?;
-        let begun = begun.filter(|it| self.messages.bulk_deletions.get(&it.author.user) == Some(&it.upto));
-        Some(begun.unwrap_or(BulkDeletion { author: self.author(user), after: 0, upto }))
-    }
+/// The deletion to go on with: the one that was begun, while it is unfinished.
+pub fn bulk_deletion(chat: &ChatState, begun: Option<BulkDeletion>) -> Option<BulkDeletion> {
+    let (&user, &upto) = chat.messages.bulk_deletions.first_key_value()?;
+    let begun = begun.filter(|it| chat.messages.bulk_deletions.get(&it.author.user) == Some(&it.upto));
+    Some(begun.unwrap_or(BulkDeletion { author: author(chat, user), after: 0, upto }))
 }

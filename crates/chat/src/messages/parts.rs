@@ -6,7 +6,7 @@ use papo_protocol::Refusal;
 use papo_protocol::log::Index;
 use serde::{Deserialize, Serialize};
 
-use crate::ChatState;
+use super::Messages;
 
 /// Parts are listed under their author, so nobody can add one to the message of somebody else.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -25,21 +25,21 @@ impl Parts {
     }
 }
 
-impl ChatState {
+impl Messages {
     /// The first part of a long text, if this message is a later one.
     pub(crate) fn first_part_of(&self, message: Index) -> Option<Index> {
-        self.messages.parts.origins.get(&message).map(|(_, first)| *first)
+        self.parts.origins.get(&message).map(|(_, first)| *first)
     }
 
-    pub(super) fn later_parts(&self, author: Index, first: Index) -> impl Iterator<Item = Index> {
+    pub(crate) fn later_parts(&self, author: Index, first: Index) -> impl Iterator<Item = Index> {
         let range = (author, first, 0)..=(author, first, Index::MAX);
-        self.messages.parts.later.range(range).map(|(.., part)| *part)
+        self.parts.later.range(range).map(|(.., part)| *part)
     }
 
     pub(crate) fn add_part(&mut self, author: Index, first: Index, part: Index) {
         if first < part && self.first_part_of(part).is_none() {
-            self.messages.parts.origins.insert(part, (author, first));
-            self.messages.parts.later.insert((author, first, part));
+            self.parts.origins.insert(part, (author, first));
+            self.parts.later.insert((author, first, part));
         }
     }
 

@@ -7,7 +7,7 @@ use papo_protocol::messages::reactions::place;
 
 use crate::views::{Row, TAKEN_BACK};
 
-pub(super) fn groups(rows: &[Row]) -> Vec<ReactionGroup> {
+pub(crate) fn groups(rows: &[Row]) -> Vec<ReactionGroup> {
     let (mut groups, mut counted) = (Vec::new(), BTreeSet::new());
     for (emoji, user) in rows.iter().filter_map(|row| Some((row.emoji.as_deref()?, row.value))) {
         let at = place(&mut groups, emoji);

@@ -8,16 +8,14 @@
 //! The same type is used all the way. A client fills it in with names, the coordinator replaces them by ids
 //! ([`super::NameResolver`]), and users see names again ([`super::ChatState::record`]).
 
-pub(crate) mod reply;
-
 use papo_protocol::clock::WallTime;
 use papo_protocol::log::{ErasableData, Index, Name};
 use papo_protocol::operation::{Operation, OperationHandler, OperationReply};
 use papo_protocol::{Record, Refusal, match_operation};
 
-use super::consequences::Consequences;
-use super::state::ChatState;
-use super::views::Rows;
+use crate::ChatState;
+use crate::consequences::Consequences;
+use crate::views::Rows;
 
 /// The rules of one kind of operation.
 pub trait Rule: OperationHandler {

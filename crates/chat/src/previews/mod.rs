@@ -5,17 +5,17 @@
 //! **Uses** `messages`. Against the order, that removes a preview whenever it erases the text of its message.
 
 pub(super) mod operations;
-pub(super) mod reads;
 
 use papo_protocol::log::{ErasableData, Index};
 use papo_protocol::{Operation, Record, first_link};
 use serde::{Deserialize, Serialize};
 
-use super::ChatState;
-use super::messages::revisions::Revisions;
+use crate::ChatState;
+use crate::messages::revisions::Revisions;
 
+/// The state of this subject.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Previews {
+pub struct Previews {
     /// `None` for a preview that is declined.
     entries: Revisions,
 }
@@ -27,14 +27,14 @@ impl Previews {
     }
 }
 
-impl ChatState {
-    fn preview_of(&self, message: Index) -> Option<Index> {
-        self.previews.entries.get(message).flatten()
+impl Previews {
+    pub(crate) fn preview_of(&self, message: Index) -> Option<Index> {
+        self.entries.get(message).flatten()
     }
 
     /// Whether the present text of a message is to get no preview.
     pub fn is_preview_declined(&self, message: Index) -> bool {
-        self.previews.entries.get(message) == Some(None)
+        self.entries.get(message) == Some(None)
     }
 
     /// Whether this is an edit that keeps a link which has no preview. Correcting a word must not bring one.
@@ -43,25 +43,25 @@ impl ChatState {
         let Some(link) = edit.message.as_str().and_then(first_link) else { return false };
         self.preview_of(message.index).is_none() && message.text().and_then(first_link) == Some(link)
     }
+}
 
-    /// Declines a preview for the text that the entry `index` has just written.
-    pub(super) fn decline_preview_of(&mut self, operation: &Operation, index: Index) {
-        if let Operation::EditMessage(edit) = operation {
-            self.decline_preview(edit.target);
-        } else if operation.text().is_some() {
-            self.decline_preview(index);
-        }
+/// Declines a preview for the text that the entry `index` has just written.
+pub(crate) fn decline_preview_of(chat: &mut ChatState, operation: &Operation, index: Index) {
+    if let Operation::EditMessage(edit) = operation {
+        decline_preview(chat, edit.target);
+    } else if operation.text().is_some() {
+        decline_preview(chat, index);
     }
+}
 
-    fn decline_preview(&mut self, message: Index) {
-        self.remove_preview(message);
-        if self.rules().remembers_declined_previews() {
-            self.previews.entries.insert(message, None);
-        }
+fn decline_preview(chat: &mut ChatState, message: Index) {
+    remove_preview(chat, message);
+    if chat.cluster.rules().remembers_declined_previews() {
+        chat.previews.entries.insert(message, None);
     }
+}
 
-    pub(super) fn remove_preview(&mut self, message: Index) {
-        self.erasures.extend(self.preview_of(message).map(ErasableData::Text));
-        self.previews.entries.remove(message);
-    }
+pub(crate) fn remove_preview(chat: &mut ChatState, message: Index) {
+    chat.erasures.extend(chat.previews.preview_of(message).map(ErasableData::Text));
+    chat.previews.entries.remove(message);
 }

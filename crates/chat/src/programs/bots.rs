@@ -7,76 +7,79 @@ use papo_protocol::accounts::roles::OPERATOR;
 use papo_protocol::log::{Index, NameRef};
 
 use super::tokens::{Purpose, Token};
-use crate::ChatState;
 use crate::accounts::bots::Bot;
 use crate::operation::ApplyContext;
+use crate::{ChatState, channels};
 
-impl ChatState {
-    /// Without an administrator, only an operator could make one, so then everybody with a password may.
-    pub(super) fn may_create_bot(&self, user: Index) -> bool {
-        let is_person = self.is_person(user) && !self.is_guest(user) && self.accounts.is_protected(user);
-        user == OPERATOR || self.accounts.is_admin(user) || is_person && !self.accounts.has_admin()
+/// Without an administrator, only an operator could make one, so then everybody with a password may.
+pub(crate) fn may_create_bot(chat: &ChatState, user: Index) -> bool {
+    let is_person =
+        chat.accounts.is_person(user) && !chat.channels.is_guest(user) && chat.accounts.is_protected(user);
+    user == OPERATOR || chat.accounts.is_admin(user) || is_person && !chat.accounts.has_admin()
+}
+
+pub(crate) fn may_manage_bot(chat: &ChatState, user: Index, bot: Index) -> bool {
+    let Some(owner) = chat.accounts.owner_of_bot(bot) else { return false };
+    user == OPERATOR || user == owner && !chat.channels.is_guest(user) || chat.accounts.is_admin(user)
+}
+
+pub(crate) fn may_manage_hooks(chat: &ChatState, user: Index, channel: Index) -> bool {
+    if user == OPERATOR {
+        chat.channels.may_read(None, channel)
+    } else {
+        channels::may_moderate(chat, user, channel)
     }
+}
 
-    pub(crate) fn may_manage_bot(&self, user: Index, bot: Index) -> bool {
-        let Some(owner) = self.owner_of_bot(bot) else { return false };
-        user == OPERATOR || user == owner && !self.is_guest(user) || self.accounts.is_admin(user)
-    }
-
-    pub(super) fn may_manage_hooks(&self, user: Index, channel: Index) -> bool {
-        if user == OPERATOR { self.may_read(None, channel) } else { self.may_moderate(user, channel) }
-    }
-
-    /// Whether the token is listed for the user.
-    pub(super) fn may_manage_token(&self, user: Index, token: &Token) -> bool {
-        user == OPERATOR
-            || match token.purpose {
-                Purpose::Account(_) => token.user == user || self.may_manage_bot(user, token.user),
-                Purpose::Hook(channel) => self.may_manage_hooks(user, channel),
-            }
-    }
-
-    /// Gives a bot the name that the entry introduces, or one that nobody has registered. Returns its id.
-    pub(super) fn add_bot(
-        &mut self,
-        context: ApplyContext,
-        name: &NameRef,
-        bot: Bot,
-    ) -> Result<Index, Refusal> {
-        let user = name.id(context.index);
-        // Hooks may share an account.
-        if bot == Bot::Hook && self.is_hook(user) && self.accounts.has(user) {
-            return Ok(user);
+/// Whether the token is listed for the user.
+pub(crate) fn may_manage_token(chat: &ChatState, user: Index, token: &Token) -> bool {
+    user == OPERATOR
+        || match token.purpose {
+            Purpose::Account(_) => token.user == user || may_manage_bot(chat, user, token.user),
+            Purpose::Hook(channel) => may_manage_hooks(chat, user, channel),
         }
-        self.add_account(context, name, Some(bot))?;
-        self.replace_topics_of(user, context.index);
-        Ok(user)
-    }
+}
 
-    /// Whether hooks had this name, and all of them have ended.
-    fn is_former_hook(&self, user: Index) -> bool {
-        self.rules().has_inheritance() && self.is_hook(user) && !self.programs.tokens.is_used_by(user)
+/// Gives a bot the name that the entry introduces, or one that nobody has registered. Returns its id.
+pub(crate) fn add_bot(
+    chat: &mut ChatState,
+    context: ApplyContext,
+    name: &NameRef,
+    bot: Bot,
+) -> Result<Index, Refusal> {
+    let user = name.id(context.index);
+    // Hooks may share an account.
+    if bot == Bot::Hook && chat.accounts.is_hook(user) && chat.accounts.has(user) {
+        return Ok(user);
     }
+    chat.accounts.add_account(context, name, Some(bot))?;
+    channels::replace_topics_of(chat, user, context.index);
+    Ok(user)
+}
 
-    /// Lets anybody register a name whose hooks have ended. Their messages keep it.
-    pub(super) fn free_name_of_hooks(&mut self, user: Index) {
-        if self.is_former_hook(user) {
-            self.accounts.remove(user);
-        }
+/// Whether hooks had this name, and all of them have ended.
+fn is_former_hook(chat: &ChatState, user: Index) -> bool {
+    chat.cluster.rules().has_inheritance() && chat.accounts.is_hook(user) && !chat.channels.has_any_hook(user)
+}
+
+/// Lets anybody register a name whose hooks have ended. Their messages keep it.
+pub(super) fn free_name_of_hooks(chat: &mut ChatState, user: Index) {
+    if is_former_hook(chat, user) {
+        chat.accounts.remove(user);
     }
+}
 
-    /// Gives such a name to the person who registers it.
-    pub(crate) fn take_name_of_hooks(&mut self, user: Index) {
-        if self.is_former_hook(user) {
-            self.turn_hook_into_person(user);
-            // Clients of the old system know only the public topic of a name.
-            self.make_inbox_public(user);
-        }
+/// Gives such a name to the person who registers it.
+pub(crate) fn take_name_of_hooks(chat: &mut ChatState, user: Index) {
+    if is_former_hook(chat, user) {
+        chat.accounts.turn_hook_into_person(user);
+        // Clients of the old system know only the public topic of a name.
+        chat.channels.make_inbox_public(user);
     }
+}
 
-    pub(crate) fn free_names_of_all_hooks(&mut self) {
-        for user in self.bots().collect::<Vec<_>>() {
-            self.free_name_of_hooks(user);
-        }
+pub(crate) fn free_names_of_all_hooks(chat: &mut ChatState) {
+    for user in chat.accounts.bots().collect::<Vec<_>>() {
+        free_name_of_hooks(chat, user);
     }
 }

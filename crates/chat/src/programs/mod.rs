@@ -9,17 +9,20 @@ pub(super) mod operations;
 pub(super) mod reads;
 pub(super) mod tokens;
 
-use papo_protocol::log::Index;
 use serde::{Deserialize, Serialize};
 
 use self::tokens::{Purpose, Token, Tokens};
-use super::ChatState;
-use super::ending::{EndedSessions, Ending};
-use super::snapshot::Texts;
+use crate::ChatState;
+use crate::ending::{EndedSessions, Ending};
+use crate::erasable_text::Texts;
 
+pub(crate) use self::bots::*;
+pub use self::tokens::*;
+
+/// The state of this subject.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Programs {
-    tokens: Tokens,
+pub struct Programs {
+    pub(crate) tokens: Tokens,
 }
 
 impl Programs {
@@ -34,33 +37,28 @@ impl Programs {
     }
 }
 
-impl ChatState {
-    pub(super) fn token(&self, id: u64) -> Option<&Token> {
-        self.programs.tokens.by_id.get(&id)
+impl Programs {
+    pub(crate) fn token(&self, id: u64) -> Option<&Token> {
+        self.tokens.by_id.get(&id)
     }
 
     /// The valid tokens of both kinds.
-    pub(super) fn tokens(&self) -> impl Iterator<Item = &Token> {
-        self.programs.tokens.by_id.values()
+    pub(crate) fn tokens(&self) -> impl Iterator<Item = &Token> {
+        self.tokens.by_id.values()
     }
+}
 
-    /// Whether a hook of this account posts to the channel.
-    pub(super) fn has_hook(&self, channel: Index, user: Index) -> bool {
-        self.programs.tokens.has_hook(channel, user)
-    }
-
-    pub(super) fn end_in_programs(&mut self, ending: Ending) {
-        match ending {
-            Ending::Sessions(user, EndedSessions::One(session)) => {
-                self.revoke_token_of_session(user, session);
-            }
-            Ending::Credentials(user) | Ending::AccountDeactivated(user) | Ending::AccountDeleted(user) => {
-                self.revoke_tokens_of(user);
-            }
-            Ending::ChannelDeleted(channel) => {
-                self.revoke_tokens(|token| token.purpose == Purpose::Hook(channel));
-            }
-            Ending::Sessions(_, EndedSessions::AllBut(_) | EndedSessions::All) | Ending::SessionKey => {}
+pub(crate) fn end_in_programs(chat: &mut ChatState, ending: Ending) {
+    match ending {
+        Ending::Sessions(user, EndedSessions::One(session)) => {
+            revoke_token_of_session(chat, user, session);
         }
+        Ending::Credentials(user) | Ending::AccountDeactivated(user) | Ending::AccountDeleted(user) => {
+            revoke_tokens_of(chat, user);
+        }
+        Ending::ChannelDeleted(channel) => {
+            revoke_tokens(chat, |token| token.purpose == Purpose::Hook(channel));
+        }
+        Ending::Sessions(_, EndedSessions::AllBut(_) | EndedSessions::All) | Ending::SessionKey => {}
     }
 }

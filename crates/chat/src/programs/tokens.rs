@@ -3,7 +3,6 @@
 //! The log holds only the hash of a token. A token is random enough that its hash needs no salt.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::hash::Hasher;
 
 use data_encoding::HEXLOWER;
 use papo_protocol::clock::WallTime;
@@ -11,17 +10,18 @@ use papo_protocol::log::{ErasableData, Index, Name};
 use papo_protocol::{SessionClaims, TOKEN_PREFIX, TokenDigest};
 use serde::{Deserialize, Serialize};
 
+use super::Programs;
 use crate::erasable_text::ErasableText;
 use crate::operation::ApplyContext;
-use crate::state::ChatState;
 use crate::views::Change;
+use crate::{ChatState, channels, programs};
 
 /// The most tokens of an account, and the most hooks of a channel.
-pub(super) const MAX_TOKENS: usize = 50;
+pub(crate) const MAX_TOKENS: usize = 50;
 
 /// What a token is for.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) enum Purpose {
+pub(crate) enum Purpose {
     /// It proves its account. The text is its label.
     Account(ErasableText),
     /// It posts to this channel.
@@ -30,14 +30,14 @@ pub(super) enum Purpose {
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Token {
-    pub(super) entry: Index,
-    pub(super) user: Index,
+    pub(crate) entry: Index,
+    pub(crate) user: Index,
     /// Who made it, and so has seen it.
-    pub(super) author: Index,
-    pub(super) purpose: Purpose,
-    pub(super) digest: TokenDigest,
-    pub(super) created: WallTime,
-    pub(super) only_reads: bool,
+    pub(crate) author: Index,
+    pub(crate) purpose: Purpose,
+    pub(crate) digest: TokenDigest,
+    pub(crate) created: WallTime,
+    pub(crate) only_reads: bool,
 }
 
 impl Token {
@@ -69,39 +69,23 @@ impl Token {
 
 /// The valid tokens, and the ids of the others.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Tokens {
+pub(crate) struct Tokens {
     pub(super) by_id: BTreeMap<u64, Token>,
-    /// The channel, the account and the id of each hook.
-    hooks: BTreeSet<(Index, Index, u64)>,
     /// A request that is repeated after days would derive the same token again.
     revoked: BTreeSet<u64>,
 }
 
 impl Tokens {
-    pub(super) fn add(&mut self, token: Token) {
-        let id = token.digest.id();
-        if let Purpose::Hook(channel) = token.purpose {
-            self.hooks.insert((channel, token.user, id));
-        }
-        self.by_id.insert(id, token);
+    pub(crate) fn add(&mut self, token: Token) {
+        self.by_id.insert(token.digest.id(), token);
     }
 
-    pub(super) fn is_new(&self, digest: &TokenDigest) -> bool {
+    pub(crate) fn is_new(&self, digest: &TokenDigest) -> bool {
         !self.by_id.contains_key(&digest.id()) && !self.revoked.contains(&digest.id())
     }
 
-    pub(super) fn count(&self, is_meant: impl Fn(&Token) -> bool) -> usize {
+    pub(crate) fn count(&self, is_meant: impl Fn(&Token) -> bool) -> usize {
         self.by_id.values().filter(|token| is_meant(token)).count()
-    }
-
-    /// Whether any hook posts under this account.
-    pub(super) fn is_used_by(&self, user: Index) -> bool {
-        self.hooks.iter().any(|(_, of, _)| *of == user)
-    }
-
-    /// Whether a hook of this account posts to the channel.
-    pub(super) fn has_hook(&self, channel: Index, user: Index) -> bool {
-        self.hooks.range((channel, user, 0)..=(channel, user, u64::MAX)).next().is_some()
     }
 
     /// Comparing hashes reveals nothing about a token, however long it takes.
@@ -111,79 +95,24 @@ impl Tokens {
     }
 }
 
-impl ChatState {
-    /// Makes a token that every servidor makes again for the same request, so that a retry is answered with it. `secret` is
-    /// something that only the requester has, and no disk.
-    pub fn derive_token(&self, prefix: &str, secret: &[u8], request_id: &[u8]) -> Option<String> {
-        let key = blake3::derive_key("papo token", self.session_key()?.secret());
-        let mut hasher = blake3::Hasher::new_keyed(&key);
-        let token = hasher.update(blake3::hash(secret).as_bytes()).update(request_id).finalize();
-        Some(format!("{prefix}{}", HEXLOWER.encode(&token.as_bytes()[..20])))
-    }
+/// Makes a token that every servidor makes again for the same request, so that a retry is answered with it. `secret` is
+/// something that only the requester has, and no disk.
+pub fn derive_token(chat: &ChatState, prefix: &str, secret: &[u8], request_id: &[u8]) -> Option<String> {
+    let key = blake3::derive_key("papo token", chat.accounts.session_key()?.secret());
+    let mut hasher = blake3::Hasher::new_keyed(&key);
+    let token = hasher.update(blake3::hash(secret).as_bytes()).update(request_id).finalize();
+    Some(format!("{prefix}{}", HEXLOWER.encode(&token.as_bytes()[..20])))
+}
 
+impl Programs {
     /// The id of a valid token of either kind.
     pub fn token_id(&self, token: &str) -> Option<u64> {
-        self.programs.tokens.find(token).map(|(id, _)| id)
+        self.tokens.find(token).map(|(id, _)| id)
     }
 
     /// Whether this is a valid token that only reads.
     pub fn is_read_token(&self, token: &str) -> bool {
-        token.starts_with(TOKEN_PREFIX)
-            && self.programs.tokens.find(token).is_some_and(|(_, token)| token.only_reads)
-    }
-
-    /// The session that a token of an account stands for.
-    pub(crate) fn verify_token(&self, token: &str) -> Option<SessionClaims> {
-        let (id, &Token { user, ref purpose, .. }) = self.programs.tokens.find(token)?;
-        let is_valid = matches!(purpose, Purpose::Account(_)) && !self.is_removed(user);
-        let valid_from = self.accounts.valid_from(user).filter(|_| is_valid)?;
-        Some(SessionClaims { user, valid_from, until: WallTime::NEVER, id })
-    }
-
-    /// The account that a hook posts as, and its channel.
-    pub fn verify_hook(&self, token: &str) -> Option<(Index, Name)> {
-        let (_, token) = self.programs.tokens.find(token)?;
-        let Purpose::Hook(channel) = token.purpose else { return None };
-        Some((token.user, self.channel_names().name(channel)))
-    }
-
-    /// Ends the tokens that `is_meant` selects, and erases their labels.
-    pub(super) fn revoke_tokens(&mut self, is_meant: impl Fn(&Token) -> bool) {
-        let ended: Vec<_> = self.programs.tokens.by_id.extract_if(.., |_, token| is_meant(token)).collect();
-        for (id, token) in ended {
-            self.programs.tokens.revoked.insert(id);
-            match token.purpose {
-                Purpose::Account(label) => {
-                    self.erasures.push(ErasableData::Text(label.set));
-                    self.replace_topics_of(token.user, self.last_applied() + 1);
-                    self.note(Change::Account { user: token.user });
-                }
-                Purpose::Hook(channel) => {
-                    self.programs.tokens.hooks.remove(&(channel, token.user, id));
-                    self.free_name_of_hooks(token.user);
-                }
-            }
-        }
-    }
-
-    /// Ends every token with which that user could read.
-    pub(super) fn revoke_tokens_of(&mut self, user: Index) {
-        self.revoke_tokens(|token| token.gives_access_to(user));
-    }
-
-    /// The same for those that were made after an entry.
-    pub(crate) fn revoke_tokens_after(&mut self, user: Index, entry: Index) {
-        self.revoke_tokens(|token| token.gives_access_to(user) && token.entry > entry);
-    }
-
-    /// Whether this entry ends a person's own tokens with their sessions. A backup says by itself which tokens have ended.
-    pub(crate) fn ends_own_tokens(&self, context: ApplyContext) -> bool {
-        self.rules().ends_own_tokens() && !context.is_imported
-    }
-
-    /// Ends the tokens in a person's own name.
-    pub(crate) fn revoke_own_tokens(&mut self, user: Index) {
-        self.revoke_tokens(|token| token.user == user && token.channel().is_none());
+        token.starts_with(TOKEN_PREFIX) && self.tokens.find(token).is_some_and(|(_, token)| token.only_reads)
     }
 
     /// The id and the label of each token in the user's own name, the oldest first.
@@ -201,14 +130,68 @@ impl ChatState {
     pub fn has_token_ended(&self, id: u64) -> bool {
         self.token(id).is_none()
     }
+}
 
-    /// Ends the tokens that the user has made for bots.
-    pub(crate) fn revoke_bot_tokens_of(&mut self, user: Index) {
-        self.revoke_tokens(|token| token.user != user && token.gives_access_to(user));
-    }
+/// The session that a token of an account stands for.
+pub(crate) fn verify_token(chat: &ChatState, token: &str) -> Option<SessionClaims> {
+    let (id, &Token { user, ref purpose, .. }) = chat.programs.tokens.find(token)?;
+    let is_valid = matches!(purpose, Purpose::Account(_)) && !chat.accounts.is_removed(user);
+    let valid_from = chat.accounts.valid_from(user).filter(|_| is_valid)?;
+    Some(SessionClaims { user, valid_from, until: WallTime::NEVER, id })
+}
 
-    /// Ends the token that stands for this session, if one does.
-    pub(crate) fn revoke_token_of_session(&mut self, user: Index, session: u64) {
-        self.revoke_tokens(|token| token.user == user && token.digest.id() == session);
+/// The account that a hook posts as, and its channel.
+pub fn verify_hook(chat: &ChatState, token: &str) -> Option<(Index, Name)> {
+    let (_, token) = chat.programs.tokens.find(token)?;
+    let Purpose::Hook(channel) = token.purpose else { return None };
+    Some((token.user, chat.channels.channel_names().name(channel)))
+}
+
+/// Ends the tokens that `is_meant` selects, and erases their labels.
+pub(super) fn revoke_tokens(chat: &mut ChatState, is_meant: impl Fn(&Token) -> bool) {
+    let ended: Vec<_> = chat.programs.tokens.by_id.extract_if(.., |_, token| is_meant(token)).collect();
+    for (id, token) in ended {
+        chat.programs.tokens.revoked.insert(id);
+        match token.purpose {
+            Purpose::Account(label) => {
+                chat.erasures.push(ErasableData::Text(label.set));
+                channels::replace_topics_of(chat, token.user, chat.last_applied() + 1);
+                chat.note(Change::Account { user: token.user });
+            }
+            Purpose::Hook(channel) => {
+                chat.channels.remove_hook(channel, token.user, id);
+                programs::free_name_of_hooks(chat, token.user);
+            }
+        }
     }
+}
+
+/// Ends every token with which that user could read.
+pub(super) fn revoke_tokens_of(chat: &mut ChatState, user: Index) {
+    revoke_tokens(chat, |token| token.gives_access_to(user));
+}
+
+/// The same for those that were made after an entry.
+pub(crate) fn revoke_tokens_after(chat: &mut ChatState, user: Index, entry: Index) {
+    revoke_tokens(chat, |token| token.gives_access_to(user) && token.entry > entry);
+}
+
+/// Whether this entry ends a person's own tokens with their sessions. A backup says by itself which tokens have ended.
+pub(crate) fn ends_own_tokens(chat: &ChatState, context: ApplyContext) -> bool {
+    chat.cluster.rules().ends_own_tokens() && !context.is_imported
+}
+
+/// Ends the tokens in a person's own name.
+pub(crate) fn revoke_own_tokens(chat: &mut ChatState, user: Index) {
+    revoke_tokens(chat, |token| token.user == user && token.channel().is_none());
+}
+
+/// Ends the tokens that the user has made for bots.
+pub(crate) fn revoke_bot_tokens_of(chat: &mut ChatState, user: Index) {
+    revoke_tokens(chat, |token| token.user != user && token.gives_access_to(user));
+}
+
+/// Ends the token that stands for this session, if one does.
+pub(super) fn revoke_token_of_session(chat: &mut ChatState, user: Index, session: u64) {
+    revoke_tokens(chat, |token| token.user == user && token.digest.id() == session);
 }

@@ -10,7 +10,7 @@ use papo_protocol::{ConversationId, ConversationTopic, Record, Refusal, Timeline
 
 use crate::search::SearchIndex;
 use crate::views::Tables;
-use crate::{ChatState, ChunkAddress, Live};
+use crate::{ChatState, ChunkAddress, Live, channels};
 
 /// Who asks a query, and what the servidor knows.
 #[derive(Debug)]
@@ -34,15 +34,17 @@ impl Asker<'_> {
 
     /// The asker of a query for [users and operators](super::Audience::AuthenticatedOrOperator), if they administer the chat.
     pub(crate) fn administrator(&self) -> Result<Index, Refusal> {
-        Some(self.user.unwrap_or(OPERATOR)).filter(|user| self.chat.administers(*user)).ok_or(Refusal::Denied)
+        Some(self.user.unwrap_or(OPERATOR))
+            .filter(|user| self.chat.accounts.administers(*user))
+            .ok_or(Refusal::Denied)
     }
 
     pub(crate) fn may_see(&self, other: Index) -> bool {
-        self.user.is_none_or(|user| self.chat.may_see(user, other))
+        self.user.is_none_or(|user| self.chat.channels.may_see(user, other))
     }
 
     pub(crate) fn name(&self) -> Option<Name> {
-        self.user.map(|user| self.chat.user_names().name(user))
+        self.user.map(|user| self.chat.accounts.user_names().name(user))
     }
 
     /// The channel or the private conversation, if the asker may read it.
@@ -53,12 +55,13 @@ impl Asker<'_> {
     ) -> Result<ConversationId, Refusal> {
         let chat = self.chat;
         if let Some(channel) = channel {
-            let id = channel.name().and_then(|name| chat.id_of(NameKind::Channel, name));
-            let id = id.filter(|id| chat.may_read(self.user, *id));
+            let id = channel.name().and_then(|name| channels::id_of(chat, NameKind::Channel, name));
+            let id = id.filter(|id| chat.channels.may_read(self.user, *id));
             return id.map(ConversationId::Channel).ok_or(Refusal::NoSuchChannel);
         }
-        let other = with.and_then(|with| chat.find_partner(with.name()?));
-        let other = other.filter(|other| self.user.is_none_or(|user| chat.may_look_back(user, *other)));
+        let other = with.and_then(|with| channels::find_partner(chat, with.name()?));
+        let other =
+            other.filter(|other| self.user.is_none_or(|user| chat.channels.may_look_back(user, *other)));
         other.map(ConversationId::User).ok_or(Refusal::NoSuchUser)
     }
 
@@ -71,9 +74,13 @@ impl Asker<'_> {
         let user = self.user()?;
         let conversation = self.conversation(channel, with)?;
         match conversation {
-            ConversationId::Channel(id) if self.chat.is_banned(user, id) => return Err(Refusal::Banned),
-            ConversationId::Channel(id) if self.chat.is_archived(id) => return Err(Refusal::Archived),
-            ConversationId::User(other) => self.chat.require_reach(user, other)?,
+            ConversationId::Channel(id) if channels::is_banned(self.chat, user, id) => {
+                return Err(Refusal::Banned);
+            }
+            ConversationId::Channel(id) if self.chat.channels.is_archived(id) => {
+                return Err(Refusal::Archived);
+            }
+            ConversationId::User(other) => self.chat.channels.require_reach(user, other)?,
             ConversationId::Channel(_) => {}
         }
         Ok(conversation)

@@ -6,11 +6,10 @@ use super::Opening;
 use crate::ChatState;
 use crate::consequences::Act;
 
-impl ChatState {
-    /// Leaves out addresses, logins, passwords and second factors, which are found by [comparing](super::watch).
-    pub(super) fn opening_of(&self, act: Act, operation: &Operation) -> Option<Opening> {
-        let member = Opening::Member { channel: act.channel };
-        match act.action {
+/// Leaves out addresses, logins, passwords and second factors, which are found by [comparing](super::watch).
+pub(super) fn opening_of(chat: &ChatState, act: Act, operation: &Operation) -> Option<Opening> {
+    let member = Opening::Member { channel: act.channel };
+    match act.action {
             AuditAction::Appoint => Some(Opening::Role),
             AuditAction::Provision
             | AuditAction::Reactivate
@@ -19,15 +18,15 @@ impl ChatState {
             // An id in the directory decides whose sign-on gets an account that waits.
             AuditAction::EditAccount => {
                 let is_entry = matches!(operation, Operation::SetDirectoryEntry(_));
-                (is_entry && self.is_claimable(act.user)).then_some(Opening::Account)
+                (is_entry && chat.accounts.is_claimable(act.user)).then_some(Opening::Account)
             }
             AuditAction::CreateBot | AuditAction::CreateToken => {
-                self.is_bot(act.user).then_some(Opening::Bot)
+                chat.accounts.is_bot(act.user).then_some(Opening::Bot)
             }
             AuditAction::CreateHook => {
                 operation.handler().audit_details().created.map(|id| Opening::Hook { id })
             }
-            AuditAction::AddMember => (act.is_private || self.is_guest(act.user)).then_some(member),
+            AuditAction::AddMember => (act.is_private || chat.channels.is_guest(act.user)).then_some(member),
             AuditAction::Transfer => Some(member),
             AuditAction::OpenPosting | AuditAction::Retention | AuditAction::WaiveSecondFactor | AuditAction::MakePublic
             // Deactivating a thief's account would also deactivate its twin.
@@ -98,7 +97,6 @@ impl ChatState {
         | AuditAction::RegistrationClosed
         | AuditAction::RefuseKeyless
         | AuditAction::ReinstateLogin => None, }
-    }
 }
 
 const fn setting(act: Act) -> Opening {

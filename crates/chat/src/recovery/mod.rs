@@ -23,17 +23,23 @@ use papo_protocol::clock::WallTime;
 use papo_protocol::log::{Entry, Index, RequestId};
 use serde::{Deserialize, Serialize};
 
-use super::ChatState;
-use super::ending::Ending;
-use super::operation::ApplyContext;
+use crate::ending::Ending;
+use crate::operation::ApplyContext;
+use crate::{ChatState, credentials, timekeeping};
+
+pub(crate) use self::actions::*;
+pub(crate) use self::own_tokens::*;
+pub(crate) use self::suspension::*;
+pub(crate) use self::watch::*;
 
 /// How far a recovery looks back: 30 days.
 const PERIOD_NANOS: i64 = 30 * 24 * 3600 * 1_000_000_000;
 /// No request takes longer from its check to the log.
 const LONGEST_WAY: Duration = Duration::from_mins(5);
 
+/// The state of this subject.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Recovery {
+pub struct Recovery {
     /// By their authors. Those of a deleted account stay, or a thief could hide them by deleting it.
     openings: BTreeMap<Index, Openings>,
     /// The uses of invitations that any administrator may have given. Each of them can copy a link, and neither a backup nor the log of
@@ -46,8 +52,6 @@ pub(super) struct Recovery {
     admissions: BTreeMap<String, Index>,
     /// When somebody last connected a login to each account, or claimed the account with one.
     connected_at: BTreeMap<Index, WallTime>,
-    /// The identity that is suspended for each account.
-    suspended_logins: BTreeMap<Index, String>,
     recovered_at: BTreeMap<Index, WallTime>,
     /// When a recovery last ended the sessions of each account, which may be another than the recovered one.
     logged_out_at: BTreeMap<Index, WallTime>,
@@ -122,56 +126,54 @@ fn insert(openings: &mut Openings, key: (Index, Opening), entry: Index, time: Wa
     openings.insert(key, Stamp { first, last: entry, time, is_handled: false });
 }
 
-impl ChatState {
-    fn note_opening(&mut self, context: ApplyContext, author: Index, user: Index, opening: Opening) {
-        if author != OPERATOR {
-            let time = self.opening_time(context);
-            insert(self.recovery.openings.entry(author).or_default(), (user, opening), context.index, time);
-        }
+fn note_opening(chat: &mut ChatState, context: ApplyContext, author: Index, user: Index, opening: Opening) {
+    if author != OPERATOR {
+        let time = opening_time(chat, context);
+        insert(chat.recovery.openings.entry(author).or_default(), (user, opening), context.index, time);
     }
+}
 
-    /// A wrong clock may make an opening seem younger than it is, but never older.
-    fn opening_time(&self, context: ApplyContext) -> WallTime {
-        self.wall_time_of(context).max(context.time)
+/// A wrong clock may make an opening seem younger than it is, but never older.
+fn opening_time(chat: &ChatState, context: ApplyContext) -> WallTime {
+    timekeeping::wall_time_of(chat, context).max(context.time)
+}
+
+/// Whether the entry was proven by a credential that a recovery has ended while it was on its way to the log. Otherwise a thief who
+/// asks for tokens in a loop would keep the last one. An entry names no session, but until the next login the account has none.
+pub(crate) fn is_overtaken_by_recovery(chat: &ChatState, entry: &Entry, operation: &Operation) -> bool {
+    let user = entry.author.id(entry.index);
+    let is_request = matches!(entry.request_id, Some(RequestId::Client(_) | RequestId::Broker { .. }));
+    if !is_request || !entry.is_authenticated {
+        return false;
     }
-
-    /// Whether the entry was proven by a credential that a recovery has ended while it was on its way to the log. Otherwise a thief who
-    /// asks for tokens in a loop would keep the last one. An entry names no session, but until the next login the account has none.
-    pub(super) fn is_overtaken_by_recovery(&self, entry: &Entry, operation: &Operation) -> bool {
-        let user = entry.author.id(entry.index);
-        let is_request = matches!(entry.request_id, Some(RequestId::Client(_) | RequestId::Broker { .. }));
-        if !is_request || !entry.is_authenticated {
-            return false;
-        }
-        let logged_out_at = self.recovery.logged_out_at.get(&user);
-        if logged_out_at.is_none_or(|time| time.plus(LONGEST_WAY) <= self.erasing_time()) {
-            return self.is_late_token(user, operation);
-        }
-        // The present password proves a new one without a session.
-        let may_be_proven = matches!(operation, Operation::SetPassword(_))
-            || self.has_devices(user)
-            || operation.facts().for_tokens && self.tokens().any(|token| token.user() == user);
-        !may_be_proven
+    let logged_out_at = chat.recovery.logged_out_at.get(&user);
+    if logged_out_at.is_none_or(|time| time.plus(LONGEST_WAY) <= timekeeping::erasing_time(chat)) {
+        return is_late_token(chat, user, operation);
     }
+    // The present password proves a new one without a session.
+    let may_be_proven = matches!(operation, Operation::SetPassword(_))
+        || credentials::has_devices(chat, user)
+        || operation.facts().for_tokens && chat.programs.tokens().any(|token| token.user() == user);
+    !may_be_proven
+}
 
-    fn forget_user_in_recovery(&mut self, user: Index) {
-        let recovery = &mut self.recovery;
-        recovery.connected_at.remove(&user);
-        recovery.suspended_logins.remove(&user);
-        recovery.recovered_at.remove(&user);
-        recovery.logged_out_at.remove(&user);
-        recovery.tokens_ended_at.remove(&user);
-    }
+fn forget_user_in_recovery(chat: &mut ChatState, user: Index) {
+    let recovery = &mut chat.recovery;
+    recovery.connected_at.remove(&user);
+    chat.credentials.suspended_logins.remove(&user);
+    recovery.recovered_at.remove(&user);
+    recovery.logged_out_at.remove(&user);
+    recovery.tokens_ended_at.remove(&user);
+}
 
-    pub(super) fn end_in_recovery(&mut self, ending: Ending) {
-        match ending {
-            Ending::AccountDeleted(user) => self.forget_user_in_recovery(user),
-            // `end_sessions` itself suspends, because those of earlier releases must not.
-            Ending::Credentials(_)
-            | Ending::Sessions(..)
-            | Ending::SessionKey
-            | Ending::AccountDeactivated(_)
-            | Ending::ChannelDeleted(_) => {}
-        }
+pub(crate) fn end_in_recovery(chat: &mut ChatState, ending: Ending) {
+    match ending {
+        Ending::AccountDeleted(user) => forget_user_in_recovery(chat, user),
+        // `end_sessions` itself suspends, because those of earlier releases must not.
+        Ending::Credentials(_)
+        | Ending::Sessions(..)
+        | Ending::SessionKey
+        | Ending::AccountDeactivated(_)
+        | Ending::ChannelDeleted(_) => {}
     }
 }

@@ -7,11 +7,11 @@ use papo_protocol::log::Index;
 use papo_protocol::operation::{Login, SetEmail};
 use papo_protocol::{InvitationGrant, Operation};
 
-use super::{Opening, insert, period_before};
+use super::{Opening, Recovery, insert, period_before};
 use crate::consequences::Act;
 use crate::erasable_text::ErasableText;
 use crate::operation::ApplyContext;
-use crate::{AccountChange, ChatState};
+use crate::{AccountChange, ChatState, outbox, recovery};
 
 /// The ways into an account at one moment.
 pub(crate) struct WaysIn {
@@ -49,118 +49,121 @@ fn is_reset(operation: &Operation) -> bool {
     matches!(operation, Operation::Login(login) if login.grant.is_some_and(InvitationGrant::is_reset))
 }
 
-impl ChatState {
-    /// Call it before an operation is applied. Returns `None` for the many that change nobody's access, such as messages.
-    pub(crate) fn watch_account(
-        &self,
-        operation: &Operation,
-        context: ApplyContext,
-        act: Option<Act>,
-    ) -> Option<WaysIn> {
-        let is_foreign = context.is_imported && !context.is_restored;
-        let may_open = if matches!(operation, Operation::PastAct(_)) {
-            false
-        } else if repeats_address(operation) {
-            // A thief's new account is deactivated, but one that has waited returns to its person, and must lose the address.
-            self.is_provisioned(context.author)
-        } else {
-            act.is_some() || operation.facts().may_give_access
-        };
-        (may_open && !is_foreign).then(|| self.ways_in(act.map_or(context.author, |act| act.user)))
-    }
+/// Call it before an operation is applied. Returns `None` for the many that change nobody's access, such as messages.
+pub(crate) fn watch_account(
+    chat: &ChatState,
+    operation: &Operation,
+    context: ApplyContext,
+    act: Option<Act>,
+) -> Option<WaysIn> {
+    let is_foreign = context.is_imported && !context.is_restored;
+    let may_open = if matches!(operation, Operation::PastAct(_)) {
+        false
+    } else if repeats_address(operation) {
+        // A thief's new account is deactivated, but one that has waited returns to its person, and must lose the address.
+        chat.accounts.is_provisioned(context.author)
+    } else {
+        act.is_some() || operation.facts().may_give_access
+    };
+    (may_open && !is_foreign).then(|| ways_in(chat, act.map_or(context.author, |act| act.user)))
+}
 
-    fn ways_in(&self, user: Index) -> WaysIn {
-        WaysIn {
-            user,
-            is_in_use: self.user_names().is_listed(user) && self.is_person(user) && !self.is_claimable(user),
-            is_claimable: self.is_claimable(user),
-            address: self.stored_address(user).cloned(),
-            is_address_suspended: self.has_suspended_address(user),
-            password: self.accounts.password(user).map(|password| password.set),
-            has_second_factor: self.has_second_factor(user),
-            login: self.login_of(user).map(str::to_owned),
-        }
+fn ways_in(chat: &ChatState, user: Index) -> WaysIn {
+    WaysIn {
+        user,
+        is_in_use: chat.accounts.user_names().is_listed(user)
+            && chat.accounts.is_person(user)
+            && !chat.accounts.is_claimable(user),
+        is_claimable: chat.accounts.is_claimable(user),
+        address: chat.accounts.stored_address(user).cloned(),
+        is_address_suspended: chat.accounts.has_suspended_address(user),
+        password: chat.accounts.password(user).map(|password| password.set),
+        has_second_factor: chat.credentials.has_second_factor(user),
+        login: chat.credentials.login_of(user).map(str::to_owned),
     }
+}
 
-    /// Call it once that operation is accepted.
-    pub(crate) fn note_in_recovery(
-        &mut self,
-        operation: &Operation,
-        context: ApplyContext,
-        act: Option<Act>,
-        before: WaysIn,
-    ) {
-        let user = before.user;
-        let after = self.ways_in(user);
-        let changes = before.changes_to(&after);
-        let author = self.answerable_for(operation, context, &before, &after);
-        let mut openings: Vec<_> = act.and_then(|act| self.opening_of(act, operation)).into_iter().collect();
-        if after.is_in_use && !before.is_in_use {
-            openings.push(Opening::Account);
-            if before.is_claimable {
-                openings.extend(self.opened_by_claim(operation, context, &changes, &after));
-            }
-        } else {
-            let opened =
-                changes.iter().filter_map(|change| self.opened_by(*change, operation, context, &after));
-            openings.extend(opened);
-            let mailed_to = before.address.as_ref().filter(|_| is_reset(operation));
-            openings.extend(mailed_to.map(|address| Opening::Reset { address: address.set }));
+/// Call it once that operation is accepted.
+pub(crate) fn note_in_recovery(
+    chat: &mut ChatState,
+    operation: &Operation,
+    context: ApplyContext,
+    act: Option<Act>,
+    before: WaysIn,
+) {
+    let user = before.user;
+    let after = ways_in(chat, user);
+    let changes = before.changes_to(&after);
+    let author = answerable_for(chat, operation, context, &before, &after);
+    let mut openings: Vec<_> =
+        act.and_then(|act| recovery::opening_of(chat, act, operation)).into_iter().collect();
+    if after.is_in_use && !before.is_in_use {
+        openings.push(Opening::Account);
+        if before.is_claimable {
+            openings.extend(opened_by_claim(chat, operation, context, &changes, &after));
         }
-        for opening in openings {
-            if matches!(opening, Opening::Login { .. }) {
-                self.recovery.connected_at.insert(user, self.opening_time(context));
-                self.recovery.suspended_logins.remove(&user);
-            }
-            self.note_opening(context, author, user, opening);
-            if context.is_restored {
-                self.catch_up_with_recovery(context, author);
-            }
+    } else {
+        let opened =
+            changes.iter().filter_map(|change| chat.recovery.opened_by(*change, operation, context, &after));
+        openings.extend(opened);
+        let mailed_to = before.address.as_ref().filter(|_| is_reset(operation));
+        openings.extend(mailed_to.map(|address| Opening::Reset { address: address.set }));
+    }
+    for opening in openings {
+        if matches!(opening, Opening::Login { .. }) {
+            chat.recovery.connected_at.insert(user, recovery::opening_time(chat, context));
+            chat.credentials.suspended_logins.remove(&user);
         }
-        if self.accounts.is_admin(user) {
-            self.recovery.appointed.entry(user).or_insert(context.index);
-        } else if self.rules().withdraws_admissions() {
-            self.withdraw_admissions(user);
-        }
-        self.note_entrance(operation, context, &before);
-        let is_told = before.is_in_use && after.is_in_use && !before.is_address_suspended;
-        let has_changed = !changes.is_empty() && !repeats_address(operation);
-        if let Some(address) = before.address.filter(|_| is_told && has_changed) {
-            self.alert(context, user, address, changes);
+        recovery::note_opening(chat, context, author, user, opening);
+        if context.is_restored {
+            recovery::catch_up_with_recovery(chat, context, author);
         }
     }
-
-    /// Somebody who comes by an invitation or an admission is the author of their entry, but another account has let them in.
-    fn answerable_for(
-        &mut self,
-        operation: &Operation,
-        context: ApplyContext,
-        before: &WaysIn,
-        after: &WaysIn,
-    ) -> Index {
-        if let Operation::Login(login) = operation {
-            return login.grant.and_then(|grant| self.issuer_of(grant)).unwrap_or(context.author);
-        }
-        let admitter = after.login.as_ref().and_then(|login| self.recovery.admissions.remove(login));
-        admitter.filter(|_| !before.is_in_use).unwrap_or(context.author)
+    if chat.accounts.is_admin(user) {
+        chat.recovery.appointed.entry(user).or_insert(context.index);
+    } else if chat.cluster.rules().withdraws_admissions() {
+        recovery::withdraw_admissions(chat, user);
     }
-
-    /// An administrator can decide who claims an account, so a claim vouches for no address. The login itself is not suspended, or the
-    /// recovery of a directory's administrator would lock out everybody who has come lately.
-    fn opened_by_claim(
-        &mut self,
-        operation: &Operation,
-        context: ApplyContext,
-        changes: &[AccountChange],
-        after: &WaysIn,
-    ) -> Option<Opening> {
-        if changes.contains(&AccountChange::Login) {
-            self.recovery.connected_at.insert(after.user, self.opening_time(context));
-        }
-        let change = changes.iter().find(|change| **change == AccountChange::Address)?;
-        self.opened_by(*change, operation, context, after)
+    note_entrance(chat, operation, context, &before);
+    let is_told = before.is_in_use && after.is_in_use && !before.is_address_suspended;
+    let has_changed = !changes.is_empty() && !repeats_address(operation);
+    if let Some(address) = before.address.filter(|_| is_told && has_changed) {
+        outbox::alert(chat, context, user, address, changes);
     }
+}
 
+/// Somebody who comes by an invitation or an admission is the author of their entry, but another account has let them in.
+fn answerable_for(
+    chat: &mut ChatState,
+    operation: &Operation,
+    context: ApplyContext,
+    before: &WaysIn,
+    after: &WaysIn,
+) -> Index {
+    if let Operation::Login(login) = operation {
+        return login.grant.and_then(|grant| chat.invitations.issuer_of(grant)).unwrap_or(context.author);
+    }
+    let admitter = after.login.as_ref().and_then(|login| chat.recovery.admissions.remove(login));
+    admitter.filter(|_| !before.is_in_use).unwrap_or(context.author)
+}
+
+/// An administrator can decide who claims an account, so a claim vouches for no address. The login itself is not suspended, or the
+/// recovery of a directory's administrator would lock out everybody who has come lately.
+fn opened_by_claim(
+    chat: &mut ChatState,
+    operation: &Operation,
+    context: ApplyContext,
+    changes: &[AccountChange],
+    after: &WaysIn,
+) -> Option<Opening> {
+    if changes.contains(&AccountChange::Login) {
+        chat.recovery.connected_at.insert(after.user, recovery::opening_time(chat, context));
+    }
+    let change = changes.iter().find(|change| **change == AccountChange::Address)?;
+    chat.recovery.opened_by(*change, operation, context, after)
+}
+
+impl Recovery {
     fn opened_by(
         &self,
         change: AccountChange,
@@ -184,35 +187,35 @@ impl ChatState {
     /// Whether the address of an operation comes from a provider, where a thief has not chosen it.
     fn is_vouched_for(&self, operation: &Operation, context: ApplyContext) -> bool {
         // A login that a thief has connected brings the thief's address.
-        let connected_at = self.recovery.connected_at.get(&context.author);
+        let connected_at = self.connected_at.get(&context.author);
         let is_login_old = connected_at.is_none_or(|time| *time < period_before(context.time));
         matches!(operation, Operation::SsoEmail(_)) && is_login_old
     }
+}
 
-    /// Notes admitted logins, and the uses of invitations whose giver is uncertain.
-    fn note_entrance(&mut self, operation: &Operation, context: ApplyContext, before: &WaysIn) {
-        if let Operation::DismissLogin(login) = operation
-            && login.admit
-            && context.author != OPERATOR
-        {
-            self.recovery.admissions.insert(login.identity.clone(), context.author);
-        }
-        let (link, opening) = if let Operation::Login(Login { grant: Some(grant), .. }) = operation {
-            let knows_issuer = !context.is_restored && self.rules().tracks_invitations();
-            let link = self.is_of_link(*grant).then_some(grant.id);
-            let is_uncertain = !knows_issuer || link.is_some() && !grant.is_mailed();
-            // No administrator gives these two.
-            if !is_uncertain || grant.is_admin() || grant.is_reset() {
-                return;
-            }
-            (link, if before.is_in_use { Opening::Password } else { Opening::Account })
-        } else if let Operation::AcceptInvitation(accept) = operation {
-            (Some(accept.id), Opening::Account)
-        } else {
-            return;
-        };
-        let time = self.opening_time(context);
-        let uses = self.recovery.by_any_admin.entry(link).or_default();
-        insert(uses, (context.author, opening), context.index, time);
+/// Notes admitted logins, and the uses of invitations whose giver is uncertain.
+fn note_entrance(chat: &mut ChatState, operation: &Operation, context: ApplyContext, before: &WaysIn) {
+    if let Operation::DismissLogin(login) = operation
+        && login.admit
+        && context.author != OPERATOR
+    {
+        chat.recovery.admissions.insert(login.identity.clone(), context.author);
     }
+    let (link, opening) = if let Operation::Login(Login { grant: Some(grant), .. }) = operation {
+        let knows_issuer = !context.is_restored && chat.cluster.rules().tracks_invitations();
+        let link = chat.invitations.is_of_link(*grant).then_some(grant.id);
+        let is_uncertain = !knows_issuer || link.is_some() && !grant.is_mailed();
+        // No administrator gives these two.
+        if !is_uncertain || grant.is_admin() || grant.is_reset() {
+            return;
+        }
+        (link, if before.is_in_use { Opening::Password } else { Opening::Account })
+    } else if let Operation::AcceptInvitation(accept) = operation {
+        (Some(accept.id), Opening::Account)
+    } else {
+        return;
+    };
+    let time = recovery::opening_time(chat, context);
+    let uses = chat.recovery.by_any_admin.entry(link).or_default();
+    insert(uses, (context.author, opening), context.index, time);
 }

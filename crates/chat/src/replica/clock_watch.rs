@@ -9,7 +9,7 @@ use papo_protocol::{ClockReading, ClockState};
 use papo_replica::log::{Control, LogEntry};
 
 use super::Replica;
-use crate::{DueTime, LoggedClock, Rules};
+use crate::{DueTime, LoggedClock, Rules, attention, schedule, timekeeping};
 
 /// How far the wall time in the log may be off. Second factors allow for six times as much.
 const TOLERANCE_NANOS: i64 = 5_000_000_000;
@@ -76,7 +76,7 @@ impl Replica {
         let chat = self.chat();
         let is_current = self.trusted_time(now).is_some() && !self.has_unapplied();
         let latest = if is_current { chat.time().plus(IDLE_INTERVAL) } else { chat.time() };
-        (*chat.logged_clock(), self.agreed_time(now).min(latest))
+        (*chat.timekeeping.logged_clock(), self.agreed_time(now).min(latest))
     }
 
     pub(super) fn watch_clock(&mut self, now: Now) {
@@ -115,11 +115,16 @@ impl Replica {
 
     fn is_idle_for_long(&self, timestamp: WallTime, wall: WallTime) -> bool {
         let chat = self.chat();
-        let is_idle_for = |span| chat.wall_time().plus(span) <= wall && !self.has_unapplied();
+        let is_idle_for = |span| timekeeping::wall_time(chat).plus(span) <= wall && !self.has_unapplied();
         let soon = wall.plus(DUE_SOON);
-        let has_work_soon = || chat.due_messages(soon).is_some() || chat.due_reminders(soon).next().is_some();
+        let has_work_soon = || {
+            schedule::due_messages(chat, soon).is_some()
+                || attention::due_reminders(chat, soon).next().is_some()
+        };
         is_idle_for(SHORT_INTERVAL)
-            && (is_idle_for(IDLE_INTERVAL) || chat.logged_clock().is_doubted(timestamp) || has_work_soon())
+            && (is_idle_for(IDLE_INTERVAL)
+                || chat.timekeeping.logged_clock().is_doubted(timestamp)
+                || has_work_soon())
     }
 
     fn log_reading(&mut self, now: Now, reading: ClockReading) {
@@ -131,7 +136,7 @@ impl Replica {
 
     fn foresee(&mut self) -> &mut Foreseen {
         let chat = self.chat();
-        let applied = (*chat.logged_clock(), chat.cluster_version());
+        let applied = (*chat.timekeeping.logged_clock(), chat.cluster.cluster_version());
         let known = self.clock_watch.foreseen.filter(|known| known.applied == applied);
         let foreseen = known.unwrap_or_else(|| {
             let (mut clock, mut version) = applied;

@@ -7,8 +7,9 @@ use papo_protocol::log::{Entry, Index};
 use papo_protocol::{CLUSTER_VERSION, OLDEST_SERVED_VERSION};
 use papo_replica::replica::{AroundApply, HardState, Settings};
 
+use super::Replica;
 use super::clock_watch::ClockWatch;
-use super::{Chat, Replica};
+use crate::replica::Chat;
 use crate::{ApplyResult, ChatState};
 
 /// Rebuilds a [`Replica`] from its stored log, entry by entry.

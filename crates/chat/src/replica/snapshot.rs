@@ -12,7 +12,8 @@ use papo_replica::HistoryDigest;
 use papo_replica::replica::Checkpoint;
 use serde::{Deserialize, Serialize};
 
-use super::{Chat, Recovery, Replica};
+use super::Replica;
+use crate::replica::{Chat, Recovery};
 use crate::{ChatState, RequestBlock, SnapshotSource};
 
 /// Raise it whenever the state gains, loses or reorders a field. There are no migrations: other versions are ignored.

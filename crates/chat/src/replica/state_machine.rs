@@ -6,7 +6,8 @@ use papo_protocol::{Delivery, Refusal, RequestKey};
 use papo_replica::log::Header;
 use papo_replica::{Admitted, Applied, StateMachine, Summary, WriteInfo};
 
-use crate::replica::write::recorded_outcome;
+use super::write::recorded_outcome;
+use crate::channels::{canonical_name, put_names};
 use crate::{ApplyResult, ChatState, ContentHash, NameResolver, RecordedOutcome};
 
 /// The chat as a [`StateMachine`]: its state, and what a coordinator knows of entries that are not applied yet.
@@ -57,8 +58,8 @@ impl StateMachine for Chat {
         Summary {
             last_applied: self.state.last_applied(),
             digest: self.state.digest(),
-            cluster_version: self.state.cluster_version(),
-            desired_members: self.state.desired_members().as_set(),
+            cluster_version: self.state.cluster.cluster_version(),
+            desired_members: self.state.cluster.desired_members().as_set(),
         }
     }
 
@@ -69,9 +70,9 @@ impl StateMachine for Chat {
 
     fn admit(&self, write: &mut WriteRequest) -> Admitted<Self> {
         // Use the spelling in the log, so that the write is found again when it is applied.
-        write.author = write.author.take().map(|name| self.state.canonical_name(NameKind::User, &name));
+        write.author = write.author.take().map(|name| canonical_name(&self.state, NameKind::User, &name));
         if let Some(operation) = write.payload.operation_mut() {
-            self.state.put_names(operation, 0);
+            put_names(&self.state, operation, 0);
         }
         let content_hash = self.state.content_hash(&mut write.payload);
         Admitted { key: write.key().bits(), content_hash, recorded: recorded_outcome(write, &self.state) }

@@ -6,7 +6,8 @@ use papo_protocol::log::Index;
 use papo_protocol::{Refusal, RequestKey};
 use serde::{Deserialize, Serialize};
 
-use super::request_ring::{BLOCK, RequestBlock, RequestRing};
+use super::request_ring::{BLOCK, RequestRing};
+use crate::RequestBlock;
 
 /// How many full hours an id is remembered.
 const HOURS: i64 = 24;

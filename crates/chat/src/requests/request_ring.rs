@@ -12,8 +12,7 @@ use papo_protocol::hash::hash;
 use papo_protocol::log::Index;
 use serde::{Deserialize, Serialize};
 
-use super::dedup_table::RecordedOutcome;
-use crate::outcome;
+use crate::{RecordedOutcome, outcome};
 
 /// How many requests a block holds.
 pub(crate) const BLOCK: usize = 4096;

@@ -10,10 +10,10 @@
 //!
 //! **Uses** `accounts`, `channels`, `files`, `messages` and `attention`.
 
-mod find;
+pub(crate) mod find;
 pub(super) mod operations;
 pub(super) mod reads;
-mod sweeper;
+pub(crate) mod sweeper;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -23,10 +23,10 @@ use papo_protocol::log::{Entry, Index, Payload};
 use papo_protocol::{Expiry, Refusal, SweptAccount, SweptBlock, Timeline};
 use serde::{Deserialize, Serialize};
 
-use super::ChatState;
-use super::ending::Ending;
-use super::operation::ApplyContext;
-use super::views::Change;
+use crate::ending::Ending;
+use crate::operation::ApplyContext;
+use crate::views::Change;
+use crate::{ChatState, attention, channels, messages};
 
 pub use self::find::{SweepRead, SweepReadDone};
 pub use self::sweeper::Sweeper;
@@ -37,7 +37,7 @@ const DAY_NANOS: i64 = 24 * 60 * 60 * 1_000_000_000;
 
 /// The ages, and where in the log old messages may be.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Retention {
+pub struct Retention {
     /// By channel; `None` is the whole chat. A setting that turns retention off stays, so that no older backup replaces it.
     settings: BTreeMap<Option<Index>, Setting>,
     last_setting: Index,
@@ -121,81 +121,25 @@ impl Retention {
     }
 }
 
-impl ChatState {
+impl Retention {
     /// After how many days the messages of a channel are erased by its own setting, or those of the whole chat.
     pub fn retention_days(&self, channel: Option<Index>) -> Option<u32> {
-        self.retention.settings.get(&channel).map(|setting| setting.days).filter(|days| *days > 0)
-    }
-
-    /// A backup never overrules a later decision, and never erases at once what the chat has from elsewhere. Its age for the whole chat
-    /// does not erase that later either.
-    pub(super) fn set_retention(&mut self, context: ApplyContext, channel: Option<Index>, days: u32) {
-        let is_for_all = channel.is_none() && days > 0 && self.rules().guards_messages_from_restored_age();
-        let (setting, retention) =
-            (Setting { days, entry: context.index, time: context.time }, &mut self.retention);
-        let is_outdated = retention.settings.get(&channel).is_some_and(|known| known.time > setting.time);
-        let erases_own = retention
-            .oldest_own
-            .zip(setting.cutoff(self.applied.time))
-            .is_some_and(|(own, cutoff)| is_for_all || own < cutoff);
-        if !context.is_restored || !is_outdated && !erases_own {
-            retention.settings.insert(channel, setting);
-            retention.last_setting = context.index;
-        }
+        self.settings.get(&channel).map(|setting| setting.days).filter(|days| *days > 0)
     }
 
     /// A deleted account whose conversations with other deleted ones may not be erased yet.
     pub fn account_to_sweep(&self) -> Option<Index> {
-        self.retention.unswept_accounts.first().copied()
+        self.unswept_accounts.first().copied()
     }
 
-    fn is_between_deleted(&self, timeline: Timeline) -> bool {
-        matches!(timeline, Timeline::Pair(one, other) if self.is_deleted_partner(one) && self.is_deleted_partner(other))
-    }
-
-    fn is_due(&self, expiry: &Expiry) -> bool {
-        if expiry.account.is_some() {
-            return expiry.conversations.iter().all(|(timeline, _)| self.is_between_deleted(*timeline));
-        }
-        let setting = self.retention.settings.get(&expiry.channel).filter(|it| it.entry == expiry.setting);
-        setting
-            .and_then(|setting| setting.cutoff(self.applied.time))
-            .is_some_and(|cutoff| cutoff >= expiry.before)
-    }
-
-    pub(super) fn expire(&mut self, expiry: &Expiry) -> Result<(), Refusal> {
-        if !self.is_due(expiry) {
-            return Err(Refusal::Denied);
-        }
-        if let Some(SweptAccount { user, is_finished: true }) = expiry.account {
-            self.retention.unswept_accounts.remove(&user);
-        }
-        for entry in expiry.entries() {
-            self.expire_entry(entry);
-        }
-        self.unsave_expired(&expiry.entries().collect());
-        for (timeline, entries) in &expiry.conversations {
-            self.note(Change::Expired { timeline: *timeline, entries: entries.clone() });
-        }
-        if let Some(block) = expiry.block {
-            self.retention.finish(block);
-        }
-        Ok(())
-    }
-
-    /// Whether the user may set the age of the whole chat.
-    pub(super) fn may_set_retention(&self, user: Index) -> bool {
-        user == OPERATOR || self.accounts.is_admin(user)
-    }
-
-    pub(super) fn end_in_retention(&mut self, ending: Ending) {
+    pub(crate) fn end_in_retention(&mut self, ending: Ending) {
         match ending {
             // The conversations with other deleted accounts are erased.
             Ending::AccountDeleted(user) => {
-                self.retention.unswept_accounts.insert(user);
+                self.unswept_accounts.insert(user);
             }
             Ending::ChannelDeleted(channel) => {
-                self.retention.settings.remove(&Some(channel));
+                self.settings.remove(&Some(channel));
             }
             Ending::Sessions(..)
             | Ending::SessionKey
@@ -203,4 +147,61 @@ impl ChatState {
             | Ending::AccountDeactivated(_) => {}
         }
     }
+}
+
+/// A backup never overrules a later decision, and never erases at once what the chat has from elsewhere. Its age for the whole chat
+/// does not erase that later either.
+fn set_retention(chat: &mut ChatState, context: ApplyContext, channel: Option<Index>, days: u32) {
+    let is_for_all =
+        channel.is_none() && days > 0 && chat.cluster.rules().guards_messages_from_restored_age();
+    let (setting, retention) =
+        (Setting { days, entry: context.index, time: context.time }, &mut chat.retention);
+    let is_outdated = retention.settings.get(&channel).is_some_and(|known| known.time > setting.time);
+    let erases_own = retention
+        .oldest_own
+        .zip(setting.cutoff(chat.applied.time))
+        .is_some_and(|(own, cutoff)| is_for_all || own < cutoff);
+    if !context.is_restored || !is_outdated && !erases_own {
+        retention.settings.insert(channel, setting);
+        retention.last_setting = context.index;
+    }
+}
+
+fn is_between_deleted(chat: &ChatState, timeline: Timeline) -> bool {
+    matches!(timeline, Timeline::Pair(one, other) if channels::is_deleted_partner(chat, one) && channels::is_deleted_partner(chat, other))
+}
+
+fn is_due(chat: &ChatState, expiry: &Expiry) -> bool {
+    if expiry.account.is_some() {
+        return expiry.conversations.iter().all(|(timeline, _)| is_between_deleted(chat, *timeline));
+    }
+    let setting = chat.retention.settings.get(&expiry.channel).filter(|it| it.entry == expiry.setting);
+    setting
+        .and_then(|setting| setting.cutoff(chat.applied.time))
+        .is_some_and(|cutoff| cutoff >= expiry.before)
+}
+
+pub(crate) fn expire(chat: &mut ChatState, expiry: &Expiry) -> Result<(), Refusal> {
+    if !is_due(chat, expiry) {
+        return Err(Refusal::Denied);
+    }
+    if let Some(SweptAccount { user, is_finished: true }) = expiry.account {
+        chat.retention.unswept_accounts.remove(&user);
+    }
+    for entry in expiry.entries() {
+        messages::expire_entry(chat, entry);
+    }
+    attention::unsave_expired(chat, &expiry.entries().collect());
+    for (timeline, entries) in &expiry.conversations {
+        chat.note(Change::Expired { timeline: *timeline, entries: entries.clone() });
+    }
+    if let Some(block) = expiry.block {
+        chat.retention.finish(block);
+    }
+    Ok(())
+}
+
+/// Whether the user may set the age of the whole chat.
+fn may_set_retention(chat: &ChatState, user: Index) -> bool {
+    user == OPERATOR || chat.accounts.is_admin(user)
 }

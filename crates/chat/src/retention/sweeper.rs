@@ -11,9 +11,8 @@ use papo_protocol::clock::{Instant, WallTime};
 use papo_protocol::log::Index;
 use papo_protocol::{ConversationId, Expiry, SweptAccount, SweptBlock};
 
-use super::find::{SweepRead, SweepReadDone};
 use super::{BLOCK, earliest};
-use crate::ChatState;
+use crate::{ChatState, SweepRead, SweepReadDone, retention};
 
 /// About how many chunks of files one entry erases.
 const CHUNKS: usize = 1024;
@@ -47,7 +46,10 @@ impl Sweeper {
     /// The result goes to [`Sweeper::read`]. If the entry from there is not applied, begin again with a new sweeper.
     pub fn next(&mut self, chat: &ChatState, now: Instant, time: WallTime) -> Option<SweepRead> {
         let retention = &chat.retention;
-        if now < self.rest.0 && retention.last_setting <= self.rest.1 && chat.account_to_sweep().is_none() {
+        if now < self.rest.0
+            && retention.last_setting <= self.rest.1
+            && chat.retention.account_to_sweep().is_none()
+        {
             return None;
         }
         self.search.take_if(|it| it.account.is_none() && !retention.is_in_force(it.channel, it.setting));
@@ -67,7 +69,9 @@ impl Sweeper {
     pub fn read(&mut self, chat: &ChatState, done: SweepReadDone) -> Option<Expiry> {
         let SweepReadDone { rest, mut due, young } = done;
         if rest.account.is_some() {
-            due.retain(|(timeline, _)| timeline.is_some_and(|timeline| chat.is_between_deleted(timeline)));
+            due.retain(|(timeline, _)| {
+                timeline.is_some_and(|timeline| retention::is_between_deleted(chat, timeline))
+            });
         }
         self.young = self.young.saturating_add(young);
         let SweepRead { channel, setting, before, as_of, oldest, .. } = rest;
@@ -78,7 +82,7 @@ impl Sweeper {
                 is_cut = true;
                 break;
             }
-            chunks += chat.chunks_in(index);
+            chunks += chat.files.chunks_in(index);
             match timeline {
                 Some(timeline) => conversations.entry(timeline).or_default().push(entry),
                 None => expiry.refused.push(index),
@@ -102,7 +106,7 @@ impl Sweeper {
 
     fn next_block(&mut self, chat: &ChatState, time: WallTime) -> Option<SweepRead> {
         let setting = *chat.retention.settings.get(&None).filter(|_| self.last_channel == 0)?;
-        let before = chat.timestamp_before(setting.cutoff(time)?);
+        let before = chat.timekeeping.timestamp_before(setting.cutoff(time)?);
         let (&first, _) =
             chat.retention.oldest.range(self.next_block..).find(|(_, oldest)| **oldest < before)?;
         self.next_block = first + BLOCK;
@@ -111,12 +115,12 @@ impl Sweeper {
     }
 
     fn next_channel(&mut self, chat: &ChatState, time: WallTime) -> Option<SweepRead> {
-        let (retention, of_chat) = (&chat.retention, chat.retention_days(None).unwrap_or(u32::MAX));
+        let (retention, of_chat) = (&chat.retention, chat.retention.retention_days(None).unwrap_or(u32::MAX));
         let later = retention.settings.range((Bound::Excluded(Some(self.last_channel)), Bound::Unbounded));
         let (channel, setting, before) = later
             .filter(|(_, setting)| setting.days < of_chat)
             .filter_map(|(channel, setting)| {
-                Some(((*channel)?, *setting, chat.timestamp_before(setting.cutoff(time)?)))
+                Some(((*channel)?, *setting, chat.timekeeping.timestamp_before(setting.cutoff(time)?)))
             })
             .find(|(channel, _, before)| self.may_have_expired(chat, *channel, *before))?;
         self.last_channel = channel;
@@ -134,14 +138,14 @@ impl Sweeper {
 
     fn may_have_expired(&self, chat: &ChatState, channel: Index, before: WallTime) -> bool {
         let Some(&Left { oldest, as_of: (as_of, time) }) = self.channels.get(&channel) else { return true };
-        let has_grown = chat.tip(ConversationId::Channel(channel)) > as_of;
+        let has_grown = chat.channels.tip(ConversationId::Channel(channel)) > as_of;
         oldest.is_some_and(|oldest| oldest < before)
             || has_grown && (time < before || chat.retention.last_imported > as_of)
     }
 }
 
 fn next_account(chat: &ChatState) -> Option<SweepRead> {
-    let (account, ranges) = (Some(chat.account_to_sweep()?), [1..=chat.last_applied()].into());
+    let (account, ranges) = (Some(chat.retention.account_to_sweep()?), [1..=chat.last_applied()].into());
     Some(SweepRead { account, ranges, ..search(chat, None, 0, chat.time().plus(Duration::from_micros(1))) })
 }
 

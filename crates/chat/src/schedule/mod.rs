@@ -19,15 +19,18 @@ use papo_protocol::operation::{ScheduleFields, ScheduleMessage};
 use papo_protocol::{ConversationId, FileId, Refusal};
 use serde::{Deserialize, Serialize};
 
-use super::ChatState;
-use super::ending::{EndedSessions, Ending};
-use super::views::Change;
+use crate::ending::{EndedSessions, Ending};
+use crate::views::Change;
+use crate::{ChatState, files, timekeeping};
+
+pub use self::sending::*;
 
 /// The most scheduled messages of one account.
 const MAX_SCHEDULED: usize = 1000;
 
+/// The state of this subject.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Schedule {
+pub struct Schedule {
     /// By author and entry.
     all: BTreeMap<(Index, Index), Scheduled>,
     /// Those that were not returned, by time, entry and author.
@@ -72,97 +75,95 @@ impl Schedule {
     }
 }
 
-impl ChatState {
-    /// Erases a scheduled message, and those of its files that are neither sent nor `kept`.
-    fn end_scheduled(&mut self, author: Index, entry: Index, kept: &[FileId]) {
-        let Some(ended) = self.schedule.all.remove(&(author, entry)) else { return };
-        self.schedule.queue.remove(&(ended.at, entry, author));
-        self.erasures.push(ErasableData::Text(entry));
-        for file in ended.files.into_iter().filter(|file| !kept.contains(file)) {
-            self.end_held_upload(file);
-        }
-        self.note(Change::Scheduled { user: author });
+/// Erases a scheduled message, and those of its files that are neither sent nor `kept`.
+fn end_scheduled(chat: &mut ChatState, author: Index, entry: Index, kept: &[FileId]) {
+    let Some(ended) = chat.schedule.all.remove(&(author, entry)) else { return };
+    chat.schedule.queue.remove(&(ended.at, entry, author));
+    chat.erasures.push(ErasableData::Text(entry));
+    for file in ended.files.into_iter().filter(|file| !kept.contains(file)) {
+        files::end_held_upload(chat, file);
     }
+    chat.note(Change::Scheduled { user: author });
+}
 
-    fn return_scheduled(&mut self, author: Index, entry: Index, refusal: Refusal) {
-        let Some(scheduled) = self.schedule.all.get_mut(&(author, entry)) else { return };
-        scheduled.refusal.get_or_insert(refusal);
-        self.schedule.queue.remove(&(scheduled.at, entry, author));
-        self.note(Change::Scheduled { user: author });
+fn return_scheduled(chat: &mut ChatState, author: Index, entry: Index, refusal: Refusal) {
+    let Some(scheduled) = chat.schedule.all.get_mut(&(author, entry)) else { return };
+    scheduled.refusal.get_or_insert(refusal);
+    chat.schedule.queue.remove(&(scheduled.at, entry, author));
+    chat.note(Change::Scheduled { user: author });
+}
+
+fn return_messages_of(chat: &mut ChatState, author: Index, refusal: Refusal) {
+    let entries: Vec<_> = chat.schedule.of(author).map(|(entry, _)| entry).collect();
+    for entry in entries {
+        return_scheduled(chat, author, entry, refusal);
     }
+}
 
-    fn return_messages_of(&mut self, author: Index, refusal: Refusal) {
-        let entries: Vec<_> = self.schedule.of(author).map(|(entry, _)| entry).collect();
-        for entry in entries {
-            self.return_scheduled(author, entry, refusal);
-        }
+/// Call it when a rehearsal ends. Its original may have sent what was due until now.
+pub(crate) fn return_overdue_messages(chat: &mut ChatState) {
+    while let Some(&(_, entry, author)) =
+        chat.schedule.queue.first().filter(|(at, ..)| *at <= timekeeping::wall_time(chat))
+    {
+        return_scheduled(chat, author, entry, Refusal::Restored);
     }
+}
 
-    /// Call it when a rehearsal ends. Its original may have sent what was due until now.
-    pub(super) fn return_overdue_messages(&mut self) {
-        while let Some(&(_, entry, author)) =
-            self.schedule.queue.first().filter(|(at, ..)| *at <= self.wall_time())
-        {
-            self.return_scheduled(author, entry, Refusal::Restored);
-        }
+/// Leaves a backup only the text and the files that still wait.
+pub(crate) fn prepare_scheduled_for_backup(
+    chat: &ChatState,
+    author: Index,
+    entry: Index,
+    scheduled: &mut ScheduleMessage,
+) {
+    let waiting = chat.schedule.all.get(&(author, entry));
+    let waits = waiting.is_some();
+    if let Some(waiting) = waiting {
+        waiting.readdress(&mut scheduled.0);
     }
+    scheduled.0.message.take_if(|_| !waits);
+    scheduled.0.additions.take_if(|_| !waits);
+    scheduled.0.files.retain(|file| waits && chat.files.is_held_upload(*file));
+}
 
-    /// Leaves a backup only the text and the files that still wait.
-    pub(super) fn prepare_scheduled_for_backup(
-        &self,
-        author: Index,
-        entry: Index,
-        scheduled: &mut ScheduleMessage,
-    ) {
-        let waiting = self.schedule.all.get(&(author, entry));
-        let waits = waiting.is_some();
-        if let Some(waiting) = waiting {
-            waiting.readdress(&mut scheduled.0);
-        }
-        scheduled.0.message.take_if(|_| !waits);
-        scheduled.0.additions.take_if(|_| !waits);
-        scheduled.0.files.retain(|file| waits && self.is_held_upload(*file));
+pub(crate) fn forget_user_in_schedule(chat: &mut ChatState, user: Index) {
+    let entries: Vec<_> = chat.schedule.of(user).map(|(entry, _)| entry).collect();
+    for entry in entries {
+        end_scheduled(chat, user, entry, &[]);
     }
+}
 
-    pub(super) fn forget_user_in_schedule(&mut self, user: Index) {
-        let entries: Vec<_> = self.schedule.of(user).map(|(entry, _)| entry).collect();
-        for entry in entries {
-            self.end_scheduled(user, entry, &[]);
-        }
-    }
-
-    fn forget_channel_in_schedule(&mut self, channel: Index) {
-        let there =
-            self.schedule.all.iter().filter(|(_, it)| it.conversation == ConversationId::Channel(channel));
-        let keys: Vec<_> = there.map(|(key, _)| *key).collect();
-        for (author, entry) in keys {
-            if self.rules().returns_messages_of_deleted_channels() {
-                self.address_to_author(author, entry);
-            } else {
-                self.end_scheduled(author, entry, &[]);
-            }
+fn forget_channel_in_schedule(chat: &mut ChatState, channel: Index) {
+    let there =
+        chat.schedule.all.iter().filter(|(_, it)| it.conversation == ConversationId::Channel(channel));
+    let keys: Vec<_> = there.map(|(key, _)| *key).collect();
+    for (author, entry) in keys {
+        if chat.cluster.rules().returns_messages_of_deleted_channels() {
+            address_to_author(chat, author, entry);
+        } else {
+            end_scheduled(chat, author, entry, &[]);
         }
     }
+}
 
-    /// Returns a message whose channel is deleted. As a note to its author, it needs no channel to be shown, changed or backed up.
-    fn address_to_author(&mut self, author: Index, entry: Index) {
-        if let Some(scheduled) = self.schedule.all.get_mut(&(author, entry)) {
-            scheduled.conversation = ConversationId::User(author);
-            scheduled.refusal = Some(Refusal::ChannelDeleted);
-        }
-        self.return_scheduled(author, entry, Refusal::ChannelDeleted);
+/// Returns a message whose channel is deleted. As a note to its author, it needs no channel to be shown, changed or backed up.
+fn address_to_author(chat: &mut ChatState, author: Index, entry: Index) {
+    if let Some(scheduled) = chat.schedule.all.get_mut(&(author, entry)) {
+        scheduled.conversation = ConversationId::User(author);
+        scheduled.refusal = Some(Refusal::ChannelDeleted);
     }
+    return_scheduled(chat, author, entry, Refusal::ChannelDeleted);
+}
 
-    pub(super) fn end_in_schedule(&mut self, ending: Ending) {
-        match ending {
-            Ending::Sessions(user, EndedSessions::All) if self.rules().returns_exposed_messages() => {
-                self.return_messages_of(user, Refusal::SessionsEnded);
-            }
-            Ending::Credentials(user) => self.return_messages_of(user, Refusal::SessionsEnded),
-            Ending::AccountDeleted(user) => self.forget_user_in_schedule(user),
-            Ending::ChannelDeleted(channel) => self.forget_channel_in_schedule(channel),
-            // The message of a deactivated account is returned at its time, unless the account is active again.
-            Ending::Sessions(..) | Ending::SessionKey | Ending::AccountDeactivated(_) => {}
+pub(crate) fn end_in_schedule(chat: &mut ChatState, ending: Ending) {
+    match ending {
+        Ending::Sessions(user, EndedSessions::All) if chat.cluster.rules().returns_exposed_messages() => {
+            return_messages_of(chat, user, Refusal::SessionsEnded);
         }
+        Ending::Credentials(user) => return_messages_of(chat, user, Refusal::SessionsEnded),
+        Ending::AccountDeleted(user) => forget_user_in_schedule(chat, user),
+        Ending::ChannelDeleted(channel) => forget_channel_in_schedule(chat, channel),
+        // The message of a deactivated account is returned at its time, unless the account is active again.
+        Ending::Sessions(..) | Ending::SessionKey | Ending::AccountDeactivated(_) => {}
     }
 }

@@ -9,7 +9,7 @@ use papo_protocol::{ConversationId, Operation, Refusal};
 use crate::operation::{ApplyContext, WithRule};
 use crate::query::WithQueryRule;
 use crate::views::{Tables, was_accepted};
-use crate::{ChatState, DueTime};
+use crate::{ChatState, DueTime, preferences, schedule, timekeeping};
 
 /// The most messages in one round. Many people choose the same minute.
 const AT_ONCE: usize = 64;
@@ -57,9 +57,9 @@ impl DueMessage {
         mut message: Operation,
         Salt(random): Salt,
     ) -> (RequestId, Payload) {
-        chat.mention_author_of_note(self.author, &mut message);
+        mention_author_of_note(chat, self.author, &mut message);
         let random = u128::from_le_bytes(random) as u64;
-        let keywords = chat.match_keywords(&message, None);
+        let keywords = preferences::match_keywords(chat, &message, None);
         let extras = MessageExtras { scheduled: Some(self.entry), keywords, ..MessageExtras::default() };
         (RequestId::Operator(format!("{random:x}")), Payload::message(message, extras))
     }
@@ -80,17 +80,19 @@ impl DueMessage {
             reply_to: keys.reply_to,
             also_to_channel: keys.also_to_channel,
             files: waiting.files.iter().map(|file| (*file).into()).collect(),
-            bot: chat.is_bot(self.author),
+            bot: chat.accounts.is_bot(self.author),
             color: keys.additions.as_ref().and_then(|additions| additions.color),
             ..Extensions::default()
         };
         match waiting.conversation {
-            ConversationId::Channel(channel) => {
-                Ok(SendToChannel { channel: chat.channel_names().name(channel).into(), message, extensions }
-                    .into())
+            ConversationId::Channel(channel) => Ok(SendToChannel {
+                channel: chat.channels.channel_names().name(channel).into(),
+                message,
+                extensions,
             }
-            ConversationId::User(user) if chat.user_names().is_listed(user) => {
-                Ok(SendMessage { dst: chat.account_name(user).into(), message, extensions }.into())
+            .into()),
+            ConversationId::User(user) if chat.accounts.user_names().is_listed(user) => {
+                Ok(SendMessage { dst: chat.accounts.account_name(user).into(), message, extensions }.into())
             }
             ConversationId::User(_) => Err(Refusal::NoSuchRecipient),
         }
@@ -98,12 +100,12 @@ impl DueMessage {
 
     /// The write that follows once it has become the message at `index`.
     pub fn controls(&self, chat: &ChatState, index: Index) -> Option<Operation> {
-        chat.owner_of_bot(self.author)?;
+        chat.accounts.owner_of_bot(self.author)?;
         let keys = &self.scheduled.0;
         let mut controls = keys.additions.as_ref()?.controls.clone()?;
         controls.target = index;
         controls.revision = Some(index);
-        controls.continues = chat.first_part_of(index);
+        controls.continues = chat.messages.first_part_of(index);
         controls.channel.clone_from(&keys.channel);
         controls.dst.clone_from(&keys.dst);
         controls.thread = keys.reply_to;
@@ -116,60 +118,60 @@ impl DueMessage {
     }
 }
 
-impl ChatState {
-    /// The read with which the coordinator begins to send, if anything is due. A rehearsal sends nothing.
-    pub fn due_messages(&self, now: impl Into<DueTime>) -> Option<DueRead> {
-        let due = now
-            .into()
-            .select(&self.schedule.queue, |(_, entry, _)| *entry)
-            .take_while(|_| !self.is_rehearsal());
-        let entries: Vec<_> = due.map(|(_, entry, _)| *entry).take(AT_ONCE).collect();
-        (!entries.is_empty()).then_some(DueRead(entries))
-    }
+/// The read with which the coordinator begins to send, if anything is due. A rehearsal sends nothing.
+pub fn due_messages(chat: &ChatState, now: impl Into<DueTime>) -> Option<DueRead> {
+    let due = now
+        .into()
+        .select(&chat.schedule.queue, |(_, entry, _)| *entry)
+        .take_while(|_| !chat.cluster.is_rehearsal());
+    let entries: Vec<_> = due.map(|(_, entry, _)| *entry).take(AT_ONCE).collect();
+    (!entries.is_empty()).then_some(DueRead(entries))
+}
 
-    /// A message that somebody has scheduled to themselves is a reminder. This mention makes it unread, also in a backup.
-    fn mention_author_of_note(&self, author: Index, message: &mut Operation) {
-        let name = self.account_name(author);
-        if let Operation::SendMessage(SendMessage { dst, extensions, .. }) = message
-            && dst.name() == Some(&name)
-            && !extensions.mentions.0.contains(dst)
-        {
-            extensions.mentions.0.insert(0, dst.clone());
-            extensions.mentions.0.truncate(papo_markup::MAX_MENTIONS);
-        }
+/// A message that somebody has scheduled to themselves is a reminder. This mention makes it unread, also in a backup.
+fn mention_author_of_note(chat: &ChatState, author: Index, message: &mut Operation) {
+    let name = chat.accounts.account_name(author);
+    if let Operation::SendMessage(SendMessage { dst, extensions, .. }) = message
+        && dst.name() == Some(&name)
+        && !extensions.mentions.0.contains(dst)
+    {
+        extensions.mentions.0.insert(0, dst.clone());
+        extensions.mentions.0.truncate(papo_markup::MAX_MENTIONS);
     }
+}
 
-    /// Applies the message that sends a scheduled one.
-    pub(crate) fn send_scheduled(
-        &mut self,
-        scheduled: Index,
-        message: &Operation,
-        context: ApplyContext,
-    ) -> Result<(), Refusal> {
-        let author = context.author;
-        let waiting = self.schedule.all.get(&(author, scheduled));
-        if waiting.is_none_or(|waiting| waiting.refusal.is_some()) {
-            return Err(Refusal::NotScheduled);
-        }
-        if let Some(ConversationId::Channel(channel)) = waiting.map(|waiting| waiting.conversation)
-            && self.rules().returns_exposed_messages()
-            && self.opened_at(channel) > Some(scheduled)
-        {
-            return Err(Refusal::MadePublic);
-        }
-        // For other messages, the session proves this.
-        if self.is_removed(author) || self.has_guest_ended(author, self.certain_time()) {
-            return Err(Refusal::AccountDeactivated);
-        }
-        let first = waiting.and_then(|waiting| waiting.continues);
-        message.rule().apply(self, context)?;
-        if let Some(first) = first {
-            self.add_part(author, first, context.index);
-        }
-        for (_, part) in self.schedule.later_parts(author, scheduled) {
-            part.continues = Some(context.index);
-        }
-        self.end_scheduled(author, scheduled, &[]);
-        Ok(())
+/// Applies the message that sends a scheduled one.
+pub(crate) fn send_scheduled(
+    chat: &mut ChatState,
+    scheduled: Index,
+    message: &Operation,
+    context: ApplyContext,
+) -> Result<(), Refusal> {
+    let author = context.author;
+    let waiting = chat.schedule.all.get(&(author, scheduled));
+    if waiting.is_none_or(|waiting| waiting.refusal.is_some()) {
+        return Err(Refusal::NotScheduled);
     }
+    if let Some(ConversationId::Channel(channel)) = waiting.map(|waiting| waiting.conversation)
+        && chat.cluster.rules().returns_exposed_messages()
+        && chat.channels.opened_at(channel) > Some(scheduled)
+    {
+        return Err(Refusal::MadePublic);
+    }
+    // For other messages, the session proves this.
+    if chat.accounts.is_removed(author)
+        || chat.channels.has_guest_ended(author, timekeeping::certain_time(chat))
+    {
+        return Err(Refusal::AccountDeactivated);
+    }
+    let first = waiting.and_then(|waiting| waiting.continues);
+    message.rule().apply(chat, context)?;
+    if let Some(first) = first {
+        chat.messages.add_part(author, first, context.index);
+    }
+    for (_, part) in chat.schedule.later_parts(author, scheduled) {
+        part.continues = Some(context.index);
+    }
+    schedule::end_scheduled(chat, author, scheduled, &[]);
+    Ok(())
 }

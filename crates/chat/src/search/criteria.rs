@@ -8,9 +8,9 @@ use papo_protocol::clock::WallTime;
 use papo_protocol::log::Index;
 use papo_protocol::search::{Phrase, Words};
 
-use super::reactions::has_reaction;
 use super::syntax::QUOTES;
-use super::{Document, Facet};
+use crate::search::{Document, Facet};
+use crate::views::reactions::has_reaction;
 use crate::views::{List, Rows};
 
 /// The most highlights of one message.

@@ -6,7 +6,7 @@ use std::ops::Range;
 
 use papo_protocol::search::{Excerpt, highlighted_spans};
 
-use super::Document;
+use crate::search::Document;
 
 /// The most bytes that an excerpt has before its first match, and from there on.
 const BYTES_BEFORE: usize = 60;

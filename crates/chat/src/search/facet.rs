@@ -4,7 +4,7 @@ use papo_protocol::Operation;
 use papo_protocol::log::Index;
 use papo_protocol::operation::EVERYBODY;
 
-use super::Document;
+use crate::search::Document;
 
 /// A property that a message can gain only by an edit, so that an index can hold it.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -7,10 +7,10 @@ use std::ops::RangeInclusive;
 
 use papo_protocol::log::{Entry, Index};
 
-use super::imports::{Block, has_imports};
 use super::stretch::Stretch;
-use crate::messages::reads::lookup::first_since;
+use crate::history::reads::lookup::first_since;
 use crate::views::Tables;
+use crate::views::imports::{Block, has_imports};
 
 /// The place of an entry in the order of writing. Every entry has one for good, so an index is enough to continue a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -4,9 +4,9 @@ use std::ops::RangeInclusive;
 
 use papo_protocol::log::Index;
 
-use super::imports::has_imports;
-use super::{Coverage, SearchIndex};
+use crate::search::{Coverage, SearchIndex};
 use crate::views::Tables;
+use crate::views::imports::has_imports;
 
 /// The most entries of a stretch that is not indexed.
 const UNINDEXED: Index = 4096;

@@ -2,10 +2,8 @@
 
 use papo_protocol::search::{Phrase, Words};
 
-use super::Condition;
 use super::ranking::TypedWords;
-
-pub(super) use super::dates::Calendar;
+use crate::search::Condition;
 
 /// Further words and filters are ignored, which bounds the work of one search.
 pub(super) const MAX_WORDS: usize = 64;

@@ -4,13 +4,16 @@ use papo_protocol::log::{Entry, ErasableData, Index, Name, NameKind, NameRef};
 use papo_protocol::operation::{CreateChannel, DeleteAccount, InviteToChannel};
 use papo_protocol::{INVITATION_LIFETIME, Operation, Outcome, Refusal, Timeline};
 
-use super::support::*;
+use super::support::{Chat, client_id, erased, forget, imported, login, message, name, register};
 use crate::Invitation;
+use crate::credentials::{is_of_deleted_account, sign_session, verify_session};
+use crate::invitations::{invitation_grant, sign_invitation};
+use crate::records::record;
 
 const DONE: Outcome = Outcome::Done;
 
 fn id_of(chat: &Chat, user: &str) -> Option<Index> {
-    chat.state.id_of(NameKind::User, &name(user))
+    crate::channels::id_of(&chat.state, NameKind::User, &name(user))
 }
 
 /// `ana` has a password and a private channel, in which `bob` is a member, and wrote to him.
@@ -28,7 +31,7 @@ fn cofre() -> Chat {
 #[test]
 fn only_the_messages_of_a_deleted_account_are_left() {
     let mut chat = cofre();
-    let session = chat.state.sign_session(&name("ana"), chat.time, 1).expect("ana has a password");
+    let session = sign_session(&chat.state, &name("ana"), chat.time, 1).expect("ana has a password");
     let said = chat.log[5].clone();
     let applied = chat.apply("ana", None, forget());
     assert_eq!(
@@ -36,10 +39,10 @@ fn only_the_messages_of_a_deleted_account_are_left() {
         (DONE, &[ErasableData::Name(2), ErasableData::Text(2)][..])
     );
 
-    assert_eq!(chat.state.users().collect::<Vec<_>>(), ["bob"]);
-    assert_eq!(chat.state.verify_session(&session, chat.time), None);
-    assert!(chat.state.is_of_deleted_account(&session), "a retry is told that it was done");
-    let told = chat.state.record(&said).expect("it is told");
+    assert_eq!(chat.state.accounts.users().collect::<Vec<_>>(), ["bob"]);
+    assert_eq!(verify_session(&chat.state, &session, chat.time), None);
+    assert!(is_of_deleted_account(&chat.state, &session), "a retry is told that it was done");
+    let told = record(&chat.state, &said).expect("it is told");
     assert_eq!((told.from.as_str(), told.text()), (Name::DELETED_USER, Some("oi")));
     // A private channel whose owner is gone gets another owner.
     let eva = InviteToChannel { channel: name("cofre").into(), user: name("eva").into() };
@@ -51,15 +54,15 @@ fn only_the_messages_of_a_deleted_account_are_left() {
 fn a_later_user_of_the_name_inherits_nothing() {
     let mut chat = cofre();
     let old = id_of(&chat, "ana").expect("she is there");
-    let session = chat.state.sign_session(&name("ana"), chat.time, 1).expect("ana has a password");
+    let session = sign_session(&chat.state, &name("ana"), chat.time, 1).expect("ana has a password");
     let invitation = Invitation {
         id: 1,
         until: chat.time.plus(INVITATION_LIFETIME),
         is_admin: false,
         user: Some("ana".to_owned()),
     };
-    let invitation = chat.state.sign_invitation(&invitation).expect("the cluster is founded");
-    assert!(chat.state.invitation_grant(&invitation, &name("ana"), chat.time).is_some());
+    let invitation = sign_invitation(&chat.state, &invitation).expect("the cluster is founded");
+    assert!(invitation_grant(&chat.state, &invitation, &name("ana"), chat.time).is_some());
     chat.apply("ana", client_id("1"), forget());
     assert_eq!(id_of(&chat, "ANA"), None);
 
@@ -67,12 +70,12 @@ fn a_later_user_of_the_name_inherits_nothing() {
     assert_eq!((entered.outcome, entered.retry_of), (DONE, None), "another user used the id");
     let new = id_of(&chat, "ana").expect("she is there");
     assert_ne!(new, old);
-    assert_eq!(chat.state.verify_session(&session, chat.time), None);
+    assert_eq!(verify_session(&chat.state, &session, chat.time), None);
     assert!(
-        chat.state.invitation_grant(&invitation, &name("ana"), chat.time).is_none(),
+        invitation_grant(&chat.state, &invitation, &name("ana"), chat.time).is_none(),
         "it was for the other"
     );
-    assert!(!chat.state.may_read(Some(new), 4), "she is in no channel of the other");
+    assert!(!chat.state.channels.may_read(Some(new), 4), "she is in no channel of the other");
     let said = chat.apply("bob", None, message("ana", "oi")).view_update.expect("it is told");
     assert!(
         said.timelines.contains(&Timeline::Inbox(new)) && !said.timelines.contains(&Timeline::Inbox(old))

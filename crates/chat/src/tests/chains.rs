@@ -7,7 +7,9 @@ use papo_protocol::{ConversationName, ConversationTopic, Delivery};
 use proptest::prelude::*;
 
 use super::script::run;
-use super::support::*;
+use super::support::{Chat, any_log, channel, in_channel, publish, replay, tip, to_user};
+use crate::channels::recent_tips;
+use crate::records::record;
 use crate::{ApplyResult, ChatState};
 
 #[test]
@@ -46,7 +48,8 @@ fn recent_tips_are_those_after_a_point_newest_first() {
         ana/6   message ana tres    -> done, to ana after 0
         ana/7   publish geral um    -> done, on geral after 5
     ");
-    let tips = |since| chat.state.recent_tips(since).map(|(topic, tip)| (topic.of, tip)).collect::<Vec<_>>();
+    let tips =
+        |since| recent_tips(&chat.state, since).map(|(topic, tip)| (topic.of, tip)).collect::<Vec<_>>();
     let [geral, ana, ajuda] = [(in_channel("geral"), 8), (to_user("ana"), 7), (in_channel("ajuda"), 6)];
     assert_eq!(tips(0), [geral.clone(), ana.clone(), ajuda]);
     assert_eq!(tips(6), [geral, ana]);
@@ -62,7 +65,7 @@ fn of_very_many_conversations_the_most_recent_are_kept_in_order() {
     for number in 0..2000 {
         chat.apply("ana", None, publish(&format!("canal {number}"), "oi"));
     }
-    let tips: Vec<_> = chat.state.recent_tips(0).collect();
+    let tips: Vec<_> = recent_tips(&chat.state, 0).collect();
     assert_eq!(tips.len(), 1024);
     assert_eq!(tips[0], (ConversationTopic::public(in_channel("canal 1999")), 4001));
     assert_eq!(tip(&chat.state, &in_channel("canal 0")), 2002, "a tip is known however old it is");
@@ -76,7 +79,7 @@ fn messages(
 ) -> BTreeMap<ConversationName, Vec<Index>> {
     let mut conversations: BTreeMap<ConversationName, Vec<Index>> = BTreeMap::new();
     for (entry, applied) in log.iter().zip(applied).filter(|(_, applied)| applied.view_update.is_some()) {
-        let to = state.record(entry).and_then(|record| record.conversation());
+        let to = record(state, entry).and_then(|record| record.conversation());
         let copy = applied.delivery.as_ref().and_then(|delivery| delivery.copy.clone());
         for to in to.into_iter().chain(copy.map(|(topic, _)| topic.of)) {
             conversations.entry(to).or_default().push(entry.index);
@@ -130,7 +133,7 @@ proptest! {
         let tips: Vec<_> =
             messages.into_iter().map(|(to, indices)| (to, *indices.last().expect("not empty"))).collect();
         prop_assert!(tips.iter().all(|(to, last)| tip(&state, to) == *last));
-        let recent: Vec<_> = state.recent_tips(0).take(tips.len()).collect();
+        let recent: Vec<_> = recent_tips(&state, 0).take(tips.len()).collect();
         prop_assert!(recent.is_sorted_by_key(|(_, tip)| std::cmp::Reverse(*tip)));
         let is_recent = |(to, last)| recent.iter().any(|(topic, tip)| (&topic.of, *tip) == (&to, last));
         prop_assert!(tips.into_iter().all(is_recent));

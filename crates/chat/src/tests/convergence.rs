@@ -4,7 +4,7 @@ use papo_protocol::CLUSTER_VERSION;
 use papo_protocol::log::{NameRef, Payload, Text};
 use proptest::prelude::*;
 
-use super::support::*;
+use super::support::{Chat, any_log_with_deleted_accounts, client_id, login, replay, salt, text_of};
 use crate::ChatState;
 
 #[test]
@@ -25,7 +25,7 @@ fn an_unsupported_cluster_version_stops_the_replica() {
 fn the_cluster_version_is_never_lowered() {
     let mut chat = Chat::founded();
     chat.apply("", None, Payload::RaiseClusterVersion(0));
-    assert_eq!(chat.state.cluster_version(), CLUSTER_VERSION);
+    assert_eq!(chat.state.cluster.cluster_version(), CLUSTER_VERSION);
 }
 
 proptest! {

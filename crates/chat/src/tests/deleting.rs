@@ -3,8 +3,9 @@
 use papo_protocol::operation::DeleteMessage;
 use papo_protocol::{Operation, Refusal};
 
-use super::support::*;
+use super::support::{Chat, channel, join, login, message, name, publish};
 use crate::operation::Rule;
+use crate::records::record;
 
 /// The answer when `author` deletes the last thing that `ana` did.
 fn deleting(ana: Operation, author: &str) -> Result<DeleteMessage, Refusal> {
@@ -15,7 +16,7 @@ fn deleting(ana: Operation, author: &str) -> Result<DeleteMessage, Refusal> {
     chat.apply("ana", None, ana);
     let last = chat.log.last().expect("just written");
     let mut delete = DeleteMessage::new(last.index);
-    let record = chat.state.record(last).expect("it is an operation");
+    let record = record(&chat.state, last).expect("it is an operation");
     delete.authorize(&chat.state, &name(author), &record)?;
     Ok(delete)
 }

@@ -1,10 +1,10 @@
 //! The desired members.
 
 use super::script::run;
-use super::support::*;
+use super::support::{Chat, admit, operator_id};
 
 fn wanted(chat: &Chat) -> Vec<&str> {
-    chat.state.desired_members().names().collect()
+    chat.state.cluster.desired_members().names().collect()
 }
 
 #[test]

@@ -3,14 +3,15 @@
 use papo_protocol::log::Entry;
 use proptest::prelude::*;
 
-use super::support::*;
+use super::support::{Chat, any_log_with_deleted_accounts, channel, erased, publish, replay};
+use crate::records::record;
 
 #[test]
 fn erased_messages_have_no_text() {
     let mut chat = Chat::founded();
     chat.apply("ana", None, channel("geral"));
     chat.apply("ana", None, publish("geral", "oi"));
-    let text = |chat: &Chat| chat.state.record(&chat.log[2]).expect("it is told").text().map(str::to_owned);
+    let text = |chat: &Chat| record(&chat.state, &chat.log[2]).expect("it is told").text().map(str::to_owned);
     assert_eq!(text(&chat).as_deref(), Some("oi"));
     chat.log[2].erase_text();
     assert_eq!(text(&chat), None);
@@ -23,7 +24,7 @@ fn names_stay_where_the_text_beside_them_is_erased() {
     chat.apply("bob", None, publish("geral", "oi"));
     chat.log.iter_mut().for_each(Entry::erase_text);
     let (state, _) = replay(&chat.log);
-    assert_eq!(state.record(&chat.log[2]).expect("it is told").from, "bob");
+    assert_eq!(record(&state, &chat.log[2]).expect("it is told").from, "bob");
 }
 
 proptest! {

@@ -7,7 +7,8 @@ use papo_protocol::{Operation, Outcome, PasswordHash, Refusal, RequestKey};
 use papo_replica::HistoryDigest;
 use proptest::prelude::*;
 
-use super::support::*;
+use super::support::{Chat, any_payload, broker_id, client_id, imported, login, message, name, publish};
+use crate::credentials::sign_session;
 use crate::{ContentHash, outcome};
 
 /// The expected values were computed by another implementation (Python's `blake3`).
@@ -32,7 +33,7 @@ fn hashes_are_the_same_in_every_release() {
     chat.apply("ana", client_id("2"), login());
     chat.apply("bob", broker_id(7, 1), imported(message("ana", "oi")));
     assert_eq!(
-        chat.state.sign_session(&name("Ana"), chat.time, 7).as_deref(),
+        sign_session(&chat.state, &name("Ana"), chat.time, 7).as_deref(),
         Some(concat!(
             "v1.2.2.9223372036854775807.7.",
             "a3fbd9d714a51386aec1f271c971843670fdab323844ac66866da91031eae707"

@@ -4,8 +4,9 @@ use papo_protocol::clock::WallTime;
 use papo_protocol::{Outcome, RequestKey};
 
 use super::support::HOUR;
-use crate::requests::dedup_table::{DedupTable, IMPORTS_REMEMBERED, RecordedOutcome};
+use crate::requests::dedup_table::DedupTable;
 use crate::requests::request_ring::BLOCK;
+use crate::{IMPORTS_REMEMBERED, RecordedOutcome};
 
 /// Keys that are spread like hashes.
 fn key(number: u64) -> RequestKey {

@@ -4,7 +4,7 @@ use papo_protocol::log::{Index, Name, NameKind, NameRef, Payload};
 use papo_protocol::operation::CreateBot;
 use proptest::prelude::*;
 
-use super::support::*;
+use super::support::{any_log_of, any_payload, any_user, name, replay, salt};
 use crate::{ChatState, NameResolver};
 
 /// Returns the author and the payload as a coordinator would put them into the next entry.

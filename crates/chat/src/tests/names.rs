@@ -7,9 +7,11 @@ use papo_protocol::{Operation, Outcome, Refusal};
 use proptest::prelude::*;
 
 use super::script::run;
-use super::support::*;
+use super::support::{Chat, any_log, in_channel, join, leave, login, name, replay, tip, to_user};
+use crate::channels::joined;
 use crate::operation::WithRule;
 use crate::query::WithQueryRule;
+use crate::records::record;
 
 #[test]
 fn of_two_first_logins_with_one_name_the_earlier_in_the_log_wins_and_its_retry_too() {
@@ -20,7 +22,7 @@ fn of_two_first_logins_with_one_name_the_earlier_in_the_log_wins_and_its_retry_t
         ana/2   login   -> user exists, as at 3
         bob/1   login   -> done
     ");
-    assert!(chat.state.users().eq(["ana", "bob"]));
+    assert!(chat.state.accounts.users().eq(["ana", "bob"]));
 }
 
 #[test]
@@ -32,7 +34,7 @@ fn imported_user_can_log_in_once() {
         ana/4   login           -> user exists
         ana/5   imported login  -> user exists
     ");
-    assert!(chat.state.users().eq(["ana"]));
+    assert!(chat.state.accounts.users().eq(["ana"]));
 }
 
 #[test]
@@ -45,9 +47,12 @@ fn however_a_name_is_spelled_it_is_that_user_or_channel_and_shown_as_it_was_firs
         bob/2   message ANA oi      -> done, to Ana after 0
         bob/3   publish GERAL oi    -> done, on Geral after 0
     ");
-    assert_eq!(chat.state.user(&name("aNA")), Some("Ana"));
-    assert_eq!(chat.state.channel(&name("geral")), Some("Geral"));
-    assert_eq!((chat.state.user(&name("geral")), chat.state.channel(&name("ana"))), (None, None));
+    assert_eq!(chat.state.accounts.user(&name("aNA")), Some("Ana"));
+    assert_eq!(chat.state.channels.channel(&name("geral")), Some("Geral"));
+    assert_eq!(
+        (chat.state.accounts.user(&name("geral")), chat.state.channels.channel(&name("ana"))),
+        (None, None)
+    );
 }
 
 #[test]
@@ -79,7 +84,7 @@ fn one_display_under_two_keys_is_taken_once() {
     };
     assert_eq!(log_in("ana"), Outcome::Done);
     assert_eq!(log_in("as other tables fold it"), Outcome::Refused(Refusal::UserExists));
-    assert!(chat.state.users().eq(["ana"]));
+    assert!(chat.state.accounts.users().eq(["ana"]));
 }
 
 #[test]
@@ -97,8 +102,8 @@ fn joining_needs_both_and_may_be_said_twice() {
         ana/8   leave ajuda     -> done
         ana/9   leave ajuda     -> done
     ");
-    assert!(chat.state.joined(&name("ana")).eq([(4, "geral")]));
-    assert_eq!(chat.state.joined(&name("bob")).count(), 0);
+    assert!(joined(&chat.state, &name("ana")).eq([(4, "geral")]));
+    assert_eq!(joined(&chat.state, &name("bob")).count(), 0);
 }
 
 #[test]
@@ -113,8 +118,8 @@ fn what_one_joined_is_listed_in_the_order_in_which_it_was_created() {
         ana/5   join geral      -> done
         bob/3   leave geral     -> done
     ");
-    assert!(chat.state.joined(&name("ana")).eq([(4, "geral"), (5, "ajuda")]));
-    assert!(chat.state.joined(&name("bob")).eq([(5, "ajuda")]));
+    assert!(joined(&chat.state, &name("ana")).eq([(4, "geral"), (5, "ajuda")]));
+    assert!(joined(&chat.state, &name("bob")).eq([(5, "ajuda")]));
 }
 
 proptest! {
@@ -123,13 +128,13 @@ proptest! {
     #[test]
     fn no_two_names_have_one_key_and_none_is_lost(log in any_log()) {
         let (state, applied) = replay(&log);
-        let users: Vec<_> = state.users().collect();
+        let users: Vec<_> = state.accounts.users().collect();
         let keys: BTreeSet<_> = users.iter().map(|user| user.to_lowercase()).collect();
         prop_assert_eq!(keys.len(), users.len());
 
         let accepted = log.iter().zip(&applied).filter(|(_, applied)| applied.view_update.is_some());
         let mut logged_in: Vec<String> = Vec::new();
-        for record in accepted.filter_map(|(entry, _)| state.record(entry)) {
+        for record in accepted.filter_map(|(entry, _)| record(&state, entry)) {
             if matches!(record.operation, Operation::Login(_)) && !logged_in.contains(&record.from) {
                 logged_in.push(record.from);
             }

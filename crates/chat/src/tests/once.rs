@@ -5,7 +5,11 @@ use papo_protocol::{ConversationTopic, Outcome, Refusal};
 use proptest::prelude::*;
 
 use super::script::run;
-use super::support::*;
+use super::support::{
+    Chat, HOUR, any_log_with_deleted_accounts, any_payload, any_user, client_id, in_channel, login, name,
+    replay, tip,
+};
+use crate::channels::{joined, recent_tips};
 use crate::{ChatState, ContentHash};
 
 #[test]
@@ -39,7 +43,7 @@ fn something_else_under_a_known_id_changes_nothing() {
         ana/2   channel ajuda           -> done, as at 3
         ana/3   publish ajuda oi        -> no such channel
     ");
-    assert!(chat.state.channels().eq(["geral"]));
+    assert!(chat.state.channels.channels().eq(["geral"]));
 }
 
 #[test]
@@ -122,9 +126,9 @@ fn settled_before<'a>(entry: &Entry, settling: &[&'a Entry]) -> Option<&'a Entry
 type Visible = (Vec<(String, Vec<Index>)>, Vec<String>, Vec<(ConversationTopic, Index)>);
 
 fn visible(state: &ChatState) -> Visible {
-    let joined = |user: &str| state.joined(&name(user)).map(|(channel, _)| channel).collect();
-    let users = state.users().map(|user| (user.to_owned(), joined(user))).collect();
-    (users, state.channels().map(str::to_owned).collect(), state.recent_tips(0).collect())
+    let joined = |user: &str| joined(state, &name(user)).map(|(channel, _)| channel).collect();
+    let users = state.accounts.users().map(|user| (user.to_owned(), joined(user))).collect();
+    (users, state.channels.channels().map(str::to_owned).collect(), recent_tips(state, 0).collect())
 }
 
 proptest! {

@@ -4,7 +4,7 @@ use papo_protocol::log::Entry;
 use papo_protocol::{CLUSTER_VERSION, Operation};
 use serde_json::{Value, json};
 
-use super::support::*;
+use super::support::{Chat, channel, client_id, text_of};
 
 /// All texts that users write in the samples.
 const TEXTS: [&str; 5] =

@@ -4,7 +4,8 @@ use papo_protocol::log::{Index, NameKind};
 use papo_protocol::operation::{Ban, CreateChannel, InviteToChannel};
 use papo_protocol::{ConversationId, ConversationTopic, Operation, Outcome, Refusal};
 
-use super::support::*;
+use super::support::{Chat, channel, join, leave, login, logout, message, name, password, publish, register};
+use crate::channels::{id_of, recent_tips, visible_channels};
 
 const DONE: Outcome = Outcome::Done;
 
@@ -36,15 +37,18 @@ fn cofre() -> Chat {
 }
 
 fn topic(chat: &Chat, kind: NameKind, of: &str) -> ConversationTopic {
-    let id = chat.state.id_of(kind, &name(of)).expect("it is there");
-    chat.state.topic(match kind {
-        NameKind::User => ConversationId::User(id),
-        NameKind::Channel => ConversationId::Channel(id),
-    })
+    let id = id_of(&chat.state, kind, &name(of)).expect("it is there");
+    crate::channels::topic(
+        &chat.state,
+        match kind {
+            NameKind::User => ConversationId::User(id),
+            NameKind::Channel => ConversationId::Channel(id),
+        },
+    )
 }
 
 fn visible(chat: &Chat, user: &str) -> Vec<String> {
-    chat.state.visible_channels(Some(&name(user))).map(str::to_owned).collect()
+    visible_channels(&chat.state, Some(&name(user))).map(str::to_owned).collect()
 }
 
 #[test]
@@ -56,7 +60,7 @@ fn a_private_channel_is_there_for_its_members_only() {
     }
     assert_eq!(chat.apply("bob", None, publish("cofre", "oi")).outcome, DONE);
     assert_eq!((visible(&chat, "bob"), visible(&chat, "eva")), (vec!["cofre".to_owned()], vec![]));
-    assert_eq!(chat.state.visible_channels(None).count(), 0);
+    assert_eq!(visible_channels(&chat.state, None).count(), 0);
     assert_eq!(chat.apply("eva", None, channel("Cofre")).outcome, refused(Refusal::ChannelExists));
 }
 
@@ -117,7 +121,7 @@ fn the_topic_changes_when_a_subscriber_loses_access() {
         assert_eq!(chat.apply(author, None, operation).outcome, DONE);
         let now = topic(&chat, NameKind::Channel, "cofre");
         assert_eq!(now == last, is_invitation, "{now}");
-        let told: Vec<_> = chat.state.recent_tips(before).map(|(topic, _)| topic).collect();
+        let told: Vec<_> = recent_tips(&chat.state, before).map(|(topic, _)| topic).collect();
         assert!(is_invitation || told.contains(&last), "subscribers of the old topic are told to sync");
         last = now;
     }
@@ -144,15 +148,19 @@ mod invitations {
 
     use super::*;
     use crate::Invitation;
+    use crate::accounts::is_admin;
+    use crate::credentials::{sign_session, verify_session};
+    use crate::invitations::{invitation_grant, sign_invitation};
 
     fn invitation(chat: &Chat, id: u64, user: Option<&str>, is_admin: bool) -> String {
         let (until, user) = (chat.time.plus(INVITATION_LIFETIME), user.map(str::to_owned));
-        chat.state.sign_invitation(&Invitation { id, until, is_admin, user }).expect("the cluster is founded")
+        sign_invitation(&chat.state, &Invitation { id, until, is_admin, user })
+            .expect("the cluster is founded")
     }
 
     /// Logs in with an invitation and a new password.
     fn enter(chat: &mut Chat, user: &str, invitation: &str) -> Option<Outcome> {
-        let grant = chat.state.invitation_grant(invitation, &name(user), chat.time)?;
+        let grant = invitation_grant(&chat.state, invitation, &name(user), chat.time)?;
         let login = Login { hash: Some(PasswordHash::new("nova")), grant: Some(grant) };
         Some(chat.apply(user, None, Operation::from(login)).outcome)
     }
@@ -161,7 +169,7 @@ mod invitations {
     fn an_invitation_lets_one_user_register_once() {
         let mut chat = cofre();
         let code = invitation(&chat, 1, None, false);
-        let grant = chat.state.invitation_grant(&code, &name("caio"), chat.time);
+        let grant = invitation_grant(&chat.state, &code, &name("caio"), chat.time);
         assert_eq!(enter(&mut chat, "caio", &code), Some(DONE));
         assert_eq!(enter(&mut chat, "davi", &code), None);
         // Two servidores may accept it at the same time, but the log accepts only one use.
@@ -170,7 +178,7 @@ mod invitations {
             chat.apply("davi", None, Operation::from(login)).outcome,
             refused(Refusal::InvitationUsed)
         );
-        assert!(!chat.state.is_admin(&name("caio")));
+        assert!(!is_admin(&chat.state, &name("caio")));
     }
 
     #[test]
@@ -190,18 +198,18 @@ mod invitations {
     #[test]
     fn an_invitation_for_a_name_replaces_its_password_and_can_make_an_administrator() {
         let mut chat = cofre();
-        let before = chat.state.password(&name("eva")).cloned();
+        let before = crate::accounts::password(&chat.state, &name("eva")).cloned();
         let code = invitation(&chat, 2, Some("eva"), true);
         assert_eq!(enter(&mut chat, "eva", &code), Some(DONE));
-        assert_ne!(chat.state.password(&name("eva")).cloned(), before);
-        assert!(chat.state.is_admin(&name("eva")));
+        assert_ne!(crate::accounts::password(&chat.state, &name("eva")).cloned(), before);
+        assert!(is_admin(&chat.state, &name("eva")));
 
         let ban_from_chat = |user| Operation::from(Ban { channel: None, user: name(user).into() });
         assert_eq!(chat.apply("ana", None, ban_from_chat("bob")).outcome, refused(Refusal::Denied));
-        let session = chat.state.sign_session(&name("bob"), chat.time, 1).expect("bob has a password");
+        let session = sign_session(&chat.state, &name("bob"), chat.time, 1).expect("bob has a password");
         let spare = invitation(&chat, 4, Some("bob"), false);
         assert_eq!(chat.apply("eva", None, ban_from_chat("bob")).outcome, DONE);
-        assert_eq!(chat.state.verify_session(&session, chat.time), None);
+        assert_eq!(verify_session(&chat.state, &session, chat.time), None);
         // Neither an earlier invitation nor a change of password that was on its way ends the ban.
         assert_eq!(enter(&mut chat, "bob", &spare), None);
         assert_eq!(chat.apply("bob", None, password("$nova")).outcome, refused(Refusal::Denied));

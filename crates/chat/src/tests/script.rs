@@ -12,7 +12,10 @@
 use papo_protocol::log::{Payload, RequestId};
 use papo_protocol::{ConversationName, Operation, Outcome};
 
-use super::support::*;
+use super::support::{
+    Chat, HOUR, MINUTE, admit, broker_id, channel, client_id, dismiss, imported, join, leave, login, logout,
+    message, operator_id, password, publish, register,
+};
 use crate::ApplyResult;
 
 /// Runs `script` on a new chat, and returns the chat.

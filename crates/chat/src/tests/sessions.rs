@@ -7,8 +7,9 @@ use papo_protocol::log::{ErasableData, Payload};
 use papo_protocol::{Outcome, Refusal, SESSION_LIFETIME};
 
 use super::script::run;
-use super::support::*;
+use super::support::{Chat, HOUR, bootstrap, erased, imported, login, logout, name, password, register};
 use crate::ChatState;
+use crate::credentials::{owner, owns, sign_session, verify_session};
 
 const DAY: Duration = Duration::from_secs(24 * 3600);
 
@@ -21,12 +22,12 @@ fn chat_with(session_key: &[u8]) -> Chat {
 
 /// A session of that user that begins now, with this id.
 fn begin(chat: &Chat, user: &str, id: u64) -> String {
-    chat.state.sign_session(&name(user), chat.time, id).expect("there is an account")
+    sign_session(&chat.state, &name(user), chat.time, id).expect("there is an account")
 }
 
 /// The user whose name the session proves.
 fn who(state: &ChatState, session: &str, now: WallTime) -> Option<String> {
-    state.verify_session(session, now).map(|session| state.owner(&session).display)
+    verify_session(state, session, now).map(|session| owner(state, &session).display)
 }
 
 #[test]
@@ -40,10 +41,10 @@ fn a_cluster_is_founded_once() {
 #[test]
 fn a_session_is_its_users_only_however_the_name_is_spelled() {
     let chat = chat_with(b"key");
-    let session = chat.state.verify_session(&begin(&chat, "ANA", 1), chat.time).expect("it is valid");
-    let owns = |user| chat.state.owns(&name(user), &session);
+    let session = verify_session(&chat.state, &begin(&chat, "ANA", 1), chat.time).expect("it is valid");
+    let owns = |user| owns(&chat.state, &name(user), &session);
     assert_eq!([owns("Ana"), owns("ana"), owns("bob"), owns("eva")], [true, true, false, false]);
-    assert_eq!(chat.state.sign_session(&name("eva"), chat.time, 1), None);
+    assert_eq!(sign_session(&chat.state, &name("eva"), chat.time, 1), None);
 }
 
 #[test]
@@ -62,7 +63,7 @@ fn sessions_of_another_cluster_are_invalid() {
 fn a_session_with_anything_changed_is_none() {
     let chat = chat_with(b"key");
     let session = begin(&chat, "Ana", 0xabc);
-    let is_valid = |session: &str| chat.state.verify_session(session, chat.time).is_some();
+    let is_valid = |session: &str| verify_session(&chat.state, session, chat.time).is_some();
     for at in 0..session.len() {
         for replacement in ["0", "1", "F", ".", "é", ""] {
             let mut forged = session.clone();
@@ -82,14 +83,14 @@ fn there_are_no_sessions_before_the_cluster_is_founded() {
     let mut chat = Chat::new();
     chat.apply("", None, Payload::Noop);
     chat.apply("ana", None, login());
-    assert_eq!(chat.state.sign_session(&name("ana"), chat.time, 1), None);
-    assert_eq!(chat.state.verify_session("v1.2.", chat.time), None);
+    assert_eq!(sign_session(&chat.state, &name("ana"), chat.time, 1), None);
+    assert_eq!(verify_session(&chat.state, "v1.2.", chat.time), None);
 }
 
 #[test]
 fn the_key_does_not_show_in_what_is_logged() {
     let Chat { state, .. } = chat_with(&[0xAB; 32]);
-    assert!(!format!("{state:?}{:?}", state.session_key()).contains("171"));
+    assert!(!format!("{state:?}{:?}", state.accounts.session_key()).contains("171"));
 }
 
 #[test]
@@ -159,7 +160,8 @@ fn a_name_with_a_password_is_taken_and_an_import_changes_none() {
         eva/2   imported password $c    -> done
         eva/3   login $d                -> user exists
     ");
-    let hash = |user| chat.state.password(&name(user)).map(|password| password.hash.to_string());
+    let hash =
+        |user| crate::accounts::password(&chat.state, &name(user)).map(|password| password.hash.to_string());
     assert_eq!([hash("ana"), hash("eva")], ["$a", "$c"].map(|hash| Some(hash.to_owned())));
 }
 
@@ -167,7 +169,7 @@ fn a_name_with_a_password_is_taken_and_an_import_changes_none() {
 fn imported_user_has_no_session_before_login() {
     let mut chat = Chat::founded();
     chat.apply("ana", None, imported(login()));
-    assert_eq!(chat.state.sign_session(&name("ana"), chat.time, 1), None);
+    assert_eq!(sign_session(&chat.state, &name("ana"), chat.time, 1), None);
     chat.apply("ana", None, login());
     let session = begin(&chat, "ana", 1);
     let again = chat.apply("ana", None, imported(login()));

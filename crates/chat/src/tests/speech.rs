@@ -5,7 +5,11 @@ use papo_protocol::log::Payload;
 use papo_protocol::{Outcome, Record, Timeline};
 use proptest::prelude::*;
 
-use super::support::*;
+use super::support::{
+    Chat, any_log, broker_id, channel, client_id, imported, in_channel, join, leave, login, message, name,
+    publish, replay,
+};
+use crate::records::record;
 
 /// `ana` is user 2, `bob` is user 3, and `geral` is channel 4.
 fn talk() -> Chat {
@@ -55,7 +59,7 @@ fn unregistered_user_can_send_but_not_receive() {
     assert_eq!(chat.apply("velho", None, publish("geral", "oi")).outcome, Outcome::Done);
     assert_eq!(chat.apply("velho", None, message("ana", "oi")).outcome, Outcome::Done);
     assert_ne!(chat.apply("ana", None, message("velho", "oi")).outcome, Outcome::Done);
-    assert_eq!(chat.state.user(&name("velho")), None);
+    assert_eq!(chat.state.accounts.user(&name("velho")), None);
 }
 
 #[test]
@@ -82,7 +86,7 @@ fn an_imported_message_is_history_with_its_own_time_and_is_not_published() {
     let applied = chat.apply("velho", client_id("7"), imported(publish("geral", "oi")));
     assert_eq!(applied.delivery, None);
     assert!(applied.view_update.is_some());
-    let record = chat.state.record(&chat.log[4]).expect("it is an operation");
+    let record = record(&chat.state, &chat.log[4]).expect("it is an operation");
     assert_eq!((record.time, record.clock), (WallTime::from_nanos(1_000_000_000), Lamport::new(3)));
     assert_eq!((record.index, record.from.as_str(), record.text()), (5, "velho", Some("oi")));
 }
@@ -101,7 +105,7 @@ proptest! {
     fn only_what_is_accepted_is_told_and_what_is_told_can_be_read_from_the_log_again(log in any_log()) {
         let (state, applied) = replay(&log);
         for (entry, applied) in log.iter().zip(&applied) {
-            let record = state.record(entry);
+            let record = record(&state, entry);
             let accepted = applied.outcome == Outcome::Done && applied.retry_of.is_none();
             let is_audited = matches!(
                 entry.payload,
@@ -113,7 +117,7 @@ proptest! {
             let told = record.filter(|record| accepted && live && record.conversation().is_some());
             prop_assert_eq!(applied.delivery.as_ref().map(|delivery| &delivery.record), told.as_ref());
 
-            let placed = state.record(entry).is_some_and(|record| record.conversation().is_some());
+            let placed = crate::records::record(&state, entry).is_some_and(|record| record.conversation().is_some());
             if let Some(view_update) = &applied.view_update {
                 prop_assert_eq!(view_update.timelines.is_empty(), !placed);
             }

@@ -4,7 +4,7 @@ use papo_protocol::log::ErasableData;
 use papo_protocol::operation::OperationReply;
 use papo_protocol::{Outcome, Refusal};
 
-use super::support::*;
+use super::support::{Chat, channel, erased, join, login, name, subject};
 use crate::operation::WithRule;
 use crate::query::WithQueryRule;
 

@@ -10,6 +10,7 @@ use papo_protocol::voters::{DiskId, ServerId, Voter};
 use papo_protocol::{CLUSTER_VERSION, ConversationId, ConversationName, Operation, PasswordHash};
 use proptest::prelude::*;
 
+use crate::channels::id_of;
 use crate::{ApplyResult, ChatState, NameResolver};
 
 pub(super) const MINUTE: i64 = 60_000_000_000;
@@ -116,7 +117,7 @@ pub(super) fn tip(state: &ChatState, of: &ConversationName) -> Index {
         ConversationName::Channel(channel) => (NameKind::Channel, channel, ConversationId::Channel),
         ConversationName::User(user) => (NameKind::User, user, ConversationId::User),
     };
-    state.id_of(kind, &name(display)).map_or(0, |id| state.tip(conversation(id)))
+    id_of(state, kind, &name(display)).map_or(0, |id| state.channels.tip(conversation(id)))
 }
 
 pub(super) fn in_channel(channel: &str) -> ConversationName {

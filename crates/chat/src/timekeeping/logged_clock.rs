@@ -7,9 +7,8 @@ use papo_protocol::log::{Entry, Epoch, Index, Payload};
 use papo_protocol::{ClockReading, ClockState, ForkStep};
 use serde::{Deserialize, Serialize};
 
-use super::due_time::DueTime;
 use super::wait::{LONG_WAIT, SHORT_WAIT, Wait};
-use crate::Rules;
+use crate::{DueTime, Rules};
 
 /// Its methods take the present timestamp, from which they work out the wall time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

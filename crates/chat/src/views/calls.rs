@@ -10,8 +10,8 @@ use papo_protocol::operation::EVERYBODY;
 use papo_protocol::{ConversationId, KeywordMatches};
 
 use super::update::Conversation;
-use super::{List, Progress, Row, RowKind, Rows};
-use crate::HandleCall;
+use super::{List, Row, RowKind, Rows};
+use crate::views::Progress;
 
 /// Why a message calls one user, or [`EVERYBODY`]. It is the value of a row in [`List::Notified`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -318,4 +318,13 @@ fn activity_lists(user: Index, conversation: ConversationId) -> impl Iterator<It
         _ => [Some(List::Calls(user)), None],
     };
     lists.into_iter().flatten()
+}
+
+/// Whom one handle in a message calls.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct HandleCall {
+    /// The id of the handle.
+    pub handle: Index,
+    /// The ids of the users.
+    pub users: Vec<Index>,
 }

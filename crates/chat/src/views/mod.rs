@@ -4,26 +4,32 @@
 //! tests keep them in memory. Both only provide sorted lists: [`index`] decides what is written, and the
 //! [queries](super::query) what is read. No row holds a name or a text, so erasing concerns only the log.
 
-mod calls;
+pub(crate) mod calls;
+pub(crate) mod imports;
 mod present;
+pub(crate) mod reactions;
 mod reading;
 mod repeats;
+pub(crate) mod rewrites;
 mod threads;
-mod update;
+pub(crate) mod update;
 
 use std::ops::RangeInclusive;
 
 use papo_protocol::log::{Blob, Entry, Index};
 use papo_protocol::{ConversationId, Timeline};
 
-pub(super) use calls::{Call, CallRow, UnnamedCall};
-pub(super) use present::timeline_of;
-pub use present::{present, present_with_mentions, was_accepted};
-pub use reading::Mark;
-pub(super) use reading::{Progress, is_ticked, reply_called_at};
-pub(super) use repeats::changed_by;
-pub(super) use threads::follows;
-pub use update::{Change, index};
+pub(super) use self::calls::{Call, CallRow, UnnamedCall};
+pub use self::present::present;
+pub(super) use self::present::timeline_of;
+pub use self::present::{present_with_mentions, was_accepted};
+pub use self::reading::Mark;
+pub(crate) use self::reading::Place;
+pub(super) use self::reading::{Progress, is_ticked, reply_called_at};
+pub(super) use self::repeats::changed_by;
+pub use self::rewrites::last_rewrite;
+pub(super) use self::threads::follows;
+pub use self::update::{Change, index};
 
 /// Every index that a row can have.
 pub const ALL: RangeInclusive<Index> = 0..=i64::MAX as Index;

@@ -9,10 +9,10 @@ use papo_protocol::ConversationId;
 use papo_protocol::log::Index;
 use papo_protocol::query::Unread;
 
-use super::calls::{Call, Message};
+use super::calls::Message;
 use super::update::Conversation;
 use super::{ALL, List, Order, Row, RowKind, Rows, RowsMut};
-use crate::attention::live::Place;
+use crate::views::Call;
 
 /// What a user has done with a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -210,3 +210,6 @@ impl Conversation<'_> {
         }
     }
 }
+
+/// A conversation as its reader sees it, and one of its threads.
+pub(crate) type Place = (ConversationId, Option<Index>);

@@ -1,17 +1,19 @@
 //! How an accepted operation changes the lists.
 
 use papo_markup::Emoji;
-use papo_protocol::log::Index;
+use papo_protocol::log::{ErasableData, Index};
 use papo_protocol::operation::Color;
 use papo_protocol::{ConversationId, ExpiredEntry, FileId, KeywordMatches, Timeline};
 
 use super::calls::Message;
-use super::reading::{self, Mark};
+use super::imports::note_imports;
+use super::reactions::note_reactions;
 use super::repeats::{note_equal_text, note_repeat};
-use super::{ALL, List, Order, Row, RowKind, RowsMut, TAKEN_BACK};
+use super::rewrites::note_rewrites;
+use super::{ALL, List, Order, Row, RowKind, RowsMut, TAKEN_BACK, reading};
+use crate::HandleCall;
 use crate::consequences::Act;
-use crate::search::{note_imports, note_reactions, note_rewrites};
-use crate::{HandleCall, ViewUpdate};
+use crate::views::Mark;
 
 /// The rows of [`List::Details`].
 const PREVIEW_ROW: Index = 0;
@@ -427,4 +429,17 @@ impl Conversation<'_> {
             self.rows.put(timeline, Row::new(root, RowKind::Hidden.value()));
         }
     }
+}
+
+/// What the views of the store need to know about one accepted operation.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct ViewUpdate {
+    /// The index of its entry in the log.
+    pub index: Index,
+    /// The timelines it is part of. The first is that of its conversation.
+    pub timelines: Vec<Timeline>,
+    /// Data that must not be shown any more, and is erased from all disks.
+    pub erases: Vec<ErasableData>,
+    /// What it changes in the present state of messages, and in what people have read.
+    pub changes: Vec<Change>,
 }

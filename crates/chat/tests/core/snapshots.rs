@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use papo_chat::replica::{HardState, Recovery, Replica, Settings, Snapshot, UnusableSnapshot};
-use papo_chat::{ChatState, SnapshotSource};
+use papo_chat::{ChatState, SnapshotSource, accounts, descriptions, preferences, records};
 use papo_fuzz::chat::{CHANNELS, USERS};
 use papo_fuzz::samples::{self, TIME, name};
 use papo_fuzz::{MemoryChat, corrupted, corruptions};
@@ -64,24 +64,24 @@ fn texts(chat: &MemoryChat, state: &ChatState) -> Vec<String> {
         .tables
         .log
         .iter()
-        .map(|entry| json!(state.record(entry).map(|it| (it.from, it.operation))).to_string())
+        .map(|entry| json!(records::record(state, entry).map(|it| (it.from, it.operation))).to_string())
         .collect();
-    seen.push(state.file_memory().to_string());
+    seen.push(state.files.file_memory().to_string());
     for user in USERS.into_iter().filter(|user| chat.user(user).is_some()) {
-        seen.push(format!("{:?}", state.password(&name(user))));
-        let subscriptions = state.subscriptions(chat.user(user).unwrap_or(0));
+        seen.push(format!("{:?}", accounts::password(state, &name(user))));
+        let subscriptions = state.credentials.subscriptions(chat.user(user).unwrap_or(0));
         seen.extend(subscriptions.map(|it| {
             format!("{:?}", (it.endpoint, it.p256dh, it.auth, it.language, it.page, it.signing_key))
         }));
-        seen.push(format!("{:?}", state.also_known_as(&name("ana lima")).collect::<Vec<_>>()));
+        seen.push(format!("{:?}", state.accounts.also_known_as(&name("ana lima")).collect::<Vec<_>>()));
         for service in
             ["directory", "people", "invitations", "tokens", "commands", "apps", "handles", "own_mail"]
         {
             seen.push(format!("{:?}", reader.ask(user, service, json!({}))));
         }
-        seen.extend(
-            CHANNELS.map(|channel| format!("{:?}", state.channel_info(Some(&name(user)), &name(channel)))),
-        );
+        seen.extend(CHANNELS.map(|channel| {
+            format!("{:?}", descriptions::channel_info(state, Some(&name(user)), &name(channel)))
+        }));
     }
     seen
 }
@@ -252,5 +252,5 @@ fn keywords_call_after_a_start_from_a_snapshot() {
     assert!(!String::from_utf8_lossy(&snapshot.state).contains("launch"));
     let replica = start(&snapshot, &chat.tables.log).expect("it is whole");
     let message = papo_protocol::operation::SendMessage::new(name("bia").into(), "Big launch!".into());
-    assert_eq!(replica.chat().match_keywords(&message.into(), None).now, [bia].into());
+    assert_eq!(preferences::match_keywords(replica.chat(), &message.into(), None).now, [bia].into());
 }

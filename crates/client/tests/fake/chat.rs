@@ -1,5 +1,5 @@
 use papo_chat::operation::WithRule;
-use papo_chat::{ChatState, NameResolver};
+use papo_chat::{ChatState, NameResolver, channels, credentials, records};
 use papo_protocol::clock::{Lamport, WallTime};
 use papo_protocol::log::{Bootstrap, ClusterId, Entry, Name, NameKind, NameRef, Payload, RequestId, Salt};
 use papo_protocol::operation::{CreateChannel, Login, OperationReply, Requester, SendMessage, SendToChannel};
@@ -52,7 +52,7 @@ impl Default for FakeChat {
 impl FakeChat {
     /// The visible records of a conversation, in order.
     pub fn records(&self) -> Vec<Record> {
-        self.happened.iter().filter_map(|entry| self.state.record(entry)).collect()
+        self.happened.iter().filter_map(|entry| records::record(&self.state, entry)).collect()
     }
 
     /// All messages, in order.
@@ -110,7 +110,8 @@ impl FakeChat {
         }
         let answer = match outcome {
             Outcome::Done => {
-                let session = self.state.sign_session(&author, TIME, 1).filter(|_| facts.gives_a_session);
+                let session = credentials::sign_session(&self.state, &author, TIME, 1)
+                    .filter(|_| facts.gives_a_session);
                 let done = OperationReply { session, ..operation.rule().answer(&self.state, &author) };
                 Ok(Answer::Done(request.service(), done))
             }
@@ -155,9 +156,11 @@ impl FakeChat {
     fn read(&self, request: &Request) -> Result<Answer, Reason> {
         let me = request.author.clone().unwrap_or_default();
         match &request.body {
-            Body::Read(Query::Users(_)) => Ok(Answer::Users(self.state.users().map(str::to_owned).collect())),
+            Body::Read(Query::Users(_)) => {
+                Ok(Answer::Users(self.state.accounts.users().map(str::to_owned).collect()))
+            }
             Body::Read(Query::Channels(_)) => {
-                Ok(Answer::Channels(self.state.channels().map(str::to_owned).collect()))
+                Ok(Answer::Channels(self.state.channels.channels().map(str::to_owned).collect()))
             }
             Body::Read(Query::History(History { channel, with, after, before, limit })) => {
                 let name = |name: &Option<NameRef>| name.as_ref().and_then(NameRef::name).cloned();
@@ -165,7 +168,7 @@ impl FakeChat {
                     name(channel).map(Conversation::Channel).or(name(with).map(Conversation::With));
                 let conversation = &conversation.unwrap_or(Conversation::Inbox);
                 if let Conversation::Channel(channel) = conversation
-                    && self.state.id_of(NameKind::Channel, channel).is_none()
+                    && channels::id_of(&self.state, NameKind::Channel, channel).is_none()
                 {
                     return Err(Refusal::NoSuchChannel.into());
                 }
@@ -186,7 +189,8 @@ impl FakeChat {
 
     fn is_proven(&self, request: &Request) -> bool {
         let (Some(author), Some(session)) = (&request.author, &request.session) else { return false };
-        self.state.verify_session(session, TIME).is_some_and(|session| self.state.owns(author, &session))
+        credentials::verify_session(&self.state, session, TIME)
+            .is_some_and(|session| credentials::owns(&self.state, author, &session))
     }
 
     fn history(&self, me: &Name, conversation: &Conversation, page: &PageRange, limit: usize) -> HistoryPage {
@@ -211,8 +215,9 @@ impl FakeChat {
     }
 
     fn page(&self, me: &Name, since: u64, limit: usize) -> SyncPage {
-        let joined = self.state.joined(me).map(|(number, _)| ConversationId::Channel(number));
-        let channels: Vec<ConversationTopic> = joined.map(|channel| self.state.topic(channel)).collect();
+        let joined = channels::joined(&self.state, me).map(|(number, _)| ConversationId::Channel(number));
+        let channels: Vec<ConversationTopic> =
+            joined.map(|channel| channels::topic(&self.state, channel)).collect();
         let concerns = |record: &Record| match record.conversation() {
             Some(to @ ConversationName::Channel(_)) => channels.iter().any(|topic| topic.of == to),
             Some(ConversationName::User(to)) => {
@@ -224,7 +229,8 @@ impl FakeChat {
         let more = messages.len() > limit;
         messages.truncate(limit);
         let upto = if more { messages[limit - 1].record.index } else { self.state.last_applied() };
-        let inbox = self.state.id_of(NameKind::User, me).map(|me| self.state.topic(ConversationId::User(me)));
+        let inbox = channels::id_of(&self.state, NameKind::User, me)
+            .map(|me| channels::topic(&self.state, ConversationId::User(me)));
         SyncPage { messages, more, restored: None, upto, channels, inbox }
     }
 

@@ -7,7 +7,7 @@
 
 use std::collections::{HashMap, HashSet};
 
-use papo_chat::{ChatState, NameResolver};
+use papo_chat::{ChatState, NameResolver, channels};
 use papo_protocol::log::{Bootstrap, Entry, Index, Name, NameKind, NameRef, Payload, RequestId, Salt};
 use papo_protocol::operation::{CreateChannel, Join, Leave, Login, SendMessage, SendToChannel};
 use papo_protocol::wire::names;
@@ -106,7 +106,7 @@ impl Translator {
             RequestId::Client(id) if payload.operation().is_none() => RequestId::Operator(id),
             id => id,
         };
-        let user = author.map_or(Some(0), |author| self.chat.id_of(NameKind::User, author));
+        let user = author.map_or(Some(0), |author| channels::id_of(&self.chat, NameKind::User, author));
         user.and_then(|user| self.chat.recall(&RequestKey::of_user(user, &id))).is_none().then_some(id)
     }
 
@@ -141,11 +141,13 @@ impl Translator {
     fn operation(&mut self, author: &str, old: OldOperation) -> Option<(Option<Name>, Operation)> {
         Some(match old {
             OldOperation::Login { user } => {
-                let is_free = |name: &Name| self.chat.user(name).is_none() && name.key != Name::DELETED_USER;
+                let is_free =
+                    |name: &Name| self.chat.accounts.user(name).is_none() && name.key != Name::DELETED_USER;
                 (Some(self.users.register(user, is_free)?), Login::default().into())
             }
             OldOperation::Channel { channel } => {
-                let channel = self.channels.register(channel, |name| self.chat.channel(name).is_none())?;
+                let channel =
+                    self.channels.register(channel, |name| self.chat.channels.channel(name).is_none())?;
                 (self.author(author), CreateChannel { channel: channel.into(), private: false }.into())
             }
             OldOperation::Publish { channel, user, message } => {

@@ -64,7 +64,7 @@ fn identity_vote_commit_peers_and_changes_of_voters_are_kept() {
     assert!(
         matches!(&log[3].payload, Payload::RemoveVoter { voter, replaced_by: Some(new) } if (voter.disk.0, new.0) == (2, 20))
     );
-    assert_eq!(applied(&log).cluster_version(), 1);
+    assert_eq!(applied(&log).cluster.cluster_version(), 1);
     let store = Store::open(dir.path()).unwrap();
     assert_eq!((store.disk().0, store.committed(), store.last().index), (0xd15c, 12, 15));
     assert_eq!((store.vote().epoch, &*store.vote().candidate), (4, "servidor-2"));

@@ -1,6 +1,6 @@
 //! Where the old rules and today's differ.
 
-use papo_chat::ChatState;
+use papo_chat::{ChatState, records};
 use papo_protocol::clock::{Lamport, WallTime};
 use papo_protocol::log::{Name, RequestId};
 use proptest::prelude::*;
@@ -38,7 +38,7 @@ impl Log {
         let old = OldEntry { index, epoch: 1, lamport, time, author, request_id, operation };
         let entry = self.translator.translate(old).unwrap();
         self.chat.apply(&entry).view_update?;
-        Some(self.chat.record(&entry)?.from)
+        Some(records::record(&self.chat, &entry)?.from)
     }
 }
 
@@ -67,7 +67,7 @@ fn two_accounts_whose_names_are_now_alike_stay_two() {
     for user in ["ali", "alı"] {
         log.add(user, "1", OldOperation::Login { user: name(user) });
     }
-    assert_eq!(log.chat.users().collect::<Vec<_>>(), ["ali", "alı (2)"]);
+    assert_eq!(log.chat.accounts.users().collect::<Vec<_>>(), ["ali", "alı (2)"]);
     assert_eq!(log.add("alı", "2", publish("alı", "geral")).unwrap(), "alı (2)");
     assert_eq!(log.add("ali\nx", "2", publish("ali\nx", "geral")).unwrap(), "ali x");
 }
@@ -99,8 +99,8 @@ proptest! {
                 log.add(&author, &id, operation);
             }
         }
-        for user in log.chat.users() {
-            prop_assert_eq!(log.chat.user(&papo_protocol::wire::names::refer(user).unwrap()), Some(user));
+        for user in log.chat.accounts.users() {
+            prop_assert_eq!(log.chat.accounts.user(&papo_protocol::wire::names::refer(user).unwrap()), Some(user));
         }
     }
 }

@@ -1,6 +1,6 @@
 use std::sync::LazyLock;
 
-use papo_chat::ChatState;
+use papo_chat::{ChatState, credentials};
 use papo_fuzz::{corrupted, corruptions};
 use papo_protocol::log::{Entry, Payload};
 use papo_protocol::query::Users;
@@ -22,7 +22,9 @@ fn proven(chat: &ChatState, user: &str, token: &str) -> Option<String> {
     let (author, session) = (names::refer(user).ok(), Some(token.to_owned()));
     let mut request = Request { author, session, ..Request::new(Body::read(Users {})) };
     sessions::exchange(chat, &mut request);
-    Some(chat.owner(&chat.verify_session(&request.session?, chat.time())?).display)
+    Some(
+        credentials::owner(chat, &credentials::verify_session(chat, &request.session?, chat.time())?).display,
+    )
 }
 
 #[test]

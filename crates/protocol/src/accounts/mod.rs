@@ -4,7 +4,6 @@ pub(super) mod admission;
 pub(super) mod credentials;
 pub(super) mod device_label;
 pub mod directory;
-pub(super) mod identify;
 pub(super) mod listings;
 pub mod operations;
 pub(super) mod reads;

@@ -1,7 +1,6 @@
 //! E-mail: invitations, forgotten passwords, new addresses, alerts, and one mail about what somebody has missed.
 
 pub(super) mod health;
-pub(super) mod invitations;
 pub mod operations;
 pub(super) mod reads;
 

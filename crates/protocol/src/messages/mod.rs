@@ -4,5 +4,4 @@ pub(super) mod control;
 pub mod layout;
 pub mod operations;
 pub mod reactions;
-pub(super) mod reads;
 pub(super) mod writing;

@@ -11,9 +11,9 @@ use super::ConversationId;
 use super::accounts::credentials::PasswordHash;
 use super::accounts::sessions::SessionClaims;
 use super::consequences::{AuditDetails, Effects};
-use super::logins::invitations::InvitationGrant;
 use super::programs::tokens::TokenDigest;
 use crate::codec::{self, DecodeError, Map};
+use crate::invitations::codes::InvitationGrant;
 use crate::log::{Index, NameKind, NameRef, Salt, Text};
 
 pub use self::facts::{OperationFacts, Requester};
@@ -26,8 +26,6 @@ pub use super::apps::operations::interact::{BotTab, InteractFields};
 pub use super::apps::operations::press::PressFields;
 pub use super::apps::operations::show_view::{ShowViewFields, ViewAction};
 pub use super::attention::operations::markers::Marker;
-pub use super::attention::operations::notify::LevelChoice;
-pub use super::attention::operations::subscribe::SubscribeFields;
 pub use super::logins::operations::login_refused::RefuseLoginFields;
 pub use super::logins::operations::sso_claims::SsoClaimsFields;
 pub use super::mail::MailLanguage;
@@ -36,12 +34,14 @@ pub use super::messages::operations::controls::SetControlsFields;
 pub use super::messages::operations::extensions::{EVERYBODY, Extensions, Mentions, MentionsAll};
 pub use super::previews::operations::add_preview::AddPreviewFields;
 pub use super::schedule::operations::schedule::{ScheduleFields, ScheduledAdditions};
+pub use crate::credentials::operations::subscribe::SubscribeFields;
+pub use crate::preferences::operations::notify::LevelChoice;
 
 // The name on the wire, the cluster version that introduced it, and the operation.
 operations! {
     "login" 1 logins::login::Login,
-    "password" 1 logins::password::SetPassword,
-    "logout" 1 logins::logout::Logout,
+    "password" 1 credentials::password::SetPassword,
+    "logout" 1 credentials::logout::Logout,
     "channel" 1 channels::channel::CreateChannel,
     "publish" 1 messages::publish::SendToChannel,
     "message" 1 messages::message::SendMessage,
@@ -65,15 +65,15 @@ operations! {
     "profile" 2 accounts::profile::SetProfile,
     "role" 2 administration::role::SetRole,
     "default_channel" 2 channels::default_channel::SetDefaultChannel,
-    "invitation_link" 2 logins::invitation_link::CreateInvitationLink,
-    "revoke_invitation" 2 logins::revoke_invitation::RevokeInvitation,
-    "notify" 2 attention::notify::SetNotifyLevel,
-    "pause" 2 attention::pause::PauseNotifications,
-    "subscribe" 2 attention::subscribe::Subscribe,
-    "unsubscribe" 2 attention::unsubscribe::Unsubscribe,
-    "bot" 2 programs::bot::CreateBot,
+    "invitation_link" 2 invitations::invitation_link::CreateInvitationLink,
+    "revoke_invitation" 2 invitations::revoke_invitation::RevokeInvitation,
+    "notify" 2 preferences::notify::SetNotifyLevel,
+    "pause" 2 preferences::pause::PauseNotifications,
+    "subscribe" 2 credentials::subscribe::Subscribe,
+    "unsubscribe" 2 credentials::unsubscribe::Unsubscribe,
+    "bot" 2 apps::bot::CreateBot,
     "token" 2 programs::token::CreateToken,
-    "hook" 2 programs::hook::CreateHook,
+    "hook" 2 apps::hook::CreateHook,
     "revoke_token" 2 programs::revoke_token::RevokeToken,
     "sso_login" 2 logins::sso_login::SingleSignOn,
     "upload" 2 files::upload::StartUpload,
@@ -85,27 +85,27 @@ operations! {
     "mark_read" 3 attention::mark_read::MarkAsRead,
     "mark_all_read" 3 attention::mark_all_read::MarkAllRead,
     "follow" 3 attention::follow::Follow,
-    "section" 3 attention::section::SetSection,
-    "arrange" 3 attention::arrange::Arrange,
-    "set_status" 3 attention::set_status::SetStatus,
-    "working_hours" 3 attention::working_hours::SetWorkingHours,
+    "section" 3 preferences::section::SetSection,
+    "arrange" 3 preferences::arrange::Arrange,
+    "set_status" 3 preferences::set_status::SetStatus,
+    "working_hours" 3 preferences::working_hours::SetWorkingHours,
     "save" 3 attention::save::SaveMessage,
     "remind" 3 attention::remind::Remind,
     "guest" 3 administration::guest::SetGuest,
     "guest_ended" 3 administration::guest_ended::EndGuest,
     "deactivate" 3 administration::deactivate::Deactivate,
     "reactivate" 3 administration::reactivate::Reactivate,
-    "delete_messages" 3 messages::delete_messages::DeleteMessages,
+    "delete_messages" 3 administration::delete_messages::DeleteMessages,
     "messages_deleted" 3 messages::messages_deleted::MessagesDeleted,
     "provision" 3 administration::provision::Provision,
     "directory_entry" 3 accounts::directory_entry::SetDirectoryEntry,
     "email" 3 accounts::email::SetEmail,
     "display_name" 3 accounts::display_name::SetDisplayName,
     "sso_email" 3 logins::sso_email::SsoEmail,
-    "enable_second_factor" 3 logins::enable_second_factor::EnableSecondFactor,
-    "disable_second_factor" 3 logins::disable_second_factor::DisableSecondFactor,
-    "require_second_factor" 3 logins::require_second_factor::RequireSecondFactor,
-    "use_code" 3 logins::use_code::UseCode,
+    "enable_second_factor" 3 credentials::enable_second_factor::EnableSecondFactor,
+    "disable_second_factor" 3 credentials::disable_second_factor::DisableSecondFactor,
+    "require_second_factor" 3 credentials::require_second_factor::RequireSecondFactor,
+    "use_code" 3 credentials::use_code::UseCode,
     "audit_note" 3 administration::audit_note::AuditNote,
     "announcements" 3 channels::announcements::SetAnnouncements,
     "add_emoji" 3 files::add_emoji::AddEmoji,
@@ -117,15 +117,15 @@ operations! {
     "login_refused" 4 logins::login_refused::RefuseLogin,
     "connect_login" 4 logins::connect_login::ConnectLogin,
     "dismiss_login" 4 logins::dismiss_login::DismissLogin,
-    "keep_traces" 4 accounts::keep_traces::KeepTraces,
+    "keep_traces" 4 matching::keep_traces::KeepTraces,
     "directory_status" 4 administration::directory_status::SetDirectoryStatus,
-    "twin" 4 accounts::twin::SetTwin,
+    "twin" 4 matching::twin::SetTwin,
     "keep_account" 4 administration::keep_account::KeepAccount,
     "end_sessions" 4 administration::end_sessions::EndSessions,
-    "password_rules" 4 logins::password_rules::SetPasswordRules,
-    "drop_password" 4 logins::drop_password::DropPassword,
-    "accept_invitation" 4 logins::accept_invitation::AcceptInvitation,
-    "invitation_note" 4 logins::invitation_note::NoteInvitation,
+    "password_rules" 4 credentials::password_rules::SetPasswordRules,
+    "drop_password" 4 credentials::drop_password::DropPassword,
+    "accept_invitation" 4 invitations::accept_invitation::AcceptInvitation,
+    "invitation_note" 4 invitations::invitation_note::NoteInvitation,
     "dismiss_notices" 4 accounts::dismiss_notices::DismissNotices,
     "record_archive" 4 administration::record_archive::RecordArchive,
     "retire_archive" 4 administration::retire_archive::RetireArchive,
@@ -134,7 +134,7 @@ operations! {
     "team_name" 4 administration::team_name::SetTeamName,
     "team_picture" 4 administration::team_picture::SetTeamPicture,
     "mention" 4 messages::mention::MentionNewcomer,
-    "time_zone" 4 attention::time_zone::SetTimeZone,
+    "time_zone" 4 preferences::time_zone::SetTimeZone,
     "device_copies" 4 administration::device_copies::SetDeviceCopies,
     "withdraw" 4 messages::withdraw::Withdraw,
     "read_token" 4 programs::read_token::CreateReadToken,
@@ -161,13 +161,13 @@ operations! {
     "mail_note" 4 mail::mail_note::NoteMail,
     "free_handle" 5 handles::free_handle::FreeHandle,
     "accept_clock" 5 timekeeping::accept_clock::AcceptClock,
-    "device_note" 5 logins::device_note::NoteDevices,
-    "end_device" 5 logins::end_device::EndDevice,
+    "device_note" 5 credentials::device_note::NoteDevices,
+    "end_device" 5 credentials::end_device::EndDevice,
     "invited_email" 5 mail::invited_email::KeepInvitedEmail,
     "sso_dismiss" 5 logins::sso_dismiss::SsoDismiss,
     "reinstate" 5 recovery::reinstate::Reinstate,
-    "keywords" 5 attention::keywords::SetKeywords,
-    "notify_default" 5 attention::notify_default::SetDefaultLevel,
+    "keywords" 5 preferences::keywords::SetKeywords,
+    "notify_default" 5 preferences::notify_default::SetDefaultLevel,
     "export_note" 5 administration::export_note::NoteExport,
     "file_text" 5 files::file_text::NoteFileText,
     "join_stream" 5 apps::join_stream::JoinStream,
@@ -181,9 +181,9 @@ operations! {
     "call_answer" 5 calls::call_answer::NoteCallAnswer,
     "end_call" 5 calls::end_call::EndCall,
     "admission" 6 logins::admission::SetAdmission,
-    "status_ended" 6 attention::status_ended::EndStatus,
-    "device_listed" 6 logins::device_listed::ListDevice,
-    "device_used" 6 logins::device_used::NoteDeviceUse,
+    "status_ended" 6 preferences::status_ended::EndStatus,
+    "device_listed" 6 credentials::device_listed::ListDevice,
+    "device_used" 6 credentials::device_used::NoteDeviceUse,
     "past_act" 6 administration::past_act::PastAct,
     "past_calls" 6 attention::past_calls::PastCalls,
 }

@@ -3,8 +3,8 @@ use std::borrow::Cow;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::attention::personal::PersonStatus;
 use crate::log::Index;
+use crate::preferences::personal::PersonStatus;
 use crate::{ConversationTopic, FileId};
 
 /// The reply to the author of an operation that has taken effect: the keys of the reply's `data`.

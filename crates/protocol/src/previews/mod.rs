@@ -1,3 +1,2 @@
 pub(super) mod link;
 pub(super) mod operations;
-pub(super) mod reads;

@@ -10,15 +10,6 @@ use crate::codec::{self, DecodeError, Map};
 use crate::log::{NameKind, NameRef};
 
 pub use self::page::{Limit, PAGE_BYTES, PAGE_DEFAULT, PAGE_ITEMS, PageRange};
-pub use super::accounts::identify::Doubt;
-pub use super::accounts::reads::accounts::{AccountInfo, AccountPage};
-pub use super::accounts::reads::directory_match::DirectoryMatch;
-pub use super::accounts::reads::doubles::{Double, DoubleList};
-pub use super::accounts::reads::find_people::FoundPeople;
-pub use super::accounts::reads::notices::{LinkTerms, Notice, NoticeList};
-pub use super::accounts::reads::people::{PeoplePage, Person};
-pub use super::accounts::reads::people_changes::ChangedPeople;
-pub use super::accounts::reads::people_updates::{PeopleGap, UpdatedPeople};
 pub use super::accounts::reads::users::UserNames;
 pub use super::accounts::twins::Likeness;
 pub use super::administration::operations::export_note::ExportDetails;
@@ -38,20 +29,13 @@ pub use super::apps::reads::bot_events::{BotEvent, BotEventKind, BotEventPage, T
 pub use super::apps::reads::bot_socket::SocketLease;
 pub use super::apps::reads::bot_status::BotStatus;
 pub use super::apps::reads::commands::{CommandInfo, CommandList};
-pub use super::apps::reads::describe::{Authorship, ChannelDescription, Descriptions, PersonDescription};
-pub use super::apps::reads::ids::{ChannelId, FoundIds, LastingIds, UserId};
 pub use super::apps::reads::interaction_details::InteractionDetails;
 pub use super::apps::reads::interaction_state::{InteractionInfo, Suggestion};
 pub use super::apps::reads::sync_stream::{StreamProgress, StreamState};
 pub use super::apps::reads::views::{ViewInfo, ViewList};
-pub use super::attention::personal::PersonStatus;
 pub use super::attention::reads::changed_lists::{ChangedList, ListChanges};
 pub use super::attention::reads::list::{CallKind, ListPage, ListedMessage};
-pub use super::attention::reads::local_time::PersonZone;
-pub use super::attention::reads::preferences::{ChosenLevel, ChosenPreferences};
 pub use super::attention::reads::presence::{Online, ReadMarker};
-pub use super::attention::reads::push::PushInfo;
-pub use super::attention::reads::sidebar::{ArrangedConversation, Section, SidebarLayout};
 pub use super::attention::reads::unread::{
     Advance, LateMention, PackedTracker, UnreadConversation, UnreadCounts, UnreadMessage, UnreadThread,
     UnreadTracker,
@@ -69,28 +53,10 @@ pub use super::files::reads::file::FileState;
 pub use super::files::reads::storage::{AccountStorage, StorageInfo};
 pub use super::handles::reads::handles::{HandleInfo, HandleList};
 pub use super::logins::reads::admission_rules::AdmissionRules;
-pub use super::logins::reads::devices::{DeviceInfo, DeviceList};
-pub use super::logins::reads::invitations::{OpenInvitation, OpenInvitations};
-pub use super::logins::reads::login_rules::PasswordRules;
-pub use super::logins::reads::named_invitations::{NamedInvitation, NamedInvitationPage};
 pub use super::logins::reads::refused_logins::{RefusedLogin, RefusedLoginList};
-pub use super::logins::reads::second_factor::SecondFactorState;
-pub use super::logins::reads::setup_link::SetupLink;
 pub use super::mail::health::MailAttempt;
-pub use super::mail::invitations::MailDelivery;
 pub use super::mail::reads::mail_status::MailStatus;
 pub use super::mail::reads::own_mail::OwnMail;
-pub use super::messages::reads::by_time::PeriodPage;
-pub use super::messages::reads::lookup::{LookedUp, LookupReply, RemovedMessage};
-pub use super::messages::reads::message_at::FoundMessage;
-pub use super::messages::reads::message_controls::{ControlList, ControlledMessage};
-pub use super::messages::reads::message_sources::{MessageSource, SourceList};
-pub use super::messages::reads::messages::{ChannelEvent, LastReply, MessagePage, PresentMessage};
-pub use super::messages::reads::own_messages::{OwnMessage, OwnMessagePage};
-pub use super::messages::reads::receipt::WriteReceipt;
-pub use super::messages::reads::repliers::{ReplierList, ThreadRepliers};
-pub use super::previews::reads::previews::{LinkPreview, PreviewList};
-pub use super::programs::reads::read_tokens::ReadTokenList;
 pub use super::programs::reads::tokens::{TokenInfo, TokenList};
 pub use super::recovery::reads::review::{ReviewItem, ReviewPage};
 pub use super::recovery::reads::suspensions::{Suspension, SuspensionPage};
@@ -98,15 +64,51 @@ pub use super::retention::reads::retention_policy::{ChannelAge, RetentionAges};
 pub use super::schedule::reads::scheduled::{ScheduledMessage, ScheduledPage};
 pub use super::search::reads::ranked_search::RankedPage;
 pub use super::search::reads::search::{SearchHit, SearchPage};
+pub use crate::credentials::reads::devices::{DeviceInfo, DeviceList};
+pub use crate::credentials::reads::login_rules::PasswordRules;
+pub use crate::credentials::reads::push::PushInfo;
+pub use crate::credentials::reads::read_tokens::ReadTokenList;
+pub use crate::credentials::reads::second_factor::SecondFactorState;
+pub use crate::descriptions::reads::accounts::{AccountInfo, AccountPage};
+pub use crate::descriptions::reads::describe::{
+    Authorship, ChannelDescription, Descriptions, PersonDescription,
+};
+pub use crate::descriptions::reads::directory_match::DirectoryMatch;
+pub use crate::descriptions::reads::doubles::{Double, DoubleList};
+pub use crate::descriptions::reads::find_people::FoundPeople;
+pub use crate::descriptions::reads::ids::{ChannelId, FoundIds, LastingIds, UserId};
+pub use crate::descriptions::reads::notices::{LinkTerms, Notice, NoticeList};
+pub use crate::descriptions::reads::people::{PeoplePage, Person};
+pub use crate::descriptions::reads::people_changes::ChangedPeople;
+pub use crate::descriptions::reads::people_updates::{PeopleGap, UpdatedPeople};
+pub use crate::history::reads::by_time::PeriodPage;
+pub use crate::history::reads::lookup::{LookedUp, LookupReply, RemovedMessage};
+pub use crate::history::reads::message_at::FoundMessage;
+pub use crate::history::reads::message_controls::{ControlList, ControlledMessage};
+pub use crate::history::reads::message_sources::{MessageSource, SourceList};
+pub use crate::history::reads::messages::{ChannelEvent, LastReply, MessagePage, PresentMessage};
+pub use crate::history::reads::own_messages::{OwnMessage, OwnMessagePage};
+pub use crate::history::reads::previews::{LinkPreview, PreviewList};
+pub use crate::history::reads::receipt::WriteReceipt;
+pub use crate::history::reads::repliers::{ReplierList, ThreadRepliers};
+pub use crate::invitations::mailed::MailDelivery;
+pub use crate::invitations::reads::invitations::{OpenInvitation, OpenInvitations};
+pub use crate::invitations::reads::named_invitations::{NamedInvitation, NamedInvitationPage};
+pub use crate::invitations::reads::setup_link::SetupLink;
+pub use crate::matching::identify::Doubt;
+pub use crate::preferences::personal::PersonStatus;
+pub use crate::preferences::reads::local_time::PersonZone;
+pub use crate::preferences::reads::preferences::{ChosenLevel, ChosenPreferences};
+pub use crate::preferences::reads::sidebar::{ArrangedConversation, Section, SidebarLayout};
 
 // The name on the wire and its alias, the cluster version from which on every servidor offers it, the query, and its reply.
 queries! {
     "users" 1 accounts::users::Users => UserNames,
     "channels" 1 channels::channels::Channels => ChannelNames,
-    "about" | "short_about" 1 channels::about::About => ChannelInfo,
-    "history" 1 messages::history::History,
-    "sync" 1 messages::sync::Sync,
-    "messages" | "full_messages" 2 messages::messages::Messages => MessagePage,
+    "about" | "short_about" 1 descriptions::about::About => ChannelInfo,
+    "history" 1 history::history::History,
+    "sync" 1 history::sync::Sync,
+    "messages" | "full_messages" 2 history::messages::Messages => MessagePage,
     "search" | "full_search" 2 search::search::Search => SearchPage,
     "directory" 2 channels::directory::Directory => ChannelDirectory,
     "unread" 2 attention::unread::Unread => UnreadCounts,
@@ -114,66 +116,66 @@ queries! {
     "typing" 2 attention::typing::Typing => Done,
     "presence" | "full_presence" 2 attention::presence::Presence => Online,
     "save_markers" 2 attention::save_markers::SaveMarkersNow => Done,
-    "people" 2 accounts::people::People => PeoplePage,
-    "invitations" 2 logins::invitations::Invitations => OpenInvitations,
-    "preferences" | "full_preferences" 2 attention::preferences::Preferences => ChosenPreferences,
-    "push" 2 attention::push::PushStatus => PushInfo,
+    "people" 2 descriptions::people::People => PeoplePage,
+    "invitations" 2 invitations::invitations::Invitations => OpenInvitations,
+    "preferences" | "full_preferences" 2 preferences::preferences::Preferences => ChosenPreferences,
+    "push" 2 credentials::push::PushStatus => PushInfo,
     "tokens" 2 programs::tokens::Tokens => TokenList,
     "file" 2 files::file::DescribeFile => FileState,
     "download" 2 files::download::Download => FilePart,
     "storage" 2 files::storage::Storage => StorageInfo,
     "retention_policy" 2 retention::retention_policy::RetentionPolicy => RetentionAges,
-    "lookup" | "full_lookup" 3 messages::lookup::Lookup => LookupReply,
+    "lookup" | "full_lookup" 3 history::lookup::Lookup => LookupReply,
     "activity" | "full_activity" 3 attention::activity::Activity => ListPage,
     "threads" | "full_threads" 3 attention::threads::Threads => ListPage,
-    "sidebar" 3 attention::sidebar::Sidebar => SidebarLayout,
+    "sidebar" 3 preferences::sidebar::Sidebar => SidebarLayout,
     "saved" | "full_saved" 3 attention::saved::SavedMessages => ListPage,
     "departure" 3 administration::departure::Departure => Handover,
-    "own_messages" 3 messages::own_messages::OwnMessages => OwnMessagePage,
-    "accounts" 3 accounts::accounts::Accounts => AccountPage,
-    "second_factor" 3 logins::second_factor::SecondFactor => SecondFactorState,
+    "own_messages" 3 history::own_messages::OwnMessages => OwnMessagePage,
+    "accounts" 3 descriptions::accounts::Accounts => AccountPage,
+    "second_factor" 3 credentials::second_factor::SecondFactor => SecondFactorState,
     "audit" | "audit_trail" 3 administration::audit::Audit => AuditPage,
     "custom_emoji" 3 files::custom_emoji::CustomEmoji => EmojiPage,
-    "people_changes" 3 accounts::people_changes::PeopleChanges => ChangedPeople,
-    "login_rules" 4 logins::login_rules::LoginRules => PasswordRules,
+    "people_changes" 3 descriptions::people_changes::PeopleChanges => ChangedPeople,
+    "login_rules" 4 credentials::login_rules::LoginRules => PasswordRules,
     "refused_logins" 4 logins::refused_logins::RefusedLogins => RefusedLoginList,
-    "named_invitations" 4 logins::named_invitations::NamedInvitations => NamedInvitationPage,
-    "notices" 4 accounts::notices::Notices => NoticeList,
-    "doubles" 4 accounts::doubles::Doubles => DoubleList,
-    "directory_match" 4 accounts::directory_match::MatchDirectory => DirectoryMatch,
+    "named_invitations" 4 invitations::named_invitations::NamedInvitations => NamedInvitationPage,
+    "notices" 4 descriptions::notices::Notices => NoticeList,
+    "doubles" 4 descriptions::doubles::Doubles => DoubleList,
+    "directory_match" 4 descriptions::directory_match::MatchDirectory => DirectoryMatch,
     "team" 4 administration::team::Team => TeamInfo,
     "greeting" 4 administration::greeting::Greet => Greeting,
-    "setup_link" 4 logins::setup_link::MakeSetupLink => SetupLink,
+    "setup_link" 4 invitations::setup_link::MakeSetupLink => SetupLink,
     "cluster" 4 administration::cluster::ClusterHealth => HealthReport,
-    "repliers" 4 messages::repliers::Repliers => ReplierList,
-    "message_at" 4 messages::message_at::MessageAt => FoundMessage,
-    "local_time" 4 attention::local_time::LocalTime => PersonZone,
-    "receipt" 4 messages::receipt::Receipt => WriteReceipt,
-    "read_tokens" 4 programs::read_tokens::ReadTokens => ReadTokenList,
-    "message_controls" 4 messages::message_controls::MessageControls => ControlList,
+    "repliers" 4 history::repliers::Repliers => ReplierList,
+    "message_at" 4 history::message_at::MessageAt => FoundMessage,
+    "local_time" 4 preferences::local_time::LocalTime => PersonZone,
+    "receipt" 4 history::receipt::Receipt => WriteReceipt,
+    "read_tokens" 4 credentials::read_tokens::ReadTokens => ReadTokenList,
+    "message_controls" 4 history::message_controls::MessageControls => ControlList,
     "commands" 4 apps::commands::Commands => CommandList,
     "interaction_state" 4 apps::interaction_state::DescribeInteraction => InteractionInfo,
     "show_ephemeral" 4 apps::ephemeral::ShowEphemeral => Done,
-    "ids" 4 apps::ids::FindIds => FoundIds,
+    "ids" 4 descriptions::ids::FindIds => FoundIds,
     "bot_events" 4 apps::bot_events::BotEvents => BotEventPage,
     "bot_socket" 4 apps::bot_socket::LeaseSocket => SocketLease,
     "bot_status" 4 apps::bot_status::DescribeBot => BotStatus,
     "handles" 4 handles::handles::ListHandles => HandleList,
     "scheduled" 4 schedule::scheduled::ListScheduled => ScheduledPage,
-    "previews" 4 previews::previews::ListPreviews => PreviewList,
+    "previews" 4 history::previews::ListPreviews => PreviewList,
     "own_mail" 4 mail::own_mail::DescribeOwnMail => OwnMail,
     "mail_status" 4 mail::mail_status::DescribeMail => MailStatus,
     "forgot_password" 4 mail::forgot_password::ForgotPassword => Done,
     "stop_mail" 4 mail::stop_mail::StopMail => Done,
-    "people_updates" 4 accounts::people_updates::PeopleUpdates => UpdatedPeople,
-    "devices" 5 logins::devices::ListDevices => DeviceList,
+    "people_updates" 4 descriptions::people_updates::PeopleUpdates => UpdatedPeople,
+    "devices" 5 credentials::devices::ListDevices => DeviceList,
     "review" 5 recovery::review::ReviewAccount => ReviewPage,
     "ranked_search" 5 search::ranked_search::RankedSearch => RankedPage,
     "takeout" 5 administration::takeout::Takeout => TakeoutPage,
-    "message_sources" 5 messages::message_sources::MessageSources => SourceList,
+    "message_sources" 5 history::message_sources::MessageSources => SourceList,
     "sync_stream" 5 apps::sync_stream::SyncStream => StreamProgress,
-    "messages_by_time" 5 messages::by_time::MessagesByTime => PeriodPage,
-    "describe" 5 apps::describe::Describe => Descriptions,
+    "messages_by_time" 5 history::by_time::MessagesByTime => PeriodPage,
+    "describe" 5 descriptions::describe::Describe => Descriptions,
     "apps" 5 apps::apps::ListApps => AppList,
     "show_status" 5 apps::show_status::ShowStatus => Done,
     "show_prompts" 5 apps::show_prompts::ShowPrompts => Done,
@@ -181,7 +183,7 @@ queries! {
     "calls" 5 calls::calls::ListCalls => CallList,
     "join_call" 5 calls::join_call::JoinCall => CallAdmission,
     "leave_call" 5 calls::leave_call::LeaveCall => Done,
-    "find_people" 5 accounts::find_people::FindPeople => FoundPeople,
+    "find_people" 5 descriptions::find_people::FindPeople => FoundPeople,
     "find_channels" 5 channels::find_channels::FindChannels => FoundChannels,
     "changed_lists" 5 attention::changed_lists::ChangedLists => ListChanges,
     "suspensions" 6 recovery::suspensions::ListSuspensions => SuspensionPage,

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use papo_chat::query::SyncTopics;
 use papo_chat::replica::Replica;
-use papo_chat::{ChatState, Live};
+use papo_chat::{ChatState, Live, administration, records};
 use papo_protocol::CLUSTER_VERSION;
 use papo_protocol::clock::Now;
 use papo_protocol::log::Index;
@@ -25,7 +25,7 @@ const RECENT_REFUSALS: Duration = Duration::from_secs(10);
 /// Returns a page of a conversation. A page that is too long for a reply is cut at the end where the next page starts.
 pub(super) fn history(chat: &ChatState, page: &TimelinePage, asked: PageRange) -> Answer {
     let mut previous = page.previous;
-    let messages = page.entries.iter().filter_map(|entry| chat.record(entry)).map(|record| {
+    let messages = page.entries.iter().filter_map(|entry| records::record(chat, entry)).map(|record| {
         let message = Message { previous: Some(previous), record };
         previous = message.record.index;
         message
@@ -56,7 +56,7 @@ pub(super) fn sync(chat: &ChatState, since: &Since, applied: Index, topics: Sync
     let SyncTopics { channels, inbox, until } = topics;
     let applied = until.unwrap_or(applied);
     let known = since.entries.partition_point(|entry| entry.index <= applied);
-    let records = since.entries[..known].iter().filter_map(|entry| chat.record(entry));
+    let records = since.entries[..known].iter().filter_map(|entry| records::record(chat, entry));
     let mut messages: Vec<Message> = records.map(|record| Message { record, previous: None }).collect();
     let mut more = since.more || known < since.entries.len() || until.is_some();
     let mut upto = since.up_to.min(applied);
@@ -122,7 +122,7 @@ pub(super) fn status(now: Now, replica: &Replica, about: &About, sender: Sender)
         digest: status.digest.to_string(),
         clock_offset_ns: offset,
         clock_bound_ns: u64::try_from(bound.as_nanos()).unwrap_or(u64::MAX),
-        disk_bytes: used + replica.chat().file_usage().written,
+        disk_bytes: used + replica.chat().files.file_usage().written,
         disk_free_bytes: free,
         uptime_ms: u64::try_from(now.instant.duration_since(about.started).as_millis()).unwrap_or(u64::MAX),
         version: env!("CARGO_PKG_VERSION").to_owned(),
@@ -134,8 +134,8 @@ pub(super) fn status(now: Now, replica: &Replica, about: &About, sender: Sender)
         catch_up_seconds: about.catch_up.and_then(|progress| Some(progress.time_left()?.as_secs())),
         keys_refused_by: about.refusals.of_our_keys(refusals_within),
         refuses_keys_of: about.refusals.of_their_keys(refusals_within),
-        rehearsal: replica.chat().is_rehearsal(),
-        restored: replica.chat().fork().map(|fork| RestoredStatus {
+        rehearsal: replica.chat().cluster.is_rehearsal(),
+        restored: replica.chat().cluster.fork().map(|fork| RestoredStatus {
             index: fork.index,
             digest: fork.digest.to_string(),
             until: timestamp::format(fork.until),
@@ -155,14 +155,15 @@ pub(super) fn details(now: Now, replica: &Replica, live: &Live, about: &About) -
     details.disk_full = about.is_disk_full;
     details.folder_gone = about.is_folder_gone;
     details.set_aside = about.was_set_aside && chat.last_applied() == 0;
-    details.places = chat.archive_places().map(str::to_owned).collect();
-    details.inherited_places = details.places.iter().filter(|it| !chat.is_known_place(it)).cloned().collect();
+    details.places = chat.administration.archive_places().map(str::to_owned).collect();
+    details.inherited_places =
+        details.places.iter().filter(|it| !administration::is_known_place(chat, it)).cloned().collect();
     details.archivers = about.archivers.reports(now.instant, chat);
     details.reach = Some(about.gateways.reachability(now.instant));
     details.panics = papo_service::contained_panics();
     details.elections = about.elections.recent().to_vec();
     details.calls_problem.clone_from(&about.calls_problem);
-    details.mail_problem = live.mail_problem().map(str::to_owned);
+    details.mail_problem = live.mail.mail_problem().map(str::to_owned);
     details
 }
 

@@ -6,8 +6,8 @@
 use std::time::Duration;
 
 use papo_access::Received;
-use papo_chat::ChatState;
 use papo_chat::replica::{Replica, RequestToken};
+use papo_chat::{ChatState, channels};
 use papo_protocol::clock::{Instant, Now};
 use papo_protocol::log::{NameKind, RequestId};
 use papo_protocol::wire::reply::Failure;
@@ -77,7 +77,8 @@ impl Budget {
         if !request.service().is_write() || has_room_for_names && ids < self.threshold(history) {
             return true;
         }
-        let user = request.author.as_ref().map_or(Some(0), |author| chat.id_of(NameKind::User, author));
+        let user =
+            request.author.as_ref().map_or(Some(0), |author| channels::id_of(chat, NameKind::User, author));
         // A name is never forgotten, even if its write is refused.
         if user.is_none() && !has_room_for_names {
             return false;

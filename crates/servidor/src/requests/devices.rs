@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, HashMap};
 use std::time::Duration;
 
 use papo_access::Received;
+use papo_chat::credentials;
 use papo_chat::replica::{Answer as Verdict, Replica, RequestToken};
 use papo_protocol::clock::{Instant, Now};
 use papo_protocol::log::Index;
@@ -40,7 +41,7 @@ impl<B> Devices<B> {
     /// Counts a request as a use of its session.
     pub(super) fn hear(&mut self, now: Now, replica: &Replica, request: &Received) {
         if let Some(session) = &request.session
-            && let Some(session) = replica.chat().unnoted_use(session, replica.wall_time(now))
+            && let Some(session) = credentials::unnoted_use(replica.chat(), session, replica.wall_time(now))
         {
             self.uses.insert((session.user(), session.id()), session);
             self.batch_due.get_or_insert(now.instant + BATCH_TIME);
@@ -52,7 +53,7 @@ impl<B> Devices<B> {
             return;
         }
         let uses = std::mem::take(&mut self.uses).into_values().collect();
-        for note in cx.replica.chat().notes_of_uses(uses, cx.replica.wall_time(cx.now)) {
+        for note in credentials::notes_of_uses(cx.replica.chat(), uses, cx.replica.wall_time(cx.now)) {
             cx.write(None, note);
         }
     }
@@ -70,7 +71,8 @@ impl<B> ClientRequests<B> {
         audit::tell(request, &finished.answer);
         if let Ok(Answer::Done(_, done)) = &finished.answer
             && let Some(session) = &done.session
-            && let Some(note) = replica.chat().note_before_giving(session, request.extras.device)
+            && let Some(note) =
+                credentials::note_before_giving(replica.chat(), session, request.extras.device)
         {
             let token = self.submitter.at(now, replica).write(None, note);
             self.devices.held.insert(token, finished);

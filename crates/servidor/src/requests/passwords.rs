@@ -9,7 +9,7 @@ use argon2::password_hash::{PasswordHasher, PasswordVerifier};
 use argon2::{Argon2, Params};
 use papo_access::Checked;
 use papo_chat::replica::RequestToken;
-use papo_chat::{ChatState, Password};
+use papo_chat::{ChatState, Password, accounts};
 use papo_protocol::clock::Instant;
 use papo_protocol::log::{Index, Name, Salt};
 use papo_protocol::wire::Secret;
@@ -52,7 +52,7 @@ impl Target {
     /// The name that a request gives, which may be an address.
     pub(super) fn of(chat: &ChatState, author: Option<&Name>) -> Self {
         let name = author.cloned().unwrap_or_default();
-        let set = chat.password(&name).map_or(0, |password| password.set);
+        let set = accounts::password(chat, &name).map_or(0, |password| password.set);
         Self::Name(name.key, set)
     }
 }

@@ -4,9 +4,9 @@
 use std::time::Duration;
 
 use papo_access::{Step, find_mentions};
-use papo_chat::ChatState;
 use papo_chat::query::{Asker, Plan, WithQueryRule};
 use papo_chat::replica::{self, ClientRequest, Input, Replica, RequestToken};
+use papo_chat::{ChatState, channels};
 use papo_protocol::clock::Now;
 use papo_protocol::log::{Entry, Index, NameKind};
 use papo_protocol::query::{Query, QueryReply};
@@ -243,7 +243,8 @@ impl<B> ClientRequests<B> {
         token: RequestToken,
     ) -> Option<Outgoing<B>> {
         let Pending { request, fallback, deadline, .. } = self.pending.get_mut(&token)?;
-        let (salt, is_online) = (self.submitter.salt(), &|user| self.live.is_online(user, now.instant));
+        let (salt, is_online) =
+            (self.submitter.salt(), &|user| self.live.online.is_online(user, now.instant));
         let service = request.service();
         let write = contain("order", service, || {
             request.write_request(replica.chat(), fallback, salt, is_online).expect("only writes are ordered")
@@ -490,7 +491,9 @@ impl<B> ClientRequests<B> {
             let locked = request.author.as_ref().filter(|_| reason == Refusal::TooManyCodes.into());
             let (chat, time) = (replica.chat(), replica.wall_time(now));
             Failure {
-                retry_after: locked.and_then(|name| chat.code_pause(chat.id_of(NameKind::User, name)?, time)),
+                retry_after: locked.and_then(|name| {
+                    chat.credentials.code_pause(channels::id_of(chat, NameKind::User, name)?, time)
+                }),
                 ..failure
             }
         });

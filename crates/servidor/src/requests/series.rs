@@ -92,7 +92,7 @@ impl<B> ClientRequests<B> {
         let salt = self.submitter.salt();
         let write =
             contain("order", service, || request.write_request(chat, &id, salt, &|_| false)).ok()??;
-        (write.payload.required_version() <= chat.cluster_version()).then_some((service, write))
+        (write.payload.required_version() <= chat.cluster.cluster_version()).then_some((service, write))
     }
 
     /// Notes the core's answer, if it is to a write of a series. Returns the answer to the series after its last write.

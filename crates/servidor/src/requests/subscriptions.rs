@@ -1,6 +1,6 @@
 //! The parts of Web Push's requests that depend on this servidor's settings, or on cryptography that the core lacks.
 
-use papo_chat::ChatState;
+use papo_chat::{ChatState, credentials};
 use papo_protocol::log::Text;
 use papo_protocol::operation::Subscribe;
 use papo_protocol::query::QueryReply;
@@ -39,7 +39,9 @@ impl Subscriptions {
     /// Adds the public VAPID key to an answer to `push`, unless push is off.
     pub(super) fn add_public_key(&mut self, chat: &ChatState, reply: &mut QueryReply) {
         let QueryReply::PushStatus(info) = reply else { return };
-        let Some(private) = chat.push_signing_key().filter(|_| self.guard.is_some()) else { return };
+        let Some(private) = credentials::push_signing_key(chat).filter(|_| self.guard.is_some()) else {
+            return;
+        };
         // Deriving it for each page that opens would hold up the event loop.
         if self.keys.as_ref().is_none_or(|(known, _)| *known != private) {
             self.keys = papo_push::public_key(&private).map(|public| (private, public));

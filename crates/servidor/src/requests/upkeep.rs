@@ -27,7 +27,7 @@ impl<B> ClientRequests<B> {
         let cx = &mut self.submitter.at(now, replica);
         self.workers.keep_up(cx, &mut self.live, &mut self.storage, self.about.is_serving);
         self.devices.keep_up(cx);
-        self.live.keep_up_streams(replica.has_taken_over(), now.instant);
+        self.live.streams.keep_up_streams(replica.has_taken_over(), now.instant);
 
         answers.extend(self.answer_after_markers(now, replica));
         answers.extend(self.give_up_on_repair(now, replica));
@@ -35,7 +35,7 @@ impl<B> ClientRequests<B> {
         answers.extend(self.finish_survey(now, replica));
 
         if let Some(epoch) = applied_epoch(replica) {
-            self.live.adopt_markers(epoch);
+            self.live.markers.adopt_markers(epoch);
         }
         let flags = Flags { registration: self.registration, has_strict_broker: self.has_strict_broker };
         self.workers.keep_up_unless_paused(&mut self.submitter.at(now, replica), &mut self.live, flags);
@@ -57,12 +57,12 @@ impl<B> ClientRequests<B> {
     /// Returns the read markers to send to all other servidores. Call it after each turn.
     pub fn take_marker_copies(&mut self, now: Now, replica: &Replica) -> Option<MarkerCopies> {
         let epoch = applied_epoch(replica).filter(|_| replica.has_taken_over());
-        self.live.take_marker_copies(replica.chat(), epoch, now.instant)
+        self.live.markers.take_marker_copies(replica.chat(), epoch, now.instant)
     }
 
     /// Holds the read markers that a coordinator has sent.
     pub fn hold_markers(&mut self, copies: MarkerCopies) {
-        self.live.hold_markers(copies);
+        self.live.markers.hold_markers(copies);
     }
 
     /// Turns mail on. People get one about what is unread after `delay`.
@@ -77,7 +77,7 @@ impl<B> ClientRequests<B> {
 
     /// Turns calls on.
     pub const fn offer_calls(&mut self) {
-        self.live.offer_calls();
+        self.live.calls.offer_calls();
     }
 
     /// See [`calls::supervise`].

@@ -108,7 +108,7 @@ impl<N: Net> Server<N> {
         }
         let ours = !self.replica.voter_history().is_foreign(self.replica.me(), &sender.id, sender.cluster);
         if ours && sender.id.name != self.replica.me().name {
-            let in_force = self.replica.chat().cluster_version();
+            let in_force = self.replica.chat().cluster.cluster_version();
             match self.peer_versions.judge(&sender.id, &received.message, in_force) {
                 Verdict::Take => {}
                 Verdict::AwaitGreeting => return,

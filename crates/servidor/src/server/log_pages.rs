@@ -21,10 +21,10 @@ impl<N: Net> Server<N> {
             applied: chat.last_applied(),
             digest: chat.digest(),
             is_current: self.is_serving && self.replica.coordinates(),
-            history: chat.history(),
-            is_rehearsal: chat.is_rehearsal(),
+            history: chat.cluster.history(),
+            is_rehearsal: chat.cluster.is_rehearsal(),
             time: self.replica.agreed_time(now),
-            cluster_version: chat.cluster_version(),
+            cluster_version: chat.cluster.cluster_version(),
             is_known_place,
             settled: Some(self.replica.erasing_time(now)),
         };

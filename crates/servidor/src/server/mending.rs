@@ -3,9 +3,9 @@
 use std::sync::mpsc;
 use std::time::{Duration, Instant};
 
-use papo_chat::ChunkId;
 use papo_chat::mending::{Answer, Bookmark, Condition, Finding, Input, Job, Message, Notice, Output, Task};
 use papo_chat::replica::Status;
+use papo_chat::{ChunkId, files};
 use papo_protocol::log::Entry;
 use papo_protocol::voters::{DiskId, ServerName};
 use papo_protocol::wire::files::FilesRequest;
@@ -173,7 +173,7 @@ impl<N: Net> Server<N> {
 
     fn examine_in_bucket(&mut self, job: Job, key: [u8; 32]) {
         let Some(bucket) = &self.bucket else { return self.mend(Input::Done(job, Finding::Unknown)) };
-        let (folder, task) = (self.replica.chat().folder_of(job.chunk.file), job.task.clone());
+        let (folder, task) = (files::folder_of(self.replica.chat(), job.chunk.file), job.task.clone());
         let done = self.when_done(job);
         bucket.examine(folder, key, &task, |finding, cause| done(Done::Bucket(finding, cause)));
     }
@@ -181,9 +181,9 @@ impl<N: Net> Server<N> {
     fn chunk_is_examined(&mut self, job: Job, finding: Finding, cause: Option<String>) {
         let is_new =
             self.requests.workers.repair.mender().condition(job.chunk.file) <= Some(Condition::Mending);
-        if let Some(cause) = cause.filter(|_| is_new && self.replica.chat().has_chunk(job.chunk)) {
+        if let Some(cause) = cause.filter(|_| is_new && self.replica.chat().files.has_chunk(job.chunk)) {
             self.mending.log.happened(BAD, format_args!("file {}: {cause}", job.chunk.file));
-            let is_on_disk = !self.replica.chat().is_in_bucket(job.chunk.file);
+            let is_on_disk = !self.replica.chat().files.is_in_bucket(job.chunk.file);
             self.metrics.damaged_chunks.inc_by(u64::from(is_on_disk && finding == Finding::Bad));
         }
         self.mend(Input::Done(job, finding));

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use papo_chat::ChatState;
+use papo_chat::{ChatState, administration};
 use papo_protocol::clock::Instant;
 use papo_protocol::log::Index;
 use papo_protocol::operation::RecordArchive;
@@ -52,7 +52,10 @@ impl Report {
 
 impl Archivers {
     pub(crate) fn reports(&self, now: Instant, chat: &ChatState) -> Vec<ArchiverReport> {
-        let valid = self.0.iter().filter(|((place, _), it)| !chat.is_retired_after(place, it.last_applied));
+        let valid = self
+            .0
+            .iter()
+            .filter(|((place, _), it)| !chat.administration.is_retired_after(place, it.last_applied));
         valid.map(|(key, report)| report.shown(now, key)).collect()
     }
 
@@ -62,8 +65,10 @@ impl Archivers {
         place.truncate(place.floor_char_boundary(PLACE_BYTES));
         archive.problem.truncate(archive.problem.floor_char_boundary(PROBLEM_BYTES));
         let (now, chat) = (cx.now.instant, cx.replica.chat());
-        let is_known = chat.is_known_place(&place);
-        let is_due = is_success(&archive) && cx.replica.coordinates() && chat.may_record_place(&place);
+        let is_known = administration::is_known_place(chat, &place);
+        let is_due = is_success(&archive)
+            && cx.replica.coordinates()
+            && administration::may_record_place(chat, &place);
         let report = self.update(now, chat, (place.clone(), archiver), archive);
         if is_due && report.submitted.is_none_or(|at| at + RECORD_AGAIN <= now) {
             report.submitted = Some(now);
@@ -84,7 +89,7 @@ impl Archivers {
         key: (String, u64),
         archive: ArchiveStatus,
     ) -> &mut Report {
-        self.0.retain(|(place, _), report| !chat.is_retired_after(place, report.last_applied));
+        self.0.retain(|(place, _), report| !chat.administration.is_retired_after(place, report.last_applied));
         let has_held_entries = is_success(&archive)
             || self.0.iter().any(|((place, _), report)| *place == key.0 && report.has_held_entries);
         if !self.0.contains_key(&key) {

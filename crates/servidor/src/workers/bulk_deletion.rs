@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use papo_chat::BulkDeletion;
 use papo_chat::replica::{Answer as Verdict, RequestToken};
+use papo_chat::{BulkDeletion, messages};
 use papo_protocol::clock::{Instant, Now};
 
 use crate::lookup::{Deletions, OwnRead};
@@ -27,7 +27,7 @@ impl BulkDeleter {
     pub(super) fn keep_up(&mut self, cx: &mut Context<'_>) {
         if cx.now.instant >= self.next_step
             && cx.replica.coordinates()
-            && let Some(deletion) = cx.replica.chat().bulk_deletion(self.progress)
+            && let Some(deletion) = messages::bulk_deletion(cx.replica.chat(), self.progress)
         {
             self.open = vec![cx.read(OwnRead::Deletions(deletion))];
             self.next_step = cx.deadline();

@@ -10,7 +10,9 @@ use crate::submitter::Context;
 pub(crate) fn supervise(cx: &mut Context<'_>, live: &mut Live, rooms: Option<&[CallRoom]>) -> Vec<Eviction> {
     let mut evictions = Vec::new();
     let time = cx.replica.wall_time(cx.now);
-    for action in live.supervise_calls(cx.replica.chat(), cx.now.instant, time, rooms) {
+    for action in
+        live.calls.supervise_calls(&mut live.signals, cx.replica.chat(), cx.now.instant, time, rooms)
+    {
         match action {
             CallAction::Remove { room, identity } => evictions.push(Eviction::participant(room, identity)),
             CallAction::Close { room } => evictions.push(Eviction::everybody(room)),

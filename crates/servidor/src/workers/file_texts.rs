@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use papo_chat::ChatState;
 use papo_chat::replica::RequestToken;
+use papo_chat::{ChatState, files};
 use papo_protocol::clock::Instant;
 use papo_protocol::log::Blob;
 use papo_protocol::operation::NoteFileText;
@@ -52,13 +52,13 @@ impl FileTexts {
         if let Some((overdue, _)) = self.step {
             return self.end_step(cx.now.instant, overdue, false);
         }
-        if !cx.replica.coordinates() || chat.files_awaiting_text().next().is_none() {
+        if !cx.replica.coordinates() || chat.files.files_awaiting_text().next().is_none() {
             *self = Self::default();
             return;
         }
         self.next_step = Some(cx.now.instant + FAILURE_PAUSE);
         let is_due = |file| self.retries.get(&file).is_none_or(|retry| retry.due <= cx.now.instant);
-        let next = chat.files_awaiting_text().find(|chunk| is_due(chunk.file));
+        let next = chat.files.files_awaiting_text().find(|chunk| is_due(chunk.file));
         if let Some(chunk) = next.filter(|_| has_room_for_text(chat, storage)) {
             self.step = Some((cx.read(OwnRead::FileText(chunk.entry)), chunk.file));
             self.next_step = Some(cx.deadline());
@@ -76,7 +76,7 @@ impl FileTexts {
         match chunk {
             Chunk::Bytes(Blob(bytes)) => self.log_text(cx, token, &bytes),
             Chunk::Key(key) if storage.has_bucket => {
-                let (folder, action) = (cx.replica.chat().folder_of(file), BucketAction::Get { key });
+                let (folder, action) = (files::folder_of(cx.replica.chat(), file), BucketAction::Get { key });
                 storage.bucket_jobs.push(BucketJob { folder, action, purpose: Purpose::Text(token) });
             }
             Chunk::Key(_) | Chunk::Erased | Chunk::Damaged => {
@@ -96,7 +96,7 @@ impl FileTexts {
     fn log_text(&mut self, cx: &mut Context<'_>, token: RequestToken, bytes: &[u8]) {
         let Some(file) = self.file_of(token) else { return };
         // A file that has ended meanwhile must not reach the disks again.
-        if cx.replica.chat().file_info(file).is_none() {
+        if cx.replica.chat().files.file_info(file).is_none() {
             return self.end_step(cx.now.instant, token, true);
         }
         let text = decoding(|| super::plain_text::decode(bytes, NoteFileText::FILE_BYTES)).flatten();
@@ -125,6 +125,6 @@ impl FileTexts {
 
 /// Like files, their texts must not take the room that is reserved for messages.
 fn has_room_for_text(chat: &ChatState, storage: &mut Storage) -> bool {
-    let room = storage.own_room(chat).unwrap_or(u64::MAX).min(chat.room());
-    room >= chat.file_usage().written + CHUNK_BYTES as u64
+    let room = storage.own_room(chat).unwrap_or(u64::MAX).min(files::room(chat));
+    room >= chat.files.file_usage().written + CHUNK_BYTES as u64
 }

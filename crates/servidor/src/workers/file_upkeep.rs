@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use papo_chat::ChatState;
 use papo_chat::replica::RequestToken;
+use papo_chat::{ChatState, files};
 use papo_protocol::clock::{Instant, Now, WallTime};
 use papo_protocol::log::{Index, Payload};
 use papo_protocol::{FileId, FileUpkeep};
@@ -46,9 +46,9 @@ impl FileUpkeeper {
         // In every turn, or what is uploaded between a measurement and its first use would count as room.
         let Some((bytes, disk)) = storage.own_room(chat).zip(storage.disk.last()) else { return };
         let name = &cx.replica.me().name;
-        let told = chat.room_of(name);
+        let told = chat.files.room_of(name);
         let is_due = self.telling_room.is_none() && cx.now.instant >= self.next_room;
-        if !is_due || told.is_none() && chat.file_usage().on_disks == 0 {
+        if !is_due || told.is_none() && chat.files.file_usage().on_disks == 0 {
             return;
         }
         let tolerance = (storage.settings.reserve(disk) / TOLERANCE).max(bytes / 100).clamp(1 << 20, 1 << 30);
@@ -64,11 +64,12 @@ impl FileUpkeeper {
         }
         self.next_expiry = cx.now.instant + INTERVAL;
         let expiry = i64::try_from(lifetime.as_nanos()).unwrap_or(i64::MAX);
-        let before = cx.replica.chat().timestamp_before(cx.replica.erasing_time(cx.now).shifted(-expiry));
+        let before =
+            cx.replica.chat().timekeeping.timestamp_before(cx.replica.erasing_time(cx.now).shifted(-expiry));
         let old_mark = self.mark.take_if(|(at, _)| *at + lifetime <= cx.now.instant);
         self.mark.get_or_insert((cx.now.instant, cx.replica.chat().time().shifted(1)));
         let before = old_mark.map_or(before, |(_, timestamp)| before.max(timestamp));
-        if cx.replica.chat().has_upload_idle_since(before) {
+        if cx.replica.chat().files.has_upload_idle_since(before) {
             let expire = Payload::Files(FileUpkeep::Expire(before));
             self.expiring = Some(cx.write(None, expire));
         }
@@ -78,7 +79,7 @@ impl FileUpkeeper {
         if !storage.has_bucket || now.instant < self.next_sweep {
             return;
         }
-        for (ended @ (file, entry), folder) in chat.unswept_files().take(SWEEPS) {
+        for (ended @ (file, entry), folder) in files::unswept_files(chat).take(SWEEPS) {
             // An object that arrives after the sweep would stay for ever.
             let is_arriving = storage.puts.has(file);
             if !is_arriving && self.sweeping.iter().all(|(sweeping, _)| *sweeping != ended) {

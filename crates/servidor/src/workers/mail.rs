@@ -17,7 +17,7 @@ pub struct Mailing {
 impl Mailing {
     pub(crate) fn turn_on(&mut self, live: &mut Live, delay: Duration) {
         self.mailer = Mailer::new(delay);
-        live.turn_on_mail();
+        live.mail.turn_on_mail();
     }
 
     /// Sets the [pace](Mailer::set_pace), after mail was turned on.

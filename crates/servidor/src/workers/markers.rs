@@ -47,7 +47,7 @@ impl ReadMarkers {
     }
 
     pub(super) fn keep_up(&mut self, cx: &mut Context<'_>, live: &mut Live) {
-        let (now, unsaved) = (cx.now.instant, live.unsaved_markers());
+        let (now, unsaved) = (cx.now.instant, live.markers.unsaved_markers());
         let since = (unsaved > 0).then(|| *self.unsaved_since.get_or_insert(now));
         let interval = if cx.replica.coordinates() { INTERVAL } else { SOON };
         let is_due = since.is_some_and(|since| now >= since + interval) || unsaved >= MANY;
@@ -60,12 +60,12 @@ impl ReadMarkers {
     pub(crate) fn save(&mut self, cx: &mut Context<'_>, live: &mut Live) {
         self.unsaved_since = None;
         self.current.append(&mut self.next);
-        for batch in live.save(cx.replica.chat()) {
+        for batch in live.markers.save(cx.replica.chat()) {
             self.batches.push(cx.write(None, Operation::from(batch)));
         }
         if self.batches.is_empty() {
             // All of them were of channels or accounts that are gone.
-            live.saved();
+            live.markers.saved();
         }
     }
 
@@ -75,7 +75,7 @@ impl ReadMarkers {
         self.batches.swap_remove(at);
         self.has_failed |= !is_done;
         if self.batches.is_empty() && !self.has_failed {
-            live.saved();
+            live.markers.saved();
         }
         true
     }

@@ -18,7 +18,8 @@ pub(super) struct Purger {
 
 impl Purger {
     pub(super) fn keep_up(&mut self, cx: &mut Context<'_>) {
-        if let Some(channel) = cx.replica.chat().channel_to_purge().filter(|_| cx.replica.coordinates())
+        if let Some(channel) =
+            cx.replica.chat().channels.channel_to_purge().filter(|_| cx.replica.coordinates())
             && self.step.is_none_or(|(_, deadline)| deadline < cx.now.instant)
         {
             self.step = Some((cx.read(OwnRead::Purge(channel)), cx.deadline()));
@@ -30,7 +31,7 @@ impl Purger {
         let mut chunks = 0;
         entries.retain(|entry| {
             let fits = chunks < CHUNKS;
-            chunks += cx.replica.chat().chunks_in(*entry);
+            chunks += cx.replica.chat().files.chunks_in(*entry);
             fits
         });
         self.step = Some((cx.write(None, Payload::Purge { channel, entries }), cx.deadline()));

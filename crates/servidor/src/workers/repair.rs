@@ -1,8 +1,8 @@
 //! Drives the core's [`Mender`], which checks and repairs this servidor's copies of files, and answers `papo files`.
 
-use papo_chat::ChatState;
 use papo_chat::mending::{self, Bookmark, Condition, Finding, Input, Mender, Output};
 use papo_chat::replica::Replica;
+use papo_chat::{ChatState, files};
 use papo_protocol::clock::Now;
 use papo_protocol::log::Payload;
 use papo_protocol::query::PresentMessage;
@@ -77,7 +77,7 @@ impl Repair {
 
     /// The mender takes a moment to forget a deleted file.
     fn bad_files(&self, chat: &ChatState) -> impl Iterator<Item = (FileId, Condition)> {
-        self.mender.conditions().into_iter().filter(|(file, _)| chat.file_progress(*file).is_some())
+        self.mender.conditions().into_iter().filter(|(file, _)| chat.files.file_progress(*file).is_some())
     }
 
     /// Does what `papo files` asks for.
@@ -87,7 +87,7 @@ impl Repair {
         }
         let mut report = FilesReport::default();
         report.remaining = request.delete;
-        report.remaining.retain(|file| cx.replica.chat().file_progress(*file).is_some());
+        report.remaining.retain(|file| cx.replica.chat().files.file_progress(*file).is_some());
         for &file in &report.remaining {
             if self.mender.lost_chunk(file).is_some() {
                 tracing::info!(%file, "an operator deletes a lost file");
@@ -99,9 +99,10 @@ impl Repair {
             let lost = self
                 .bad_files(chat)
                 .filter(|(file, condition)| *file >= first && *condition == Condition::Lost);
-            report.lost = lost.filter_map(|(file, _)| chat.describe_lost_file(file)).take(PAGE).collect();
+            report.lost =
+                lost.filter_map(|(file, _)| files::describe_lost_file(chat, file)).take(PAGE).collect();
         }
-        report.files = chat.file_usage().files;
+        report.files = chat.files.file_usage().files;
         report.check = self.mender.check_progress();
         report.health = self.health(chat, unerased);
         report

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use papo_access::find_mentions;
 use papo_chat::replica::{Answer as Verdict, RequestToken};
-use papo_chat::{DueMessage, Live};
+use papo_chat::{DueMessage, Live, schedule};
 use papo_protocol::clock::Instant;
 use papo_protocol::{Operation, Outcome, Refusal};
 
@@ -28,8 +28,8 @@ impl ScheduledMessages {
         // One clock that is ahead must not send a message early. Most turns need not ask the others.
         if cx.now.instant >= self.next_round
             && cx.replica.coordinates()
-            && chat.due_messages(cx.replica.wall_time(cx.now)).is_some()
-            && let Some(due) = chat.due_messages(cx.replica.due_time(cx.now))
+            && schedule::due_messages(chat, cx.replica.wall_time(cx.now)).is_some()
+            && let Some(due) = schedule::due_messages(chat, cx.replica.due_time(cx.now))
         {
             let token = cx.read(OwnRead::Due(due));
             *self = Self { read: Some(token), next_round: cx.deadline(), ..Self::default() };
@@ -56,9 +56,9 @@ impl ScheduledMessages {
     }
 
     fn send_message(&mut self, cx: &mut Context<'_>, live: &Live, due: DueMessage, mut message: Operation) {
-        let author = cx.replica.chat().account_name(due.author());
+        let author = cx.replica.chat().accounts.account_name(due.author());
         find_mentions(cx.replica.chat(), Some(&author), &mut message, &|user| {
-            live.is_online(user, cx.now.instant)
+            live.online.is_online(user, cx.now.instant)
         });
         let salt = cx.salt();
         let (id, payload) = due.attempt(cx.replica.chat(), message, salt);

@@ -1,7 +1,7 @@
 //! Logs what the state says is due: reminders, the end of guests, statuses and unanswered commands, and the flags that close the chat.
 
 use papo_chat::replica::{Answer as Verdict, RequestToken};
-use papo_chat::{DueReminder, admission_to_keep};
+use papo_chat::{DueReminder, administration, admission_to_keep, attention, preferences};
 use papo_protocol::log::Index;
 use papo_protocol::{Operation, Outcome};
 
@@ -30,10 +30,12 @@ impl Timers {
             return;
         }
         let (chat, time) = (cx.replica.chat(), cx.replica.due_time(cx.now));
-        let reminders = chat.due_reminders(time).map(|(user, it)| (Some((user, it.target)), it.into()));
-        let guests = chat.due_deactivations(time).map(|it| (None, it));
-        let overdue = chat.overdue_interactions(cx.replica.agreed_time(cx.now)).map(|it| (None, it.into()));
-        let statuses = chat.ended_statuses(time).map(|it| (None, it.into()));
+        let reminders =
+            attention::due_reminders(chat, time).map(|(user, it)| (Some((user, it.target)), it.into()));
+        let guests = administration::due_deactivations(chat, time).map(|it| (None, it));
+        let overdue =
+            chat.apps.overdue_interactions(cx.replica.agreed_time(cx.now)).map(|it| (None, it.into()));
+        let statuses = preferences::ended_statuses(chat, time).map(|it| (None, it.into()));
         let flag =
             admission_to_keep(chat, flags.registration, flags.has_strict_broker).map(|it| (None, it.into()));
         let due: Vec<(_, Operation)> = flag

@@ -10,9 +10,9 @@ use std::sync::atomic::Ordering;
 use std::sync::mpsc::{Receiver, RecvTimeoutError};
 use std::time::{Duration, Instant};
 
+use papo_chat::search::Document;
 use papo_chat::search::terms::{self, Posting};
-use papo_chat::search::{Document, last_rewrite};
-use papo_chat::views::{ALL, List, Order};
+use papo_chat::views::{ALL, List, Order, last_rewrite};
 use papo_protocol::log::Index;
 use papo_service::Activity;
 

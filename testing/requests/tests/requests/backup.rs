@@ -5,6 +5,7 @@ use std::io::Write;
 use std::sync::LazyLock;
 use std::time::Duration;
 
+use papo_chat::{accounts, credentials};
 use papo_import::{Chat, Scope, Stored};
 use papo_protocol::RegistrationRule;
 use papo_protocol::clock::WallTime;
@@ -53,10 +54,11 @@ pub(crate) fn check(original: &mut Servidor) {
     }
     let backup = export(original);
     let restored = restore(&backup, original.registration, original.time());
-    let users: Vec<String> = original.chat().users().map(str::to_owned).collect();
+    let users: Vec<String> = original.chat().accounts.users().map(str::to_owned).collect();
     // Reading takes most of a run's time, so only the first administrator, the first member and the newest account do.
     let mut readers: Vec<Name> = users.iter().map(|user| names::refer(user).expect("it is a name")).collect();
-    let first = |is_admin| readers.iter().find(|name| original.chat().is_admin(name) == is_admin).cloned();
+    let first =
+        |is_admin| readers.iter().find(|name| accounts::is_admin(original.chat(), name) == is_admin).cloned();
     let chosen = [first(true), first(false), readers.last().cloned()];
     readers.retain(|name| chosen.iter().flatten().any(|other| other == name));
     let mut chats = Comparison { original, restored, shown: BTreeMap::new(), differences: BTreeMap::new() };
@@ -112,11 +114,11 @@ impl Comparison<'_> {
     /// Sends every read for a user or an operator: without keys, and about each thing that the reader has been shown.
     fn read_everything(&mut self, reader: Option<&Name>, users: &[String]) {
         let sessions = [&*self.original, &self.restored]
-            .map(|servidor| servidor.chat().sign_session(reader?, servidor.time(), 1));
+            .map(|servidor| credentials::sign_session(servidor.chat(), reader?, servidor.time(), 1));
         // A name without a password may have an account in only one of the chats.
-        if reader
-            .is_some_and(|name| sessions.contains(&None) && self.original.chat().password(name).is_none())
-        {
+        if reader.is_some_and(|name| {
+            sessions.contains(&None) && accounts::password(self.original.chat(), name).is_none()
+        }) {
             return;
         }
         self.shown = BTreeMap::from([("query", vec![json!("oi")]), ("since", vec![json!(0)])]);

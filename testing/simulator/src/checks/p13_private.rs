@@ -1,6 +1,6 @@
 //! P13: private messages are published only on topics that nobody can guess.
 
-use papo_chat::ChatState;
+use papo_chat::{ChatState, accounts, channels};
 use papo_protocol::log::NameKind;
 use papo_protocol::wire::names;
 use papo_protocol::{ConversationName, ConversationTopic, Delivery};
@@ -33,10 +33,9 @@ pub fn signalled(chat: &ChatState, topic: &ConversationTopic) -> Check {
 fn is_private(chat: &ChatState, topic: &ConversationTopic) -> bool {
     let Ok(name) = names::refer(topic.of.name()) else { return false };
     match topic.of {
-        ConversationName::User(_) => chat.is_protected(&name),
-        ConversationName::Channel(_) => {
-            chat.id_of(NameKind::Channel, &name).is_some_and(|channel| !chat.may_read(None, channel))
-        }
+        ConversationName::User(_) => accounts::is_protected(chat, &name),
+        ConversationName::Channel(_) => channels::id_of(chat, NameKind::Channel, &name)
+            .is_some_and(|channel| !chat.channels.may_read(None, channel)),
     }
 }
 

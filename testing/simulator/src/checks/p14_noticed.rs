@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use papo_chat::ChatState;
+use papo_chat::{ChatState, channels};
 use papo_fuzz::{Marks, Unseen};
 use papo_protocol::Timeline;
 use papo_protocol::log::{Index, NameKind};
@@ -30,7 +30,7 @@ impl Noticed {
 
     /// The calls up to the entry `seen` that the person has still not read.
     pub fn open_calls(&self, chat: &ChatState, person: &str, seen: Index) -> Vec<Unseen> {
-        let id = |kind, name: &str| chat.id_of(kind, &names::refer(name).ok()?);
+        let id = |kind, name: &str| channels::id_of(chat, kind, &names::refer(name).ok()?);
         let Some(user) = id(NameKind::User, person) else { return Vec::new() };
         let may_be_of = |read: &MarkRead, timeline| match (&read.channel, timeline) {
             (Some(name), Timeline::Channel(channel)) => {
@@ -38,7 +38,7 @@ impl Noticed {
             }
             // The name of a deleted account no longer tells whose it was.
             (None, Timeline::Pair(one, other)) => {
-                let with = chat.account_name(one + other - user);
+                let with = chat.accounts.account_name(one + other - user);
                 with.key.is_empty() || read.with.as_ref().is_some_and(|name| name.display() == with.display)
             }
             _ => false,
@@ -89,7 +89,7 @@ pub fn marked(person: &str, calls: &[Unseen], reply: &QueryReply) -> Check {
 /// # Errors
 /// If one of those may run a release that cannot read them.
 pub fn may_copy_markers(chat: &ChatState) -> Check {
-    match chat.cluster_version() {
+    match chat.cluster.cluster_version() {
         version @ ..6 => {
             broken("P14 noticed", format!("markers are sent to followers in cluster version {version}"))
         }

@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use papo_chat::channels;
 use papo_chat::replica::{Answer, ClientRequest, Input, RequestToken};
 use papo_protocol::log::{Index, NameKind, Payload, Salt, WriteRequest};
 use papo_protocol::operation::Login;
@@ -55,10 +56,12 @@ impl Cluster {
     /// Marks the write as authenticated if its author's name is taken, as if the author had a session.
     fn prove(&self, write: &mut WriteRequest) {
         let logs_in = matches!(write.payload, Payload::Chat(Operation::Login(_)));
-        let author =
-            write.author.as_ref().filter(|author| !logs_in && self.reference_log.chat.has_account(author));
+        let author = write
+            .author
+            .as_ref()
+            .filter(|author| !logs_in && self.reference_log.chat.accounts.has_account(author));
         write.authenticated_user =
-            author.and_then(|author| self.reference_log.chat.id_of(NameKind::User, author));
+            author.and_then(|author| channels::id_of(&self.reference_log.chat, NameKind::User, author));
     }
 
     /// Logs a new user in and waits for the answer. Returns the index of the login.

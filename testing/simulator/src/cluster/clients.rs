@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, VecDeque};
 use std::ops::Range;
 
 use papo_chat::operation::WithRule;
+use papo_chat::records;
 use papo_chat::replica::{Answer, ClientRequest, RequestToken};
 use papo_protocol::Operation;
 use papo_protocol::clock::Lamport;
@@ -161,7 +162,7 @@ fn authorize(write: &mut WriteRequest, log: &ReferenceLog, salt: Salt) -> bool {
     rule.use_random(salt);
     let Some(target) = rule.target_entry() else { return true };
     let said = log.messages().rev().find(|said| said.record.index == target);
-    let record = said.and_then(|_| log.chat.target(&log.entries()[at(target)]));
+    let record = said.and_then(|_| records::target(&log.chat, &log.entries()[at(target)]));
     record.is_some_and(|record| rule.authorize(&log.chat, author, &record).is_ok())
 }
 

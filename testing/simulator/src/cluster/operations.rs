@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use papo_chat::ChatState;
+use papo_chat::{ChatState, accounts, channels, descriptions};
 use papo_protocol::clock::{WallTime, timestamp};
 use papo_protocol::log::NameKind;
 use papo_protocol::operation::Requester;
@@ -65,7 +65,7 @@ impl<'a> Author<'a> {
         let [user, other, third] = [(); 3].map(|()| pick(self.users));
         let [channel, title] = [(); 2].map(|()| pick(self.channels));
         let own = self.owned_channel(&log.chat).filter(|_| rng.bool() && service != "channel");
-        let has_handle = names::refer(HANDLE).is_ok_and(|handle| log.chat.is_taken(&handle));
+        let has_handle = names::refer(HANDLE).is_ok_and(|handle| log.chat.accounts.is_taken(&handle));
         let called = if has_handle && rng.bool() { HANDLE } else { &user };
         let text =
             if rng.u8(..4) == 0 || called == HANDLE { format!("@{called} {text}") } else { text.to_owned() };
@@ -134,8 +134,9 @@ impl<'a> Author<'a> {
 
     /// Adds the keys of handles, scheduled messages, previews and mail.
     fn add_own_keys(&self, rng: &mut fastrand::Rng, log: &ReferenceLog, service: &str, keys: &mut Value) {
-        let waiting =
-            || log.scheduled.last_of(log.chat.id_of(NameKind::User, &names::refer(self.name).ok()?)?);
+        let waiting = || {
+            log.scheduled.last_of(channels::id_of(&log.chat, NameKind::User, &names::refer(self.name).ok()?)?)
+        };
         match service {
             "keywords" => keys["keywords"] = json!(["orçamento", "C++"]),
             "interact" => *keys = json!({"kind": "open_home", "tab": "home", "bot": keys["title"]}),
@@ -175,13 +176,16 @@ impl<'a> Author<'a> {
         let [user, other] = [(); 2].map(|()| pick(self.users));
         let channel = pick(self.channels);
         let (chat, name) = (&log.chat, names::refer(self.name).expect("it is a name"));
-        let joined = rng.choice(chat.joined(&name).map(|(_, it)| it).collect::<Vec<_>>()).unwrap_or(channel);
-        let is_expelled = chat.id_of(NameKind::User, &name).is_some_and(|id| chat.is_removed(id));
+        let joined = rng
+            .choice(channels::joined(chat, &name).map(|(_, it)| it).collect::<Vec<_>>())
+            .unwrap_or(channel);
+        let is_expelled =
+            channels::id_of(chat, NameKind::User, &name).is_some_and(|id| chat.accounts.is_removed(id));
         let (service, keys) = match rng.u8(..24) {
-            _ if !chat.has_account(&name) => ("login", json!({"hash": "$argon2id$"})),
+            _ if !chat.accounts.has_account(&name) => ("login", json!({"hash": "$argon2id$"})),
             // Otherwise soon everybody would be expelled.
             ..8 if is_expelled => ("forget", json!({"user": self.name})),
-            ..6 if chat.is_admin(&name) => ("remove", json!({"user": user})),
+            ..6 if accounts::is_admin(chat, &name) => ("remove", json!({"user": user})),
             // Under a name of its own, because the few common ones are soon taken.
             0..4 => {
                 ("channel", json!({"channel": format!("sala {}", rng.u8(..)), "private": rng.u8(..4) > 0}))
@@ -219,8 +223,8 @@ impl<'a> Author<'a> {
     fn owned_channel(&self, chat: &ChatState) -> Option<&str> {
         let name = |display| names::refer(display).ok();
         self.channels.iter().copied().find(|channel| {
-            let about =
-                name(channel).and_then(|channel| chat.channel_info(name(self.name).as_ref(), &channel));
+            let about = name(channel)
+                .and_then(|channel| descriptions::channel_info(chat, name(self.name).as_ref(), &channel));
             about.is_some_and(|about| about.owner.as_deref() == Some(self.name))
         })
     }

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, HashSet};
 use std::sync::Arc;
 
-use papo_chat::ChatState;
 use papo_chat::views::Change;
+use papo_chat::{ChatState, channels, credentials, files, records};
 use papo_fuzz::Orphans;
 use papo_protocol::clock::{Lamport, WallTime};
 use papo_protocol::log::{Entry, Epoch, ErasableData, Index, Name, NameKind, NameRef, Payload, RequestId};
@@ -98,8 +98,8 @@ impl ReferenceLog {
         self.ages.written(&self.true_time);
         self.append_voters(entry);
         // Applying the entry may erase the name.
-        let told = self.chat.record(entry).map(|record| record.operation);
-        self.names.give_back_ended_hooks(|name| !self.chat.is_taken(name));
+        let told = records::record(&self.chat, entry).map(|record| record.operation);
+        self.names.give_back_ended_hooks(|name| !self.chat.accounts.is_taken(name));
         let applied = self.chat.apply(entry);
         self.log.extend(entry, self.chat.digest());
         applied.view_update.iter().for_each(|update| self.noticed.marks.accepted(&self.chat, entry, update));
@@ -121,7 +121,7 @@ impl ReferenceLog {
         }
         self.note_files(entry, applied.retry_of.is_none() && applied.outcome == Outcome::Done);
         if applied.view_update.is_some()
-            && let Some(record) = self.chat.record(entry)
+            && let Some(record) = records::record(&self.chat, entry)
             && !keeps_its_name(entry, &record)
         {
             require(self.names.took_effect(&record));
@@ -155,19 +155,24 @@ impl ReferenceLog {
         });
         // A new account has the index of its first login.
         let users = barred.chain([entry.index]);
-        self.locked_out.extend(users.filter(|user| self.chat.needs_second_factor(*user)));
+        self.locked_out.extend(users.filter(|user| credentials::needs_second_factor(&self.chat, *user)));
     }
 
     /// Whether the user, at some time, lacked a second factor that was required, or may have had an expired session.
     pub(super) fn was_locked_out(&self, name: &str) -> bool {
-        let user = names::refer(name).ok().and_then(|name| self.chat.id_of(NameKind::User, &name));
+        let user =
+            names::refer(name).ok().and_then(|name| channels::id_of(&self.chat, NameKind::User, &name));
         self.may_end_sessions
-            || user.is_some_and(|user| self.locked_out.contains(&user) || self.chat.needs_second_factor(user))
+            || user.is_some_and(|user| {
+                self.locked_out.contains(&user) || credentials::needs_second_factor(&self.chat, user)
+            })
     }
 
     pub(super) fn mentions_a_handle(&self, message: &Operation) -> bool {
         let mut mentions = message.extensions().into_iter().flat_map(|it| &it.mentions.0);
-        mentions.any(|name| matches!(name, NameRef::ById(id) if self.chat.channel_of_handle(*id).is_some()))
+        mentions.any(
+            |name| matches!(name, NameRef::ById(id) if self.chat.handles.channel_of_handle(*id).is_some()),
+        )
     }
 
     fn check_orphans(&mut self, entry: &Entry) {
@@ -177,7 +182,7 @@ impl ReferenceLog {
             (&entry.author, entry.payload.operation()),
             (NameRef::New(_), Some(Operation::Login(_)))
         );
-        if self.chat.cluster_version() >= 3
+        if self.chat.cluster.cluster_version() >= 3
             && !is_new_name
             && let Some(orphan) = self.orphans.find(&self.chat)
         {
@@ -188,7 +193,7 @@ impl ReferenceLog {
     /// Records what an entry does to files. One that took no effect must not keep a name or bytes.
     fn note_files(&mut self, entry: &Entry, took_effect: bool) {
         let erased = match entry.payload.operation() {
-            _ if took_effect => self.files.accepted(entry, self.chat.file_started_at(entry.index)),
+            _ if took_effect => self.files.accepted(entry, files::file_started_at(&self.chat, entry.index)),
             Some(Operation::StartUpload(_) | Operation::UploadChunk(_)) => vec![entry.index],
             _ => Vec::new(),
         };

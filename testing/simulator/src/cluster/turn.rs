@@ -275,7 +275,7 @@ impl Cluster {
             Notice::Campaigns(_) => Happening::Candidacy,
             Notice::Coordinates(_) => Happening::Elected,
             Notice::TransfersLeadership(_)
-                if !self.reference_log.chat.desired_members().contains(&self.nodes[node].name) =>
+                if !self.reference_log.chat.cluster.desired_members().contains(&self.nodes[node].name) =>
             {
                 Happening::DismissedCoordinator
             }

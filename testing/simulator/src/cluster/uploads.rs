@@ -1,5 +1,6 @@
 //! Draws what clients do with files. They know from the reference log how far their uploads are.
 
+use papo_chat::channels;
 use papo_protocol::log::NameKind;
 use papo_protocol::operation::{
     CancelUpload, DeleteMessage, DetachFile, SendMessage, SendToChannel, SetAvatar, StartUpload, UploadChunk,
@@ -31,7 +32,8 @@ pub(super) const OPERATIONS: [&str; 12] = [
 impl Author<'_> {
     /// Returns the next step with a file. Now and then it is about a file of somebody else, or out of turn.
     pub(super) fn draw_for_file(&self, rng: &mut fastrand::Rng, log: &ReferenceLog, text: &str) -> Operation {
-        let me = names::refer(self.name).ok().and_then(|name| log.chat.id_of(NameKind::User, &name));
+        let me =
+            names::refer(self.name).ok().and_then(|name| channels::id_of(&log.chat, NameKind::User, &name));
         let is_careless = rng.u8(..12) == 0;
         let usable =
             log.files.all().filter(|(_, it)| is_careless || Some(it.owner) == me && it.ended.is_none());

@@ -67,7 +67,7 @@ impl Run {
     pub(super) fn changing(&self) -> Vec<String> {
         let reference_log = &self.cluster.reference_log;
         let counts = |name: &str| reference_log.voter_set().named(name).is_some();
-        let wanted = |name: &str| reference_log.chat.desired_members().contains(name);
+        let wanted = |name: &str| reference_log.chat.cluster.desired_members().contains(name);
         let ordered = self.cluster.names_in_orders();
         let nodes = self.cluster.nodes.iter().map(|node| &node.name);
         nodes.filter(|name| counts(name) != wanted(name) || ordered.contains(name)).cloned().collect()

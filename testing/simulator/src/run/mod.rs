@@ -116,7 +116,8 @@ impl Run {
             let what = "the texts of all deleted channels, and those between deleted accounts, are erased";
             self.cluster.until(what, RECOVERY, |cluster| {
                 let chat = &cluster.reference_log.chat;
-                chat.channel_to_purge().or(chat.account_to_sweep()).is_none() && cluster.is_settled()
+                chat.channels.channel_to_purge().or(chat.retention.account_to_sweep()).is_none()
+                    && cluster.is_settled()
             });
         }
         for node in (0..self.cluster.nodes.len()).filter(|node| self.cluster.nodes[*node].runs()) {

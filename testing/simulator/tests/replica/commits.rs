@@ -113,7 +113,7 @@ fn without_a_majority_a_write_that_was_never_forwarded_is_rejected() {
     assert_eq!(cluster.answer_within(early, 3 * S), Answer::Unknown);
     cluster.start_all();
     cluster.settle();
-    assert_eq!(cluster.reference_log.chat.users().len(), 0, "none of them took effect");
+    assert_eq!(cluster.reference_log.chat.accounts.users().len(), 0, "none of them took effect");
 }
 
 #[test]
@@ -129,7 +129,7 @@ fn without_a_majority_the_outcome_of_a_forwarded_write_is_unknown_until_a_retry(
     let index = cluster.logged_in(0, "ana");
     let again = cluster.log_in(1, "ana", S);
     assert_eq!(cluster.carried_out(again), index, "and every further one gets the same");
-    assert_eq!(cluster.reference_log.chat.users().len(), 1);
+    assert_eq!(cluster.reference_log.chat.accounts.users().len(), 1);
 }
 
 #[test]

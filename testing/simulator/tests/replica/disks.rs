@@ -111,7 +111,7 @@ fn two_successively_lost_disks_are_replaced_without_data_loss() {
     cluster.crash(2);
     cluster.logged_in(0, "after");
     cluster.settle();
-    let users: Vec<&str> = cluster.reference_log.chat.users().collect();
+    let users: Vec<&str> = cluster.reference_log.chat.accounts.users().collect();
     assert_eq!(users, ["before", "without0", "without1", "after"]);
 }
 

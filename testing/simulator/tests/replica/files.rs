@@ -1,5 +1,6 @@
 //! Files on disks that are lost, or away while a file is erased.
 
+use papo_chat::files;
 use papo_protocol::operation::{CancelUpload, StartUpload, UploadChunk};
 use papo_protocol::{CHUNK_BYTES, FileId, Operation};
 use papo_simulator::checks::files::content;
@@ -18,7 +19,7 @@ fn write(cluster: &mut Cluster, id: &str, operation: impl Into<Operation>) -> u6
 fn start(cluster: &mut Cluster) -> FileId {
     cluster.logged_in(0, "ana");
     let index = write(cluster, "upload", StartUpload::new("grande.bin", Some((CHUNKS * CHUNK_BYTES) as u64)));
-    cluster.reference_log.chat.file_started_at(index)
+    files::file_started_at(&cluster.reference_log.chat, index)
 }
 
 fn send(cluster: &mut Cluster, file: FileId, chunks: std::ops::Range<usize>) {

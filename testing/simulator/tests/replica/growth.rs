@@ -131,7 +131,7 @@ impl Load {
             cluster.pass(5 * MS);
             self.review(cluster);
         }
-        let done = cluster.reference_log.chat.users().filter(|user| user.starts_with('r')).count();
+        let done = cluster.reference_log.chat.accounts.users().filter(|user| user.starts_with('r')).count();
         assert_eq!(done, self.count, "every write took effect once");
         assert!(self.count > 200, "there was load");
         assert!(self.slowest < S, "the slowest write took {} ms", self.slowest / MS);

@@ -1,6 +1,6 @@
 //! P17: copies of files that go missing or bad on several servidores at once.
 
-use papo_chat::ChunkId;
+use papo_chat::{ChunkId, files};
 use papo_fuzz::samples::name;
 use papo_protocol::Refusal;
 use papo_protocol::log::Index;
@@ -18,7 +18,7 @@ const SIZE: usize = 100;
 /// Sends a file of one chunk. Returns that chunk and the message, once all servidores have them.
 fn send_file(cluster: &mut Cluster) -> (ChunkId, Index) {
     let started = write(cluster, "ana", StartUpload::new("ata.txt", Some(SIZE as u64)));
-    let file = cluster.reference_log.chat.file_started_at(started);
+    let file = files::file_started_at(&cluster.reference_log.chat, started);
     let entry = write(cluster, "ana", UploadChunk::new(file, 0, content(file, 0, SIZE), false));
     let mut message = SendToChannel::new(name("geral").into(), "".into());
     message.extensions.files = vec![file.into()];

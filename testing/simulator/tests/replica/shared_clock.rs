@@ -132,7 +132,10 @@ fn what_was_written_during_a_wait_never_counts_as_old_when_the_wait_ends() {
         let node = &cluster.nodes[cluster.coordinator().expect("there is one")];
         let replica = node.replica.as_ref().expect("it runs");
         let a_day_ago = replica.erasing_time(node.read_clocks(cluster.now)).shifted(-DAY);
-        assert!(replica.chat().timestamp_before(a_day_ago) <= written, "the new message counts as old");
+        assert!(
+            replica.chat().timekeeping.timestamp_before(a_day_ago) <= written,
+            "the new message counts as old"
+        );
         is_erased(cluster)
     });
 }
@@ -153,7 +156,7 @@ fn a_jump_that_a_successor_knows_only_from_a_time_reply_makes_no_message_old() {
     fail_over(&mut cluster);
     assert!(error_of_timestamp(&mut cluster) < 2, "the successor has not taken the jump");
     let a_day_ago = cluster.reference_log.true_time.now().shifted(-DAY);
-    assert!(cluster.reference_log.chat.timestamp_before(a_day_ago) <= written);
+    assert!(cluster.reference_log.chat.timekeeping.timestamp_before(a_day_ago) <= written);
 }
 
 #[test]

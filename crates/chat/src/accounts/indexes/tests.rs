@@ -9,11 +9,12 @@ use papo_protocol::query::Accounts;
 use papo_protocol::{Operation, Trace};
 use serde_json::json;
 
-use crate::ChatState;
 use crate::accounts::directory::is_same_address;
-use crate::accounts::identify::{Claims, Identification, Source, identify};
-use crate::accounts::reads::accounts::{account_fits, fitting_accounts};
+use crate::descriptions::reads::accounts::{account_fits, fitting_accounts};
+use crate::matching::identify::Source;
+use crate::matching::{are_twins, candidate, direct_twins, identify_account, people};
 use crate::tests::support::{Chat, name};
+use crate::{ChatState, Claims, Identification, identify};
 
 const USERS: [&str; 5] = ["ana", "bia", "caio", "davi", "eva"];
 /// They serve as addresses, user names and ids, and some differ only in case.
@@ -50,7 +51,7 @@ fn act(chat: &mut Chat, random: &mut Rng) {
     for (_, named) in operation.fields_mut().into_iter().filter_map(Field::into_name) {
         *named = NameRef::from(name(named.display()));
     }
-    chat.is_authenticated = chat.state.has_account(&name(author));
+    chat.is_authenticated = chat.state.accounts.has_account(&name(author));
     chat.apply(author, None, operation);
 }
 
@@ -73,20 +74,21 @@ fn check_filters(chat: &ChatState, text: &str) {
         });
         assert_eq!(fitting_accounts(&query, chat).into_owned(), scanned.collect::<Vec<_>>(), "{query:?}");
     }
-    let scanned = chat.addressees_after(0).filter(|user| is_same_address(text, chat.email(*user)));
-    assert!(chat.accounts_with_address(text).eq(scanned));
+    let scanned =
+        chat.accounts.addressees_after(0).filter(|user| is_same_address(text, chat.accounts.email(*user)));
+    assert!(chat.accounts.accounts_with_address(text).eq(scanned));
 }
 
 fn check_twins(chat: &ChatState) {
-    for user in chat.people() {
-        let scanned: BTreeSet<_> = chat.people().filter(|other| chat.are_twins(user, *other)).collect();
-        assert_eq!(chat.direct_twins(user).collect::<BTreeSet<_>>(), scanned);
+    for user in people(chat) {
+        let scanned: BTreeSet<_> = people(chat).filter(|other| are_twins(chat, user, *other)).collect();
+        assert_eq!(direct_twins(chat, user).collect::<BTreeSet<_>>(), scanned);
     }
 }
 
 /// Returns whether the claims have led to an account.
 fn check_identification(chat: &ChatState, random: &mut Rng) -> bool {
-    let all: Vec<_> = chat.people().chain(chat.accounts.departed.keys().copied()).collect();
+    let all: Vec<_> = people(chat).chain(chat.accounts.departed.keys().copied()).collect();
     let sign_on = Source::SignOn { is_verified: random.bool(), may_administrators_invite: random.bool() };
     let claims = Claims {
         external_id: any_text(random),
@@ -96,8 +98,8 @@ fn check_identification(chat: &ChatState, random: &mut Rng) -> bool {
         disconnected: all.get(random.usize(..50)).copied(),
         ..Claims::from(if random.bool() { sign_on } else { Source::Directory })
     };
-    let scanned = identify(&claims, all.iter().map(|user| chat.candidate(*user)));
-    assert_eq!(chat.identify(&claims), scanned, "{claims:?}");
+    let scanned = identify(&claims, all.iter().map(|user| candidate(chat, *user)));
+    assert_eq!(identify_account(chat, &claims), scanned, "{claims:?}");
     scanned != Identification::Stranger
 }
 

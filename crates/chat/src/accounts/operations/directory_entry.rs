@@ -3,24 +3,29 @@ use papo_protocol::consequences::AuditAction;
 use papo_protocol::log::Index;
 use papo_protocol::operation::{DirectoryStatus, SetDirectoryEntry};
 
-use crate::ChatState;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, accounts};
 
 impl Rule for SetDirectoryEntry {
     fn check_texts(&self, chat: &ChatState, author: Index) -> Result<(), Refusal> {
-        chat.require_free_user_name(author, &self.user, self.user_name.as_ref())
+        chat.accounts.require_free_user_name(author, &self.user, self.user_name.as_ref())
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        let user = chat.require_managed_person(context, &self.user)?;
-        chat.set_directory_entry(user, context.index, [&self.user_name, &self.external_id, &self.attributes]);
-        chat.return_to_directory(user);
+        let user = chat.accounts.require_managed_person(context, &self.user)?;
+        accounts::set_directory_entry(
+            chat,
+            user,
+            context.index,
+            [&self.user_name, &self.external_id, &self.attributes],
+        );
+        chat.accounts.return_to_directory(user);
         if self.unlisted {
-            chat.hide_from_directory(user);
-            chat.set_directory_status(user, DirectoryStatus::Deleted);
+            chat.accounts.hide_from_directory(user);
+            chat.accounts.set_directory_status(user, DirectoryStatus::Deleted);
         } else if self.user_name.is_some() {
-            chat.note_listed(user);
+            chat.accounts.note_listed(user);
         }
         Ok(())
     }

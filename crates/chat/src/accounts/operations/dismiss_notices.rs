@@ -1,9 +1,9 @@
 use papo_protocol::Refusal;
 use papo_protocol::operation::DismissNotices;
 
-use crate::ChatState;
 use crate::consequences::NoConsequences;
 use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, accounts};
 
 impl Rule for DismissNotices {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
@@ -12,7 +12,7 @@ impl Rule for DismissNotices {
             // A backup may bring this after later notices.
             notices.retain(|_, time| *time > context.time);
         }
-        chat.note_person(context.author);
+        accounts::note_person(chat, context.author);
         Ok(())
     }
 }

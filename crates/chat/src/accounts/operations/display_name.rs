@@ -8,7 +8,7 @@ use crate::operation::{ApplyContext, Rule};
 
 impl Rule for SetDisplayName {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        let author = chat.require_managed(context, &self.user)?;
+        let author = chat.accounts.require_managed(context, &self.user)?;
         let Self { display_name, display_key, .. } = self.clone();
         SetProfile { display_name, display_key }.apply(chat, ApplyContext { author, ..context })
     }
@@ -16,7 +16,7 @@ impl Rule for SetDisplayName {
 
 impl Consequences for SetDisplayName {
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        let had_one = scene.chat.display_name(scene.id(&self.user)).is_some();
+        let had_one = scene.chat.accounts.display_name(scene.id(&self.user)).is_some();
         had_one.then(|| format!("the display name of {} was replaced or removed", scene.user(&self.user)))
     }
 

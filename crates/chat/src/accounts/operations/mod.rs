@@ -4,6 +4,4 @@ pub(crate) mod directory_entry;
 pub(crate) mod dismiss_notices;
 pub(crate) mod display_name;
 pub(crate) mod email;
-pub(crate) mod keep_traces;
 pub(crate) mod profile;
-pub(crate) mod twin;

@@ -2,10 +2,10 @@ use papo_protocol::Refusal;
 use papo_protocol::log::NameRef;
 use papo_protocol::operation::SetProfile;
 
-use crate::ChatState;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Change;
+use crate::{ChatState, accounts};
 
 impl Rule for SetProfile {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
@@ -13,9 +13,15 @@ impl Rule for SetProfile {
         chat.accounts.names.require(&NameRef::ById(user), Refusal::NoSuchUser)?;
         match &self.display_name {
             Some(name) => {
-                chat.set_display_name(user, context.index, name, self.display_key.as_ref().unwrap_or(name));
+                accounts::set_display_name(
+                    chat,
+                    user,
+                    context.index,
+                    name,
+                    self.display_key.as_ref().unwrap_or(name),
+                );
             }
-            None => chat.remove_display_name(user),
+            None => accounts::remove_display_name(chat, user),
         }
         chat.note(Change::Person { user });
         Ok(())
@@ -24,7 +30,7 @@ impl Rule for SetProfile {
 
 impl Consequences for SetProfile {
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        let had_one = scene.chat.display_name(scene.context.author).is_some();
+        let had_one = scene.chat.accounts.display_name(scene.context.author).is_some();
         had_one.then(|| format!("the display name of {} was replaced or removed", scene.author()))
     }
 

@@ -2,20 +2,20 @@ use papo_protocol::Refusal;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::Deactivate;
 
-use crate::ChatState;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, accounts, administration, logins};
 
 impl Rule for Deactivate {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        let user = chat.require_managed(context, &self.user)?;
-        chat.require_dispensable(context, user)?;
-        chat.tell_of_leaving_admin(context, user);
+        let user = chat.accounts.require_managed(context, &self.user)?;
+        administration::require_dispensable(chat, context, user)?;
+        accounts::tell_of_leaving_admin(chat, context, user);
         if chat.accounts.is_admin(user) {
-            chat.keep_shield(user);
-            chat.set_admin(user, false);
+            chat.accounts.keep_shield(user);
+            logins::set_admin(chat, user, false);
         }
-        chat.deactivate(context, user);
+        administration::deactivate(chat, context, user);
         Ok(())
     }
 }

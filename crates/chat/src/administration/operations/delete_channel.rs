@@ -3,14 +3,15 @@ use papo_protocol::consequences::AuditAction;
 use papo_protocol::log::ErasableData;
 use papo_protocol::operation::DeleteChannel;
 
-use crate::ChatState;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::ending::Ending;
 use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, channels};
 
 impl Rule for DeleteChannel {
     fn erases(&self, chat: &ChatState, context: ApplyContext) -> Vec<ErasableData> {
-        chat.names_of_channel(self.channel.id(context.index))
+        chat.channels
+            .names_of_channel(self.channel.id(context.index))
             .into_iter()
             .map(ErasableData::ChannelName)
             .collect()
@@ -18,8 +19,8 @@ impl Rule for DeleteChannel {
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let channel = self.channel.id(context.index);
-        if !chat.may_delete_abandoned(context.author, channel) {
-            chat.require_moderator(context, &self.channel)?;
+        if !channels::may_delete_abandoned(chat, context.author, channel) {
+            channels::require_moderator(chat, context, &self.channel)?;
         }
         // An import must not delete channels of this chat, and backups hold nothing of deleted ones.
         if context.is_imported {
@@ -38,7 +39,7 @@ impl Consequences for DeleteChannel {
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
         let mut act = scene.act(AuditAction::DeleteChannel);
         // All administrators have seen an abandoned channel listed.
-        act.is_private &= !scene.chat.may_delete_abandoned(scene.context.author, act.channel);
+        act.is_private &= !channels::may_delete_abandoned(scene.chat, scene.context.author, act.channel);
         Some(act)
     }
 }

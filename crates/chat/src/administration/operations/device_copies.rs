@@ -9,7 +9,7 @@ use crate::views::Change;
 
 impl Rule for SetDeviceCopies {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        chat.require_admin(context)?;
+        chat.accounts.require_admin(context)?;
         chat.administration.are_device_copies_off = self.off;
         chat.note(Change::Team);
         Ok(())

@@ -4,9 +4,9 @@ use papo_protocol::consequences::AuditAction;
 use papo_protocol::log::Index;
 use papo_protocol::operation::{Deactivate, DirectoryStatus, Reactivate, SetDirectoryStatus};
 
-use crate::ChatState;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, accounts, administration, matching};
 
 /// Whether the directory has said this last time too. Then nothing is written.
 ///
@@ -17,51 +17,52 @@ pub fn is_repeated_status(
     chat: &ChatState,
     author: Option<Index>,
 ) -> Result<bool, Refusal> {
-    if !chat.administers(author.unwrap_or(OPERATOR)) {
+    if !chat.accounts.administers(author.unwrap_or(OPERATOR)) {
         return Err(Refusal::Denied);
     }
-    let user = chat.named_user(&request.user)?;
-    let is_repeated = chat.directory_status(user) == Some(request.state);
-    if !is_repeated && request.state == DirectoryStatus::Deleted && !chat.is_managed(user) {
+    let user = chat.accounts.named_user(&request.user)?;
+    let is_repeated = chat.accounts.directory_status(user) == Some(request.state);
+    if !is_repeated && request.state == DirectoryStatus::Deleted && !chat.accounts.is_managed(user) {
         return Err(Refusal::Denied);
     }
     Ok(is_repeated)
 }
 
 fn deactivates(request: &SetDirectoryStatus, chat: &ChatState, user: Index) -> bool {
-    request.state != DirectoryStatus::Active && !chat.is_removed(user)
+    request.state != DirectoryStatus::Active && !chat.accounts.is_removed(user)
 }
 
 impl Rule for SetDirectoryStatus {
     fn use_state(&mut self, chat: &ChatState) {
-        let user = chat.named_user(&self.user).ok();
-        let returning = user
-            .filter(|user| self.state == DirectoryStatus::Active && chat.is_suspended_by_directory(*user));
+        let user = chat.accounts.named_user(&self.user).ok();
+        let returning = user.filter(|user| {
+            self.state == DirectoryStatus::Active && chat.accounts.is_suspended_by_directory(*user)
+        });
         self.reactivates = returning
-            .and_then(|user| chat.account_to_revive(user))
-            .map(|user| chat.account_name(user).into());
+            .and_then(|user| matching::account_to_revive(chat, user))
+            .map(|user| chat.accounts.account_name(user).into());
         self.traces = user
             .filter(|_| self.state == DirectoryStatus::Deleted)
-            .and_then(|user| chat.traces_to_keep(user));
+            .and_then(|user| chat.accounts.traces_to_keep(user));
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        let user = chat.require_managed_person(context, &self.user)?;
-        context.require(self.state != DirectoryStatus::Deleted || chat.is_managed(user))?;
+        let user = chat.accounts.require_managed_person(context, &self.user)?;
+        context.require(self.state != DirectoryStatus::Deleted || chat.accounts.is_managed(user))?;
         let deactivates = deactivates(self, chat, user);
         if deactivates {
-            chat.require_dispensable(context, user)?;
+            administration::require_dispensable(chat, context, user)?;
         }
         if let Some(returning) = self.reactivates.clone() {
             Reactivate { user: returning }.apply(chat, context)?;
         }
-        chat.set_directory_status(user, self.state);
+        chat.accounts.set_directory_status(user, self.state);
         if deactivates {
             Deactivate { user: self.user.clone() }.apply(chat, context)?;
         }
         if self.state == DirectoryStatus::Deleted {
-            chat.unlist(user);
-            chat.set_erased_traces(user, context.index, self.traces.as_ref());
+            accounts::unlist(chat, user);
+            accounts::set_erased_traces(chat, user, context.index, self.traces.as_ref());
         }
         Ok(())
     }

@@ -2,11 +2,11 @@ use papo_protocol::Refusal;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::EndSessions;
 
-use crate::ChatState;
 use crate::accounts::notices::NoticeKind;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::ending::Ending;
 use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, accounts, credentials, recovery};
 
 impl Rule for EndSessions {
     fn use_state(&mut self, _: &ChatState) {
@@ -14,16 +14,16 @@ impl Rule for EndSessions {
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        let user = chat.require_managed(context, &self.user)?;
+        let user = chat.accounts.require_managed(context, &self.user)?;
         if !context.is_restored {
-            chat.require_protected(user)?;
+            chat.accounts.require_protected(user)?;
         }
-        chat.end_sessions_of(user, context.index);
+        credentials::end_sessions_of(chat, user, context.index);
         chat.end(Ending::Credentials(user));
         if self.suspends {
-            chat.suspend_openings(context, user);
+            recovery::suspend_openings(chat, context, user);
         }
-        chat.tell_owner(context, user, NoticeKind::SessionsEnded);
+        accounts::tell_owner(chat, context, user, NoticeKind::SessionsEnded);
         Ok(())
     }
 }

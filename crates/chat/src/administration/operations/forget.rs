@@ -3,11 +3,11 @@ use papo_protocol::consequences::AuditAction;
 use papo_protocol::log::{ErasableData, Index, NameRef};
 use papo_protocol::operation::DeleteAccount;
 
-use crate::ChatState;
 use crate::accounts::holders::Holder;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::ending::Ending;
 use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, accounts, channels, invitations, matching, programs};
 
 fn deleted_user(request: &DeleteAccount, context: ApplyContext) -> Index {
     request.user.as_ref().map_or(context.author, |user| user.id(context.index))
@@ -17,9 +17,9 @@ impl Rule for DeleteAccount {
     fn erases(&self, chat: &ChatState, context: ApplyContext) -> Vec<ErasableData> {
         let user = deleted_user(self, context);
         // The entry that made a bot, or provisioned a person, has its name in a field. One that adopted an older name may have made a channel.
-        let was_bot = chat.was_named_by_another(user);
-        let of_bot =
-            (was_bot && chat.channel_names().is_deleted(user)).then_some(ErasableData::ChannelName(user));
+        let was_bot = chat.accounts.was_named_by_another(user);
+        let of_bot = (was_bot && chat.channels.channel_names().is_deleted(user))
+            .then_some(ErasableData::ChannelName(user));
         [ErasableData::Name(user)]
             .into_iter()
             .chain(of_bot)
@@ -29,34 +29,37 @@ impl Rule for DeleteAccount {
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let user = deleted_user(self, context);
-        if chat.is_guest(context.author) {
+        if chat.channels.is_guest(context.author) {
             context.require(user == context.author)?;
         }
-        match chat.holder(user) {
-            Holder::Person => chat.user_names().require(&NameRef::ById(user), Refusal::NoSuchUser)?,
+        match chat.accounts.holder(user) {
+            Holder::Person => {
+                chat.accounts.user_names().require(&NameRef::ById(user), Refusal::NoSuchUser)?
+            }
             // The account of a hook is not listed.
             Holder::Bot | Holder::Hook => {}
             Holder::Handle => return Err(Refusal::NoSuchUser),
         }
         let is_allowed = user == context.author
-            || chat.may_manage_bot(context.author, user)
-            || chat.accounts.is_admin(context.author) && !chat.is_safe_from_admins(user);
+            || programs::may_manage_bot(chat, context.author, user)
+            || chat.accounts.is_admin(context.author) && !chat.accounts.is_safe_from_admins(user);
         // An import must not delete accounts of this chat.
         if !context.is_restored && (context.is_imported || !is_allowed) {
             return Err(Refusal::Denied);
         }
-        if !context.is_restored && chat.rules().has_inheritance() && chat.is_last_admin(user) {
+        if !context.is_restored && chat.cluster.rules().has_inheritance() && chat.accounts.is_last_admin(user)
+        {
             return Err(Refusal::LastAdmin);
         }
         // They are deleted in their author's name.
-        if !context.is_restored && chat.is_deleting_messages_of(user) {
+        if !context.is_restored && chat.messages.is_deleting_messages_of(user) {
             return Err(Refusal::StillDeleting);
         }
-        chat.tell_of_leaving_admin(context, user);
-        chat.note_departure(context, user);
+        accounts::tell_of_leaving_admin(chat, context, user);
+        matching::note_departure(chat, context, user);
         chat.end(Ending::AccountDeleted(user));
-        chat.end_links_held_by(context, user);
-        chat.pass_on_all();
+        invitations::end_links_held_by(chat, context, user);
+        channels::pass_on_all(chat);
         Ok(())
     }
 }

@@ -2,32 +2,32 @@ use papo_protocol::Refusal;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::SetGuest;
 
-use crate::ChatState;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Change;
+use crate::{ChatState, channels, invitations, logins, programs};
 
 impl Rule for SetGuest {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        let user = chat.require_managed_person(context, &self.user)?;
+        let user = chat.accounts.require_managed_person(context, &self.user)?;
         if self.remove {
-            chat.make_member(user);
+            channels::make_member(chat, user);
             return Ok(());
         }
         context.require(!chat.accounts.is_admin(user))?;
-        let until = chat.end_date(context, self.until.as_deref())?;
+        let until = channels::end_date(chat, context, self.until.as_deref())?;
         if !context.is_restored {
-            chat.require_protected(user)?;
+            chat.accounts.require_protected(user)?;
         }
         // A backup may bring this for somebody who administers here.
         if chat.accounts.is_admin(user) {
-            chat.set_admin(user, false);
+            logins::set_admin(chat, user, false);
         }
-        chat.make_guest(user, until, context.index);
+        channels::make_guest(chat, user, until, context.index);
         // Their bots read more than they may.
-        chat.revoke_bot_tokens_of(user);
-        chat.end_links_held_by(context, user);
-        chat.pass_on_all();
+        programs::revoke_bot_tokens_of(chat, user);
+        invitations::end_links_held_by(chat, context, user);
+        channels::pass_on_all(chat);
         chat.note(Change::Person { user });
         Ok(())
     }

@@ -2,17 +2,20 @@ use papo_protocol::Refusal;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::EndGuest;
 
-use crate::ChatState;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, administration, timekeeping};
 
 impl Rule for EndGuest {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        chat.user_names().require(&self.user, Refusal::NoSuchUser)?;
+        chat.accounts.user_names().require(&self.user, Refusal::NoSuchUser)?;
         let user = self.user.id(context.index);
         // The date may have been moved meanwhile.
-        context.require(chat.has_guest_ended(user, chat.wall_time()) && !chat.is_removed(user))?;
-        chat.deactivate(context, user);
+        context.require(
+            chat.channels.has_guest_ended(user, timekeeping::wall_time(chat))
+                && !chat.accounts.is_removed(user),
+        )?;
+        administration::deactivate(chat, context, user);
         Ok(())
     }
 }

@@ -8,13 +8,15 @@ use crate::operation::{ApplyContext, Rule};
 impl Rule for ImportMark {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         context.require(true)?;
-        self.user.iter().try_for_each(|user| chat.user_names().require(user, Refusal::NoSuchUser))?;
+        self.user
+            .iter()
+            .try_for_each(|user| chat.accounts.user_names().require(user, Refusal::NoSuchUser))?;
         self.channel
             .iter()
-            .try_for_each(|channel| chat.channel_names().require(channel, Refusal::NoSuchChannel))?;
-        chat.note_imported_people();
+            .try_for_each(|channel| chat.channels.channel_names().require(channel, Refusal::NoSuchChannel))?;
+        chat.accounts.note_imported_people();
         if let Some(user) = &self.user {
-            chat.note_history(user.id(context.index));
+            chat.accounts.note_history(user.id(context.index));
         }
         Ok(())
     }

@@ -3,31 +3,29 @@ use papo_protocol::clock::timestamp;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::{Deactivate, KeepAccount, SetGuest};
 
-use crate::ChatState;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, credentials, matching};
 
 /// What to write first, so that a guest does not become a member.
 pub fn limits_to_carry_over(request: &KeepAccount, chat: &ChatState) -> Option<SetGuest> {
-    let (user, other) = (chat.named_user(&request.user).ok()?, chat.named_user(&request.other).ok()?);
-    let until = chat.guest_until(other).map(timestamp::format);
-    (chat.is_guest(other) && !chat.is_guest(user) && !chat.is_removed(user)).then(|| SetGuest {
-        user: request.user.clone(),
-        until,
-        remove: false,
-    })
+    let (user, other) =
+        (chat.accounts.named_user(&request.user).ok()?, chat.accounts.named_user(&request.other).ok()?);
+    let until = chat.channels.guest_until(other).map(timestamp::format);
+    (chat.channels.is_guest(other) && !chat.channels.is_guest(user) && !chat.accounts.is_removed(user))
+        .then(|| SetGuest { user: request.user.clone(), until, remove: false })
 }
 
 impl Rule for KeepAccount {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        let user = chat.require_connectable(context, &self.user)?;
-        let other = chat.require_managed_person(context, &self.other)?;
-        context.require(user != other && chat.may_give_away(context.author, other))?;
+        let user = credentials::require_connectable(chat, context, &self.user)?;
+        let other = chat.accounts.require_managed_person(context, &self.other)?;
+        context.require(user != other && chat.accounts.may_give_away(context.author, other))?;
         Deactivate { user: self.other.clone() }.apply(chat, context)?;
-        if let Some(identity) = chat.identity_of(other) {
-            chat.hand_over_login(context, user, &identity);
+        if let Some(identity) = chat.credentials.identity_of(other) {
+            credentials::hand_over_login(chat, context, user, &identity);
         }
-        chat.set_successor(other, user);
+        matching::set_successor(chat, other, user);
         Ok(())
     }
 }

@@ -2,20 +2,20 @@ use papo_protocol::Refusal;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::Reactivate;
 
-use crate::ChatState;
 use crate::accounts::credentials::AccountState;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Change;
+use crate::{ChatState, apps, logins, timekeeping};
 
 impl Rule for Reactivate {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        let user = chat.require_managed(context, &self.user)?;
-        if chat.is_removed(user) {
+        let user = chat.accounts.require_managed(context, &self.user)?;
+        if chat.accounts.is_removed(user) {
             chat.accounts.set_state(user, AccountState::Passwordless, context.index);
-            chat.welcome_back(user, chat.wall_time_of(context));
+            logins::welcome_back(chat, user, timekeeping::wall_time_of(chat, context));
             chat.note(Change::Person { user });
-            chat.announce_app(user);
+            apps::announce_app(chat, user);
         }
         Ok(())
     }
@@ -27,6 +27,6 @@ impl Consequences for Reactivate {
     }
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        scene.chat.is_removed(scene.id(&self.user)).then(|| scene.act(AuditAction::Reactivate))
+        scene.chat.accounts.is_removed(scene.id(&self.user)).then(|| scene.act(AuditAction::Reactivate))
     }
 }

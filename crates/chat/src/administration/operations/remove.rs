@@ -2,31 +2,32 @@ use papo_protocol::Refusal;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::Ban;
 
-use crate::ChatState;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, administration, channels, invitations};
 
 impl Rule for Ban {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let channel = self.channel.as_ref();
-        let channel = channel.map(|channel| chat.require_moderator(context, channel)).transpose()?;
-        chat.user_names().require(&self.user, Refusal::NoSuchUser)?;
+        let channel =
+            channel.map(|channel| channels::require_moderator(chat, context, channel)).transpose()?;
+        chat.accounts.user_names().require(&self.user, Refusal::NoSuchUser)?;
         let user = self.user.id(context.index);
         let Some(channel) = channel else {
             let is_allowed = chat.accounts.is_admin(context.author) && !chat.accounts.is_admin(user);
             if !is_allowed && !context.is_restored {
                 return Err(Refusal::Denied);
             }
-            chat.deactivate(context, user);
+            administration::deactivate(chat, context, user);
             return Ok(());
         };
         // Owners cannot be banned, but can leave.
-        let is_owner = chat.owner_of(channel) == Some(user);
+        let is_owner = channels::owner_of(chat, channel) == Some(user);
         if !context.is_restored && (user == context.author || is_owner) {
             return Err(Refusal::Denied);
         }
-        chat.ban(context, user, channel);
-        chat.end_links_held_by(context, user);
+        channels::ban(chat, context, user, channel);
+        invitations::end_links_held_by(chat, context, user);
         Ok(())
     }
 }

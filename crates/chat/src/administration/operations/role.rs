@@ -3,36 +3,40 @@ use papo_protocol::accounts::roles::OPERATOR;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::SetRole;
 
-use crate::ChatState;
 use crate::accounts::credentials::Role;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, accounts, logins};
 
 impl Rule for SetRole {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let is_operator = context.author == OPERATOR;
         context.require(is_operator || chat.accounts.is_admin(context.author))?;
-        chat.user_names().require(&self.user, Refusal::NoSuchUser)?;
+        chat.accounts.user_names().require(&self.user, Refusal::NoSuchUser)?;
         let user = self.user.id(context.index);
         let role = chat.accounts.role(user);
         match (self.admin, role) {
             _ if context.is_restored => {}
             (true, _) if !chat.accounts.is_protected(user) => return Err(Refusal::NoPassword),
-            (true, _) if chat.is_removed(user) || !chat.is_person(user) || chat.is_guest(user) => {
+            (true, _)
+                if chat.accounts.is_removed(user)
+                    || !chat.accounts.is_person(user)
+                    || chat.channels.is_guest(user) =>
+            {
                 return Err(Refusal::Denied);
             }
             // Even the last administrator: an operator can appoint another.
             _ if is_operator => {}
             (false, Role::AdminByOperator) if user != context.author => return Err(Refusal::Denied),
-            (false, _) if chat.is_last_admin(user) => return Err(Refusal::LastAdmin),
+            (false, _) if chat.accounts.is_last_admin(user) => return Err(Refusal::LastAdmin),
             _ => {}
         }
         if !self.admin {
-            chat.tell_of_leaving_admin(context, user);
+            accounts::tell_of_leaving_admin(chat, context, user);
         }
-        chat.set_admin(user, self.admin);
+        logins::set_admin(chat, user, self.admin);
         if is_operator {
-            chat.remove_shield(user);
+            chat.accounts.remove_shield(user);
         }
         if is_operator && self.admin {
             chat.accounts.set_role(user, Role::AdminByOperator);

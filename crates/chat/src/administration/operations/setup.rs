@@ -2,24 +2,24 @@ use papo_protocol::Refusal;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::SetUp;
 
-use crate::ChatState;
 use crate::accounts::credentials::Role;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, channels, logins};
 
 impl Rule for SetUp {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let user = context.author;
-        context.require(chat.is_person(user) && !chat.is_removed(user))?;
+        context.require(chat.accounts.is_person(user) && !chat.accounts.is_removed(user))?;
         // The link was checked where the request entered. Only the log decides between two people who use one at once.
-        if !context.is_restored && chat.has_admin() {
+        if !context.is_restored && chat.accounts.has_admin() {
             return Err(Refusal::SetupEnded);
         }
         if !context.is_restored && !chat.accounts.is_protected(user) {
             return Err(Refusal::NoPassword);
         }
-        chat.make_member(user);
-        chat.set_admin(user, true);
+        channels::make_member(chat, user);
+        logins::set_admin(chat, user, true);
         // An operator has made the link, so this counts as their appointment.
         chat.accounts.set_role(user, Role::AdminByOperator);
         Ok(())

@@ -8,11 +8,11 @@ use papo_protocol::log::{Entry, Index, NameRef};
 use papo_protocol::query::{Audit, AuditEvent, AuditPage, QueryReply};
 use papo_protocol::{Operation, Refusal};
 
-use crate::ChatState;
 use crate::administration::audit::{actor_of, details_of, is_import};
 use crate::consequences::Act;
 use crate::query::{Asker, Plan, QueryRule};
 use crate::views::{ALL, List, Order, Tables};
+use crate::{ChatState, administration, invitations};
 
 /// How many acts one read looks at. Other reads wait meanwhile.
 const LOOKS: usize = 2048;
@@ -21,18 +21,23 @@ impl QueryRule for Audit {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, reader) = (asker.chat, asker.administrator()?);
         let user = |name: &NameRef| {
-            name.name().and_then(|name| chat.user_names().find(name)).ok_or(Refusal::NoSuchUser)
+            name.name().and_then(|name| chat.accounts.user_names().find(name)).ok_or(Refusal::NoSuchUser)
         };
         let channel = |name: &NameRef| {
-            let id = name.name().and_then(|name| chat.channel_names().find(name));
-            id.filter(|id| chat.may_oversee(reader, *id)).ok_or(Refusal::NoSuchChannel)
+            let id = name.name().and_then(|name| chat.channels.channel_names().find(name));
+            id.filter(|id| chat.channels.may_oversee(reader, *id)).ok_or(Refusal::NoSuchChannel)
         };
         let time = |time: &Option<String>, open| {
             time.as_deref().and_then(timestamp::parse).unwrap_or(open).as_micros()
         };
         let filter = Filter {
             reader,
-            is_readable: chat.channel_names().listed().map(|id| (id, chat.may_oversee(reader, id))).collect(),
+            is_readable: chat
+                .channels
+                .channel_names()
+                .listed()
+                .map(|id| (id, chat.channels.may_oversee(reader, id)))
+                .collect(),
             actor: self.actor.as_ref().map(user).transpose()?.or(self.actor_number),
             person: self.person.as_ref().map(user).transpose()?.or(self.person_number),
             channel: self.channel.as_ref().map(channel).transpose()?.or(self.channel_number),
@@ -123,14 +128,15 @@ fn describe(
     &Found { act, ref entry, ref channels }: &Found,
     address_as_user: bool,
 ) -> AuditEvent {
-    let name = |user| chat.user_names().display(user).to_owned();
-    let channel =
-        |id: &Index| if chat.is_deleted_channel(*id) { String::new() } else { chat.present_name(*id) };
+    let name = |user| chat.accounts.user_names().display(user).to_owned();
+    let channel = |id: &Index| {
+        if chat.channels.is_deleted_channel(*id) { String::new() } else { chat.channels.present_name(*id) }
+    };
     let (source, actor) = actor_of(act, entry);
     let details = details_of(act, entry);
-    let user = chat.user_of_act(act);
-    let email = chat.invited_address(entry.index, act.user).map(str::to_owned);
-    let is_deleted = |user: &Index| *user != 0 && chat.user_names().is_deleted(*user);
+    let user = administration::user_of_act(chat, act);
+    let email = invitations::invited_address(chat, entry.index, act.user).map(str::to_owned);
+    let is_deleted = |user: &Index| *user != 0 && chat.accounts.user_names().is_deleted(*user);
     AuditEvent {
         index: entry.index,
         timestamp: timestamp::format(time_of(act, entry)),
@@ -146,7 +152,7 @@ fn describe(
         version: details.version,
         by_number: actor.filter(is_deleted),
         user_number: user.filter(is_deleted),
-        channel_number: channels.iter().copied().find(|id| chat.is_deleted_channel(*id)),
+        channel_number: channels.iter().copied().find(|id| chat.channels.is_deleted_channel(*id)),
         other: details.other.map(name),
         place: details.place,
         export: details.export,

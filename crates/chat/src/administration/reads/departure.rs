@@ -3,6 +3,7 @@ use papo_protocol::log::Index;
 use papo_protocol::query::{Departure, Handover, PassedChannel, PassedHook, QueryReply};
 
 use crate::query::{Asker, Plan, QueryRule};
+use crate::{channels, invitations};
 
 impl QueryRule for Departure {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
@@ -10,27 +11,31 @@ impl QueryRule for Departure {
         let user = self
             .person
             .name()
-            .and_then(|name| chat.user_names().find_listed(name))
+            .and_then(|name| chat.accounts.user_names().find_listed(name))
             .ok_or(Refusal::NoSuchUser)?;
-        let name = |user: Index| chat.user_names().display(user).to_owned();
-        let owns = |channel| chat.owner_of(channel) == Some(user);
-        let next_owner = |channel| chat.owner_after(user, channel).map(name);
+        let name = |user: Index| chat.accounts.user_names().display(user).to_owned();
+        let owns = |channel| channels::owner_of(chat, channel) == Some(user);
+        let next_owner = |channel| channels::owner_after(chat, user, channel).map(name);
         let mut handover = Handover::default();
-        for id in chat.channel_names().listed().filter(|id| owns(*id)) {
-            if chat.may_oversee(reader, id) {
+        for id in chat.channels.channel_names().listed().filter(|id| owns(*id)) {
+            if chat.channels.may_oversee(reader, id) {
                 let to = next_owner(id);
-                let abandoned = to.is_none() && !chat.may_read(None, id);
-                handover.channels.push(PassedChannel { channel: chat.present_name(id), to, abandoned });
+                let abandoned = to.is_none() && !chat.channels.may_read(None, id);
+                handover.channels.push(PassedChannel {
+                    channel: chat.channels.present_name(id),
+                    to,
+                    abandoned,
+                });
             } else {
                 handover.hidden_channels += 1;
             }
         }
-        for token in chat.tokens() {
+        for token in chat.programs.tokens() {
             match token.channel() {
-                Some(id) if (token.author() == user || owns(id)) && chat.may_oversee(reader, id) => {
+                Some(id) if (token.author() == user || owns(id)) && chat.channels.may_oversee(reader, id) => {
                     handover.hooks.push(PassedHook {
                         name: name(token.user()),
-                        channel: chat.present_name(id),
+                        channel: chat.channels.present_name(id),
                         to: next_owner(id),
                     });
                 }
@@ -41,8 +46,13 @@ impl QueryRule for Departure {
         }
         handover.bot_tokens.sort();
         handover.bot_tokens.dedup();
-        handover.bots = chat.bots().filter(|bot| chat.owner_of_bot(*bot) == Some(user)).map(name).collect();
-        handover.invitation_links = chat.open_links_of(user, asker.time) as u64;
+        handover.bots = chat
+            .accounts
+            .bots()
+            .filter(|bot| chat.accounts.owner_of_bot(*bot) == Some(user))
+            .map(name)
+            .collect();
+        handover.invitation_links = invitations::open_links_of(chat, user, asker.time) as u64;
         Ok(Plan::Reply(QueryReply::Departure(Box::new(handover))))
     }
 }

@@ -36,11 +36,11 @@ impl QueryRule for Takeout {
         let scope = Scope::new(&self.export, chat)?;
         let page = match self.part {
             TakeoutPart::Start => TakeoutPage {
-                team: chat.team_id(),
-                team_name: chat.team_name().map(str::to_owned),
-                retention_days: chat.retention_days(None),
-                requires_second_factor: chat.is_second_factor_required(),
-                passwords_off: !chat.allows_password(None),
+                team: chat.apps.team_id(),
+                team_name: chat.administration.team_name().map(str::to_owned),
+                retention_days: chat.retention.retention_days(None),
+                requires_second_factor: chat.credentials.is_second_factor_required(),
+                passwords_off: !chat.credentials.allows_password(None),
                 ..TakeoutPage::default()
             },
             TakeoutPart::People => lists::people(&asker, &scope, self.after),
@@ -67,21 +67,25 @@ struct Scope {
 impl Scope {
     fn new(export: &NoteExport, chat: &ChatState) -> Result<Self, Refusal> {
         let find_person = |name: &NameRef| {
-            let id = name.name().and_then(|name| chat.user_names().find(name));
-            id.filter(|id| chat.lasting_id(NameKind::User, *id).is_some() && !chat.is_handle(*id))
-                .ok_or(Refusal::NoSuchUser)
+            let id = name.name().and_then(|name| chat.accounts.user_names().find(name));
+            id.filter(|id| {
+                chat.apps.lasting_id(NameKind::User, *id).is_some() && !chat.accounts.is_handle(*id)
+            })
+            .ok_or(Refusal::NoSuchUser)
         };
         let find_channel = |name: &NameRef| {
-            name.name().and_then(|name| chat.channel_names().find(name)).ok_or(Refusal::NoSuchChannel)
+            name.name()
+                .and_then(|name| chat.channels.channel_names().find(name))
+                .ok_or(Refusal::NoSuchChannel)
         };
         let micros = |time: &Option<String>, open| {
             time.as_deref().and_then(timestamp::parse).unwrap_or(open).as_micros()
         };
         let person = export.person.as_ref().map(find_person).transpose()?;
-        let joined = person.into_iter().flat_map(|person| chat.channels_of(person));
+        let joined = person.into_iter().flat_map(|person| chat.channels.channels_of(person));
         let scope = Self {
-            person: person.map(|person| chat.author(person)),
-            groups: joined.filter(|channel| chat.is_group(*channel)).collect(),
+            person: person.map(|person| crate::messages::author(chat, person)),
+            groups: joined.filter(|channel| chat.channels.is_group(*channel)).collect(),
             channel: export.channel.as_ref().map(find_channel).transpose()?,
             micros: micros(&export.since, WallTime::UNIX_EPOCH)..=micros(&export.until, WallTime::NEVER),
             private: export.private,
@@ -94,8 +98,8 @@ impl Scope {
 
     fn has_channel(&self, chat: &ChatState, channel: Index) -> bool {
         self.channel.is_none_or(|only| only == channel)
-            && chat.channel_names().is_listed(channel)
-            && (self.private || chat.may_read(None, channel))
+            && chat.channels.channel_names().is_listed(channel)
+            && (self.private || chat.channels.may_read(None, channel))
     }
 
     /// Whether a message is within the limits, provided that [its channel is](Self::has_channel).

@@ -7,10 +7,10 @@ impl QueryRule for Team {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let chat = asker.chat;
         Ok(Plan::Reply(QueryReply::Team(Box::new(TeamInfo {
-            name: chat.team_name().map(str::to_owned),
-            picture: chat.team_picture(),
-            has_admin: chat.has_admin(),
-            device_copies_off: chat.are_device_copies_off(),
+            name: chat.administration.team_name().map(str::to_owned),
+            picture: chat.files.team_picture(),
+            has_admin: chat.accounts.has_admin(),
+            device_copies_off: chat.administration.are_device_copies_off(),
         }))))
     }
 }

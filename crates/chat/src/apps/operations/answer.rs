@@ -2,22 +2,22 @@ use papo_protocol::log::ErasableData;
 use papo_protocol::operation::AnswerInteraction;
 use papo_protocol::{ANSWER_TIME, InteractionKind, InteractionState, Refusal};
 
-use crate::ChatState;
 use crate::apps::answers::KeptAnswer;
 use crate::apps::interactions::LIFETIME;
 use crate::consequences::NoConsequences;
 use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, apps};
 
 impl Rule for AnswerInteraction {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         if context.is_imported {
             return Err(Refusal::Denied);
         }
-        let interaction = chat.interaction_for(context.author, self.interaction)?;
+        let interaction = chat.apps.interaction_for(context.author, self.interaction)?;
         if self.claim {
-            return chat.claim_interaction(self.interaction, context.time);
+            return chat.apps.claim_interaction(self.interaction, context.time);
         }
-        let root = chat.submitted_view(self.interaction).map(|view| view.stack.root);
+        let root = chat.apps.submitted_view(self.interaction).map(|view| view.stack.root);
         let (kind, is_wanted, lifetime) = match self.options {
             Some(_) => (InteractionKind::Suggest, interaction.state == InteractionState::Waiting, LIFETIME),
             None => (InteractionKind::Submit, root.is_some() && !self.clear, ANSWER_TIME),
@@ -35,9 +35,9 @@ impl Rule for AnswerInteraction {
         } else {
             chat.erasures.push(ErasableData::Text(context.index));
         }
-        chat.answer_interaction(self.interaction);
+        apps::answer_interaction(chat, self.interaction);
         if let Some(root) = root.filter(|_| self.clear) {
-            chat.close_modal(root);
+            apps::close_modal(chat, root);
         }
         Ok(())
     }

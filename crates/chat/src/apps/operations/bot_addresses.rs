@@ -2,16 +2,16 @@ use papo_protocol::Refusal;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::SetBotAddresses;
 
-use crate::ChatState;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Change;
+use crate::{ChatState, apps};
 
 impl Rule for SetBotAddresses {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        context.require(chat.administers(context.author))?;
-        chat.user_names().require(&self.bot, Refusal::NoSuchUser)?;
-        let bot = chat.require_bot(self.bot.id(context.index))?;
+        context.require(chat.accounts.administers(context.author))?;
+        chat.accounts.user_names().require(&self.bot, Refusal::NoSuchUser)?;
+        let bot = apps::require_bot(chat, self.bot.id(context.index))?;
         if self.remove {
             chat.apps.address_readers.remove(&bot);
         } else {

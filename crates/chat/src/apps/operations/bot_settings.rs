@@ -3,18 +3,18 @@ use std::collections::BTreeSet;
 use papo_protocol::Refusal;
 use papo_protocol::operation::SetBotSettings;
 
-use crate::ChatState;
 use crate::apps::settings::BotSettings;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Change;
+use crate::{ChatState, apps, programs};
 
 impl Rule for SetBotSettings {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let keys = &*self.0;
-        chat.user_names().require(&keys.bot, Refusal::NoSuchUser)?;
-        let bot = chat.require_bot(keys.bot.id(context.index))?;
-        context.require(chat.may_manage_bot(context.author, bot))?;
+        chat.accounts.user_names().require(&keys.bot, Refusal::NoSuchUser)?;
+        let bot = apps::require_bot(chat, keys.bot.id(context.index))?;
+        context.require(programs::may_manage_bot(chat, context.author, bot))?;
         let settings = BotSettings {
             entry: context.index,
             events: keys.events.clone().map(BTreeSet::from_iter),
@@ -23,7 +23,7 @@ impl Rule for SetBotSettings {
             assistant: keys.assistant,
             escaped_commands: keys.escaped_commands.iter().cloned().collect(),
         };
-        chat.remove_bot_settings(bot);
+        apps::remove_bot_settings(chat, bot);
         chat.apps.settings.insert(bot, settings);
         chat.note(Change::Team);
         Ok(())
@@ -32,7 +32,7 @@ impl Rule for SetBotSettings {
 
 impl Consequences for SetBotSettings {
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        scene.chat.bot_settings(scene.id(&self.0.bot))?;
+        scene.chat.apps.bot_settings(scene.id(&self.0.bot))?;
         Some(format!("the settings of the bot {} were replaced", scene.user(&self.0.bot)))
     }
 

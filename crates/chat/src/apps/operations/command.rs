@@ -3,11 +3,11 @@ use papo_protocol::apps::commands::MAX_COMMANDS;
 use papo_protocol::log::Index;
 use papo_protocol::operation::SetCommand;
 
-use crate::ChatState;
 use crate::apps::commands::{Command, built_in};
 use crate::consequences::{Act, Consequences, Scene};
 use crate::erasable_text::ErasableText;
 use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, apps, programs};
 
 impl Rule for SetCommand {
     /// A later release may have more built-in commands, so applying must not depend on them.
@@ -20,9 +20,9 @@ impl Rule for SetCommand {
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        chat.user_names().require(&self.bot, Refusal::NoSuchUser)?;
-        let bot = chat.require_bot(self.bot.id(context.index))?;
-        context.require(chat.may_manage_bot(context.author, bot))?;
+        chat.accounts.user_names().require(&self.bot, Refusal::NoSuchUser)?;
+        let bot = apps::require_bot(chat, self.bot.id(context.index))?;
+        context.require(programs::may_manage_bot(chat, context.author, bot))?;
         match chat.apps.commands.get(&self.name) {
             Some(command) if command.bot != bot => return Err(Refusal::CommandTaken),
             None if !self.remove && chat.apps.commands.len() >= MAX_COMMANDS => {
@@ -30,9 +30,9 @@ impl Rule for SetCommand {
             }
             Some(_) | None => {}
         }
-        chat.remove_commands(|name, _| name == self.name);
+        apps::remove_commands(chat, |name, _| name == self.name);
         if self.remove {
-            chat.expire_interactions(|interaction| interaction.command.as_ref() == Some(&self.name));
+            apps::expire_interactions(chat, |interaction| interaction.command.as_ref() == Some(&self.name));
         } else {
             let description =
                 ErasableText::new(context.index, self.description.as_ref().unwrap_or(&"".into()));

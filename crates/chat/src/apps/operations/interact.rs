@@ -5,26 +5,22 @@ use papo_protocol::log::{Index, Name};
 use papo_protocol::operation::Interact;
 use papo_protocol::{InteractionKind as Kind, Record, Refusal};
 
-use crate::ChatState;
-use crate::apps::operations::interact::admit::{
-    admit_in_message, admit_in_offer, admit_in_view, admit_shortcut, reported_view,
-};
-use crate::apps::operations::interact::apply::{
-    close_view, open_home, run_shortcut, submit_view, use_element,
-};
+use self::admit::{admit_in_message, admit_in_offer, admit_in_view, admit_shortcut, reported_view};
+use self::apply::{close_view, open_home, run_shortcut, submit_view, use_element};
 use crate::consequences::NoConsequences;
 use crate::messages::operations::target;
 use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, apps};
 
 impl Rule for Interact {
     fn check_texts(&self, chat: &ChatState, author: Index) -> Result<(), Refusal> {
         let Some(proof) = &self.proof else { return Ok(()) };
-        let offer = chat.verify_offer(proof).filter(|offer| offer.user == author);
+        let offer = apps::verify_offer(chat, proof).filter(|offer| offer.user == author);
         admit_in_offer(&mut self.clone(), chat, offer.ok_or(Refusal::NoSuchControl)?)
     }
 
     fn use_state(&mut self, chat: &ChatState) {
-        if let Some(offer) = self.proof.take().and_then(|proof| chat.verify_offer(&proof)) {
+        if let Some(offer) = self.proof.take().and_then(|proof| apps::verify_offer(chat, &proof)) {
             // A failure leaves no details, and so applying refuses the request.
             let _refused = admit_in_offer(self, chat, offer);
         } else if self.kind == Kind::Shortcut {
@@ -35,13 +31,13 @@ impl Rule for Interact {
     fn entry_to_authorize(&self, chat: &ChatState) -> Option<Index> {
         match self.target {
             Some(message) if self.kind == Kind::Shortcut => Some(message),
-            Some(message) => Some(chat.controls_of(message).unwrap_or(message)),
+            Some(message) => Some(chat.messages.controls_of(message).unwrap_or(message)),
             None => reported_view(self, chat).map(|view| view.content.entry),
         }
     }
 
     fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
-        let user = chat.user_names().find(author).ok_or(Refusal::NotAuthenticated)?;
+        let user = chat.accounts.user_names().find(author).ok_or(Refusal::NotAuthenticated)?;
         if self.view.is_some() {
             return admit_in_view(self, chat, user, entry);
         }
@@ -55,7 +51,7 @@ impl Rule for Interact {
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        if context.is_imported || chat.is_bot(context.author) {
+        if context.is_imported || chat.accounts.is_bot(context.author) {
             return Err(Refusal::Denied);
         }
         match self.kind {

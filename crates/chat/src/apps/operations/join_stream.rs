@@ -1,13 +1,13 @@
 use papo_protocol::Refusal;
 use papo_protocol::operation::JoinStream;
 
-use crate::ChatState;
 use crate::consequences::NoConsequences;
 use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, apps};
 
 impl Rule for JoinStream {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        let bot = chat.require_bot(context.author)?;
+        let bot = apps::require_bot(chat, context.author)?;
         if context.is_imported {
             return Err(Refusal::Denied);
         }

@@ -3,11 +3,12 @@ use papo_protocol::log::{Index, Name, Text};
 use papo_protocol::operation::{OperationHandler, Press};
 use papo_protocol::{Control, ConversationId, Layout, Operation, Record, Refusal};
 
-use crate::ChatState;
 use crate::apps::interactions::Interaction;
+use crate::apps::{self, new_interaction};
 use crate::consequences::NoConsequences;
 use crate::messages::operations::target;
 use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, channels};
 
 /// `message` is an index, or the id of an ephemeral message.
 fn note_menus(request: &mut Press, chat: &ChatState, user: Index, message: u64, controls: &[Control]) {
@@ -33,7 +34,7 @@ fn shown_to(
 ) -> Vec<Control> {
     controls.retain(|control| {
         let element = layout.and_then(|layout| layout.element(&control.block_id, &control.action_id));
-        !element.is_some_and(|element| chat.is_hidden_from(user, element))
+        !element.is_some_and(|element| apps::is_hidden_from(chat, user, element))
     });
     controls
 }
@@ -41,24 +42,25 @@ fn shown_to(
 impl Rule for Press {
     fn check_texts(&self, chat: &ChatState, author: Index) -> Result<(), Refusal> {
         let Some(proof) = &self.proof else { return Ok(()) };
-        let offer = chat.verify_offer(proof).filter(|offer| offer.user == author);
+        let offer = apps::verify_offer(chat, proof).filter(|offer| offer.user == author);
         let offer = offer.ok_or(Refusal::NoSuchControl)?;
         self.choose(shown_to(chat, author, offer.controls, offer.layout.as_ref())).map(drop)
     }
 
     fn use_state(&mut self, chat: &ChatState) {
-        let offer = self.proof.take().and_then(|proof| chat.verify_offer(&proof));
+        let offer = self.proof.take().and_then(|proof| apps::verify_offer(chat, &proof));
         // What was deleted since has no name that the request could hold.
-        let offer =
-            offer.filter(|offer| chat.is_bot(offer.bot) && chat.may_open(offer.user, offer.conversation));
+        let offer = offer.filter(|offer| {
+            chat.accounts.is_bot(offer.bot) && channels::may_open(chat, offer.user, offer.conversation)
+        });
         let Some(offer) = offer else { return };
         match offer.conversation {
             ConversationId::Channel(channel) => {
-                self.channel = Some(chat.channel_names().name(channel).into());
+                self.channel = Some(chat.channels.channel_names().name(channel).into());
             }
-            ConversationId::User(other) => self.dst = Some(chat.partner_ref(other)),
+            ConversationId::User(other) => self.dst = Some(channels::partner_ref(chat, other)),
         }
-        self.bot = Some(chat.user_names().name(offer.bot).into());
+        self.bot = Some(chat.accounts.user_names().name(offer.bot).into());
         self.thread = offer.thread;
         self.ephemeral = Some(offer.id);
         note_menus(self, chat, offer.user, offer.id, &offer.controls);
@@ -66,14 +68,14 @@ impl Rule for Press {
     }
 
     fn entry_to_authorize(&self, chat: &ChatState) -> Option<Index> {
-        self.target.map(|message| chat.controls_of(message).unwrap_or(message))
+        self.target.map(|message| chat.messages.controls_of(message).unwrap_or(message))
     }
 
     fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
         (self.channel, self.dst) = target::locate_record(chat, author, entry)?;
         match &entry.operation {
             Operation::SetControls(set) if Some(set.target) == self.target => {
-                let user = chat.user_names().find(author).ok_or(Refusal::NotAuthenticated)?;
+                let user = chat.accounts.user_names().find(author).ok_or(Refusal::NotAuthenticated)?;
                 let controls = shown_to(chat, user, set.parsed(), set.parsed_layout().as_ref());
                 note_menus(self, chat, user, set.target, &controls);
                 self.control = Some(self.choose(controls)?);
@@ -97,19 +99,20 @@ impl Rule for Press {
         let interaction = Interaction {
             thread: self.thread,
             message: self.target,
-            ..chat.new_interaction(context, bot, conversation)?
+            ..new_interaction(chat, context, bot, conversation)?
         };
-        if self.target.is_some_and(|message| chat.controls_of(message).is_none()) {
+        if self.target.is_some_and(|message| chat.messages.controls_of(message).is_none()) {
             return Err(Refusal::NoSuchControl);
         }
-        let has_lost_message = self.target.is_some() && !chat.may_open(bot, interaction.conversation);
-        if has_lost_message || !chat.may_use_bot(context.author, bot) {
+        let has_lost_message =
+            self.target.is_some() && !channels::may_open(chat, bot, interaction.conversation);
+        if has_lost_message || !apps::may_use_bot(chat, context.author, bot) {
             return Err(Refusal::BotGone);
         }
         if let Some(choice) = self.choice {
             chat.apps.choices.remember(context.author, context.index, choice);
         }
-        chat.add_interaction(context, interaction);
+        apps::add_interaction(chat, context, interaction);
         Ok(())
     }
 }

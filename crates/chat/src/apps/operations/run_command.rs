@@ -4,6 +4,7 @@ use papo_protocol::operation::RunCommand;
 
 use crate::ChatState;
 use crate::apps::interactions::Interaction;
+use crate::apps::{self, new_interaction};
 use crate::consequences::NoConsequences;
 use crate::operation::{ApplyContext, Rule};
 
@@ -15,7 +16,8 @@ impl Rule for RunCommand {
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let bot = chat.apps.commands.get(&self.name).map(|command| command.bot);
-        let bot = bot.filter(|bot| chat.may_use_bot(context.author, *bot)).ok_or(Refusal::NoSuchCommand)?;
+        let bot =
+            bot.filter(|bot| apps::may_use_bot(chat, context.author, *bot)).ok_or(Refusal::NoSuchCommand)?;
         let conversation = papo_protocol::messages::operations::target::conversation(
             self.channel.as_ref(),
             self.dst.as_ref(),
@@ -23,9 +25,9 @@ impl Rule for RunCommand {
         let interaction = Interaction {
             command: Some(self.name.clone()),
             thread: self.thread,
-            ..chat.new_interaction(context, bot, conversation.ok_or(Refusal::NoSuchChannel)?)?
+            ..new_interaction(chat, context, bot, conversation.ok_or(Refusal::NoSuchChannel)?)?
         };
-        chat.add_interaction(context, interaction);
+        apps::add_interaction(chat, context, interaction);
         Ok(())
     }
 }

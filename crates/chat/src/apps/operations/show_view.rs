@@ -2,12 +2,12 @@ use papo_protocol::log::{ErasableData, Index};
 use papo_protocol::operation::{ShowView, ViewAction};
 use papo_protocol::{InteractionKind, Refusal};
 
-use crate::ChatState;
 use crate::apps::interactions::Interaction;
 use crate::apps::open_views::{Content, Stack, View};
 use crate::consequences::NoConsequences;
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Change;
+use crate::{ChatState, apps};
 
 fn own_interaction<'a>(
     request: &ShowView,
@@ -15,7 +15,7 @@ fn own_interaction<'a>(
     bot: Index,
 ) -> Result<(Index, &'a Interaction), Refusal> {
     let entry = request.interaction.ok_or(Refusal::NoSuchInteraction)?;
-    let interaction = chat.interaction_for(bot, entry)?;
+    let interaction = chat.apps.interaction_for(bot, entry)?;
     let fits = if request.acknowledge {
         interaction.kind == Some(InteractionKind::Submit)
     } else {
@@ -81,10 +81,13 @@ fn view_after(request: &ShowView, earlier: Option<&View>, user: Index, context: 
 fn show_in_view(request: &ShowView, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
     let bot = context.author;
     let (user, earlier) = destination(request, chat, context)?;
-    if !chat.user_names().is_listed(user) || chat.is_removed(user) || chat.is_bot(user) {
+    if !chat.accounts.user_names().is_listed(user)
+        || chat.accounts.is_removed(user)
+        || chat.accounts.is_bot(user)
+    {
         return Err(Refusal::NoSuchRecipient);
     }
-    chat.require_reach(bot, user)?;
+    chat.channels.require_reach(bot, user)?;
     if request.revision.zip(earlier).is_some_and(|(revision, view)| revision != view.content.entry) {
         return Err(Refusal::ViewChanged);
     }
@@ -103,9 +106,9 @@ fn show_in_view(request: &ShowView, chat: &mut ChatState, context: ApplyContext)
         chat.erasures.push(ErasableData::Text(context.index));
         return Ok(());
     }
-    chat.put_view(view_after(request, earlier, user, context))?;
+    apps::put_view(chat, view_after(request, earlier, user, context))?;
     if let Some(trigger) = request.interaction.filter(|_| !request.acknowledge) {
-        chat.use_trigger(trigger);
+        apps::use_trigger(chat, trigger);
     }
     Ok(())
 }
@@ -120,7 +123,7 @@ impl Rule for ShowView {
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        let bot = chat.require_bot(context.author)?;
+        let bot = apps::require_bot(chat, context.author)?;
         if context.is_imported {
             return Err(Refusal::Denied);
         }
@@ -129,12 +132,12 @@ impl Rule for ShowView {
         }
         let (submission, _) = own_interaction(self, chat, bot)?;
         // The submission ends even if its person has closed the view meanwhile.
-        if chat.submitted_view(submission).is_some() {
+        if chat.apps.submitted_view(submission).is_some() {
             show_in_view(self, chat, context)?;
         } else {
             chat.erasures.push(ErasableData::Text(context.index));
         }
-        chat.answer_interaction(submission);
+        apps::answer_interaction(chat, submission);
         Ok(())
     }
 }

@@ -2,12 +2,12 @@ use papo_protocol::log::Name;
 use papo_protocol::operation::{OperationHandler, SetThreadTitle};
 use papo_protocol::{Record, Refusal};
 
-use crate::ChatState;
 use crate::apps::assistants::partner_in_chat;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::messages::operations::target;
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Change;
+use crate::{ChatState, apps};
 
 impl Rule for SetThreadTitle {
     fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
@@ -18,10 +18,10 @@ impl Rule for SetThreadTitle {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         context.require(true)?;
         target::require_changeable(chat, context, self.target, self.conversation())?;
-        chat.require_revision(context, self.target, None)?;
+        chat.messages.require_revision(context, self.target, None)?;
         let partner = self.dst.as_ref().map_or(0, |dst| dst.id(context.index));
-        chat.require_bot(context.author).or_else(|_| chat.require_bot(partner))?;
-        chat.remove_thread_title(self.target);
+        apps::require_bot(chat, context.author).or_else(|_| apps::require_bot(chat, partner))?;
+        apps::remove_thread_title(chat, self.target);
         if self.title.is_some() {
             chat.apps.titles.insert(self.target, Some(context.index));
         }
@@ -32,7 +32,7 @@ impl Rule for SetThreadTitle {
 
 impl Consequences for SetThreadTitle {
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        scene.chat.thread_title(self.target)?;
+        scene.chat.apps.thread_title(self.target)?;
         Some(format!("the title of {} was replaced", scene.message(self.target, None)))
     }
 

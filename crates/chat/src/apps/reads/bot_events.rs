@@ -7,19 +7,20 @@ use papo_protocol::Refusal;
 use papo_protocol::query::{BotEventKind, BotEventPage, BotEvents, QueryReply};
 
 use self::find::Search;
+use crate::apps;
 use crate::query::{Asker, Plan, QueryRule};
 
 impl QueryRule for BotEvents {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let chat = asker.chat;
-        let bot = chat.require_bot(asker.user()?)?;
+        let bot = apps::require_bot(chat, asker.user()?)?;
         let Self { since, at, limit, with_interact, .. } = *self;
         let search = if self.interactions_only {
             Search::of_interactions(chat, bot, since, asker.time)
         } else if !self.again.is_empty() {
             Search::of_entries(chat, bot, self.again.iter().copied().collect(), asker.time)
         } else {
-            Search::of_everything(chat, bot, since.max(chat.position_of(bot).unwrap_or(0)), asker.time)
+            Search::of_everything(chat, bot, since.max(chat.apps.position_of(bot).unwrap_or(0)), asker.time)
         };
         Ok(Plan::read(
             move |tables| {

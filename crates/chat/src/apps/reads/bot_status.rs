@@ -4,17 +4,18 @@ use papo_protocol::clock::timestamp;
 use papo_protocol::query::{BotStatus, DescribeBot, QueryReply};
 
 use super::bot_events::find::Search;
+use crate::programs;
 use crate::query::{Asker, Plan, QueryRule};
 
 impl QueryRule for DescribeBot {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let chat = asker.chat;
-        let bot = self.bot.name().and_then(|name| chat.user_names().find_listed(name));
+        let bot = self.bot.name().and_then(|name| chat.accounts.user_names().find_listed(name));
         let bot = bot.filter(|bot| asker.may_see(*bot)).ok_or(Refusal::NoSuchUser)?;
-        if !chat.may_manage_bot(asker.user.unwrap_or(OPERATOR), bot) {
+        if !programs::may_manage_bot(chat, asker.user.unwrap_or(OPERATOR), bot) {
             return Err(Refusal::Denied);
         }
-        let Some(position) = chat.position_of(bot) else {
+        let Some(position) = chat.apps.position_of(bot) else {
             return Ok(Plan::Reply(QueryReply::DescribeBot(Box::default())));
         };
         let connected = asker.live.sockets.holder(bot, asker.now).is_some();

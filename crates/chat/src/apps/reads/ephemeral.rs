@@ -2,24 +2,24 @@ use papo_protocol::log::Index;
 use papo_protocol::query::{QueryReply, ShowEphemeral};
 use papo_protocol::{ANSWER_TIME, Control, ConversationId, Layout, Refusal, Signal};
 
-use crate::ChatState;
 use crate::apps::proof::Offer;
 use crate::query::{Asker, Plan, QueryRule};
+use crate::{ChatState, apps, channels};
 
 /// A signal with a layout must fit into a publication.
 const SIGNAL_BYTES: usize = 60_000;
 
 fn ephemeral_signal(query: &ShowEphemeral, chat: &ChatState, offer: &Offer) -> Signal {
-    let (channel, with) = chat.conversation_keys(offer.conversation);
+    let (channel, with) = channels::conversation_keys(chat, offer.conversation);
     let has_elements = offer.layout.as_ref().is_some_and(|layout| layout.elements().next().is_some());
     Signal::Ephemeral {
         id: offer.id,
-        user: chat.user_names().display(offer.bot).to_owned(),
+        user: chat.accounts.user_names().display(offer.bot).to_owned(),
         channel,
         with,
         thread: offer.thread,
         message: query.message.clone(),
-        proof: if has_elements || query.controls.is_some() { chat.sign_offer(offer) } else { None },
+        proof: if has_elements || query.controls.is_some() { apps::sign_offer(chat, offer) } else { None },
         controls: offer.controls.clone(),
         layout: offer.layout.as_ref().map(Layout::to_json),
         continues: query.continues,
@@ -35,20 +35,24 @@ fn ephemeral_place(
     let chat = asker.chat;
     if let Some(entry) = query.interaction {
         let own =
-            chat.interaction(entry).filter(|it| it.bot == bot && asker.time < it.time.plus(ANSWER_TIME));
-        let open =
-            own.filter(|it| chat.user_names().is_listed(it.user) && chat.may_open(it.user, it.conversation));
+            chat.apps.interaction(entry).filter(|it| it.bot == bot && asker.time < it.time.plus(ANSWER_TIME));
+        let open = own.filter(|it| {
+            chat.accounts.user_names().is_listed(it.user)
+                && channels::may_open(chat, it.user, it.conversation)
+        });
         let interaction = open.ok_or(Refusal::NoSuchInteraction)?;
         return Ok((interaction.user, interaction.conversation, query.thread.or(interaction.thread)));
     }
-    let user = query.to.as_ref().and_then(|name| chat.user_names().find_listed(name.name()?));
+    let user = query.to.as_ref().and_then(|name| chat.accounts.user_names().find_listed(name.name()?));
     let user = user.ok_or(Refusal::NoSuchRecipient)?;
-    chat.require_reach(bot, user)?;
+    chat.channels.require_reach(bot, user)?;
     match asker.conversation(query.channel.as_ref(), query.to.as_ref())? {
         ConversationId::User(_) => Ok((user, ConversationId::User(bot), query.thread)),
-        ConversationId::Channel(channel) if chat.is_banned(bot, channel) => Err(Refusal::Banned),
-        ConversationId::Channel(channel) if chat.is_archived(channel) => Err(Refusal::Archived),
-        conversation if chat.may_open(user, conversation) => Ok((user, conversation, query.thread)),
+        ConversationId::Channel(channel) if channels::is_banned(chat, bot, channel) => Err(Refusal::Banned),
+        ConversationId::Channel(channel) if chat.channels.is_archived(channel) => Err(Refusal::Archived),
+        conversation if channels::may_open(chat, user, conversation) => {
+            Ok((user, conversation, query.thread))
+        }
         ConversationId::Channel(_) => Err(Refusal::NoSuchRecipient),
     }
 }
@@ -56,7 +60,7 @@ fn ephemeral_place(
 impl QueryRule for ShowEphemeral {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let chat = asker.chat;
-        let bot = chat.require_bot(asker.user()?)?;
+        let bot = apps::require_bot(chat, asker.user()?)?;
         let (user, conversation, thread) = ephemeral_place(self, &asker, bot)?;
         let id = self.id.unwrap_or_else(|| asker.time.as_micros());
         let controls = self.controls.as_deref().map(Control::parse_all).unwrap_or_default();
@@ -67,7 +71,7 @@ impl QueryRule for ShowEphemeral {
         if rmp_serde::to_vec_named(&signal).is_ok_and(|bytes| bytes.len() > SIGNAL_BYTES) {
             signal = ephemeral_signal(self, chat, &Offer { layout: None, source: None, ..offer });
         }
-        asker.live.change(|live| live.signal(chat, ConversationId::User(user), signal));
+        asker.live.change(|live| live.signals.send(chat, ConversationId::User(user), signal));
         Ok(Plan::Reply(QueryReply::ShowEphemeral(Box::default())))
     }
 }

@@ -5,8 +5,8 @@ use papo_protocol::operation::Interact;
 use papo_protocol::query::InteractionDetails;
 use papo_protocol::{InteractionKind, Operation};
 
+use super::views::view_info;
 use crate::ChatState;
-use crate::apps::reads::views::view_info;
 
 /// Returns `None` if the request is erased. `content` is the entry of the Home tab that the person has opened.
 pub(super) fn interaction_details(

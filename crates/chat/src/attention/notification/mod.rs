@@ -9,7 +9,7 @@
 //! A reminder is pushed at once, by the servidor that submitted its entry. A successor may apply that entry as the coordinator,
 //! but does not push it again.
 
-mod read;
+pub(crate) mod read;
 mod rules;
 
 use std::sync::Arc;
@@ -139,7 +139,7 @@ impl Notifier {
         if self.cursor >= chat.last_applied() || self.next_batch.is_none_or(|next| instant < next) {
             return None;
         }
-        if chat.subscribers().next().is_none() {
+        if chat.credentials.subscribers().next().is_none() {
             self.cursor = chat.last_applied();
             return None;
         }

@@ -8,9 +8,9 @@ use papo_protocol::log::{Entry, Index};
 use papo_protocol::operation::EVERYBODY;
 use papo_protocol::{ConversationId, NotifyLevel, Timeline};
 
-use super::read::DueReminder;
-use super::{Notification, Route};
-use crate::{ChatState, Live};
+use crate::{
+    ChatState, DueReminder, Live, Notification, Route, attention, channels, credentials, preferences, records,
+};
 
 /// A message that is due.
 #[derive(Debug)]
@@ -53,14 +53,17 @@ pub(super) fn candidates(
     }
     let mut candidates = Vec::new();
     for (timeline, messages) in timelines {
-        for user in audience(chat, timeline, &messages).into_iter().filter(|user| chat.is_subscriber(*user)) {
+        for user in audience(chat, timeline, &messages)
+            .into_iter()
+            .filter(|user| chat.credentials.is_subscriber(*user))
+        {
             let conversation = timeline.seen_by(user);
             let level = level(chat, user, conversation, now);
             if level == NotifyLevel::None {
                 continue;
             }
             let concerns = |it: &Message| {
-                if chat.first_part_of(it.index).is_some() {
+                if chat.messages.first_part_of(it.index).is_some() {
                     return it.author != user
                         && [EVERYBODY, user].iter().any(|user| it.mentioned.contains(user));
                 }
@@ -93,10 +96,14 @@ fn audience(chat: &ChatState, timeline: Timeline, messages: &[&Message]) -> BTre
     let called = || messages.iter().flat_map(|it| &it.called).copied();
     match timeline {
         Timeline::Pair(one, other) => [one, other].into(),
-        Timeline::Channel(channel) if chat.is_group(channel) || called().any(|user| user == EVERYBODY) => {
-            chat.members(channel).collect()
+        Timeline::Channel(channel)
+            if chat.channels.is_group(channel) || called().any(|user| user == EVERYBODY) =>
+        {
+            chat.channels.members(channel).collect()
         }
-        Timeline::Channel(channel) => chat.watchers(channel).into_iter().chain(called()).collect(),
+        Timeline::Channel(channel) => {
+            preferences::watchers(chat, channel).into_iter().chain(called()).collect()
+        }
         Timeline::Inbox(_) => BTreeSet::new(),
     }
 }
@@ -117,7 +124,8 @@ pub(super) fn notifications(
         if candidate.at == candidate.index {
             return Some(plain);
         }
-        let route = Route::LateMention { message: candidate.index, link: chat.record(&entry)?.link() };
+        let route =
+            Route::LateMention { message: candidate.index, link: records::record(chat, &entry)?.link() };
         Some(Notification { route, thread: None, ..plain })
     };
     due.filter_map(notify).collect()
@@ -130,12 +138,11 @@ pub(super) fn reminder(
     entry: &Entry,
     now: WallTime,
 ) -> Option<Notification> {
-    chat.attention
-        .reminders
-        .get(user, message)
-        .filter(|it| it.is_unread && !chat.is_paused(user, now) && !chat.is_removed(user))?;
+    chat.attention.reminders.get(user, message).filter(|it| {
+        it.is_unread && !chat.preferences.is_paused(user, now) && !chat.accounts.is_removed(user)
+    })?;
     let (conversation, record, author) =
-        (chat.saved_in(user, message)?, chat.record(entry)?, entry.author.id(message));
+        (attention::saved_in(chat, user, message)?, records::record(chat, entry)?, entry.author.id(message));
     let candidate = Candidate { user, conversation, thread: None, index: message, at, author };
     let plain = notification(chat, candidate, record.text()?.into(), now)?;
     Some(Notification {
@@ -152,54 +159,55 @@ fn notification(
     now: WallTime,
 ) -> Option<Notification> {
     let Candidate { user, conversation, thread, index, at, author } = candidate;
-    let is_barred = |id| chat.is_session_barred(user, chat.attention.subscriptions.by_id[&id].session_id);
+    let is_barred =
+        |id| credentials::is_session_barred(chat, user, chat.credentials.subscriptions.by_id[&id].session_id);
     let subscriptions: Vec<_> =
-        chat.subscriptions(user).filter(|it| it.until > now && !is_barred(it.id)).collect();
-    if subscriptions.is_empty() || chat.is_deleted_message(index) {
+        chat.credentials.subscriptions(user).filter(|it| it.until > now && !is_barred(it.id)).collect();
+    if subscriptions.is_empty() || chat.messages.is_deleted_message(index) {
         return None;
     }
-    let mut title = chat.label(user, author);
-    if chat.is_bot(author) {
+    let mut title = channels::label(chat, user, author);
+    if chat.accounts.is_bot(author) {
         // No name has a colon.
         title.insert_str(0, "bot: ");
     }
     let route = match conversation {
-        ConversationId::User(other) => Route::Private(chat.partner_name(other)),
+        ConversationId::User(other) => Route::Private(channels::partner_name(chat, other)),
         ConversationId::Channel(channel) => {
-            let name = chat.channel_names().display(channel);
-            let place = match chat.group(channel) {
+            let name = chat.channels.channel_names().display(channel);
+            let place = match chat.channels.group(channel) {
                 Some(group) => {
                     let others = group.iter().filter(|member| **member != user);
-                    others.map(|member| chat.label(user, *member)).collect::<Vec<_>>().join(", ")
+                    others.map(|member| channels::label(chat, user, *member)).collect::<Vec<_>>().join(", ")
                 }
-                None => format!("#{}", chat.title(channel).unwrap_or(name)),
+                None => format!("#{}", chat.channels.title(channel).unwrap_or(name)),
             };
             title = format!("{title} · {place}");
             Route::Channel(name.to_owned())
         }
     };
-    let files = chat.file_names(index).join(", ");
+    let files = chat.files.file_names(index).join(", ");
     let text = if files.is_empty() { text } else { format!("{text} 📎 {files}").trim_start().into() };
-    let receiver = chat.user_names().display(user).to_owned();
+    let receiver = chat.accounts.user_names().display(user).to_owned();
     Some(Notification { user, receiver, subscriptions, route, thread, index: at, title, text })
 }
 
 /// The user's level, or `None` while they are paused, are outside their working hours, or take no part in the conversation.
 fn level(chat: &ChatState, user: Index, conversation: ConversationId, now: WallTime) -> NotifyLevel {
     let is_member = match conversation {
-        ConversationId::Channel(channel) => chat.is_member(user, channel),
+        ConversationId::Channel(channel) => chat.channels.is_member(user, channel),
         ConversationId::User(_) => true,
     };
     // Only reminders call in a user's own notes, and the user has chosen their time.
     let is_own_note = conversation == ConversationId::User(user);
     let listens = is_member
-        && !chat.is_removed(user)
-        && chat.may_open(user, conversation)
-        && !chat.is_paused(user, now)
-        && (is_own_note || !chat.off_hours(user, now).0);
-    if listens { chat.notify_level(user, conversation) } else { NotifyLevel::None }
+        && !chat.accounts.is_removed(user)
+        && channels::may_open(chat, user, conversation)
+        && !chat.preferences.is_paused(user, now)
+        && (is_own_note || !chat.preferences.off_hours(user, now).0);
+    if listens { preferences::notify_level(chat, user, conversation) } else { NotifyLevel::None }
 }
 
 fn is_read(live: &Live, &Candidate { user, conversation, thread, at, .. }: &Candidate) -> bool {
-    live.markers_of(user).get(&(conversation, thread)) >= Some(&at)
+    live.markers.markers_of(user).get(&(conversation, thread)) >= Some(&at)
 }

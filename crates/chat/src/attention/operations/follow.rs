@@ -1,9 +1,8 @@
 use papo_protocol::Refusal;
 use papo_protocol::operation::Follow;
 
-use super::mark::mark_rule;
+use super::mark::{apply_mark, mark_rule};
 use crate::ChatState;
-use crate::attention::operations::mark::apply_mark;
 use crate::consequences::NoConsequences;
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Mark;

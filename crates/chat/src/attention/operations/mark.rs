@@ -5,9 +5,9 @@
 use papo_protocol::attention::operations::mark::Marked;
 use papo_protocol::{ConversationId, Refusal};
 
-use crate::ChatState;
 use crate::operation::ApplyContext;
 use crate::views::{Change, Mark};
+use crate::{ChatState, channels};
 
 /// The method that the rules of all such operations share.
 macro_rules! mark_rule {
@@ -24,7 +24,7 @@ macro_rules! mark_rule {
         }
     };
 }
-pub(super) use mark_rule;
+pub(crate) use mark_rule;
 
 /// Its conversation, if the author may read that.
 pub(super) fn require_readable_mark(
@@ -35,7 +35,7 @@ pub(super) fn require_readable_mark(
     let are_earlier =
         [marked.message].iter().chain(&marked.thread).all(|index| (1..context.index).contains(index));
     let conversation = marked.conversation.map(|conversation| conversation.id(0));
-    let may_read = |of: &ConversationId| context.is_restored || chat.may_open(context.author, *of);
+    let may_read = |of: &ConversationId| context.is_restored || channels::may_open(chat, context.author, *of);
     conversation.filter(|of| are_earlier && may_read(of)).ok_or(Refusal::NoSuchMessage)
 }
 
@@ -49,7 +49,7 @@ pub(super) fn apply_mark(
     // Nothing is counted for somebody who has not joined, so these would silently do nothing.
     if let (Mark::Unread | Mark::Following(true), ConversationId::Channel(channel)) = (mark, conversation)
         && !context.is_restored
-        && !chat.is_member(user, channel)
+        && !chat.channels.is_member(user, channel)
     {
         return Err(Refusal::NotAMember);
     }

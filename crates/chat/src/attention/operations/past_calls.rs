@@ -15,7 +15,7 @@ impl Rule for PastCalls {
         );
         let conversation = conversation.ok_or(Refusal::NoSuchMessage)?.id(context.index);
         let users = self.users.iter().map(|user| user.id(context.index));
-        let users = users.filter(|user| chat.user_names().is_listed(*user)).collect();
+        let users = users.filter(|user| chat.accounts.user_names().is_listed(*user)).collect();
         chat.note(Change::Recalled {
             timeline: Timeline::between(context.author, conversation),
             message: self.target,

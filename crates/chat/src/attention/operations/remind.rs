@@ -1,13 +1,13 @@
 use papo_protocol::Refusal;
 use papo_protocol::operation::Remind;
 
-use crate::ChatState;
 use crate::consequences::NoConsequences;
 use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, attention};
 
 impl Rule for Remind {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        chat.remind(context, self.target)
+        attention::remind(chat, context, self.target)
     }
 }
 

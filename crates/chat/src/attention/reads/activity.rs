@@ -7,9 +7,10 @@ use papo_protocol::query::{Activity, CallKind, QueryReply};
 use papo_protocol::{ConversationId, Refusal, Timeline};
 
 use super::list::{self, Item, has_expired, is_in};
-use super::unread::Reader;
+use super::unread::reader::Reader;
+use crate::attention;
 use crate::attention::reminders::AppearedReminder;
-use crate::messages::reads::messages::find::Stored;
+use crate::history::reads::messages::find::Stored;
 use crate::query::{Asker, Plan, QueryRule};
 use crate::views::{ALL, CallRow, List, Order, Progress, Row, Tables, is_ticked};
 
@@ -19,12 +20,13 @@ const ROWS_PER_SEEK: usize = 16;
 impl QueryRule for Activity {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, user, Self { before, limit, unread }) = (asker.chat, asker.user()?, self.clone());
-        let channels: Vec<_> = chat.channels_of(user).collect();
+        let channels: Vec<_> = chat.channels.channels_of(user).collect();
         let groups: Vec<_> =
-            channels.iter().copied().filter(|channel| unread && chat.is_group(*channel)).collect();
+            channels.iter().copied().filter(|channel| unread && chat.channels.is_group(*channel)).collect();
         let last = before.map_or(*ALL.end(), |before| before.saturating_sub(1).min(*ALL.end()));
-        let unsaved = asker.live.markers_of(user);
-        let reminders: Vec<_> = chat.appeared_reminders(user).filter(|it| it.is_unread || !unread).collect();
+        let unsaved = asker.live.markers.markers_of(user);
+        let reminders: Vec<_> =
+            attention::appeared_reminders(chat, user).filter(|it| it.is_unread || !unread).collect();
         let read = move |tables: &dyn Tables| {
             let reader = Reader::new(tables, user, unsaved);
             let (wanted, found, reminded) = (limit.get() + 1, Vec::new(), BTreeSet::new());

@@ -50,7 +50,7 @@ fn compare_lists(query: &ChangedLists, chat: &ChatState, replies: &[(&str, Query
         room = rest.unwrap_or(room);
         lists.insert(name.to_owned(), ChangedList { tag, reply: rest.map(|_| encoded) });
     }
-    let cluster_version = chat.cluster_version();
+    let cluster_version = chat.cluster.cluster_version();
     QueryReply::ChangedLists(Box::new(ListChanges {
         lists,
         cluster_version,

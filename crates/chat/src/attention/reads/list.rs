@@ -5,10 +5,10 @@ use papo_protocol::log::Index;
 use papo_protocol::query::{CallKind, Limit, ListPage, ListedMessage, PAGE_BYTES};
 use papo_protocol::{ConversationId, Record, Timeline};
 
-use crate::ChatState;
-use crate::messages::reads::messages::find::Stored;
-use crate::messages::reads::messages::show;
+use crate::history::reads::messages::find::Stored;
+use crate::history::reads::messages::show;
 use crate::views::{List, Rows};
+use crate::{ChatState, channels};
 
 /// A [`ListedMessage`] with ids instead of names.
 pub(super) struct Item {
@@ -29,14 +29,14 @@ pub(super) fn page(
 ) -> ListPage {
     let (mut page, mut bytes) = (ListPage::default(), 0);
     for (position, &Item { ref stored, conversation, at, call, unread }) in items.iter().enumerate() {
-        let message =
-            show::detailed(chat, stored, find_mentions).filter(|_| chat.may_open(user, conversation));
+        let message = show::detailed(chat, stored, find_mentions)
+            .filter(|_| channels::may_open(chat, user, conversation));
         bytes += message.as_ref().map_or(0, show::size);
         if position == limit.get() || position > 0 && bytes > PAGE_BYTES {
             return ListPage { more: true, next: Some(items[position - 1].at), ..page };
         }
         let ((channel, with), title) =
-            (chat.conversation_keys(conversation), chat.conversation_title(conversation));
+            (channels::conversation_keys(chat, conversation), chat.channels.conversation_title(conversation));
         let reminder = chat.attention.reminders.get(user, stored.entry.index);
         let remind_at = reminder.map(|reminder| timestamp::format(reminder.time));
         let call = reminder.and_then(|reminder| reminder.appeared).map(|_| CallKind::Reminder).or(call);

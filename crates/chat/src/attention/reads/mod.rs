@@ -3,14 +3,10 @@
 pub(crate) mod activity;
 pub(crate) mod changed_lists;
 pub(crate) mod list;
-pub(crate) mod local_time;
-pub(crate) mod preferences;
 pub(crate) mod presence;
-pub(crate) mod push;
 pub(crate) mod read;
 pub(crate) mod save_markers;
 pub(crate) mod saved;
-pub(crate) mod sidebar;
 pub(crate) mod threads;
 pub(crate) mod typing;
 pub(crate) mod unread;

@@ -1,6 +1,7 @@
 use papo_protocol::query::{MarkRead, QueryReply};
 use papo_protocol::{ConversationId, Refusal, Signal};
 
+use crate::channels;
 use crate::query::{Asker, Plan, QueryRule};
 
 impl QueryRule for MarkRead {
@@ -12,10 +13,10 @@ impl QueryRule for MarkRead {
         }
         // Nobody has read what is not written yet.
         let (thread, upto) = (self.thread, self.upto.min(chat.last_applied()));
-        asker.live.change(|live| live.mark(user, (conversation, thread), upto, chat.last_applied()));
-        let (channel, with) = chat.conversation_keys(conversation);
+        asker.live.change(|live| live.markers.mark(user, (conversation, thread), upto, chat.last_applied()));
+        let (channel, with) = channels::conversation_keys(chat, conversation);
         let signal = Signal::Read { channel, with, thread, upto };
-        asker.live.change(|live| live.signal(chat, ConversationId::User(user), signal));
+        asker.live.change(|live| live.signals.send(chat, ConversationId::User(user), signal));
         Ok(Plan::Reply(QueryReply::MarkRead(Box::default())))
     }
 }

@@ -3,16 +3,18 @@ use papo_protocol::query::{ListPage, QueryReply, SavedMessages};
 use papo_protocol::{Refusal, Timeline};
 
 use super::list::{self, Item, has_expired};
-use crate::messages::reads::messages::find::Stored;
+use crate::attention;
+use crate::history::reads::messages::find::Stored;
 use crate::query::{Asker, Plan, QueryRule};
 use crate::views::Tables;
 
 impl QueryRule for SavedMessages {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, user, Self { before, limit }) = (asker.chat, asker.user()?, self.clone());
-        let older = chat.personal(user).saved.range(..before.unwrap_or(Index::MAX)).rev();
-        let mut saved: Vec<_> =
-            older.filter_map(|(&message, _)| Some((message, chat.saved_in(user, message)?))).collect();
+        let older = chat.preferences.personal(user).saved.range(..before.unwrap_or(Index::MAX)).rev();
+        let mut saved: Vec<_> = older
+            .filter_map(|(&message, _)| Some((message, attention::saved_in(chat, user, message)?)))
+            .collect();
         let read = move |tables: &dyn Tables| -> (Vec<Item>, Vec<Index>) {
             saved.retain(|(message, of)| !has_expired(tables, user, *of, *message));
             let item = |&(at, conversation)| {

@@ -4,14 +4,14 @@ use papo_protocol::query::{QueryReply, Threads};
 use papo_protocol::{Refusal, Timeline};
 
 use super::list::{self, Item, is_in};
-use crate::messages::reads::messages::find::{Stored, conversation_of};
+use crate::history::reads::messages::find::{Stored, conversation_of};
 use crate::query::{Asker, Plan, QueryRule};
 use crate::views::{List, Row, RowKind, Tables};
 
 impl QueryRule for Threads {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (user, Self { before, limit }) = (asker.user()?, self.clone());
-        let channels: Vec<_> = asker.chat.channels_of(user).collect();
+        let channels: Vec<_> = asker.chat.channels.channels_of(user).collect();
         let read = move |tables: &dyn Tables| -> Vec<Item> {
             // Sorting here spares each reply from moving a row for each follower.
             let mut threads = tables.all(List::Threads(user));

@@ -1,4 +1,4 @@
-mod reader;
+pub(crate) mod reader;
 
 use papo_protocol::Refusal;
 use papo_protocol::query::{QueryReply, Unread, UnreadConversation, UnreadCounts};
@@ -6,6 +6,7 @@ use papo_protocol::query::{QueryReply, Unread, UnreadConversation, UnreadCounts}
 use super::list::has_expired;
 use crate::query::{Asker, Plan, QueryRule};
 use crate::views::Tables;
+use crate::{attention, channels, preferences};
 
 pub(crate) use self::reader::Reader;
 
@@ -14,9 +15,9 @@ const MAX_LISTED_IN_ALL: usize = 1000;
 impl QueryRule for Unread {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let user = asker.user()?;
-        let channels: Vec<_> = asker.chat.channels_of(user).collect();
-        let unsaved = asker.live.markers_of(user);
-        let due: Vec<_> = asker.chat.appeared_reminders(user).filter(|it| it.is_unread).collect();
+        let channels: Vec<_> = asker.chat.channels.channels_of(user).collect();
+        let unsaved = asker.live.markers.markers_of(user);
+        let due: Vec<_> = attention::appeared_reminders(asker.chat, user).filter(|it| it.is_unread).collect();
         let read = move |tables: &dyn Tables| -> (Vec<_>, Vec<_>) {
             let reader = Reader::new(tables, user, unsaved);
             let due = due.iter().filter(|it| !has_expired(tables, user, it.conversation, it.message));
@@ -26,14 +27,14 @@ impl QueryRule for Unread {
             )
         };
         Ok(Plan::read(read, move |(counted, reminders), chat, _| {
-            let readable = counted.into_iter().filter(|(of, _)| chat.may_open(user, *of));
+            let readable = counted.into_iter().filter(|(of, _)| channels::may_open(chat, user, *of));
             let mut room = MAX_LISTED_IN_ALL;
             let conversations = readable.map(|(of, mut counts)| {
                 counts.keep_newest(room);
                 room -= counts.newest.len();
-                let (channel, with) = chat.conversation_keys(of);
-                counts.follows_all = chat.follows_all_threads(user, of);
-                UnreadConversation { channel, title: chat.conversation_title(of), with, ..counts }
+                let (channel, with) = channels::conversation_keys(chat, of);
+                counts.follows_all = preferences::follows_all_threads(chat, user, of);
+                UnreadConversation { channel, title: chat.channels.conversation_title(of), with, ..counts }
             });
             Ok(QueryReply::Unread(Box::new(UnreadCounts {
                 conversations: conversations.collect(),

@@ -19,12 +19,12 @@ pub(in crate::calls) fn end_of_call(
     empty_for: Duration,
 ) -> EndCall {
     let channel = match call.timeline {
-        Timeline::Channel(channel) => Some(chat.channel_names().name(channel).into()),
+        Timeline::Channel(channel) => Some(chat.channels.channel_names().name(channel).into()),
         Timeline::Pair(..) | Timeline::Inbox(_) => None,
     };
     let age = Duration::from_nanos(time.nanos_after(call.started).try_into().unwrap_or(0));
     let seconds = age.saturating_sub(empty_for).as_secs().try_into().unwrap_or(u32::MAX);
-    let missed = call.unanswered.iter().map(|user| chat.user_names().name(*user).into()).collect();
+    let missed = call.unanswered.iter().map(|user| chat.accounts.user_names().name(*user).into()).collect();
     EndCall { target, channel, seconds, missed }
 }
 
@@ -39,7 +39,7 @@ impl Rule for EndCall {
             let missed = self.missed.iter().map(|user| user.id(0)).collect();
             chat.note(Change::CallEnded { message, timeline, seconds: self.seconds, missed });
         }
-        if message < context.index && !chat.is_deleted_message(message) {
+        if message < context.index && !chat.messages.is_deleted_message(message) {
             chat.note(Change::CallSummary { message });
         }
         Ok(())

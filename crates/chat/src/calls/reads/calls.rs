@@ -1,6 +1,7 @@
 use papo_protocol::Refusal;
 use papo_protocol::query::{CallList, ListCalls, QueryReply};
 
+use crate::channels;
 use crate::query::{Asker, Plan, QueryRule};
 
 impl QueryRule for ListCalls {
@@ -8,10 +9,10 @@ impl QueryRule for ListCalls {
         let chat = asker.chat;
         let user = asker.user()?;
         let calls = chat.calls.running.iter().filter_map(|(message, call)| {
-            let conversation = call.conversation_of(user).filter(|it| chat.may_open(user, *it))?;
+            let conversation = call.conversation_of(user).filter(|it| channels::may_open(chat, user, *it))?;
             asker.live.calls.describe(chat, *message, conversation, asker.time)
         });
-        let available = asker.live.are_calls_available(chat);
+        let available = asker.live.calls.are_calls_available(chat);
         let reachable = available && asker.live.calls.unreachable_since.is_none();
         let list = CallList { available, reachable, calls: calls.collect() };
         Ok(Plan::Reply(QueryReply::ListCalls(Box::new(list))))

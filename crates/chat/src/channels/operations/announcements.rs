@@ -2,16 +2,18 @@ use papo_protocol::Refusal;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::SetAnnouncements;
 
-use crate::ChatState;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, channels};
 
 impl Rule for SetAnnouncements {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         context.require(true)?;
-        let channel = chat.require_moderator(context, &self.channel)?;
+        let channel = channels::require_moderator(chat, context, &self.channel)?;
         if !context.is_restored {
-            self.users.iter().try_for_each(|user| chat.user_names().require(user, Refusal::NoSuchUser))?;
+            self.users
+                .iter()
+                .try_for_each(|user| chat.accounts.user_names().require(user, Refusal::NoSuchUser))?;
         }
         let posters = self.users.iter().map(|user| user.id(context.index));
         chat.channels.access.entry(channel).or_default().posters = (!self.remove).then(|| posters.collect());

@@ -2,13 +2,13 @@ use papo_protocol::Refusal;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::ArchiveChannel;
 
-use crate::ChatState;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, channels};
 
 impl Rule for ArchiveChannel {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        let channel = chat.require_moderator(context, &self.channel)?;
+        let channel = channels::require_moderator(chat, context, &self.channel)?;
         chat.channels.access.entry(channel).or_default().is_archived = true;
         Ok(())
     }

@@ -3,10 +3,10 @@ use papo_protocol::log::NameRef;
 use papo_protocol::operation::CreateChannel;
 use papo_protocol::{ConversationId, Refusal};
 
-use crate::ChatState;
 use crate::channels::permissions::ChannelAccess;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, channels};
 
 impl Rule for CreateChannel {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
@@ -14,7 +14,7 @@ impl Rule for CreateChannel {
         if let NameRef::ById(channel) = self.channel
             && context.is_restored
             && !self.private
-            && chat.may_read(None, channel)
+            && chat.channels.may_read(None, channel)
         {
             let owner = if context.is_authenticated { context.author } else { 0 };
             chat.channels.access.entry(channel).or_default().owner = owner;
@@ -31,7 +31,7 @@ impl Rule for CreateChannel {
             chat.channels.access.insert(channel, access);
         }
         if self.private {
-            chat.add_member(context.author, channel);
+            channels::add_member(chat, context.author, channel);
             chat.channels.private_topics.change(ConversationId::Channel(channel), context.index);
         }
         Ok(())

@@ -2,21 +2,21 @@ use papo_protocol::Refusal;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::SetDefaultChannel;
 
-use crate::ChatState;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, channels};
 
 impl Rule for SetDefaultChannel {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        let channel = chat.require_participant(context, &self.channel)?;
-        let is_allowed = context.is_restored || chat.may_set_default(context.author, channel);
-        if !is_allowed || !chat.may_read(None, channel) {
+        let channel = channels::require_participant(chat, context, &self.channel)?;
+        let is_allowed = context.is_restored || channels::may_set_default(chat, context.author, channel);
+        if !is_allowed || !chat.channels.may_read(None, channel) {
             return Err(Refusal::Denied);
         }
         if self.remove {
             chat.channels.defaults.remove(&channel);
         } else {
-            chat.require_writer(context, &self.channel)?;
+            channels::require_writer(chat, context, &self.channel)?;
             chat.channels.defaults.insert(channel);
         }
         Ok(())

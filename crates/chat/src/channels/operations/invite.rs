@@ -2,19 +2,22 @@ use papo_protocol::Refusal;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::InviteToChannel;
 
-use crate::ChatState;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, channels};
 
 impl Rule for InviteToChannel {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let (channel, user) =
-            (chat.require_participant(context, &self.channel)?, self.user.id(context.index));
-        if chat.is_banned(user, channel) || chat.is_guest(user) || !chat.may_invite(context.author, channel) {
-            chat.require_moderator(context, &self.channel)?;
+            (channels::require_participant(chat, context, &self.channel)?, self.user.id(context.index));
+        if channels::is_banned(chat, user, channel)
+            || chat.channels.is_guest(user)
+            || !channels::may_invite(chat, context.author, channel)
+        {
+            channels::require_moderator(chat, context, &self.channel)?;
         }
-        chat.user_names().require(&self.user, Refusal::NoSuchUser)?;
-        chat.admit(user, channel, context.index);
+        chat.accounts.user_names().require(&self.user, Refusal::NoSuchUser)?;
+        channels::admit(chat, user, channel, context.index);
         Ok(())
     }
 }

@@ -3,21 +3,21 @@ use papo_protocol::clock::WallTime;
 use papo_protocol::log::{Name, NameRef};
 use papo_protocol::operation::{Join, OperationReply};
 
-use crate::ChatState;
+use crate::channels::reply::channel_reply;
 use crate::consequences::NoConsequences;
-use crate::operation::reply::channel_reply;
 use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, channels};
 
 impl Rule for Join {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        chat.user_names().require(&NameRef::ById(context.author), Refusal::NoSuchUser)?;
-        let channel = chat.require_participant(context, &self.channel)?;
+        chat.accounts.user_names().require(&NameRef::ById(context.author), Refusal::NoSuchUser)?;
+        let channel = channels::require_participant(chat, context, &self.channel)?;
         // Another chat's export does not say when somebody joined, so the channel has nothing to show.
         if context.is_restored && context.time == WallTime::UNIX_EPOCH {
-            chat.add_member(context.author, channel);
-            chat.pass_on(channel);
+            channels::add_member(chat, context.author, channel);
+            channels::pass_on(chat, channel);
         } else {
-            chat.join(context.author, channel);
+            channels::join(chat, context.author, channel);
         }
         chat.channels.private_topics.notify_devices(context.author, context.index);
         Ok(())

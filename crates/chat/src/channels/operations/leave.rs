@@ -2,30 +2,30 @@ use papo_protocol::Refusal;
 use papo_protocol::log::{Name, NameRef};
 use papo_protocol::operation::{Leave, OperationReply};
 
-use crate::ChatState;
+use crate::channels::reply::channel_reply;
 use crate::consequences::{Act, Consequences, Scene};
-use crate::operation::reply::channel_reply;
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Change;
+use crate::{ChatState, channels};
 
 impl Rule for Leave {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        chat.user_names().require(&NameRef::ById(context.author), Refusal::NoSuchUser)?;
+        chat.accounts.user_names().require(&NameRef::ById(context.author), Refusal::NoSuchUser)?;
         // A banned user may leave, too.
         chat.channels.names.require(&self.channel, Refusal::NoSuchChannel)?;
         let channel = self.channel.id(context.index);
         // Its author may have become a guest since.
-        let was_public = context.is_restored && chat.may_read(None, channel);
-        if !was_public && !chat.may_read(Some(context.author), channel) {
+        let was_public = context.is_restored && chat.channels.may_read(None, channel);
+        if !was_public && !chat.channels.may_read(Some(context.author), channel) {
             return Err(Refusal::NoSuchChannel);
         }
-        if !context.is_imported && chat.is_last_member(context.author, channel) {
+        if !context.is_imported && channels::is_last_member(chat, context.author, channel) {
             return Err(Refusal::LastInChannel);
         }
-        if chat.is_member(context.author, channel) {
+        if chat.channels.is_member(context.author, channel) {
             chat.note(Change::Left { user: context.author, channel, by: None });
         }
-        chat.leave(context.author, channel, context.index);
+        channels::leave(chat, context.author, channel, context.index);
         Ok(())
     }
 
@@ -36,7 +36,7 @@ impl Rule for Leave {
 
 impl Consequences for Leave {
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        if !scene.chat.may_read(None, scene.id(&self.channel)) {
+        if !scene.chat.channels.may_read(None, scene.id(&self.channel)) {
             return Some(format!(
                 "{} left the private channel #{}",
                 scene.author(),
@@ -45,6 +45,7 @@ impl Consequences for Leave {
         }
         scene
             .chat
+            .channels
             .is_guest(scene.context.author)
             .then(|| format!("the guest {} left #{}", scene.author(), scene.channel(&self.channel)))
     }

@@ -16,7 +16,9 @@ impl Rule for MakePublic {
         }
         let channel = self.channel.name().and_then(|name| chat.channels.names.find(name));
         let channel = channel.ok_or(Refusal::NoSuchChannel)?;
-        if !chat.may_read(None, channel) && CreateGroup::is_drawn_name(chat.channels.names.display(channel)) {
+        if !chat.channels.may_read(None, channel)
+            && CreateGroup::is_drawn_name(chat.channels.names.display(channel))
+        {
             return Err(Refusal::PrivateConversation);
         }
         Ok(())
@@ -26,7 +28,7 @@ impl Rule for MakePublic {
         context.require(context.author == OPERATOR)?;
         chat.channels.names.require(&self.channel, Refusal::NoSuchChannel)?;
         let channel = self.channel.id(context.index);
-        if chat.is_group(channel) {
+        if chat.channels.is_group(channel) {
             return Err(Refusal::PrivateConversation);
         }
         let Some(access) = chat.channels.access.get_mut(&channel).filter(|access| access.is_private) else {

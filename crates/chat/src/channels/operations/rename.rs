@@ -3,15 +3,15 @@ use papo_protocol::consequences::AuditAction;
 use papo_protocol::log::{Name, NameRef};
 use papo_protocol::operation::{OperationReply, RenameChannel};
 
-use crate::ChatState;
+use crate::channels::reply::channel_reply;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::erasable_text::ErasableText;
-use crate::operation::reply::channel_reply;
 use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, channels};
 
 impl Rule for RenameChannel {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        let channel = chat.require_moderator(context, &self.channel)?;
+        let channel = channels::require_moderator(chat, context, &self.channel)?;
         match &self.name {
             Some(NameRef::New(name)) => {
                 let aliases = chat.channels.access.get(&channel).map_or(0, |access| access.aliases.len());

@@ -2,11 +2,11 @@ use papo_protocol::Refusal;
 use papo_protocol::log::{ErasableData, Name};
 use papo_protocol::operation::{OperationReply, SetSubject};
 
-use crate::ChatState;
+use crate::channels::reply::channel_reply;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::erasable_text::ErasableText;
-use crate::operation::reply::channel_reply;
 use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, channels};
 
 impl Rule for SetSubject {
     fn erases(&self, chat: &ChatState, context: ApplyContext) -> Vec<ErasableData> {
@@ -15,8 +15,8 @@ impl Rule for SetSubject {
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        let channel = chat.require_writer(context, &self.channel)?;
-        chat.require_poster(context, channel)?;
+        let channel = channels::require_writer(chat, context, &self.channel)?;
+        channels::require_poster(chat, context, channel)?;
         chat.channels.subject_changed_at.insert(channel, context.index);
         match &self.subject {
             Some(text) => chat.channels.subjects.insert(channel, ErasableText::new(context.index, text)),

@@ -2,20 +2,20 @@ use papo_protocol::Refusal;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::TransferChannel;
 
-use crate::ChatState;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, channels};
 
 impl Rule for TransferChannel {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        let channel = chat.require_moderator(context, &self.channel)?;
-        chat.user_names().require(&self.user, Refusal::NoSuchUser)?;
+        let channel = channels::require_moderator(chat, context, &self.channel)?;
+        chat.accounts.user_names().require(&self.user, Refusal::NoSuchUser)?;
         let user = self.user.id(context.index);
-        if !context.is_imported && chat.rules().has_inheritance() && !chat.may_own(user) {
+        if !context.is_imported && chat.cluster.rules().has_inheritance() && !channels::may_own(chat, user) {
             return Err(Refusal::Denied);
         }
         chat.channels.access.entry(channel).or_default().owner = user;
-        chat.admit(user, channel, context.index);
+        channels::admit(chat, user, channel, context.index);
         Ok(())
     }
 }

@@ -2,8 +2,8 @@ use papo_protocol::Refusal;
 use papo_protocol::log::Index;
 use papo_protocol::query::{ChannelDirectory, ChannelEntry, Directory, QueryReply};
 
-use crate::ChatState;
 use crate::query::{Asker, Plan, QueryRule};
+use crate::{ChatState, channels};
 
 /// Whole subjects would let a hundred channels exceed the size of a reply.
 const SUBJECT_BYTES: usize = 200;
@@ -11,7 +11,7 @@ const SUBJECT_BYTES: usize = 200;
 impl QueryRule for Directory {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, user) = (asker.chat, asker.user()?);
-        let readable = chat.channels.names.listed().filter(|id| chat.may_read(Some(user), *id));
+        let readable = chat.channels.names.listed().filter(|id| chat.channels.may_read(Some(user), *id));
         let channels = readable.map(|id| channel_seen_by(chat, user, id)).collect();
         let abandoned = abandoned_channels(chat, user);
         Ok(Plan::Reply(QueryReply::Directory(Box::new(ChannelDirectory { channels, abandoned }))))
@@ -23,23 +23,27 @@ pub(super) fn channel_seen_by(chat: &ChatState, user: Index, id: Index) -> Chann
     let group = chat.channels.access.get(&id).and_then(|access| access.group.as_ref());
     ChannelEntry {
         channel: chat.channels.names.display(id).to_owned(),
-        title: chat.title(id).map(str::to_owned),
+        title: chat.channels.title(id).map(str::to_owned),
         subject: subject.map(|text| text[..text.floor_char_boundary(SUBJECT_BYTES)].to_owned()),
-        private: !chat.may_read(None, id),
-        archived: chat.is_archived(id),
+        private: !chat.channels.may_read(None, id),
+        archived: chat.channels.is_archived(id),
         group: group.is_some(),
-        joined: chat.is_member(user, id),
+        joined: chat.channels.is_member(user, id),
         default: chat.channels.defaults.contains(&id),
-        announcements: chat.posters(id).is_some(),
+        announcements: chat.channels.posters(id).is_some(),
         members: chat.channels.memberships.count(id) as u64,
-        users: group.into_iter().flatten().map(|user| chat.user_names().display(*user).to_owned()).collect(),
+        users: group
+            .into_iter()
+            .flatten()
+            .map(|user| chat.accounts.user_names().display(*user).to_owned())
+            .collect(),
     }
 }
 
 pub(super) fn abandoned_channels(chat: &ChatState, user: Index) -> Vec<String> {
-    if !chat.administers(user) {
+    if !chat.accounts.administers(user) {
         return Vec::new();
     }
-    let abandoned = chat.channels.names.listed().filter(|id| chat.may_delete_abandoned(user, *id));
-    abandoned.map(|id| chat.present_name(id)).collect()
+    let abandoned = chat.channels.names.listed().filter(|id| channels::may_delete_abandoned(chat, user, *id));
+    abandoned.map(|id| chat.channels.present_name(id)).collect()
 }

@@ -5,9 +5,8 @@ use papo_protocol::log::Index;
 use papo_protocol::name_search::{Fit, NameQuery, fold};
 use papo_protocol::query::{FindChannels, FoundChannels, QueryReply};
 
-use super::directory::abandoned_channels;
+use super::directory::{abandoned_channels, channel_seen_by};
 use crate::ChatState;
-use crate::channels::reads::directory::channel_seen_by;
 use crate::name_search::page_of;
 use crate::query::{Asker, Plan, QueryRule};
 
@@ -30,15 +29,15 @@ fn search_channels(
 ) -> Vec<Ranked> {
     let rank = |channel| {
         let first_name = fold(chat.channels.names.display(channel));
-        let title = chat.title(channel).map(fold);
+        let title = chat.channels.title(channel).map(fold);
         let by_name = title.iter().chain([&first_name]).filter_map(|name| fit(name)).min();
         let by_subject = || fit(&fold(&chat.channels.subjects.get(&channel)?.text));
         let best = by_name.or_else(by_subject)?;
-        let is_visible = chat.may_read(Some(user), channel) && !chat.is_group(channel);
+        let is_visible = chat.channels.may_read(Some(user), channel) && !chat.channels.is_group(channel);
         is_visible.then(|| Ranked {
             is_by_subject: by_name.is_none(),
             fit: best,
-            is_archived: chat.is_archived(channel),
+            is_archived: chat.channels.is_archived(channel),
             size: Reverse(if query.largest { chat.channels.memberships.count(channel) } else { 0 }),
             name: title.unwrap_or(first_name),
             channel,

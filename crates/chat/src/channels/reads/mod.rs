@@ -1,6 +1,5 @@
 //! Each of these reads also has a line in [the list](crate::chat::query).
 
-pub(crate) mod about;
 pub(crate) mod channels;
 pub(crate) mod directory;
 pub(crate) mod find_channels;

@@ -2,16 +2,16 @@ use papo_protocol::Refusal;
 use papo_protocol::log::NameRef;
 use papo_protocol::operation::SetAvatar;
 
-use crate::ChatState;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Change;
+use crate::{ChatState, files};
 
 impl Rule for SetAvatar {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let user = context.author;
-        chat.user_names().require(&NameRef::ById(user), Refusal::NoSuchUser)?;
-        match chat.set_avatar(user, self.file) {
+        chat.accounts.user_names().require(&NameRef::ById(user), Refusal::NoSuchUser)?;
+        match files::set_avatar(chat, user, self.file) {
             // A backup lacks the pictures that were replaced.
             Err(_) if context.is_restored => {}
             result => result?,
@@ -23,7 +23,7 @@ impl Rule for SetAvatar {
 
 impl Consequences for SetAvatar {
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        let had_one = scene.chat.avatar(scene.context.author).is_some();
+        let had_one = scene.chat.files.avatar(scene.context.author).is_some();
         had_one.then(|| format!("the picture of {} was replaced or removed", scene.author()))
     }
 

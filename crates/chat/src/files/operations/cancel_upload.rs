@@ -1,13 +1,13 @@
 use papo_protocol::Refusal;
 use papo_protocol::operation::CancelUpload;
 
-use crate::ChatState;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, files};
 
 impl Rule for CancelUpload {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        chat.cancel_upload(context.author, self.file)
+        files::cancel_upload(chat, context.author, self.file)
     }
 }
 

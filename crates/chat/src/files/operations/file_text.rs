@@ -1,16 +1,16 @@
 use papo_protocol::Refusal;
 use papo_protocol::operation::NoteFileText;
 
-use crate::ChatState;
 use crate::consequences::NoConsequences;
 use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, files};
 
 impl Rule for NoteFileText {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         if context.is_imported {
             return Err(Refusal::Denied);
         }
-        chat.set_file_text(self.file, context.index)
+        files::set_file_text(chat, self.file, context.index)
     }
 }
 

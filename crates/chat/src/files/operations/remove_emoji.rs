@@ -2,19 +2,19 @@ use papo_protocol::Refusal;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::RemoveEmoji;
 
-use crate::ChatState;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Change;
+use crate::{ChatState, files};
 
 impl Rule for RemoveEmoji {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         if !context.is_restored {
-            chat.emoji_maker(self.file).ok_or(Refusal::NoSuchEmoji)?;
-            context.require(chat.may_remove_emoji(context.author, self.file))?;
+            chat.files.emoji_maker(self.file).ok_or(Refusal::NoSuchEmoji)?;
+            context.require(files::may_remove_emoji(chat, context.author, self.file))?;
             chat.note(Change::Emoji { removed: Some(self.file) });
         }
-        chat.remove_emoji(self.file);
+        files::remove_emoji(chat, self.file);
         Ok(())
     }
 }
@@ -25,7 +25,7 @@ impl Consequences for RemoveEmoji {
     }
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        let user = scene.chat.emoji_maker(self.file)?;
+        let user = scene.chat.files.emoji_maker(self.file)?;
         scene.unless_personal(Act { user, ..scene.act(AuditAction::RemoveEmoji) })
     }
 }

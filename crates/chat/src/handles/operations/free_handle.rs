@@ -3,35 +3,36 @@ use papo_protocol::consequences::AuditAction;
 use papo_protocol::log::NameRef;
 use papo_protocol::operation::{FreeHandle, SetHandle};
 
-use crate::ChatState;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, handles};
 
 /// What a backup holds instead. The name is erased by then, so only the channel can tell which handle was removed.
 pub(crate) fn freeing_for_backup(request: &FreeHandle, chat: &ChatState) -> Option<SetHandle> {
-    let channel = chat.channel_of_former_handle(request.handle.id(0))?;
+    let channel = chat.handles.channel_of_former_handle(request.handle.id(0))?;
     Some(SetHandle::new(NameRef::ById(channel), None))
 }
 
 impl Rule for FreeHandle {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         context.require_native()?;
-        chat.require_admin(context)?;
-        let channel = chat.channel_of_handle(self.handle.id(context.index)).ok_or(Refusal::NoSuchHandle)?;
-        chat.remove_handle(channel, context.index);
+        chat.accounts.require_admin(context)?;
+        let channel =
+            chat.handles.channel_of_handle(self.handle.id(context.index)).ok_or(Refusal::NoSuchHandle)?;
+        handles::remove_handle(chat, channel, context.index);
         Ok(())
     }
 }
 
 impl Consequences for FreeHandle {
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        let channel = scene.chat.channel_of_handle(scene.id(&self.handle))?;
+        let channel = scene.chat.handles.channel_of_handle(scene.id(&self.handle))?;
         SetHandle::new(NameRef::ById(channel), None).withdrawal(scene)
     }
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        let channel = scene.chat.channel_of_handle(scene.id(&self.handle))?;
-        let is_private = !scene.chat.may_read(None, channel);
+        let channel = scene.chat.handles.channel_of_handle(scene.id(&self.handle))?;
+        let is_private = !scene.chat.channels.may_read(None, channel);
         Some(Act { channel, is_private, ..Act::new(AuditAction::RemoveHandle) })
     }
 }

@@ -3,10 +3,10 @@ use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::SetAdmission;
 use papo_protocol::{Refusal, RegistrationRule};
 
-use crate::ChatState;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Change;
+use crate::{ChatState, accounts, channels};
 
 /// The next write that keeps a flag which closes the chat, so that a start without it does not open the chat. `has_strict_broker`
 /// says whether a broker is known to refuse clients without a key.
@@ -15,28 +15,29 @@ pub fn admission_to_keep(
     flag: RegistrationRule,
     has_strict_broker: bool,
 ) -> Option<SetAdmission> {
-    let admission = chat.admission();
-    if !chat.rules().closes_for_team() {
+    let admission = chat.accounts.admission();
+    if !chat.cluster.rules().closes_for_team() {
         None
     } else if matches!(flag, RegistrationRule::Invite | RegistrationRule::Closed)
         && admission.registration != flag
     {
         Some(SetAdmission { registration: Some(flag), ..SetAdmission::default() })
     } else {
-        let is_only_new = admission.keyless.is_none() && chat.admits_keyless(RegistrationRule::Auto);
+        let is_only_new =
+            admission.keyless.is_none() && accounts::admits_keyless(chat, RegistrationRule::Auto);
         (has_strict_broker && is_only_new)
             .then(|| SetAdmission { keyless: Some(false), ..SetAdmission::default() })
     }
 }
 
 pub(crate) fn is_admission_in_force(request: &SetAdmission, chat: &ChatState) -> bool {
-    let admission = chat.admission();
+    let admission = chat.accounts.admission();
     request.registration.map_or(request.keyless == admission.keyless, |rule| rule == admission.registration)
 }
 
 /// Whether it is of a backup, and would open a team's chat to which that backup is only added.
 fn is_overruled(request: &SetAdmission, chat: &ChatState, context: ApplyContext) -> bool {
-    let present = chat.admission().registration;
+    let present = chat.accounts.admission().registration;
     let opens = match request.registration {
         Some(RegistrationRule::Open) => true,
         Some(RegistrationRule::Auto) => present != RegistrationRule::Open,
@@ -44,27 +45,27 @@ fn is_overruled(request: &SetAdmission, chat: &ChatState, context: ApplyContext)
         Some(RegistrationRule::Closed) => false,
         None => request.keyless == Some(true),
     };
-    opens && context.is_restored && chat.is_in_use()
+    opens && context.is_restored && chat.accounts.is_in_use()
 }
 
 impl Rule for SetAdmission {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        context.require(chat.administers(context.author))?;
-        let concerns_closing = self
-            .registration
-            .is_some_and(|rule| [rule, chat.admission().registration].contains(&RegistrationRule::Closed));
+        context.require(chat.accounts.administers(context.author))?;
+        let concerns_closing = self.registration.is_some_and(|rule| {
+            [rule, chat.accounts.admission().registration].contains(&RegistrationRule::Closed)
+        });
         if concerns_closing && context.author != OPERATOR && !context.is_restored {
             return Err(Refusal::SetByOperator);
         }
         if self.replaced && context.is_restored || is_overruled(self, chat, context) {
             return Ok(());
         }
-        let admitted_keyless = chat.admits_keyless(RegistrationRule::Auto);
-        let admission = chat.admission_mut();
+        let admitted_keyless = accounts::admits_keyless(chat, RegistrationRule::Auto);
+        let admission = chat.accounts.admission_mut();
         admission.registration = self.registration.unwrap_or(admission.registration);
         admission.keyless = self.keyless.or(admission.keyless);
-        if chat.admits_keyless(RegistrationRule::Auto) != admitted_keyless {
-            chat.replace_all_passes(context.index);
+        if accounts::admits_keyless(chat, RegistrationRule::Auto) != admitted_keyless {
+            channels::replace_all_passes(chat, context.index);
         }
         chat.note(Change::Team);
         Ok(())

@@ -2,16 +2,16 @@ use papo_protocol::Refusal;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::ConnectLogin;
 
-use crate::ChatState;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, credentials};
 
 impl Rule for ConnectLogin {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        let user = chat.require_connectable(context, &self.user)?;
-        chat.require_refused_login(context, &self.identity)?;
-        chat.require_unsuspended_login(context, user, &self.identity)?;
-        chat.hand_over_login(context, user, &self.identity);
+        let user = credentials::require_connectable(chat, context, &self.user)?;
+        chat.credentials.require_refused_login(context, &self.identity)?;
+        credentials::require_unsuspended_login(chat, context, user, &self.identity)?;
+        credentials::hand_over_login(chat, context, user, &self.identity);
         Ok(())
     }
 }

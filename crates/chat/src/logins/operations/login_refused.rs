@@ -2,16 +2,19 @@ use papo_protocol::Refusal;
 use papo_protocol::log::Text;
 use papo_protocol::operation::RefuseLogin;
 
-use crate::ChatState;
 use crate::consequences::NoConsequences;
+use crate::credentials::refusals::StoredRefusal;
 use crate::erasable_text::ErasableText;
-use crate::logins::refusals::StoredRefusal;
 use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, credentials};
 
 impl Rule for RefuseLogin {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         context.require(true)?;
-        self.0.user.iter().try_for_each(|user| chat.user_names().require(user, Refusal::NoSuchUser))?;
+        self.0
+            .user
+            .iter()
+            .try_for_each(|user| chat.accounts.user_names().require(user, Refusal::NoSuchUser))?;
         let stored =
             |text: &Option<Text>| ErasableText::new(context.index, text.as_ref().unwrap_or(&"".into()));
         let refusal = StoredRefusal {
@@ -22,7 +25,7 @@ impl Rule for RefuseLogin {
             is_verified: self.0.verified,
             texts: [&self.0.email, &self.0.user_name, &self.0.display_name].map(stored),
         };
-        chat.add_refused_login(context.index, refusal);
+        credentials::add_refused_login(chat, context.index, refusal);
         Ok(())
     }
 }

@@ -3,14 +3,14 @@ use papo_protocol::log::Index;
 use papo_protocol::operation::SsoDismiss;
 use papo_protocol::{Operation, Refusal};
 
-use crate::ChatState;
 use crate::accounts::credentials::Role;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, accounts, logins};
 
 /// The administrator whom this dismisses, if any, and the write that does it.
 pub fn provider_dismissal(request: &SsoDismiss, chat: &ChatState) -> Option<(Index, Operation)> {
-    let user = *chat.logins.identities.get(&request.identity)?;
+    let user = *chat.credentials.identities.get(&request.identity)?;
     may_dismiss(chat, user).then(|| (user, request.clone().into()))
 }
 
@@ -22,8 +22,8 @@ fn may_dismiss(chat: &ChatState, user: Index) -> bool {
 impl Rule for SsoDismiss {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         if may_dismiss(chat, context.author) {
-            chat.tell_of_leaving_admin(context, context.author);
-            chat.set_admin(context.author, false);
+            accounts::tell_of_leaving_admin(chat, context, context.author);
+            logins::set_admin(chat, context.author, false);
         }
         Ok(())
     }

@@ -2,38 +2,40 @@ use papo_protocol::Refusal;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::SsoEmail;
 
-use crate::ChatState;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, accounts, logins, matching};
 
 impl Rule for SsoEmail {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let user = context.author;
-        chat.claim_by_sign_on(context, &self.identity)?;
-        chat.note_verified_address(user);
-        chat.set_erased_traces(user, context.index, None);
-        chat.set_email(user, context.index, self.email.as_ref());
+        logins::claim_by_sign_on(chat, context, &self.identity)?;
+        matching::note_verified_address(chat, user);
+        accounts::set_erased_traces(chat, user, context.index, None);
+        accounts::set_email(chat, user, context.index, self.email.as_ref());
         Ok(())
     }
 }
 
 impl Consequences for SsoEmail {
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        if !scene.chat.is_known_identity(&self.identity) {
+        if !scene.chat.credentials.is_known_identity(&self.identity) {
             return Some(format!("{} claimed their account by single sign-on", scene.author()));
         }
         let user = scene.context.author;
-        let had_one = scene.chat.has_had_email(user) || !scene.chat.erased_traces(user).is_empty();
+        let had_one =
+            scene.chat.accounts.has_had_email(user) || !scene.chat.accounts.erased_traces(user).is_empty();
         had_one.then(|| format!("the e-mail address of {} was replaced", scene.author()))
     }
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
         let (chat, user) = (scene.chat, scene.context.author);
-        if !chat.is_known_identity(&self.identity) {
+        if !chat.credentials.is_known_identity(&self.identity) {
             return Some(scene.own_act(AuditAction::Claim));
         }
         // A first sign-on only verifies the address that the account has, or gives it one.
-        let is_first = !chat.has_verified_address(user) && chat.claimed_traces(user).is_none();
+        let is_first =
+            !matching::has_verified_address(chat, user) && chat.accounts.claimed_traces(user).is_none();
         scene.own_change(AuditAction::ChangeAddress).filter(|_| !is_first)
     }
 }

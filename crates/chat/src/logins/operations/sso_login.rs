@@ -3,11 +3,11 @@ use papo_protocol::consequences::AuditAction;
 use papo_protocol::log::Name;
 use papo_protocol::operation::{OperationReply, SingleSignOn};
 
-use crate::ChatState;
 use crate::accounts::credentials::{AccountState, Role};
 use crate::consequences::{Act, Consequences, Scene};
-use crate::operation::reply::welcome_reply;
+use crate::credentials::welcome::welcome_reply;
 use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, accounts, channels, credentials, logins, matching, programs};
 
 impl Rule for SingleSignOn {
     fn use_state(&mut self, _: &ChatState) {
@@ -16,53 +16,58 @@ impl Rule for SingleSignOn {
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let user = context.author;
-        let is_taken = match chat.logins.identities.get(&self.identity) {
+        let is_taken = match chat.credentials.identities.get(&self.identity) {
             Some(known) => *known != user,
-            None => !context.is_authenticated && (chat.is_held(user) || chat.user_names().is_listed(user)),
+            None => {
+                !context.is_authenticated
+                    && (chat.accounts.is_held(user) || chat.accounts.user_names().is_listed(user))
+            }
         };
         if is_taken && !context.is_restored {
             return Err(Refusal::UserExists);
         }
-        context.require(user != 0 && !chat.is_removed(user))?;
-        chat.require_unsuspended_login(context, user, &self.identity)?;
-        chat.take_name_of_hooks(user);
-        context.require(chat.is_person(user))?;
-        if chat.logins.identities.get(&self.identity).is_none() {
-            chat.logins.identities.remove_user(user);
+        context.require(user != 0 && !chat.accounts.is_removed(user))?;
+        credentials::require_unsuspended_login(chat, context, user, &self.identity)?;
+        programs::take_name_of_hooks(chat, user);
+        context.require(chat.accounts.is_person(user))?;
+        if chat.credentials.identities.get(&self.identity).is_none() {
+            chat.credentials.identities.remove_user(user);
         }
-        let earlier = chat.logins.identities.get(&self.identity).copied();
-        let admitted_beside = chat.logins.identities.admitted_beside(&self.identity);
-        chat.remove_refused_logins(|refusal| refusal.identity == self.identity);
-        chat.logins.identities.insert(self.identity.clone(), user);
-        chat.note_sign_on(context, user);
+        let earlier = chat.credentials.identities.get(&self.identity).copied();
+        let admitted_beside = chat.credentials.identities.admitted_beside(&self.identity);
+        credentials::remove_refused_logins(chat, |refusal| refusal.identity == self.identity);
+        chat.credentials.identities.insert(self.identity.clone(), user);
+        credentials::note_sign_on(chat, context, user);
         if !chat.accounts.is_protected(user) {
             chat.accounts.set_state(user, AccountState::Passwordless, context.index);
-            chat.replace_topics_of(user, context.index);
+            channels::replace_topics_of(chat, user, context.index);
         }
         match (self.admin, chat.accounts.role(user)) {
-            (Some(true), Role::Member) if !chat.is_removed(user) && !chat.is_guest(user) => {
-                chat.set_admin(user, true);
+            (Some(true), Role::Member)
+                if !chat.accounts.is_removed(user) && !chat.channels.is_guest(user) =>
+            {
+                logins::set_admin(chat, user, true);
             }
             (Some(false), Role::Admin) => {
-                chat.tell_of_leaving_admin(context, user);
-                chat.set_admin(user, false);
+                accounts::tell_of_leaving_admin(chat, context, user);
+                logins::set_admin(chat, user, false);
             }
             _ => {}
         }
         // A restore leaves out the claim if this chat has a later address.
-        if chat.is_unused(user) && chat.claim(user) {
-            chat.join_default_channels(user);
+        if chat.accounts.is_unused(user) && chat.accounts.claim(user) {
+            channels::join_default_channels(chat, user);
         }
-        if !chat.user_names().is_listed(user) {
-            chat.join_default_channels(user);
-            chat.list_user(user);
+        if !chat.accounts.user_names().is_listed(user) {
+            channels::join_default_channels(chat, user);
+            accounts::list_user(chat, user);
         }
         if let Some(other) = admitted_beside {
-            chat.decide_twins(user, other, false);
+            matching::decide_twins(chat, user, other, false);
         }
         // A backup may have another account for the same login.
         if let Some(other) = earlier {
-            chat.decide_twins(user, other, true);
+            matching::decide_twins(chat, user, other, true);
         }
         Ok(())
     }
@@ -78,15 +83,17 @@ impl Consequences for SingleSignOn {
         if self.admin == Some(false) && scene.chat.accounts.role(user) == Role::Admin {
             return Some(format!("{} was dismissed as an administrator", scene.author()));
         }
-        let replaces = scene.chat.has_identity(user) && !scene.chat.is_known_identity(&self.identity);
+        let replaces = scene.chat.credentials.has_identity(user)
+            && !scene.chat.credentials.is_known_identity(&self.identity);
         replaces.then(|| format!("{} replaced their identity of single sign-on", scene.author()))
     }
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
         let user = scene.context.author;
-        let connects = scene.context.is_authenticated && !scene.chat.is_known_identity(&self.identity);
+        let connects =
+            scene.context.is_authenticated && !scene.chat.credentials.is_known_identity(&self.identity);
         match (self.admin, scene.chat.accounts.role(user)) {
-            (Some(true), Role::Member) if !scene.chat.is_guest(user) => {
+            (Some(true), Role::Member) if !scene.chat.channels.is_guest(user) => {
                 Some(scene.own_act(AuditAction::Appoint))
             }
             (Some(false), Role::Admin) => Some(scene.own_act(AuditAction::Dismiss)),

@@ -7,7 +7,7 @@ use papo_protocol::log::Index;
 use papo_protocol::mail::operations::mail_note::MailEvent;
 
 use super::Backoff;
-use crate::mail::{Letter, LetterId, LetterKind};
+use crate::outbox::{Letter, LetterId, LetterKind};
 
 /// The highest priority goes first, and within it the newest letter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -2,14 +2,14 @@ use papo_protocol::Refusal;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::ConfirmEmail;
 
-use crate::ChatState;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, accounts, mail};
 
 impl Rule for ConfirmEmail {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        context.require(chat.may_choose_address(context.author))?;
-        chat.set_confirmed_email(context.author, context.index, self.email.as_ref());
+        context.require(mail::may_choose_address(chat, context.author))?;
+        accounts::set_confirmed_email(chat, context.author, context.index, self.email.as_ref());
         Ok(())
     }
 }

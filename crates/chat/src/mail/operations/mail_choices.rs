@@ -9,7 +9,7 @@ use crate::views::Change;
 impl Rule for SetMailChoices {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         context.require(true)?;
-        let recipient = chat.mails.recipient(context.author);
+        let recipient = chat.outbox.recipient(context.author);
         if let Some(is_wanted) = self.unread {
             recipient.has_stopped_unread = !is_wanted;
         }

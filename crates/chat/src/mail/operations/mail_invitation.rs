@@ -3,18 +3,17 @@ use papo_protocol::log::{Index, NameRef};
 use papo_protocol::operation::MailInvitation;
 use papo_protocol::{Doubt, Refusal};
 
-use crate::ChatState;
-use crate::accounts::identify::{Claims, Identification};
 use crate::consequences::{Act, Consequences, Scene};
-use crate::mail::{Letter, LetterId, LetterKind};
 use crate::operation::{ApplyContext, Rule};
+use crate::outbox::{Letter, LetterId, LetterKind};
+use crate::{ChatState, Claims, Identification, invitations, mail, matching, timekeeping};
 
 /// A second account would split a person's messages, or let them escape a deactivation.
 fn require_stranger(chat: &ChatState, address: &str) -> Result<(), Refusal> {
-    if chat.accounts_with_address(address).next().is_some() {
+    if chat.accounts.accounts_with_address(address).next().is_some() {
         return Err(Refusal::AddressTaken);
     }
-    match chat.identify(&Claims::invited(address, chat.last_applied() + 1)) {
+    match matching::identify_account(chat, &Claims::invited(address, chat.last_applied() + 1)) {
         Identification::Stranger => Ok(()),
         Identification::Doubtful(_, Doubt::Deactivated) => Err(Refusal::AccountDeactivated),
         Identification::Known(_) | Identification::Proven(_) | Identification::Doubtful(..) => {
@@ -25,61 +24,64 @@ fn require_stranger(chat: &ChatState, address: &str) -> Result<(), Refusal> {
 
 impl Rule for MailInvitation {
     fn use_state(&mut self, chat: &ChatState) {
-        self.repeats = self.address().and_then(|address| chat.mails.invitations.invitee_at(address));
+        self.repeats = self.address().and_then(|address| chat.invitations.mailed.invitee_at(address));
     }
 
     fn check_texts(&self, chat: &ChatState, author: Index) -> Result<(), Refusal> {
-        if !chat.administers(author) {
+        if !chat.accounts.administers(author) {
             return Err(Refusal::Denied);
         }
         if let Some(address) = self.address() {
             require_stranger(chat, address)?;
         }
         if let Some(name) = self.user.as_ref().and_then(NameRef::name) {
-            chat.require_invitable(name)?;
+            invitations::require_invitable(chat, name)?;
         }
         match &self.user {
-            Some(user) if chat.email(chat.named_user(user)?).is_none() => Err(Refusal::NoAddress),
+            Some(user) if chat.accounts.email(chat.accounts.named_user(user)?).is_none() => {
+                Err(Refusal::NoAddress)
+            }
             Some(_) | None => Ok(()),
         }
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let ApplyContext { author, index, .. } = context;
-        let time = chat.wall_time();
+        let time = timekeeping::wall_time(chat);
         context.require_native()?;
-        context.require(chat.administers(author))?;
-        chat.mails.require_room()?;
+        context.require(chat.accounts.administers(author))?;
+        chat.outbox.require_room()?;
         let letter = |kind| Letter::new(kind, context, time, self.language, self.email.as_ref());
         let id = |user| LetterId { entry: index, user };
         if self.email.is_some() {
-            if self.link_id.is_some_and(|link| !chat.may_pass_on_link(author, link)) {
+            if self.link_id.is_some_and(|link| !invitations::may_pass_on_link(chat, author, link)) {
                 return Err(Refusal::NoSuchInvitation);
             }
             // Single sign-on would make a full member of somebody who is meant to be a guest.
-            if self.link_id.is_some() && !chat.allows_password(None) {
+            if self.link_id.is_some() && !chat.credentials.allows_password(None) {
                 return Err(Refusal::PasswordsOff);
             }
             let letter = letter(LetterKind::Invitation { link: self.link_id });
-            chat.add_mailed_invitation(id(0), self.repeats.unwrap_or(index), letter);
+            invitations::add_mailed_invitation(chat, id(0), self.repeats.unwrap_or(index), letter);
         } else if let Some(user) = &self.user {
-            let user = chat.require_managed_person(context, user)?;
-            if chat.is_removed(user) {
+            let user = chat.accounts.require_managed_person(context, user)?;
+            if chat.accounts.is_removed(user) {
                 return Err(Refusal::AccountDeactivated);
             }
-            if !chat.needs_invitation(user) {
+            if !invitations::needs_invitation(chat, user) {
                 return Err(Refusal::AccountInUse);
             }
-            context.require(chat.may_offer(author, user))?;
-            if chat.rules().tracks_invitations() && chat.has_unconfirmed_address(user) {
+            context.require(invitations::may_offer(chat, author, user))?;
+            if chat.cluster.rules().tracks_invitations() && chat.accounts.has_unconfirmed_address(user) {
                 return Err(Refusal::NoAddress);
             }
-            chat.add_mailed_invitation(id(user), user, letter(LetterKind::Claim));
+            invitations::add_mailed_invitation(chat, id(user), user, letter(LetterKind::Claim));
         } else if self.everybody {
-            let users: Vec<_> =
-                chat.uninvited(author, time).filter(|user| chat.has_had_email(*user)).collect();
+            let users: Vec<_> = mail::uninvited(chat, author, time)
+                .filter(|user| chat.accounts.has_had_email(*user))
+                .collect();
             for user in users {
-                chat.add_mailed_invitation(id(user), user, letter(LetterKind::Claim));
+                invitations::add_mailed_invitation(chat, id(user), user, letter(LetterKind::Claim));
             }
         }
         Ok(())

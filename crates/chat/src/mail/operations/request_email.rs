@@ -2,30 +2,30 @@ use papo_protocol::Refusal;
 use papo_protocol::log::{Index, Text};
 use papo_protocol::operation::RequestEmail;
 
-use crate::ChatState;
 use crate::consequences::NoConsequences;
-use crate::mail::{Letter, LetterKind};
 use crate::operation::{ApplyContext, Rule};
+use crate::outbox::{Letter, LetterKind};
+use crate::{ChatState, mail, timekeeping};
 
 impl Rule for RequestEmail {
     fn check_texts(&self, chat: &ChatState, author: Index) -> Result<(), Refusal> {
-        chat.require_unsuspended_address(author, self.email.as_ref().and_then(Text::as_str))
+        chat.accounts.require_unsuspended_address(author, self.email.as_ref().and_then(Text::as_str))
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         context.require_native()?;
-        context.require(chat.may_choose_address(context.author))?;
-        if !chat.mails.may_request(context.author, chat.wall_time_of(context)) {
+        context.require(mail::may_choose_address(chat, context.author))?;
+        if !chat.outbox.may_request(context.author, timekeeping::wall_time_of(chat, context)) {
             return Err(Refusal::TooManyMails);
         }
         let letter = Letter::new(
             LetterKind::Confirmation,
             context,
-            chat.wall_time(),
+            timekeeping::wall_time(chat),
             self.language,
             self.email.as_ref(),
         );
-        chat.mails.add(context.index, context.author, letter);
+        chat.outbox.add(context.index, context.author, letter);
         Ok(())
     }
 }

@@ -5,8 +5,8 @@ use papo_protocol::mail::operations::mail_note::MailEvent;
 use papo_protocol::operation::NoteMail;
 use papo_protocol::query::{ForgotPassword, QueryReply};
 
-use crate::ChatState;
 use crate::query::{Asker, Plan, QueryRule};
+use crate::{ChatState, credentials};
 
 /// The most accounts with one address that get a mail.
 const MAX_ACCOUNTS: usize = 5;
@@ -18,11 +18,12 @@ pub fn reset_note(
     name: Option<&Name>,
     now: WallTime,
 ) -> Option<NoteMail> {
-    let mut people: Vec<_> = chat.accounts_with_address(query.account.trim()).collect();
-    let named = name.and_then(|name| chat.user_names().find_listed(name));
-    people.extend(named.filter(|user| chat.email(*user).is_some() && !people.contains(user)));
+    let mut people: Vec<_> = chat.accounts.accounts_with_address(query.account.trim()).collect();
+    let named = name.and_then(|name| chat.accounts.user_names().find_listed(name));
+    people.extend(named.filter(|user| chat.accounts.email(*user).is_some() && !people.contains(user)));
     people.retain(|user| {
-        chat.may_reset(*user, chat.last_applied() + 1, now) && chat.mails.may_request(*user, now)
+        credentials::may_reset(chat, *user, chat.last_applied() + 1, now)
+            && chat.outbox.may_request(*user, now)
     });
     people.truncate(MAX_ACCOUNTS);
     (!people.is_empty())

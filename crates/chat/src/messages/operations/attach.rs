@@ -2,9 +2,9 @@ use papo_protocol::Refusal;
 use papo_protocol::operation::AttachFile;
 
 use super::target;
-use crate::ChatState;
 use crate::consequences::NoConsequences;
 use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, files};
 
 impl Rule for AttachFile {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
@@ -15,7 +15,7 @@ impl Rule for AttachFile {
         );
         target::require_changeable(chat, context, self.target, conversation)?;
         let conversation = conversation.ok_or(Refusal::NoSuchMessage)?.id(context.index);
-        chat.attach_later(context.author, self.file, self.target, conversation)
+        files::attach_later(chat, context.author, self.file, self.target, conversation)
     }
 }
 

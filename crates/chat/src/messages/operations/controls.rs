@@ -3,10 +3,10 @@ use papo_protocol::operation::{OperationHandler, SetControls};
 use papo_protocol::{Record, Refusal};
 
 use super::target;
-use crate::ChatState;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Change;
+use crate::{ChatState, messages};
 
 impl Rule for SetControls {
     fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
@@ -15,9 +15,10 @@ impl Rule for SetControls {
         if !target::is_author(chat, author, entry) {
             return Err(Refusal::Denied);
         }
-        chat.user_names()
+        chat.accounts
+            .user_names()
             .find(author)
-            .and_then(|bot| chat.owner_of_bot(bot))
+            .and_then(|bot| chat.accounts.owner_of_bot(bot))
             .map(drop)
             .ok_or(Refusal::NotABot)
     }
@@ -25,10 +26,10 @@ impl Rule for SetControls {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         target::require_changeable(chat, context, self.target, self.conversation())?;
         context.require(true)?;
-        chat.require_revision(context, self.target, self.revision)?;
-        chat.remove_controls(self.target);
+        chat.messages.require_revision(context, self.target, self.revision)?;
+        messages::remove_controls(chat, self.target);
         if let Some(first) = self.continues {
-            chat.add_part(context.author, first, self.target);
+            chat.messages.add_part(context.author, first, self.target);
         }
         if self.has_content() {
             chat.messages.controls.insert(self.target, Some(context.index));
@@ -40,7 +41,7 @@ impl Rule for SetControls {
 
 impl Consequences for SetControls {
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        scene.chat.controls_of(self.target)?;
+        scene.chat.messages.controls_of(self.target)?;
         Some(format!("the buttons of {} were replaced", scene.message(self.target, self.channel.as_ref())))
     }
 

@@ -4,10 +4,10 @@ use papo_protocol::operation::{ConversationRef, DeleteMessage, OperationHandler}
 use papo_protocol::{ConversationId, Record, Refusal};
 
 use super::target;
-use crate::ChatState;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Change;
+use crate::{ChatState, channels, files, messages};
 
 impl Rule for DeleteMessage {
     fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
@@ -18,12 +18,17 @@ impl Rule for DeleteMessage {
             _ => target::locate(chat, author, entry)?,
         };
         if !is_own {
-            let id = |kind, name: &NameRef| name.name().and_then(|name| chat.id_of(kind, name)).unwrap_or(0);
+            let id = |kind, name: &NameRef| {
+                name.name().and_then(|name| channels::id_of(chat, kind, name)).unwrap_or(0)
+            };
             let writer = id(NameKind::User, &entry.from.as_str().into());
             let place = channel.as_ref().map(|channel| id(NameKind::Channel, channel));
             let conversation = place.map_or(ConversationId::User(writer), ConversationId::Channel);
-            let moderates = |channel| chat.may_moderate(chat.user_names().find(author).unwrap_or(0), channel);
-            let inherits = chat.inherits_messages(conversation) && !chat.is_active(writer);
+            let moderates = |channel| {
+                channels::may_moderate(chat, chat.accounts.user_names().find(author).unwrap_or(0), channel)
+            };
+            let inherits =
+                channels::inherits_messages(chat, conversation) && !channels::is_active(chat, writer);
             if !inherits && !place.is_some_and(moderates) {
                 return Err(if place.is_some() { Refusal::Denied } else { Refusal::NoSuchMessage });
             }
@@ -33,7 +38,7 @@ impl Rule for DeleteMessage {
     }
 
     fn erases(&self, chat: &ChatState, _: ApplyContext) -> Vec<ErasableData> {
-        [self.target].into_iter().chain(chat.revision(self.target)).map(ErasableData::Text).collect()
+        [self.target].into_iter().chain(chat.messages.revision(self.target)).map(ErasableData::Text).collect()
     }
 
     fn apply(&self, chat: &mut ChatState, _: ApplyContext) -> Result<(), Refusal> {
@@ -41,8 +46,8 @@ impl Rule for DeleteMessage {
         if self.thread.is_some() {
             target::require_present(chat, self.target)?;
         }
-        chat.end_files_of(self.target);
-        chat.remove_extras(self.target);
+        files::end_files_of(chat, self.target);
+        messages::remove_extras(chat, self.target);
         chat.messages.revisions.insert(self.target, None);
         chat.note(Change::Deleted { message: self.target, thread: self.thread });
         Ok(())

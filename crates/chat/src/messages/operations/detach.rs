@@ -4,10 +4,10 @@ use papo_protocol::operation::{DeleteMessage, DetachFile};
 use papo_protocol::{Record, Refusal};
 
 use super::target;
-use crate::ChatState;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Change;
+use crate::{ChatState, files};
 
 impl Rule for DetachFile {
     fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
@@ -20,7 +20,7 @@ impl Rule for DetachFile {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         target::require_conversation(chat, self.channel.as_ref(), self.dst.as_ref())?;
         target::require_present(chat, self.target)?;
-        let upload = chat.detach(self.target, self.file);
+        let upload = files::detach(chat, self.target, self.file);
         // A backup lacks the file. Its record is kept, so that a later import of another chat does not add the file again.
         if upload.is_none() && !context.is_restored {
             return Err(Refusal::NoSuchFile);

@@ -3,10 +3,10 @@ use papo_protocol::operation::{ColorChange, EditMessage, OperationHandler};
 use papo_protocol::{KeywordMatches, Record, Refusal, Writing};
 
 use super::target;
-use crate::ChatState;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Change;
+use crate::{ChatState, handles, messages};
 
 pub(in crate::messages) fn apply_edit(
     request: &EditMessage,
@@ -15,22 +15,21 @@ pub(in crate::messages) fn apply_edit(
     writing: Writing,
 ) -> Result<(), Refusal> {
     target::require_changeable(chat, context, request.target, request.conversation())?;
-    if !context.is_restored && chat.has_just_expired(request.target) {
+    if !context.is_restored && chat.messages.has_just_expired(request.target) {
         return Err(Refusal::NoSuchMessage);
     }
     if !writing.layout_follows {
-        chat.remove_controls(request.target);
+        messages::remove_controls(chat, request.target);
     }
-    chat.remove_preview(request.target);
-    chat.remove_thread_title(request.target);
+    chat.end_text(request.target);
     chat.messages.revisions.insert(request.target, Some(context.index));
     let (message, thread, mentions) =
         (request.target, request.thread, request.mentions.ids(request.mentions_all));
     // An upgrade must not make old edits unread.
-    let called_at = if chat.rules().notifies_of_edits() { context.index } else { message };
+    let called_at = if chat.cluster.rules().notifies_of_edits() { context.index } else { message };
     let handles = request
         .conversation()
-        .map_or_else(Vec::new, |it| chat.handle_calls(&request.mentions, it.id(context.index)));
+        .map_or_else(Vec::new, |it| handles::handle_calls(chat, &request.mentions, it.id(context.index)));
     if writing.is_streamed {
         chat.note(Change::Streamed { message, author: context.author, thread, mentions: mentions.clone() });
     }
@@ -57,11 +56,15 @@ impl Rule for EditMessage {
             return Err(Refusal::Denied);
         }
         let is_empty = self.message.is_empty() && entry.files().next().is_none();
-        if is_empty && !chat.is_deleted_message(entry.index) { Err(Refusal::EmptyMessage) } else { Ok(()) }
+        if is_empty && !chat.messages.is_deleted_message(entry.index) {
+            Err(Refusal::EmptyMessage)
+        } else {
+            Ok(())
+        }
     }
 
     fn erases(&self, chat: &ChatState, _: ApplyContext) -> Vec<ErasableData> {
-        vec![ErasableData::Text(chat.revision(self.target).unwrap_or(self.target))]
+        vec![ErasableData::Text(chat.messages.revision(self.target).unwrap_or(self.target))]
     }
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {

@@ -8,9 +8,9 @@ use papo_protocol::operation::{ConversationRef, Extensions};
 use papo_protocol::{KeywordMatches, Record, Refusal, Timeline};
 
 use super::target;
-use crate::ChatState;
 use crate::operation::ApplyContext;
 use crate::views::{Change, Mark};
+use crate::{ChatState, channels, files, handles, messages, preferences};
 
 /// Checks that the message which is answered is in the same conversation, and replaces it by the root of its thread.
 pub(crate) fn authorize_reply(
@@ -25,10 +25,11 @@ pub(crate) fn authorize_reply(
         ConversationRef::Channel(ours) => (NameKind::Channel, channel, ours),
         ConversationRef::User(ours) => (NameKind::User, dst, ours),
     };
-    let id = |name: &NameRef| chat.id_of(kind, name.name()?);
+    let id = |name: &NameRef| channels::id_of(chat, kind, name.name()?);
     let is_same = theirs.is_some_and(|theirs| id(&theirs) == id(ours));
     let root = answered.thread().unwrap_or(answered.index);
-    if !is_same || chat.is_deleted_message(answered.index) || chat.is_deleted_message(root) {
+    if !is_same || chat.messages.is_deleted_message(answered.index) || chat.messages.is_deleted_message(root)
+    {
         return Err(Refusal::NoSuchMessage);
     }
     extensions.reply_to = Some(root);
@@ -44,15 +45,15 @@ pub(crate) fn require_message_sender(
 ) -> Result<(), Refusal> {
     match conversation {
         ConversationRef::Channel(channel) => {
-            let channel = chat.require_writer(context, channel)?;
+            let channel = channels::require_writer(chat, context, channel)?;
             if extensions.reply_to.is_none() || extensions.also_to_channel {
-                chat.require_poster(context, channel)?;
+                channels::require_poster(chat, context, channel)?;
             }
         }
         ConversationRef::User(recipient) => {
-            chat.user_names().require(recipient, Refusal::NoSuchRecipient)?;
+            chat.accounts.user_names().require(recipient, Refusal::NoSuchRecipient)?;
             if !context.is_imported {
-                chat.require_reach(context.author, recipient.id(context.index))?;
+                chat.channels.require_reach(context.author, recipient.id(context.index))?;
             }
         }
     }
@@ -66,15 +67,15 @@ pub(super) fn apply_message(
     conversation: ConversationRef<'_>,
 ) -> Result<(), Refusal> {
     require_message_sender(extensions, chat, context, conversation)?;
-    chat.attach(context, conversation.id(context.index), &extensions.files)?;
+    files::attach(chat, context, conversation.id(context.index), &extensions.files)?;
     let ApplyContext { author, is_tracked, .. } = context;
     chat.note(Change::Posted {
         author,
         thread: extensions.reply_to,
         mentions: extensions.mentions.ids(extensions.mentions_all),
-        handles: chat.handle_calls(&extensions.mentions, conversation.id(context.index)),
+        handles: handles::handle_calls(chat, &extensions.mentions, conversation.id(context.index)),
         keywords: KeywordMatches::default(),
-        audience: chat.audience(conversation.id(context.index), extensions.reply_to.is_some()),
+        audience: preferences::audience(chat, conversation.id(context.index), extensions.reply_to.is_some()),
         also_to_channel: extensions.also_to_channel,
         is_tracked,
     });
@@ -82,7 +83,7 @@ pub(super) fn apply_message(
     // Authors call themselves only in their own notes, where a scheduled message does it for them.
     let is_reminder = timeline == Timeline::pair(author, author)
         && extensions.mentions.0.iter().any(|name| name.id(0) == author);
-    if is_reminder && is_tracked && chat.rules().marks_own_reminders() {
+    if is_reminder && is_tracked && chat.cluster.rules().marks_own_reminders() {
         chat.note(Change::Marked {
             user: author,
             conversation: conversation.id(context.index),
@@ -93,7 +94,7 @@ pub(super) fn apply_message(
     }
     let is_in_timeline = extensions.reply_to.is_none() || extensions.also_to_channel;
     if is_in_timeline {
-        chat.note_time_of_message(timeline, context);
+        messages::note_time_of_message(chat, timeline, context);
     }
     if is_in_timeline && is_tracked {
         chat.messages.backfilling.remove(&timeline);

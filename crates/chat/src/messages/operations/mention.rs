@@ -25,13 +25,15 @@ impl Rule for MentionNewcomer {
 
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         target::require_changeable(chat, context, self.target, self.conversation())?;
-        if !context.is_restored && chat.has_just_expired(self.target) {
+        if !context.is_restored && chat.messages.has_just_expired(self.target) {
             return Err(Refusal::NoSuchMessage);
         }
-        chat.user_names().require(&self.user, Refusal::NoSuchUser)?;
+        chat.accounts.user_names().require(&self.user, Refusal::NoSuchUser)?;
         let user = self.user.id(context.index);
-        let is_member =
-            self.channel.as_ref().is_some_and(|channel| chat.is_member(user, channel.id(context.index)));
+        let is_member = self
+            .channel
+            .as_ref()
+            .is_some_and(|channel| chat.channels.is_member(user, channel.id(context.index)));
         if !is_member && !context.is_restored {
             return Err(Refusal::NotAMember);
         }

@@ -3,7 +3,6 @@
 pub(crate) mod attach;
 pub(crate) mod controls;
 pub(crate) mod delete;
-pub(crate) mod delete_messages;
 pub(crate) mod detach;
 pub(crate) mod edit;
 pub(crate) mod extensions;

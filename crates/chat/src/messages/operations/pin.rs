@@ -3,10 +3,10 @@ use papo_protocol::operation::{OperationHandler, Pin};
 use papo_protocol::{Record, Refusal};
 
 use super::target;
-use crate::ChatState;
 use crate::consequences::NoConsequences;
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Change;
+use crate::{ChatState, channels};
 
 impl Rule for Pin {
     fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
@@ -18,7 +18,7 @@ impl Rule for Pin {
         target::require_changeable(chat, context, self.target, self.conversation())?;
         self.channel
             .iter()
-            .try_for_each(|channel| chat.require_poster(context, channel.id(context.index)))?;
+            .try_for_each(|channel| channels::require_poster(chat, context, channel.id(context.index)))?;
         chat.note(Change::Pinned { message: self.target, remove: self.remove });
         Ok(())
     }

@@ -2,9 +2,9 @@ use papo_protocol::log::Name;
 use papo_protocol::operation::{ConversationRef, OperationReply, SendToChannel};
 use papo_protocol::{Record, Refusal};
 
+use super::extensions::{apply_message, authorize_reply};
 use crate::ChatState;
 use crate::consequences::NoConsequences;
-use crate::messages::operations::extensions::{apply_message, authorize_reply};
 use crate::operation::{ApplyContext, Rule};
 
 impl Rule for SendToChannel {

@@ -14,7 +14,9 @@ impl Rule for React {
     fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
         (self.channel, self.dst) = target::locate(chat, author, entry)?;
         match papo_markup::between_colons(&self.emoji) {
-            Some(name) if !self.remove && chat.emoji_named(name).is_empty() => Err(Refusal::NoSuchEmoji),
+            Some(name) if !self.remove && chat.files.emoji_named(name).is_empty() => {
+                Err(Refusal::NoSuchEmoji)
+            }
             _ => Ok(()),
         }
     }

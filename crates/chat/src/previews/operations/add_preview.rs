@@ -2,11 +2,11 @@ use papo_protocol::log::Name;
 use papo_protocol::operation::{AddPreview, OperationHandler};
 use papo_protocol::{Record, Refusal};
 
-use crate::ChatState;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::messages::operations::target;
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Change;
+use crate::{ChatState, previews};
 
 impl Rule for AddPreview {
     fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
@@ -18,9 +18,9 @@ impl Rule for AddPreview {
         let message = self.0.target;
         context.require(context.is_authenticated)?;
         target::require_changeable(chat, context, message, self.conversation())?;
-        chat.require_revision(context, message, self.0.revision)?;
-        context.require(!chat.is_preview_declined(message))?;
-        chat.remove_preview(message);
+        chat.messages.require_revision(context, message, self.0.revision)?;
+        context.require(!chat.previews.is_preview_declined(message))?;
+        previews::remove_preview(chat, message);
         chat.previews.entries.insert(message, Some(context.index));
         chat.note(Change::Preview { message });
         Ok(())
@@ -29,7 +29,7 @@ impl Rule for AddPreview {
 
 impl Consequences for AddPreview {
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        scene.chat.preview_of(self.0.target)?;
+        scene.chat.previews.preview_of(self.0.target)?;
         Some(format!("the preview of {} was replaced", scene.message(self.0.target, self.0.channel.as_ref())))
     }
 

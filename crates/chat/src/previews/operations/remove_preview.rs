@@ -2,11 +2,11 @@ use papo_protocol::log::Name;
 use papo_protocol::operation::{DeleteMessage, RemovePreview};
 use papo_protocol::{Record, Refusal};
 
-use crate::ChatState;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::messages::operations::target;
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Change;
+use crate::{ChatState, previews};
 
 impl Rule for RemovePreview {
     fn authorize(&mut self, chat: &ChatState, author: &Name, entry: &Record) -> Result<(), Refusal> {
@@ -20,7 +20,7 @@ impl Rule for RemovePreview {
     fn apply(&self, chat: &mut ChatState, _: ApplyContext) -> Result<(), Refusal> {
         target::require_conversation(chat, self.channel.as_ref(), self.dst.as_ref())?;
         target::require_present(chat, self.target)?;
-        chat.decline_preview(self.target);
+        previews::decline_preview(chat, self.target);
         chat.note(Change::Preview { message: self.target });
         Ok(())
     }
@@ -28,7 +28,7 @@ impl Rule for RemovePreview {
 
 impl Consequences for RemovePreview {
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        scene.chat.preview_of(self.target)?;
+        scene.chat.previews.preview_of(self.target)?;
         Some(format!("the preview of {} was removed", scene.message(self.target, self.channel.as_ref())))
     }
 

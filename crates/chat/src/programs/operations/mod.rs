@@ -1,7 +1,5 @@
 //! Each of these operations also has a line in [the list](crate::chat::operation).
 
-pub(crate) mod bot;
-pub(crate) mod hook;
 pub(crate) mod read_token;
 pub(crate) mod revoke_token;
 pub(crate) mod token;

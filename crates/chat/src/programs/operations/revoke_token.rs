@@ -3,37 +3,39 @@ use papo_protocol::consequences::AuditAction;
 use papo_protocol::log::NameRef;
 use papo_protocol::operation::RevokeToken;
 
-use crate::ChatState;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, accounts, programs};
 
 impl Rule for RevokeToken {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         context.require(true)?;
         let may_revoke_any = context.is_restored || chat.accounts.is_admin(context.author);
         let token = chat.programs.tokens.by_id.get(&self.id);
-        if !token.is_some_and(|token| may_revoke_any || chat.may_manage_token(context.author, token)) {
+        if !token
+            .is_some_and(|token| may_revoke_any || programs::may_manage_token(chat, context.author, token))
+        {
             // A backup lacks the tokens that had ended.
             return if context.is_restored { Ok(()) } else { Err(Refusal::NoSuchToken) };
         }
-        chat.revoke_tokens(|token| token.digest.id() == self.id);
-        chat.note_person(context.author);
+        programs::revoke_tokens(chat, |token| token.digest.id() == self.id);
+        accounts::note_person(chat, context.author);
         Ok(())
     }
 }
 
 impl Consequences for RevokeToken {
     fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        let token = scene.chat.token(self.id)?;
+        let token = scene.chat.programs.token(self.id)?;
         let kind = if token.channel().is_some() { "hook" } else { "token" };
         Some(format!("the {kind} {} of {} was revoked", self.id, scene.user(&NameRef::ById(token.user()))))
     }
 
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        let token = scene.chat.token(self.id)?;
+        let token = scene.chat.programs.token(self.id)?;
         let act = Act { user: token.user(), ..scene.act(AuditAction::RevokeToken) };
         let Some(channel) = token.channel() else { return scene.unless_personal(act) };
-        let is_private = !scene.chat.may_read(None, channel);
+        let is_private = !scene.chat.channels.may_read(None, channel);
         Some(Act { action: AuditAction::RevokeHook.into(), channel, is_private, ..act })
     }
 }

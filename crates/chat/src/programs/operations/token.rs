@@ -3,11 +3,11 @@ use papo_protocol::consequences::AuditAction;
 use papo_protocol::log::{NameRef, Text};
 use papo_protocol::operation::CreateToken;
 
-use crate::ChatState;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::erasable_text::ErasableText;
 use crate::operation::{ApplyContext, Rule};
 use crate::programs::tokens::{MAX_TOKENS, Purpose, Token};
+use crate::{ChatState, accounts, programs};
 
 impl Rule for CreateToken {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
@@ -16,13 +16,13 @@ impl Rule for CreateToken {
             return Ok(());
         }
         let user = self.bot.as_ref().map_or(context.author, |bot| bot.id(context.index));
-        chat.user_names().require(&NameRef::ById(user), Refusal::NoSuchUser)?;
+        chat.accounts.user_names().require(&NameRef::ById(user), Refusal::NoSuchUser)?;
         let is_new = chat.programs.tokens.is_new(&self.digest);
-        let is_allowed = self.bot.is_none() || chat.may_manage_bot(context.author, user);
-        context.require(is_new && is_allowed && !chat.is_removed(user))?;
+        let is_allowed = self.bot.is_none() || programs::may_manage_bot(chat, context.author, user);
+        context.require(is_new && is_allowed && !chat.accounts.is_removed(user))?;
         if !context.is_restored {
             // Everybody may speak for a name without a password.
-            chat.require_protected(user)?;
+            chat.accounts.require_protected(user)?;
             if chat.programs.tokens.count(|token| token.user == user) >= MAX_TOKENS {
                 return Err(Refusal::TooManyTokens);
             }
@@ -38,7 +38,7 @@ impl Rule for CreateToken {
             created: context.time,
             only_reads: false,
         });
-        chat.note_person(context.author);
+        accounts::note_person(chat, context.author);
         Ok(())
     }
 }

@@ -1,4 +1,3 @@
 //! Each of these reads also has a line in [the list](crate::chat::query).
 
-pub(crate) mod read_tokens;
 pub(crate) mod tokens;

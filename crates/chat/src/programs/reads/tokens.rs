@@ -3,16 +3,16 @@ use papo_protocol::clock::timestamp;
 use papo_protocol::query::{QueryReply, TokenInfo, TokenList, Tokens};
 use papo_protocol::{ConversationId, Refusal};
 
-use crate::ChatState;
 use crate::programs::tokens::{Purpose, Token};
 use crate::query::{Asker, Plan, QueryRule};
+use crate::{ChatState, programs};
 
 impl QueryRule for Tokens {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         let (chat, user) = (asker.chat, asker.user.unwrap_or(OPERATOR));
         let channel =
             match self.channel.as_ref().map(|channel| asker.conversation(Some(channel), None)).transpose()? {
-                Some(ConversationId::Channel(channel)) if chat.may_manage_hooks(user, channel) => {
+                Some(ConversationId::Channel(channel)) if programs::may_manage_hooks(chat, user, channel) => {
                     Some(channel)
                 }
                 Some(_) => return Err(Refusal::Denied),
@@ -20,26 +20,26 @@ impl QueryRule for Tokens {
             };
         let is_wanted = |token: &&Token| match token.purpose {
             Purpose::Hook(of) => channel.map_or(user == OPERATOR, |channel| channel == of),
-            Purpose::Account(_) => channel.is_none() && chat.may_manage_token(user, token),
+            Purpose::Account(_) => channel.is_none() && programs::may_manage_token(chat, user, token),
         };
         let mut tokens: Vec<_> = chat.programs.tokens.by_id.values().filter(is_wanted).collect();
         tokens.sort_by_key(|token| token.entry);
-        let bots = chat.bots().filter(|bot| chat.may_manage_bot(user, *bot));
+        let bots = chat.accounts.bots().filter(|bot| programs::may_manage_bot(chat, user, *bot));
         Ok(Plan::Reply(QueryReply::Tokens(Box::new(TokenList {
             tokens: tokens.into_iter().map(|token| describe(chat, token)).collect(),
-            bots: bots.map(|bot| chat.user_names().display(bot).to_owned()).collect(),
-            may_create_bot: chat.may_create_bot(user),
+            bots: bots.map(|bot| chat.accounts.user_names().display(bot).to_owned()).collect(),
+            may_create_bot: programs::may_create_bot(chat, user),
         }))))
     }
 }
 
 fn describe(chat: &ChatState, token: &Token) -> TokenInfo {
-    let user = chat.user_names().display(token.user).to_owned();
+    let user = chat.accounts.user_names().display(token.user).to_owned();
     let (name, channel) = match &token.purpose {
         Purpose::Account(label) => (label.text.to_string(), None),
-        Purpose::Hook(id) => (user.clone(), Some(chat.present_name(*id))),
+        Purpose::Hook(id) => (user.clone(), Some(chat.channels.present_name(*id))),
     };
     let (id, created) = (token.digest.id(), timestamp::format(token.created));
-    let by = (token.author != OPERATOR).then(|| chat.user_names().display(token.author).to_owned());
-    TokenInfo { id, name, user, channel, created, by, bot: chat.is_bot(token.user) }
+    let by = (token.author != OPERATOR).then(|| chat.accounts.user_names().display(token.author).to_owned());
+    TokenInfo { id, name, user, channel, created, by, bot: chat.accounts.is_bot(token.user) }
 }

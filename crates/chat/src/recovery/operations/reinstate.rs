@@ -2,17 +2,17 @@ use papo_protocol::Refusal;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::Reinstate;
 
-use crate::ChatState;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, accounts, credentials};
 
 impl Rule for Reinstate {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
-        let user = chat.require_connectable(context, &self.user)?;
+        let user = credentials::require_connectable(chat, context, &self.user)?;
         if !self.login {
-            chat.set_address_suspended(user, false);
-        } else if let Some(identity) = chat.suspended_login(user).cloned() {
-            chat.hand_over_login(context, user, &identity);
+            accounts::set_address_suspended(chat, user, false);
+        } else if let Some(identity) = chat.credentials.suspended_login(user).cloned() {
+            credentials::hand_over_login(chat, context, user, &identity);
         }
         Ok(())
     }
@@ -26,9 +26,9 @@ impl Consequences for Reinstate {
     fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
         let user = scene.id(&self.user);
         if self.login {
-            scene.chat.suspended_login(user).map(|_| scene.act(AuditAction::ReinstateLogin))
+            scene.chat.credentials.suspended_login(user).map(|_| scene.act(AuditAction::ReinstateLogin))
         } else {
-            scene.chat.has_suspended_address(user).then(|| scene.act(AuditAction::ReinstateAddress))
+            scene.chat.accounts.has_suspended_address(user).then(|| scene.act(AuditAction::ReinstateAddress))
         }
     }
 }

@@ -3,24 +3,26 @@ use papo_protocol::accounts::roles::OPERATOR;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::SetRetention;
 
-use crate::ChatState;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, channels, retention};
 
 impl Rule for SetRetention {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
         let channel = match &self.channel {
             Some(channel) if context.author == OPERATOR => {
-                chat.channel_names().require(channel, Refusal::NoSuchChannel)?;
+                chat.channels.channel_names().require(channel, Refusal::NoSuchChannel)?;
                 Some(channel.id(context.index))
             }
-            Some(channel) => Some(chat.require_moderator(context, channel)?),
+            Some(channel) => Some(channels::require_moderator(chat, context, channel)?),
             None => None,
         };
-        let is_allowed = |channel| !chat.is_group(channel);
-        context.require(channel.map_or_else(|| chat.may_set_retention(context.author), is_allowed))?;
+        let is_allowed = |channel| !chat.channels.is_group(channel);
+        context.require(
+            channel.map_or_else(|| retention::may_set_retention(chat, context.author), is_allowed),
+        )?;
         if !self.replaced {
-            chat.set_retention(context, channel, self.days);
+            retention::set_retention(chat, context, channel, self.days);
         }
         Ok(())
     }

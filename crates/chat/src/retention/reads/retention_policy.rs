@@ -3,6 +3,7 @@ use papo_protocol::accounts::roles::OPERATOR;
 use papo_protocol::query::{ChannelAge, QueryReply, RetentionAges, RetentionPolicy};
 
 use crate::query::{Asker, Plan, QueryRule};
+use crate::retention;
 
 impl QueryRule for RetentionPolicy {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
@@ -10,15 +11,15 @@ impl QueryRule for RetentionPolicy {
         let visible = chat
             .retention
             .channels()
-            .filter(|(channel, _)| user == OPERATOR || chat.may_read(Some(user), *channel));
+            .filter(|(channel, _)| user == OPERATOR || chat.channels.may_read(Some(user), *channel));
         let channels = visible.map(|(channel, days)| ChannelAge {
-            channel: chat.channel_names().display(channel).to_owned(),
-            title: chat.title(channel).map(str::to_owned),
+            channel: chat.channels.channel_names().display(channel).to_owned(),
+            title: chat.channels.title(channel).map(str::to_owned),
             days,
         });
         Ok(Plan::Reply(QueryReply::RetentionPolicy(Box::new(RetentionAges {
-            days: chat.retention_days(None).unwrap_or(0),
-            may_set: chat.may_set_retention(user),
+            days: chat.retention.retention_days(None).unwrap_or(0),
+            may_set: retention::may_set_retention(chat, user),
             channels: channels.collect(),
         }))))
     }

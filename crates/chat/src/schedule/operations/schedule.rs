@@ -5,12 +5,12 @@ use papo_protocol::log::Name;
 use papo_protocol::operation::{OperationHandler, ScheduleMessage};
 use papo_protocol::{Record, Refusal};
 
-use crate::ChatState;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::messages::operations::extensions::{authorize_reply, require_message_sender};
 use crate::operation::{ApplyContext, Rule};
-use crate::schedule::{MAX_SCHEDULED, Scheduled};
+use crate::schedule::{self, MAX_SCHEDULED, Scheduled};
 use crate::views::Change;
+use crate::{ChatState, timekeeping};
 
 /// How far a time may have passed while its request was on its way.
 const TOLERANCE: Duration = Duration::from_secs(30);
@@ -26,15 +26,15 @@ fn require_acceptable(
         chat.schedule.all.get(&(context.author, target)).filter(|old| old.conversation == new.conversation)
     };
     let replaced = request.0.target.map(|target| find(target).ok_or(Refusal::NotScheduled)).transpose()?;
-    if new.at.plus(TOLERANCE) < chat.wall_time_of(context) {
+    if new.at.plus(TOLERANCE) < timekeeping::wall_time_of(chat, context) {
         return Err(Refusal::TimeHasPassed);
     }
     if replaced.is_none() && chat.schedule.of(context.author).count() >= MAX_SCHEDULED {
         return Err(Refusal::TooManyScheduled);
     }
     for file in &new.files {
-        chat.require_complete_upload(context.author, *file)?;
-        if chat.is_held_upload(*file) && !replaced.is_some_and(|old| old.files.contains(file)) {
+        chat.files.require_complete_upload(context.author, *file)?;
+        if chat.files.is_held_upload(*file) && !replaced.is_some_and(|old| old.files.contains(file)) {
             return Err(Refusal::NoSuchFile);
         }
     }
@@ -54,7 +54,12 @@ impl Rule for ScheduleMessage {
         context.require(true)?;
         require_message_sender(&self.extensions(), chat, context, self.destination()?)?;
         let mut new = Scheduled {
-            at: self.0.at.as_deref().and_then(timestamp::parse).unwrap_or(chat.wall_time_of(context)),
+            at: self
+                .0
+                .at
+                .as_deref()
+                .and_then(timestamp::parse)
+                .unwrap_or(timekeeping::wall_time_of(chat, context)),
             conversation: self.destination()?.id(index),
             files: self.0.files.clone(),
             continues: self.0.additions.as_ref().and_then(|additions| additions.continues),
@@ -65,12 +70,12 @@ impl Rule for ScheduleMessage {
             require_acceptable(self, chat, context, &new)?;
         }
         if let Some(replaced) = self.0.target {
-            chat.end_scheduled(author, replaced, &new.files);
+            schedule::end_scheduled(chat, author, replaced, &new.files);
         }
         if self.0.message.is_none() {
             return Ok(());
         }
-        new.files.retain(|file| chat.hold_upload(author, *file));
+        new.files.retain(|file| chat.files.hold_upload(author, *file));
         if new.refusal.is_none() {
             chat.schedule.queue.insert((new.at, index, author));
         }

@@ -1,9 +1,9 @@
 use papo_protocol::Refusal;
 use papo_protocol::operation::Unschedule;
 
-use crate::ChatState;
 use crate::consequences::{Act, Consequences, Scene};
 use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, schedule};
 
 impl Rule for Unschedule {
     fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
@@ -12,7 +12,7 @@ impl Rule for Unschedule {
         }
         let later = chat.schedule.later_parts(context.author, self.target).map(|(entry, _)| entry);
         for entry in later.chain([self.target]).collect::<Vec<_>>() {
-            chat.end_scheduled(context.author, entry, &[]);
+            schedule::end_scheduled(chat, context.author, entry, &[]);
         }
         Ok(())
     }

@@ -3,9 +3,9 @@ use papo_protocol::log::{Entry, Index};
 use papo_protocol::query::{ListScheduled, PAGE_BYTES, QueryReply, ScheduledMessage, ScheduledPage};
 use papo_protocol::{Operation, Refusal};
 
-use crate::ChatState;
 use crate::query::{Asker, Plan, QueryRule};
 use crate::views::Tables;
+use crate::{ChatState, channels};
 
 /// Upper bound for the keys and names of one message or one file, in bytes.
 const OVERHEAD: usize = 1536;
@@ -15,8 +15,8 @@ fn show_scheduled(chat: &ChatState, author: Index, entry: &Entry) -> Option<Sche
     let waiting = chat.schedule.all.get(&(author, entry.index))?;
     let Operation::ScheduleMessage(mut logged) = entry.payload.operation()?.clone() else { return None };
     waiting.readdress(&mut logged.0);
-    let (channel, dst) = chat.conversation_keys(waiting.conversation);
-    let files = waiting.files.iter().filter(|file| chat.is_held_upload(**file));
+    let (channel, dst) = channels::conversation_keys(chat, waiting.conversation);
+    let files = waiting.files.iter().filter(|file| chat.files.is_held_upload(**file));
     Some(ScheduledMessage {
         index: entry.index,
         channel,
@@ -25,7 +25,7 @@ fn show_scheduled(chat: &ChatState, author: Index, entry: &Entry) -> Option<Sche
         at: timestamp::format(waiting.at),
         reply_to: logged.0.reply_to,
         also_to_channel: logged.0.also_to_channel,
-        files: files.filter_map(|file| chat.file_info(*file)).collect(),
+        files: files.filter_map(|file| chat.files.file_info(*file)).collect(),
         created: Some(timestamp::format(entry.first_written().0)),
         continues: waiting.continues,
         refused: waiting.refusal.map(|refusal| refusal.as_str().to_owned()),

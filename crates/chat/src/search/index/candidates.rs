@@ -8,11 +8,11 @@ use papo_protocol::clock::WallTime;
 use papo_protocol::log::Index;
 use papo_protocol::search::{Phrase, PhraseWord};
 
+use super::entries::Entries;
 use super::terms::{self, MAX_NUMBER, Place, Term};
-use super::{Coverage, Damaged, Entries, Segment};
-use crate::search::reactions::ever_reacted;
-use crate::search::{Condition, Criteria, Facet, Scope};
+use crate::search::{Condition, Coverage, Criteria, Damaged, Facet, Scope, Segment};
 use crate::views::Rows;
+use crate::views::reactions::ever_reacted;
 
 /// A shorter prefix has more postings than all conversations together.
 const LONG_PREFIX: usize = 3;

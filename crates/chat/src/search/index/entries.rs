@@ -1,7 +1,7 @@
 //! Sets of the entries of a segment.
 
-use super::Damaged;
 use super::terms::Place;
+use crate::search::Damaged;
 
 /// Has a bit for each entry of a segment, by its offset from the first.
 #[derive(Clone)]

@@ -8,8 +8,7 @@ use papo_protocol::clock::WallTime;
 use papo_protocol::log::Index;
 
 use super::terms::{self, PLACE_MASK, Place, Posting, Term};
-use super::{Coverage, Damaged, Segment};
-use crate::search::{Document, Scope};
+use crate::search::{Coverage, Damaged, Document, Scope, Segment};
 use crate::views::{Tables, was_accepted};
 
 /// Building one ends at either limit, so that the search can look at its clock.

@@ -1,8 +1,8 @@
 //! The index as a search sees it. It consists of *segments*, which each have the [`terms`] of a stretch of the log.
 
 pub(super) mod candidates;
-mod entries;
-mod memory;
+pub(crate) mod entries;
+pub(crate) mod memory;
 pub mod terms;
 
 use std::ops::RangeInclusive;
@@ -11,9 +11,6 @@ use papo_protocol::clock::WallTime;
 use papo_protocol::log::Index;
 
 use self::terms::{Place, Term};
-
-pub(super) use self::entries::Entries;
-pub(super) use self::memory::MemorySegment;
 
 /// Narrows a search down, and limits its time.
 pub trait SearchIndex {

@@ -16,7 +16,7 @@ use std::collections::BTreeSet;
 use papo_protocol::search::{Phrase, PhraseWord, Words};
 use unicode_normalization::UnicodeNormalization;
 
-use stems::Stem;
+use self::stems::Stem;
 
 pub(super) use pieces::pieces;
 

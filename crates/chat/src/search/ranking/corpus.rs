@@ -8,10 +8,12 @@ use papo_protocol::log::Index;
 use super::lookup::{Lookup, Matches};
 use super::wanted::Wanted;
 use crate::search::index::candidates::Finder;
-use crate::search::index::{Entries, MemorySegment};
+use crate::search::index::entries::Entries;
+use crate::search::index::memory::MemorySegment;
 use crate::search::stretch::Stretch;
-use crate::search::{Coverage, Criteria, Damaged, SearchIndex, Segment, edited_since};
+use crate::search::{Coverage, Criteria, Damaged, SearchIndex, Segment};
 use crate::views::Tables;
+use crate::views::rewrites::edited_since;
 
 /// Counting ends at this share of the search's time, or with so much in memory. Older messages are then left out.
 const TIME_SHARE: f32 = 0.7;

@@ -5,9 +5,9 @@ use std::ops::RangeInclusive;
 use papo_protocol::search::Phrase;
 
 use super::wanted::{Likeness, Wanted};
-use crate::search::index::Entries;
 use crate::search::index::candidates::with_phrase;
-use crate::search::terms::{self, Term};
+use crate::search::index::entries::Entries;
+use crate::search::index::terms::{self, Term};
 use crate::search::{Damaged, Segment};
 
 /// The readable messages with a wanted word.

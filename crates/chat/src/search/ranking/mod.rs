@@ -20,7 +20,7 @@ use self::score::Weight;
 use self::shortlist::Shortlist;
 use self::wanted::Wanted;
 use super::newest_first::Moment;
-use super::{Condition, Criteria, Damaged, Document, SearchIndex};
+use crate::search::{Condition, Criteria, Damaged, Document, SearchIndex};
 use crate::views::{Tables, was_accepted};
 
 /// How many messages are scored.

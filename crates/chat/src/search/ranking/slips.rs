@@ -11,8 +11,8 @@ use papo_protocol::search::Phrase;
 use super::corpus::{Corpus, Counts};
 use super::lookup::Lookup;
 use super::wanted::{Likeness, Wanted, patterns_of};
+use crate::search::index::terms::{self, Term};
 use crate::search::syntax::folded;
-use crate::search::terms::{self, Term};
 use crate::search::{Damaged, SearchIndex};
 
 /// A shorter word is one slip away from too many others.

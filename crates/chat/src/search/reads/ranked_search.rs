@@ -3,11 +3,10 @@ use papo_protocol::log::Index;
 use papo_protocol::query::{QueryReply, RankedPage, RankedSearch, SearchPage};
 
 use super::search::find::{self, Found, Hit};
-use super::search::page;
+use super::search::{page, resolve_search};
 use crate::query::{Asker, Plan, QueryRule};
 use crate::search::SearchIndex;
 use crate::search::ranking::{Question, rank};
-use crate::search::reads::search::resolve_search;
 use crate::views::Tables;
 
 impl QueryRule for RankedSearch {

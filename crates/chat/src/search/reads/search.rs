@@ -7,11 +7,12 @@ use papo_protocol::query::{PAGE_BYTES, PresentMessage, QueryReply, Search, Searc
 use papo_protocol::{Record, Refusal};
 
 use self::find::Found;
-use crate::ChatState;
-use crate::messages::reads::messages::show;
+use crate::history::reads::messages::show;
 use crate::query::{Asker, Plan, QueryRule};
+use crate::search::dates::Calendar;
 use crate::search::ranking::Question;
-use crate::search::syntax::{Calendar, parse};
+use crate::search::syntax::parse;
+use crate::{ChatState, channels};
 
 impl QueryRule for Search {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
@@ -56,12 +57,13 @@ pub(super) fn page(
     for hit in hits {
         // The sender of a private message may never have registered, and the message may have been deleted meanwhile.
         let conversation = hit.timeline.seen_by(user);
-        let is_shown = chat.may_open(user, conversation) && !chat.is_deleted_message(hit.stored.entry.index);
+        let is_shown = channels::may_open(chat, user, conversation)
+            && !chat.messages.is_deleted_message(hit.stored.entry.index);
         let message = is_shown.then(|| show::detailed(chat, &hit.stored, find_mentions)).flatten();
         let Some(message) = message.filter(|message| message.message.is_some()) else { continue };
         let message = PresentMessage { excerpts: hit.excerpts, ..message };
         let ((channel, with), title) =
-            (chat.conversation_keys(conversation), chat.conversation_title(conversation));
+            (channels::conversation_keys(chat, conversation), chat.channels.conversation_title(conversation));
         let texts = hit.highlights.iter().chain(&channel).chain(&title).chain(&with);
         bytes += show::size(&message) + texts.map(|text| text.len() + 3).sum::<usize>();
         if let Some(last) = messages.last().filter(|_| bytes > PAGE_BYTES) {

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use papo_chat::{accounts, channels, credentials};
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::name;
 use papo_protocol::clock::timestamp;
@@ -19,7 +20,10 @@ fn administered() -> MemoryChat {
 }
 
 fn register(chat: &mut MemoryChat, user: &str, link: u64) {
-    let grant = chat.state.invitation_link_grant(&chat.state.invitation_link_at(link).unwrap(), chat.time);
+    let grant = chat
+        .state
+        .invitations
+        .invitation_link_grant(&chat.state.invitations.invitation_link_at(link).unwrap(), chat.time);
     chat.write(user, false, Login { hash: Some(PasswordHash::new("$argon2id$")), grant }.into()).unwrap();
 }
 
@@ -51,17 +55,23 @@ fn a_guest_ends_at_the_date_unless_it_is_moved_and_comes_back_as_a_guest() {
     assert_eq!(chat.tries("eva", "invitation_link", keys(now)), Err(Refusal::EndInThePast));
     let link = chat.must("eva", "invitation_link", keys(soon));
     register(&mut chat, "gil", link);
-    let session = chat.state.sign_session(&name("gil"), now, 1).unwrap();
-    assert_eq!([now, soon].map(|time| chat.state.verify_session(&session, time).is_some()), [true, false]);
+    let session = credentials::sign_session(&chat.state, &name("gil"), now, 1).unwrap();
+    assert_eq!(
+        [now, soon].map(|time| credentials::verify_session(&chat.state, &session, time).is_some()),
+        [true, false]
+    );
 
-    let end = Operation::from(chat.state.ended_guests(soon).next().unwrap());
+    let end = Operation::from(channels::ended_guests(&chat.state, soon).next().unwrap());
     chat.must("eva", "guest", json!({"user": "gil", "until": timestamp::format(later)}));
     for (time, ends) in [(soon, false), (later, true)] {
         chat.time = time;
         assert_eq!(chat.append(None, false, None, end.clone().into()).is_ok(), ends);
     }
     chat.must("eva", "reactivate", json!({"user": "gil"}));
-    assert_eq!((channels(&mut chat, "gil"), chat.state.ended_guests(later).count()), (json!(["geral"]), 0));
+    assert_eq!(
+        (channels(&mut chat, "gil"), channels::ended_guests(&chat.state, later).count()),
+        (json!(["geral"]), 0)
+    );
     chat.must("eva", "guest", json!({"user": "gil", "remove": true}));
     assert_eq!(channels(&mut chat, "gil"), json!(["geral", "todos"]));
 }
@@ -110,15 +120,18 @@ fn a_departure_is_foretold_and_reactivating_brings_back_no_credentials() {
     });
     assert_eq!(chat.ask("", "departure", json!({"person": "ana"})), Ok(expected));
 
-    let session = chat.state.sign_session(&name("ana"), chat.time, 1).unwrap();
+    let session = credentials::sign_session(&chat.state, &name("ana"), chat.time, 1).unwrap();
     chat.must("eva", "deactivate", json!({"user": "ana"}));
     assert_eq!(chat.tries("ana", "sso_login", json!({"identity": "7"})), Err(Refusal::Denied));
     chat.must("eva", "reactivate", json!({"user": "ana"}));
     assert_eq!(chat.ask("ana", "about", json!({"channel": "cofre"})).unwrap()["owner"], "bia");
     assert_eq!(chat.ask("eva", "tokens", json!({})).unwrap()["tokens"], json!([]));
     let (state, ana) = (&chat.state, name("ana"));
-    assert!(state.verify_session(&session, chat.time).is_none() && state.password(&ana).is_none());
-    assert!(!state.is_admin(&ana) && state.account_of_identity("7") == Some(ana));
+    assert!(
+        credentials::verify_session(state, &session, chat.time).is_none()
+            && accounts::password(state, &ana).is_none()
+    );
+    assert!(!accounts::is_admin(state, &ana) && credentials::account_of_identity(state, "7") == Some(ana));
 }
 
 #[test]

@@ -1,4 +1,4 @@
-use papo_chat::admission_to_keep;
+use papo_chat::{accounts, admission_to_keep, channels, credentials};
 use papo_fuzz::samples::name;
 use papo_protocol::log::{NameKind, Payload};
 use papo_protocol::{ConversationId, Refusal, RegistrationRule};
@@ -8,20 +8,20 @@ use super::*;
 const AUTO: RegistrationRule = RegistrationRule::Auto;
 
 fn is_open(chat: &MemoryChat) -> [bool; 2] {
-    [chat.state.is_open_to_newcomers(AUTO), chat.state.admits_keyless(AUTO)]
+    [accounts::is_open_to_newcomers(&chat.state, AUTO), accounts::admits_keyless(&chat.state, AUTO)]
 }
 
 fn geral(chat: &MemoryChat) -> ConversationId {
-    ConversationId::Channel(chat.state.id_of(NameKind::Channel, &name("geral")).unwrap())
+    ConversationId::Channel(channels::id_of(&chat.state, NameKind::Channel, &name("geral")).unwrap())
 }
 
 #[test]
 fn a_chat_with_an_administrator_closes_when_its_upgrade_is_finished() {
     let mut chat = team_of_version(5);
     chat.invite("chefe", true);
-    assert_eq!((is_open(&chat), chat.state.guards_passwords()), ([true; 2], false));
+    assert_eq!((is_open(&chat), credentials::guards_passwords(&chat.state)), ([true; 2], false));
     chat.append(None, false, None, Payload::RaiseClusterVersion(6)).unwrap();
-    assert_eq!((is_open(&chat), chat.state.guards_passwords()), ([false; 2], true));
+    assert_eq!((is_open(&chat), credentials::guards_passwords(&chat.state)), ([false; 2], true));
 }
 
 #[test]
@@ -38,7 +38,7 @@ fn only_administrators_choose_and_only_operators_close() {
     assert_eq!(is_open(&chat), [false, true]);
     chat.must("chefe", "admission", json!({"registration": "open"}));
     assert_eq!(is_open(&chat), [true; 2]);
-    assert!(!chat.state.is_open_to_newcomers(RegistrationRule::Invite), "a flag wins");
+    assert!(!accounts::is_open_to_newcomers(&chat.state, RegistrationRule::Invite), "a flag wins");
 }
 
 #[test]
@@ -51,22 +51,22 @@ fn a_pass_changes_when_a_member_loses_it_and_its_listeners_are_told() {
         ("caio", "logout", json!({"all": true})),
         ("chefe", "deactivate", json!({"user": "caio"})),
     ] {
-        let (before, since) = (chat.state.pass(geral), chat.state.last_applied());
+        let (before, since) = (channels::pass(&chat.state, geral), chat.state.last_applied());
         chat.must(author, service, keys);
-        assert_ne!(chat.state.pass(geral), before, "{service}");
-        assert!(chat.state.recent_tips(since).any(|(topic, _)| topic == before), "{service}");
+        assert_ne!(channels::pass(&chat.state, geral), before, "{service}");
+        assert!(channels::recent_tips(&chat.state, since).any(|(topic, _)| topic == before), "{service}");
     }
-    assert_eq!(chat.state.topic(geral).to_string(), "geral", "clients with a key notice nothing");
+    assert_eq!(channels::topic(&chat.state, geral).to_string(), "geral", "clients with a key notice nothing");
 
-    let before = chat.state.pass(geral);
+    let before = channels::pass(&chat.state, geral);
     chat.must("chefe", "admission", json!({"registration": "invite"}));
-    assert_eq!(chat.state.pass(geral), before, "this choice does not concern it");
+    assert_eq!(channels::pass(&chat.state, geral), before, "this choice does not concern it");
     let since = chat.state.last_applied();
     chat.must("chefe", "admission", json!({"keyless": true}));
-    assert!(chat.state.recent_tips(since).any(|(topic, _)| topic == before));
+    assert!(channels::recent_tips(&chat.state, since).any(|(topic, _)| topic == before));
     chat.must("ana", "leave", json!({"channel": "geral"}));
     chat.must("chefe", "admission", json!({"keyless": false}));
-    assert_ne!(chat.state.pass(geral), before, "she left while passes were not needed");
+    assert_ne!(channels::pass(&chat.state, geral), before, "she left while passes were not needed");
 }
 
 #[test]

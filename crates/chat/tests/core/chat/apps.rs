@@ -17,6 +17,7 @@ mod views;
 
 use std::time::Duration;
 
+use papo_chat::channels;
 use papo_chat::operation::WithRule;
 use papo_fuzz::samples::{control, name};
 use papo_protocol::log::Payload;
@@ -92,8 +93,10 @@ fn announce(chat: &mut MemoryChat) {
 /// Takes the only signal that there is, which must be for that user alone.
 #[track_caller]
 fn signal_for(chat: &mut MemoryChat, user: &str) -> Value {
-    let [(topic, signal)] = &chat.live.take_signals()[..] else { panic!("there is not exactly one signal") };
-    assert_eq!(*topic, chat.state.topic(ConversationId::User(chat.user(user).expect("a user"))));
+    let [(topic, signal)] = &chat.live.signals.take_signals()[..] else {
+        panic!("there is not exactly one signal")
+    };
+    assert_eq!(*topic, channels::topic(&chat.state, ConversationId::User(chat.user(user).expect("a user"))));
     assert!(topic.secret.is_some());
     json!(signal)
 }

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use papo_chat::query::{Asker, Plan, QueryRule};
-use papo_chat::{CallAction, Live};
+use papo_chat::{CallAction, Live, credentials};
 use papo_fuzz::samples::name;
 use papo_protocol::log::{ClusterId, Payload};
 use papo_protocol::operation::OperationHandler;
@@ -16,13 +16,13 @@ use super::*;
 fn team_with_calls() -> MemoryChat {
     let mut chat = team();
     chat.invite("ana", true);
-    chat.live.offer_calls();
+    chat.live.calls.offer_calls();
     chat
 }
 
 fn session(chat: &MemoryChat, user: &str, id: u64) -> SessionClaims {
-    let session = chat.state.sign_session(&name(user), chat.time, id).expect("an account");
-    chat.state.verify_session(&session, chat.time).expect("it is new")
+    let session = credentials::sign_session(&chat.state, &name(user), chat.time, id).expect("an account");
+    credentials::verify_session(&chat.state, &session, chat.time).expect("it is new")
 }
 
 fn join_with(chat: &mut MemoryChat, session: SessionClaims, call: Index) -> Result<CallAdmission, Refusal> {
@@ -62,7 +62,7 @@ fn poll_for(chat: &mut MemoryChat, seconds: u32, people: &[&CallAdmission]) {
 
 fn fail_over(chat: &mut MemoryChat) {
     chat.live = Live::default();
-    chat.live.offer_calls();
+    chat.live.calls.offer_calls();
 }
 
 fn calls(chat: &mut MemoryChat, user: &str) -> Value {
@@ -105,7 +105,7 @@ fn bots_notes_and_threads_have_no_calls() {
     {
         assert_eq!(chat.start_call("ana", keys), Err(Refusal::Denied));
     }
-    assert!(!chat.state.has_running_calls());
+    assert!(!chat.state.calls.has_running_calls());
 }
 
 #[test]
@@ -166,7 +166,7 @@ fn a_new_coordinator_does_not_take_one_goodbye_for_all() {
     leave(chat, "ana", call);
     chat.supervise_calls(None);
     poll_for(chat, 30, &[]);
-    assert!(chat.state.has_running_calls());
+    assert!(chat.state.calls.has_running_calls());
 }
 
 #[test]
@@ -177,7 +177,7 @@ fn the_goodbye_of_one_device_does_not_count_for_another() {
     leave(chat, "ana", call);
     poll_for(chat, 15, &[&phone]);
     poll_for(chat, 30, &[]);
-    assert!(chat.state.has_running_calls());
+    assert!(chat.state.calls.has_running_calls());
 }
 
 #[test]
@@ -221,7 +221,7 @@ fn a_call_waits_a_minute_for_people_who_have_not_said_goodbye() {
     leave(chat, "ana", call);
     leave(chat, "caio", call);
     poll_for(chat, 59, &[]);
-    assert!(chat.state.has_running_calls());
+    assert!(chat.state.calls.has_running_calls());
     poll_for(chat, 1, &[]);
     assert_eq!(summary(chat, call), json!({"seconds": 10}));
 }
@@ -239,7 +239,7 @@ fn a_call_outlasts_an_outage_of_livekit_of_up_to_ten_minutes() {
         }
         assert_eq!(chat.ask("ana", "calls", json!({})).unwrap()["reachable"], false);
         poll_for(chat, 30, &[]);
-        assert_eq!(chat.state.has_running_calls(), survives, "after {outage} s");
+        assert_eq!(chat.state.calls.has_running_calls(), survives, "after {outage} s");
     }
 }
 
@@ -251,7 +251,7 @@ fn a_call_is_signalled_at_a_change_and_every_ten_seconds() {
     poll_for(chat, 11, &[&ana]);
     poll_for(chat, 1, &[&ana, &bia]);
     let users: Value =
-        chat.live.take_signals().iter().map(|(_, signal)| json!(signal)["users"].take()).collect();
+        chat.live.signals.take_signals().iter().map(|(_, signal)| json!(signal)["users"].take()).collect();
     assert_eq!(users, json!([[], ["ana"], ["ana"], ["ana", "bia"]]));
 }
 

@@ -167,7 +167,7 @@ fn compare_rights(chat: &mut MemoryChat, user: &str, place: &Value) -> usize {
     let mut tried: Vec<_> = here.map(|right| ("here", right, Value::Null)).collect();
     for message in list(&page["messages"]).iter().filter(|message| !message["message"].is_null()) {
         let author = message["user"].as_str().expect("a name");
-        let is_active = chat.user(author).is_some_and(|author| !chat.state.is_removed(author));
+        let is_active = chat.user(author).is_some_and(|author| !chat.state.accounts.is_removed(author));
         let whose = [("own", author == user), ("others", is_active), ("departed", true)];
         let (whose, _) = whose.into_iter().find(|(_, applies)| *applies).expect("the last one does");
         tried.extend(
@@ -200,7 +200,7 @@ fn rights_are_what_trying_gives() {
     for seed in 0..8 {
         let mut chat = busy_team(seed, 250);
         chat.must("zeca", "login", json!({}));
-        let channels = chat.state.channels().map(|channel| json!({"channel": channel, "limit": 3}));
+        let channels = chat.state.channels.channels().map(|channel| json!({"channel": channel, "limit": 3}));
         let places: Vec<_> = channels.chain([json!({"with": "bia", "limit": 3})]).collect();
         for user in USERS {
             compared += places.iter().map(|place| compare_rights(&mut chat, user, place)).sum::<usize>();

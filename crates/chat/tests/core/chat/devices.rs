@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use papo_chat::ChatState;
+use papo_chat::{ChatState, credentials};
 use papo_fuzz::samples::{TIME, name};
 use papo_protocol::log::{ClusterId, ErasableData, NameRef, Payload};
 use papo_protocol::operation::{EndDevice, OperationHandler};
@@ -21,27 +21,27 @@ fn log(chat: &mut MemoryChat, payload: Payload) {
 
 /// Gives Bia a session, or renews it, as a servidor does.
 fn log_in(chat: &mut MemoryChat, id: u64, label: DeviceLabel) -> String {
-    let session = chat.state.sign_session(&name("bia"), chat.time, id).expect("an account");
-    if let Some(note) = chat.state.note_before_giving(&session, label) {
+    let session = credentials::sign_session(&chat.state, &name("bia"), chat.time, id).expect("an account");
+    if let Some(note) = credentials::note_before_giving(&chat.state, &session, label) {
         chat.log_all(vec![note]);
     }
     session
 }
 
 fn use_session(chat: &mut MemoryChat, session: &str) {
-    if let Some(used) = chat.state.unnoted_use(session, chat.time) {
-        chat.log_all(chat.state.notes_of_uses(vec![used], chat.time));
+    if let Some(used) = credentials::unnoted_use(&chat.state, session, chat.time) {
+        chat.log_all(credentials::notes_of_uses(&chat.state, vec![used], chat.time));
     }
 }
 
 fn end(chat: &mut MemoryChat, asker: &str, id: DeviceId) -> Result<(), Refusal> {
     let mut request = EndDevice::new(id);
-    request.use_session(&chat.state.verify_session(asker, chat.time).expect("it works"));
+    request.use_session(&credentials::verify_session(&chat.state, asker, chat.time).expect("it works"));
     chat.write("bia", true, request.into()).map(drop)
 }
 
 fn works(chat: &MemoryChat, session: &str) -> bool {
-    chat.state.verify_session(session, chat.time).is_some()
+    credentials::verify_session(&chat.state, session, chat.time).is_some()
 }
 
 fn listed(chat: &mut MemoryChat, key: &str) -> Vec<Value> {

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use papo_chat::preferences;
 use papo_fuzz::samples::{name, operation};
 use papo_protocol::clock::timestamp;
 use papo_protocol::log::{ErasableData, Payload, RequestId};
@@ -50,9 +51,9 @@ fn set_status(chat: &mut MemoryChat, text: &str, hours: u32) {
 fn a_status_is_erased_when_it_ends_and_takes_no_successor_with_it() {
     let mut chat = team();
     set_status(&mut chat, "no médico", 1);
-    assert_eq!(chat.state.ended_statuses(chat.time).count(), 0);
+    assert_eq!(preferences::ended_statuses(&chat.state, chat.time).count(), 0);
     chat.time = chat.time.plus(HOUR);
-    let on_its_way = chat.state.ended_statuses(chat.time).map(Operation::from).collect();
+    let on_its_way = preferences::ended_statuses(&chat.state, chat.time).map(Operation::from).collect();
     set_status(&mut chat, "de férias", 2);
     chat.log_all(on_its_way);
     assert_eq!(["no médico", "de férias"].map(|text| is_in_log(&chat, text)), [false, true]);
@@ -63,7 +64,7 @@ fn a_status_is_erased_when_it_ends_and_takes_no_successor_with_it() {
     chat.end_statuses();
     for chat in [chat, deleted] {
         assert!(!is_in_log(&chat, "de férias"));
-        assert_eq!(chat.state.ended_statuses(chat.time).count(), 0);
+        assert_eq!(preferences::ended_statuses(&chat.state, chat.time).count(), 0);
     }
 }
 
@@ -72,7 +73,7 @@ fn a_status_that_has_ended_before_an_upgrade_is_erased_once_that_is_finished() {
     let mut chat = team_of_version(5);
     set_status(&mut chat, "no médico", 1);
     chat.time = chat.time.plus(HOUR);
-    assert_eq!(chat.state.ended_statuses(chat.time).count(), 0);
+    assert_eq!(preferences::ended_statuses(&chat.state, chat.time).count(), 0);
     chat.append(None, false, None, Payload::RaiseClusterVersion(6)).expect("it is logged");
     chat.end_statuses();
     assert!(!is_in_log(&chat, "no médico"));

@@ -22,7 +22,7 @@ fn hits(chat: &mut MemoryChat, user: &str, query: &str) -> Vec<Index> {
 }
 
 fn waiting(chat: &MemoryChat) -> Vec<FileId> {
-    chat.state.files_awaiting_text().map(|chunk| chunk.file).collect()
+    chat.state.files.files_awaiting_text().map(|chunk| chunk.file).collect()
 }
 
 fn log(chat: &mut MemoryChat, payload: Payload) {

@@ -1,6 +1,6 @@
 //! Uploads, who may read a file, and when it ends.
 
-use papo_chat::FileUsage;
+use papo_chat::{FileUsage, files};
 use papo_fuzz::MemoryChat;
 use papo_fuzz::chat::USERS;
 use papo_protocol::log::{Index, Payload};
@@ -23,7 +23,7 @@ fn start(
     limits: FileLimits,
 ) -> Result<FileId, Refusal> {
     let entry = chat.write(user, true, StartUpload { limits, ..StartUpload::new("a", size) }.into())?;
-    Ok(chat.state.file_started_at(entry))
+    Ok(files::file_started_at(&chat.state, entry))
 }
 
 fn add(
@@ -91,7 +91,7 @@ fn only_those_who_may_read_the_message_get_its_file() {
     assert_eq!(readers(&mut chat, secret), ["ana"]);
 
     let entry = chat.must("ana", "upload", json!({"name": "vazio", "size": 0, "thumbnail": small}));
-    let large = chat.state.file_started_at(entry);
+    let large = files::file_started_at(&chat.state, entry);
     chat.must("ana", "message", json!({"dst": "eva", "files": [private, large]}));
     for file in [private, large, small] {
         assert_eq!(readers(&mut chat, file), ["ana", "eva"]);
@@ -104,7 +104,7 @@ fn a_removed_file_is_erased_and_its_message_stays() {
     chat.invite("eva", true);
     let [kept, small, foreign] = ["oferta", "miniatura", "alheio"].map(|name| upload(&mut chat, "bia", name));
     let entry = chat.must("bia", "upload", json!({"name": "folha", "size": 0, "thumbnail": small}));
-    let wrong = chat.state.file_started_at(entry);
+    let wrong = files::file_started_at(&chat.state, entry);
     let target = chat.must("bia", "publish", json!({"channel": "geral", "files": [kept, wrong]}));
     send(&mut chat, "bia", "cofre", foreign).expect("it is hers");
     super::reply(&mut chat, "caio", target);
@@ -116,7 +116,7 @@ fn a_removed_file_is_erased_and_its_message_stays() {
         assert_eq!(chat.tries("bia", "detach", keys(file)), Err(Refusal::NoSuchFile));
     }
     assert_eq!(["oferta", "folha", "miniatura"].map(|name| is_stored(&chat, name)), [true, false, false]);
-    assert_eq!((stored_bytes(&chat), chat.state.file_usage().files), (12, 2));
+    assert_eq!((stored_bytes(&chat), chat.state.files.file_usage().files), (12, 2));
     assert!(readers(&mut chat, wrong).is_empty());
     for (service, keys) in [("search", json!({"query": "oferta"})), ("own_messages", json!({}))] {
         let answer = super::own(&mut chat, service, keys).to_string();
@@ -180,7 +180,8 @@ fn every_way_of_ending_erases_name_and_bytes() {
         |chat, thumbnail| {
             let entry =
                 chat.must("ana", "upload", json!({"name": "segredo 2", "size": 0, "thumbnail": thumbnail}));
-            let message = send(chat, "ana", "geral", chat.state.file_started_at(entry)).expect("it is hers");
+            let message =
+                send(chat, "ana", "geral", files::file_started_at(&chat.state, entry)).expect("it is hers");
             chat.must("ana", "edit", json!({"target": message, "message": "legenda"}));
             chat.must("ana", "edit", json!({"target": message, "message": ""}));
             upkeep(chat, FileUpkeep::Expire(chat.state.time().shifted(1)));
@@ -200,7 +201,7 @@ fn every_way_of_ending_erases_name_and_bytes() {
         assert!(is_stored(&chat, "segredo") && stored_bytes(&chat) > 0);
         end(&mut chat, file);
         assert!(!is_stored(&chat, "segredo") && stored_bytes(&chat) == 0, "{number}");
-        assert_eq!(chat.state.file_usage(), FileUsage::default(), "{number}");
+        assert_eq!(chat.state.files.file_usage(), FileUsage::default(), "{number}");
     }
 }
 
@@ -242,7 +243,7 @@ fn the_usage_is_what_the_log_holds() {
     for seed in 0..5 {
         let chat = busy_team(seed, 400);
         assert!(chat.tables.log.iter().any(|entry| entry.chunk().is_some()));
-        assert_eq!(chat.state.file_usage().written, stored_bytes(&chat), "{seed}");
+        assert_eq!(chat.state.files.file_usage().written, stored_bytes(&chat), "{seed}");
     }
 }
 
@@ -263,7 +264,7 @@ fn an_operator_deletes_a_lost_file_anywhere_and_learns_no_private_name() {
         keys["file"] = json!(file);
         keys["thumbnail"] = json!(file);
         chat.must("ana", service, keys);
-        let lost = chat.state.describe_lost_file(file).expect("it exists");
+        let lost = files::describe_lost_file(&chat.state, file).expect("it exists");
         assert_eq!(
             (&*lost.place, lost.name.is_some(), lost.channel.is_some()),
             (place, is_named, place == "channel")

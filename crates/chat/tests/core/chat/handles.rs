@@ -1,5 +1,6 @@
 //! Whom a handle calls, and what it keeps to itself.
 
+use papo_chat::handles;
 use papo_protocol::Refusal;
 
 use super::*;
@@ -113,7 +114,10 @@ fn a_guest_knows_only_the_handles_of_their_channels() {
     chat.must("ana", "guest", json!({"user": "caio"}));
     let known = json!([{"handle": "pessoal", "channel": "geral", "members": 3, "joined": true}]);
     assert_eq!(chat.ask("caio", "handles", json!({})).unwrap()["handles"], known);
-    assert_eq!(chat.state.find_handle(chat.user("caio").unwrap(), &papo_fuzz::samples::name("rh")), None);
+    assert_eq!(
+        handles::find_handle(&chat.state, chat.user("caio").unwrap(), &papo_fuzz::samples::name("rh")),
+        None
+    );
 }
 
 #[test]

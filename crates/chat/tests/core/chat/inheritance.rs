@@ -1,5 +1,6 @@
 //! Nothing is orphaned when somebody goes.
 
+use papo_chat::channels;
 use papo_fuzz::Orphans;
 use papo_fuzz::chat::CHANNELS;
 use papo_fuzz::samples::name;
@@ -245,7 +246,8 @@ fn an_edit_for_a_deleted_account_is_published_only_on_the_secret_inbox_of_its_au
             chat.authorize("zeca", edit.expect("its keys").expect("an operation")).expect("it is his");
         let applied = chat.state.apply(&chat.entry(Some(&name("zeca")), true, None, payload));
         assert!(applied.view_update.is_some(), "it takes effect");
-        let inbox = chat.state.topic(ConversationId::User(chat.user("zeca").expect("he is there")));
+        let inbox =
+            channels::topic(&chat.state, ConversationId::User(chat.user("zeca").expect("he is there")));
         assert_eq!(applied.delivery.map(|it| (it.topic, it.copy)), has_password.then_some((inbox, None)));
     }
 }
@@ -262,7 +264,7 @@ fn a_private_message_of_somebody_who_never_registered_can_be_deleted() {
 fn the_members_of_a_group_delete_the_messages_of_those_who_are_gone() {
     let mut chat = administered(team());
     chat.must("ana", "group", json!({"users": ["bia", "caio", "dora"]}));
-    let group = chat.state.channels().next_back().expect("it was made").to_owned();
+    let group = chat.state.channels.channels().next_back().expect("it was made").to_owned();
     let [of_ana, of_bia, of_caio] = ["ana", "bia", "caio"].map(|user| say(&mut chat, user, &group, "oi"));
     expel(&mut chat, "ana");
     forget(&mut chat, "bia");
@@ -291,7 +293,10 @@ fn the_conversation_of_two_deleted_accounts_is_erased() {
     assert_eq!(texts.map(|text| is_stored(&chat, text)), [true, true, true, false]);
     forget(&mut chat, "eva");
     chat.expire();
-    assert_eq!((texts.map(|text| is_stored(&chat, text)), chat.state.account_to_sweep()), ([false; 4], None));
+    assert_eq!(
+        (texts.map(|text| is_stored(&chat, text)), chat.state.retention.account_to_sweep()),
+        ([false; 4], None)
+    );
     let unread = chat.ask("ana", "unread", json!({})).expect("she may ask");
     let kept = list(&unread["conversations"]).iter().find(|it| it["with"] == dora).expect("it is listed");
     assert_eq!(kept["unread"], 600);
@@ -322,7 +327,7 @@ fn the_name_of_a_hook_is_free_once_its_last_hook_has_ended() {
 
     chat.must("maria", "login", json!({}));
     let maria = chat.user("maria").expect("she has registered");
-    assert_eq!(chat.state.topic(ConversationId::User(maria)).to_string(), "user:maria");
+    assert_eq!(channels::topic(&chat.state, ConversationId::User(maria)).to_string(), "user:maria");
     for service in ["edit", "delete"] {
         assert_eq!(
             chat.tries("maria", service, json!({"target": alert, "message": "falso"})),
@@ -381,7 +386,7 @@ fn orphan_after_a_step(
         2 | 3 => _ = chat.tries(author, "remove", json!({"user": user})),
         4 => _ = chat.tries(author, "forget", json!({})),
         5 => _ = operate(chat, "role", json!({"user": user, "admin": false})),
-        6 if chat.state.cluster_version() >= 4 && random.u8(..3) == 0 => {
+        6 if chat.state.cluster.cluster_version() >= 4 && random.u8(..3) == 0 => {
             let channel = CHANNELS[random.usize(..CHANNELS.len())];
             _ = operate(chat, "make_public", json!({"channel": channel}));
         }

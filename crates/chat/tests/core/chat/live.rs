@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use papo_chat::Live;
+use papo_chat::{Live, channels};
 use papo_protocol::{ConversationId, Operation, Refusal, Signal};
 
 use super::*;
@@ -49,8 +49,8 @@ fn signals_go_only_to_topics_that_strangers_cannot_guess() {
     read(&mut chat, "bia", u64::MAX);
     chat.ask("ana", "typing", json!({"with": "zeca"})).expect("he is there");
     read(&mut chat, "zeca", 1);
-    let (topics, signals): (Vec<_>, Vec<_>) = chat.live.take_signals().into_iter().unzip();
-    let inbox = chat.state.topic(ConversationId::User(chat.user("bia").expect("she is there")));
+    let (topics, signals): (Vec<_>, Vec<_>) = chat.live.signals.take_signals().into_iter().unzip();
+    let inbox = channels::topic(&chat.state, ConversationId::User(chat.user("bia").expect("she is there")));
     assert!(topics.iter().all(|topic| topic.secret.is_some()));
     assert_eq!((topics[0].of.name(), &topics[1..]), ("cofre", &[inbox.clone(), inbox][..]));
     let typing = |channel: Option<&str>| Signal::Typing {
@@ -68,7 +68,7 @@ fn signals_go_only_to_topics_that_strangers_cannot_guess() {
 
     chat.must("ana", "archive", json!({"channel": "geral"}));
     assert_eq!(chat.ask("bia", "typing", json!({"channel": "geral"})), Err(Refusal::Archived));
-    assert_eq!(chat.live.take_signals(), []);
+    assert_eq!(chat.live.signals.take_signals(), []);
 }
 
 #[test]
@@ -76,20 +76,20 @@ fn markers_only_advance_and_a_crash_loses_only_those_after_the_last_batch() {
     let mut chat = team();
     let said = [(); 3].map(|()| say(&mut chat, "ana", "geral", "oi"));
     read(&mut chat, "bia", said[0]);
-    let batches = chat.live.save(&chat.state);
+    let batches = chat.live.markers.save(&chat.state);
     assert_eq!(unread(&mut chat), 2, "it counts while its batch is on the way");
     read(&mut chat, "bia", said[1]);
     read(&mut chat, "bia", 1);
     for batch in batches {
         chat.append(None, false, None, Operation::from(batch).into()).expect("it is logged");
     }
-    chat.live.saved();
-    assert_eq!((unread(&mut chat), chat.live.unsaved_markers()), (json!(1), 1));
+    chat.live.markers.saved();
+    assert_eq!((unread(&mut chat), chat.live.markers.unsaved_markers()), (json!(1), 1));
     chat.live = Live::default();
     assert_eq!(unread(&mut chat), 2);
     read(&mut chat, "bia", 1);
     chat.save_markers();
-    assert_eq!((unread(&mut chat), chat.live.unsaved_markers()), (json!(2), 0));
+    assert_eq!((unread(&mut chat), chat.live.markers.unsaved_markers()), (json!(2), 0));
 }
 
 #[test]
@@ -101,7 +101,7 @@ fn readers_share_a_marker_in_batches_of_bounded_size() {
         read(&mut chat, &user, said);
     }
     chat.must("pessoa0", "forget", json!({}));
-    let batches = chat.live.save(&chat.state);
+    let batches = chat.live.markers.save(&chat.state);
     let readers: Vec<Vec<_>> =
         batches.iter().map(|batch| batch.markers.iter().map(|marker| marker.users.len()).collect()).collect();
     assert_eq!(readers, [[98], [99], [52]]);
@@ -146,7 +146,7 @@ fn a_heartbeat_says_when_the_counts_must_be_read_again() {
 
 /// Returns what the coordinator of epoch 1 sends now.
 fn copies(chat: &mut MemoryChat) -> Option<papo_chat::MarkerCopies> {
-    chat.live.take_marker_copies(&chat.state, Some(1), chat.now)
+    chat.live.markers.take_marker_copies(&chat.state, Some(1), chat.now)
 }
 
 #[test]
@@ -156,14 +156,14 @@ fn a_follower_logs_the_markers_of_a_coordinator_that_has_gone() {
     let mut follower = Live::default();
     for upto in &said[..2] {
         read(&mut chat, "bia", *upto);
-        follower.hold_markers(copies(&mut chat).expect("it is sent at once"));
+        follower.markers.hold_markers(copies(&mut chat).expect("it is sent at once"));
     }
     assert_eq!(copies(&mut chat), None);
 
     chat.live = follower;
-    chat.live.adopt_markers(1);
-    assert_eq!((unread(&mut chat), chat.live.unsaved_markers()), (json!(1), 0));
-    chat.live.adopt_markers(2);
+    chat.live.markers.adopt_markers(1);
+    assert_eq!((unread(&mut chat), chat.live.markers.unsaved_markers()), (json!(1), 0));
+    chat.live.markers.adopt_markers(2);
     chat.save_markers();
     chat.live = Live::default();
     assert_eq!(unread(&mut chat), 1);
@@ -178,10 +178,10 @@ fn lost_copies_are_repeated_and_logged_ones_are_forgotten() {
     let mut follower = Live::default();
     for unsaved in [1, 0] {
         chat.now = chat.now + Duration::from_secs(5);
-        follower.hold_markers(copies(&mut chat).expect("all are repeated"));
+        follower.markers.hold_markers(copies(&mut chat).expect("all are repeated"));
         let mut successor = follower.clone();
-        successor.adopt_markers(2);
-        assert_eq!(successor.unsaved_markers(), unsaved);
+        successor.markers.adopt_markers(2);
+        assert_eq!(successor.markers.unsaved_markers(), unsaved);
         chat.save_markers();
     }
     chat.now = chat.now + Duration::from_secs(5);

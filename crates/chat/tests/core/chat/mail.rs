@@ -6,8 +6,8 @@ mod delivery;
 use std::time::Duration;
 
 use papo_chat::{
-    Mail, MailContent, MailFailure, MailStep, Mailer, choice_to_stop_mail, invited_email_to_keep,
-    note_before_reading, reset_note,
+    Mail, MailContent, MailFailure, MailStep, Mailer, choice_to_stop_mail, invitations,
+    invited_email_to_keep, mail, note_before_reading, reset_note,
 };
 use papo_fuzz::samples::name;
 use papo_protocol::log::{ClusterId, Payload};
@@ -30,7 +30,7 @@ impl Office {
     /// Ana administers the team, and Bia has an address.
     fn new() -> Self {
         let mut chat = team();
-        chat.live.turn_on_mail();
+        chat.live.mail.turn_on_mail();
         chat.invite("ana", true);
         chat.must("ana", "email", json!({"user": "bia", "email": "bia@example.org"}));
         Self { chat, mailer: Mailer::new(DELAY), answer: Ok(()) }
@@ -69,7 +69,7 @@ impl Office {
     }
 
     fn log(&mut self, author: Option<Index>, operation: impl Into<Operation>) {
-        let author = author.map(|user| self.chat.state.account_name(user));
+        let author = author.map(|user| self.chat.state.accounts.account_name(user));
         self.chat.append(author.as_ref(), author.is_some(), None, operation.into().into()).unwrap();
     }
 
@@ -89,7 +89,7 @@ impl Office {
     }
 
     fn login_with(&self, user: &str, code: &str) -> Option<Operation> {
-        let grant = self.chat.state.invitation_grant(code, &name(user), self.chat.time)?;
+        let grant = invitations::invitation_grant(&self.chat.state, code, &name(user), self.chat.time)?;
         Some(Login { hash: Some(PasswordHash::new("$argon2id$new")), grant: Some(grant) }.into())
     }
 }
@@ -163,7 +163,7 @@ fn no_mail_tells_of_what_is_read_muted_or_gone_even_if_its_letter_has_waited() {
             }
             let is_alert = |mail: &Mail| matches!(mail.content, MailContent::Alert { .. });
             assert!(office.after(DELAY).iter().all(is_alert), "{service}");
-            assert_eq!(office.chat.state.waiting_mails(), 0, "{service}");
+            assert_eq!(mail::waiting_mails(&office.chat.state), 0, "{service}");
         }
     }
 }
@@ -197,7 +197,8 @@ fn a_letter_outlasts_a_dead_server_and_its_coordinator_and_its_address_goes_to_t
     assert!(office.login_with("outra", &code).is_none());
     office.chat.must("outra", "login", json!({"hash": "$argon2id$"}));
     let chat = &office.chat;
-    let confirms = |user| chat.state.confirmed_address(chat.user(user).unwrap(), &confirmation, chat.time);
+    let confirms =
+        |user| mail::confirmed_address(&chat.state, chat.user(user).unwrap(), &confirmation, chat.time);
     assert_eq!(confirms("nova"), Ok(None));
     assert_eq!(confirms("outra"), Err(Refusal::BadMailLink));
 }
@@ -293,7 +294,7 @@ fn an_address_that_an_administrator_has_given_themselves_gets_resets_only_once_i
     office.chat.must("ana", "request_email", keys);
     let MailContent::Confirmation { code } = office.only_mail(Duration::ZERO) else { panic!("another mail") };
     let chat = &mut office.chat;
-    let confirms = |user| chat.state.confirmed_address(chat.user(user).unwrap(), &code, chat.time);
+    let confirms = |user| mail::confirmed_address(&chat.state, chat.user(user).unwrap(), &code, chat.time);
     assert_eq!(confirms("caio"), Err(Refusal::BadMailLink));
     let address = confirms("ana").unwrap();
     chat.must("ana", "confirm_email", json!({ "email": address }));
@@ -336,7 +337,7 @@ fn a_server_that_puts_everybody_off_is_a_problem_and_gets_a_rest() {
         office.chat.must("ana", "mail_invitation", json!({"email": format!("{number}@example.org")}));
     }
     assert!(office.after(Duration::ZERO).len() < 100);
-    assert_eq!(office.chat.live.mail_problem(), Some("451 slow down"));
+    assert_eq!(office.chat.live.mail.mail_problem(), Some("451 slow down"));
     office.answer = Ok(());
     assert_eq!(office.after(DELAY).len(), 100);
 }

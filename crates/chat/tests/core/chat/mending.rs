@@ -3,10 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use papo_chat::ChunkId;
 use papo_chat::mending::{
     Condition, Context, Finding, Input, Job, MOST_REPAIRS, Mender, Outcome, Output, Task,
 };
+use papo_chat::{ChunkId, files};
 use papo_fuzz::MemoryChat;
 use papo_protocol::FileUpkeep;
 use papo_protocol::clock::Instant;
@@ -54,7 +54,7 @@ impl Three {
     fn upload(&mut self, in_bucket: bool) -> ChunkId {
         let start = StartUpload { in_bucket, ..StartUpload::new("a", Some(1)) };
         let started = self.chat.write("ana", true, start.into()).expect("there is room");
-        let file = self.chat.state.file_started_at(started);
+        let file = files::file_started_at(&self.chat.state, started);
         let entry =
             self.chat.write("ana", true, UploadChunk::new(file, 0, [7], true).into()).expect("it fits");
         ChunkId { file, entry }

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use papo_chat::{DueReminder, Notification, Notifier, NotifierStep, Route};
+use papo_chat::{DueReminder, Notification, Notifier, NotifierStep, Route, attention, preferences};
 use papo_fuzz::samples::name;
 use papo_protocol::clock::Lamport;
 use papo_protocol::log::Payload;
@@ -128,7 +128,7 @@ fn a_keyword_is_pushed_unless_its_channel_is_muted() {
     scene.chat.must("caio", "notify", json!({"channel": "geral", "level": "none"}));
     let message = papo_protocol::operation::SendToChannel::new(name("geral").into(), "Deploy!".into()).into();
     let mut extras = papo_protocol::log::MessageExtras::default();
-    extras.keywords = scene.chat.state.match_keywords(&message, None);
+    extras.keywords = preferences::match_keywords(&scene.chat.state, &message, None);
     scene.chat.append(Some(&name("ana")), true, None, Payload::message(message, extras)).unwrap();
     assert_eq!(scene.pushes(), ["bia: Deploy!"]);
 }
@@ -278,7 +278,7 @@ fn a_title_names_the_group_or_present_channel_and_unmasks_a_borrowed_name() {
     assert_eq!((&*push.title, push.route), ("Ana Lima · #praça", Route::Channel("geral".to_owned())));
 
     scene.chat.must("ana", "group", json!({"users": ["bia", "caio"]}));
-    let group = scene.chat.state.channels().next_back().expect("the group").to_owned();
+    let group = scene.chat.state.channels.channels().next_back().expect("the group").to_owned();
     say(&mut scene.chat, "ana", &group, "oi");
     assert_eq!(first_title(&mut scene), "Ana Lima · Ana Lima, caio");
 
@@ -397,7 +397,7 @@ fn only_a_reminder_rings_outside_working_hours() {
     let target = scene.call("geral", "olhem", &["bia", "caio"]);
     assert_eq!(scene.pushes(), ["caio: olhem"]);
     scene.chat.must("bia", "save", json!({"target": target, "remind_at": "2025-11-03T21:00:00Z"}));
-    let (bia, _) = scene.chat.state.due_reminders(scene.chat.time).next().expect("it is due");
+    let (bia, _) = attention::due_reminders(&scene.chat.state, scene.chat.time).next().expect("it is due");
     scene.chat.remind();
     scene.notifier.remind(DueReminder::new(bia, target, scene.chat.state.last_applied()));
     assert_eq!(scene.pushes(), ["bia: olhem"]);

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use papo_chat::Invitation;
+use papo_chat::{Invitation, channels, invitations};
 use papo_fuzz::samples::name;
 use papo_protocol::clock::{Lamport, WallTime};
 use papo_protocol::log::Payload;
@@ -25,11 +25,11 @@ fn person(chat: &mut MemoryChat, user: &str) -> Value {
 
 fn link(chat: &mut MemoryChat, author: &str, keys: Value) -> String {
     let index = chat.must(author, "invitation_link", keys);
-    chat.state.invitation_link_at(index).expect("it is new")
+    chat.state.invitations.invitation_link_at(index).expect("it is new")
 }
 
 fn grant(chat: &MemoryChat, invitation: &str) -> Option<InvitationGrant> {
-    chat.state.invitation_link_grant(invitation, chat.time)
+    chat.state.invitations.invitation_link_grant(invitation, chat.time)
 }
 
 fn register(chat: &mut MemoryChat, user: &str, grant: Option<InvitationGrant>) -> Result<Index, Refusal> {
@@ -117,7 +117,7 @@ fn a_newcomer_joins_the_default_channels_which_shows_in_messages_and_a_signal_bu
     let update = chat.accepted.last().expect("it was accepted").clone();
     assert_eq!(update.timelines, [], "programs of earlier releases count what `history` returns");
     chat.live.announce(&chat.state, &update);
-    let signals: Vec<_> = chat.live.take_signals().into_iter().map(|(_, signal)| signal).collect();
+    let signals: Vec<_> = chat.live.signals.take_signals().into_iter().map(|(_, signal)| signal).collect();
     assert_eq!(signals, [Signal::MemberJoined { channel: "geral".into(), user: "zeca".into(), at }]);
 
     chat.must("zeca", "join", json!({"channel": "geral"}));
@@ -140,7 +140,7 @@ fn a_newcomer_joins_the_default_channels_which_shows_in_messages_and_a_signal_bu
 }
 
 fn joined<'a>(chat: &'a MemoryChat, user: &str) -> Vec<&'a str> {
-    chat.state.joined(&name(user)).map(|(_, channel)| channel).collect()
+    channels::joined(&chat.state, &name(user)).map(|(_, channel)| channel).collect()
 }
 
 #[test]
@@ -161,10 +161,15 @@ fn a_single_invitation_ends_when_its_issuer_is_dismissed_or_its_user_appointed()
         chat.must("eva", "role", json!({"user": "bia", "admin": true}));
         let invitation =
             Invitation { id: 1, until: WallTime::NEVER, is_admin: false, user: Some("dora".into()) };
-        let invitation = chat.state.sign_invitation_by(chat.user("bia"), &invitation).expect("it is founded");
-        assert!(chat.state.invitation_grant(&invitation, &name("dora"), TIME).is_some());
+        let invitation = invitations::sign_invitation_by(&chat.state, chat.user("bia"), &invitation)
+            .expect("it is founded");
+        assert!(invitations::invitation_grant(&chat.state, &invitation, &name("dora"), TIME).is_some());
         chat.must("eva", "role", json!({"user": user, "admin": admin}));
-        assert_eq!(chat.state.invitation_grant(&invitation, &name("dora"), TIME), None, "{user}");
+        assert_eq!(
+            invitations::invitation_grant(&chat.state, &invitation, &name("dora"), TIME),
+            None,
+            "{user}"
+        );
     }
 }
 
@@ -173,9 +178,9 @@ fn somebody_who_is_removed_from_a_private_channel_learns_by_whom() {
     let mut chat = team();
     chat.must("ana", "remove", json!({"channel": "cofre", "user": "bia"}));
     chat.live.announce(&chat.state, chat.accepted.last().expect("it was accepted"));
-    let inbox = chat.state.topic(ConversationId::User(chat.user("bia").expect("she is there")));
+    let inbox = channels::topic(&chat.state, ConversationId::User(chat.user("bia").expect("she is there")));
     let left = Signal::MemberLeft { channel: "cofre".into(), user: "bia".into(), by: Some("ana".into()) };
-    assert_eq!(chat.live.take_signals(), [(inbox, left)]);
+    assert_eq!(chat.live.signals.take_signals(), [(inbox, left)]);
 }
 
 #[test]

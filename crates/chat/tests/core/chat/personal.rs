@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use papo_chat::attention;
 use papo_protocol::clock::timestamp;
 use papo_protocol::{Operation, Refusal};
 
@@ -139,7 +140,7 @@ fn a_status_ends_and_everything_goes_with_the_account() {
     let traces = |chat: &MemoryChat| {
         (
             ["férias", "Médicos", "Tokyo"].map(|text| is_stored(chat, text)),
-            chat.state.due_reminders(chat.time).count(),
+            attention::due_reminders(&chat.state, chat.time).count(),
         )
     };
     assert_eq!(traces(&chat), ([true; 3], 1));

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use papo_chat::{Invitation, reset_note};
+use papo_chat::{Invitation, credentials, invitations, logins, reset_note};
 use papo_fuzz::samples::name;
 use papo_protocol::clock::{Lamport, WallTime};
 use papo_protocol::log::{Payload, RequestId};
@@ -57,15 +57,15 @@ fn is_refused(chat: &MemoryChat, identity: &str, address: &str) -> bool {
     let mut claims = SsoClaims::new(identity.to_owned());
     claims.0.email = Some(address.into());
     claims.0.verified = true;
-    chat.state.sign_on_step(&claims.0, &name("somebody"), true).refusal.is_some()
+    logins::sign_on_step(&chat.state, &claims.0, &name("somebody"), true).refusal.is_some()
 }
 
 fn let_in(chat: &mut MemoryChat, issuer: &str, user: &str) {
     let id = chat.state.last_applied();
     let invitation =
         Invitation { id, until: chat.time.plus(DAY), is_admin: false, user: Some(user.to_owned()) };
-    let code = chat.state.sign_invitation_by(chat.user(issuer), &invitation).unwrap();
-    let grant = chat.state.invitation_grant(&code, &name(user), chat.time);
+    let code = invitations::sign_invitation_by(&chat.state, chat.user(issuer), &invitation).unwrap();
+    let grant = invitations::invitation_grant(&chat.state, &code, &name(user), chat.time);
     chat.write(user, false, Login { hash: Some(PasswordHash::new("$argon2id$")), grant }.into()).unwrap();
 }
 
@@ -121,17 +121,17 @@ fn a_connected_login_is_suspended_with_all_that_was_done_through_it() {
     chat.must("bia", "sso_login", json!({"identity": "second"}));
     chat.must("bia", "sso_email", json!({"identity": "second", "email": "thief@example.net"}));
     chat.must("bia", "token", json!({"name": "newer"}));
-    let session = chat.state.sign_session(&name("bia"), chat.time, 1).unwrap();
+    let session = credentials::sign_session(&chat.state, &name("bia"), chat.time, 1).unwrap();
 
     recover(&mut chat, "ana");
     assert!(is_refused(&chat, "first", "a@b") && is_refused(&chat, "second", "a@b"));
     assert!(!can_reset(&chat, "bia"));
-    assert!(chat.state.verify_session(&session, chat.time).is_none());
+    assert!(credentials::verify_session(&chat.state, &session, chat.time).is_none());
     let tokens = own(&mut chat, "tokens", json!({}));
     assert_eq!(list(&tokens["tokens"]).iter().map(|token| &token["name"]).collect::<Vec<_>>(), ["older"]);
     assert_eq!(review(&mut chat, "eva", "ana"), ["!address bia", "!login bia", "login bia"]);
     chat.must("eva", "reinstate", json!({"user": "bia", "login": true}));
-    assert_eq!(chat.state.account_of_identity("second"), Some(name("bia")));
+    assert_eq!(credentials::account_of_identity(&chat.state, "second"), Some(name("bia")));
 }
 
 #[test]
@@ -140,7 +140,7 @@ fn the_login_that_has_made_an_account_and_its_address_are_not_suspended() {
     chat.must("nina", "sso_login", json!({"identity": "own"}));
     chat.must("nina", "sso_email", json!({"identity": "own", "email": "nina@example.org"}));
     recover(&mut chat, "nina");
-    assert_eq!(chat.state.account_of_identity("own"), Some(name("nina")));
+    assert_eq!(credentials::account_of_identity(&chat.state, "own"), Some(name("nina")));
     assert!(review(&mut chat, "eva", "nina").is_empty());
 }
 
@@ -170,7 +170,7 @@ fn the_login_that_has_lately_claimed_an_account_vouches_for_no_address() {
         recover(&mut chat, "nina");
         let suspended: &[&str] = if is_trusted { &[] } else { &["!address nina"] };
         assert_eq!(review(&mut chat, "eva", "nina"), suspended, "{claim} after {days} days");
-        assert_eq!(chat.state.account_of_identity("thief"), Some(name("nina")));
+        assert_eq!(credentials::account_of_identity(&chat.state, "thief"), Some(name("nina")));
     }
 }
 
@@ -245,8 +245,8 @@ fn a_request_that_a_recovery_has_overtaken_is_refused() {
     };
     recover(&mut chat, "bia");
     assert_eq!(ask_for_token(&mut chat, "late"), Err(Refusal::NotAuthenticated));
-    let session = chat.state.sign_session(&name("bia"), chat.time, 1).unwrap();
-    let session = chat.state.verify_session(&session, chat.time).unwrap();
+    let session = credentials::sign_session(&chat.state, &name("bia"), chat.time, 1).unwrap();
+    let session = credentials::verify_session(&chat.state, &session, chat.time).unwrap();
     let login = NoteDevices::new(vec![session], papo_protocol::DeviceLabel::default());
     chat.append(None, false, None, Operation::from(login).into()).unwrap();
     assert!(ask_for_token(&mut chat, "new").is_ok());

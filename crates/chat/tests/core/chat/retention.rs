@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use papo_chat::Sweeper;
+use papo_chat::{Sweeper, channels, files};
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::name;
 use papo_protocol::clock::{Instant, Lamport, WallTime};
@@ -51,7 +51,7 @@ fn owners_set_the_age_of_their_channel_and_administrators_that_of_the_chat() {
     let mut chat = team();
     chat.invite("eva", true);
     chat.must("ana", "group", json!({"users": ["bia", "eva"]}));
-    let group = chat.state.channels().last().expect("it was made").to_owned();
+    let group = chat.state.channels.channels().last().expect("it was made").to_owned();
     for (user, channel, outcome) in [
         ("ana", Some("geral"), Ok(())),
         ("ana", Some("cofre"), Ok(())),
@@ -125,7 +125,7 @@ fn an_expired_message_goes_with_all_that_belongs_to_it() {
         ["corrigida", "planta.gif", "recente"].map(|text| is_stored(&chat, text)),
         [false, false, true]
     );
-    assert_eq!((chat.state.file_info(file), chat.state.file_usage().files), (None, 0));
+    assert_eq!((chat.state.files.file_info(file), chat.state.files.file_usage().files), (None, 0));
     let shown = page(&mut chat, json!({}));
     assert_eq!((indices(&shown["messages"]), &shown["older"]), (vec![young], &json!(false)));
     assert_eq!(page(&mut chat, json!({"pinned": true}))["messages"], json!([]));
@@ -259,7 +259,7 @@ fn large_files_are_erased_a_few_at_a_time() {
     for _ in 0..3 {
         let start = json!({"name": "filme.mp4", "size": 600 * CHUNK_BYTES, "in_bucket": true});
         let start = chat.must("ana", "upload", start);
-        let file = chat.state.file_started_at(start);
+        let file = files::file_started_at(&chat.state, start);
         for offset in (0..600).map(|chunk| chunk * CHUNK_BYTES) {
             chat.must(
                 "ana",
@@ -273,7 +273,7 @@ fn large_files_are_erased_a_few_at_a_time() {
     pass(&mut chat, 2);
     let before = chat.state.last_applied();
     chat.expire();
-    assert_eq!((chat.state.last_applied() - before, chat.state.unswept_files().count()), (2, 3));
+    assert_eq!((chat.state.last_applied() - before, files::unswept_files(&chat.state).count()), (2, 3));
 }
 
 #[test]
@@ -286,7 +286,7 @@ fn both_people_of_a_private_conversation_are_told() {
         Signal::Expired { channel: None, with: Some(with.to_owned()), before }
     };
     let told: Vec<_> =
-        chat.live.take_signals().into_iter().map(|(to, it)| (to.of.name().to_owned(), it)).collect();
+        chat.live.signals.take_signals().into_iter().map(|(to, it)| (to.of.name().to_owned(), it)).collect();
     assert_eq!(told, [("ana".to_owned(), signal("bia")), ("bia".to_owned(), signal("ana"))]);
 }
 
@@ -304,9 +304,13 @@ fn exactly_the_messages_that_are_old_enough_are_erased() {
             chat.sweep(&mut sweeper);
             for record in before {
                 let keys = json!(record.operation.fields());
-                let channel =
-                    keys["channel"].as_str().and_then(|it| chat.state.id_of(NameKind::Channel, &name(it)));
-                let days = [None, channel].into_iter().filter_map(|of| chat.state.retention_days(of)).min();
+                let channel = keys["channel"]
+                    .as_str()
+                    .and_then(|it| channels::id_of(&chat.state, NameKind::Channel, &name(it)));
+                let days = [None, channel]
+                    .into_iter()
+                    .filter_map(|of| chat.state.retention.retention_days(of))
+                    .min();
                 let is_old = days.is_some_and(|days| record.time < days_ago(&chat, days.into()));
                 let is_old = is_old || record.from == Name::DELETED_USER && keys["dst"] == Name::DELETED_USER;
                 let now = chat.record(record.index).expect("it keeps its place");

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use papo_chat::DueMessage;
+use papo_chat::{DueMessage, schedule};
 use papo_protocol::clock::timestamp;
 use papo_protocol::log::{ClusterId, Payload, Salt};
 use papo_protocol::operation::MakePublic;
@@ -20,7 +20,7 @@ fn schedule(chat: &mut MemoryChat, mut keys: Value) -> Result<Index, Refusal> {
 }
 
 fn due(chat: &MemoryChat) -> Vec<DueMessage> {
-    chat.state.due_messages(chat.time).map(|read| read.run(&chat.tables)).unwrap_or_default()
+    schedule::due_messages(&chat.state, chat.time).map(|read| read.run(&chat.tables)).unwrap_or_default()
 }
 
 fn due_in_an_hour(chat: &mut MemoryChat) -> DueMessage {
@@ -32,7 +32,7 @@ fn due_in_an_hour(chat: &mut MemoryChat) -> DueMessage {
 fn send(chat: &mut MemoryChat, due: &DueMessage, message: &Operation) -> Result<Index, Refusal> {
     let salt = Salt(u128::from(chat.state.last_applied()).to_le_bytes());
     let (id, payload) = due.attempt(&chat.state, message.clone(), salt);
-    chat.append(Some(&chat.state.account_name(due.author())), true, Some(id), payload)
+    chat.append(Some(&chat.state.accounts.account_name(due.author())), true, Some(id), payload)
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use papo_chat::{channels, credentials, preferences};
 use papo_fuzz::samples::{name, operation};
 use papo_protocol::log::{NameKind, Payload};
 use papo_protocol::operation::OperationHandler;
@@ -15,8 +16,9 @@ fn request(chat: &MemoryChat, user: &str, session: u64, endpoint: &str) -> Opera
         unreachable!("it is one")
     };
     (subscribe.0.endpoint, subscribe.0.id) = (endpoint.into(), Subscription::id_of(endpoint));
-    let session = chat.state.sign_session(&name(user), chat.time, session).expect("an account");
-    subscribe.use_session(&chat.state.verify_session(&session, chat.time).expect("it is new"));
+    let session =
+        credentials::sign_session(&chat.state, &name(user), chat.time, session).expect("an account");
+    subscribe.use_session(&credentials::verify_session(&chat.state, &session, chat.time).expect("it is new"));
     subscribe.into()
 }
 
@@ -25,7 +27,8 @@ pub(super) fn subscribe(chat: &mut MemoryChat, user: &str, session: u64, endpoin
 }
 
 pub(super) fn endpoints(chat: &MemoryChat) -> Vec<String> {
-    let all = chat.state.subscribers().flat_map(|user| chat.state.subscriptions(user));
+    let all =
+        chat.state.credentials.subscribers().flat_map(|user| chat.state.credentials.subscriptions(user));
     all.map(|subscription| subscription.endpoint).collect()
 }
 
@@ -93,10 +96,10 @@ fn an_endpoint_has_one_owner_and_an_account_twenty_endpoints() {
 fn levels_have_defaults_and_a_pause_ends_by_itself() {
     let mut chat = team();
     let bia = chat.user("bia").expect("she is there");
-    let geral = chat.state.id_of(NameKind::Channel, &name("geral")).expect("it is there");
+    let geral = channels::id_of(&chat.state, NameKind::Channel, &name("geral")).expect("it is there");
     let places =
         [ConversationId::Channel(geral), ConversationId::User(chat.user("ana").expect("she is there"))];
-    let levels = |chat: &MemoryChat| places.map(|of| chat.state.notify_level(bia, of));
+    let levels = |chat: &MemoryChat| places.map(|of| preferences::notify_level(&chat.state, bia, of));
     assert_eq!(levels(&chat), [NotifyLevel::Mentions, NotifyLevel::All]);
     chat.must("bia", "notify", json!({"channel": "geral", "level": "all"}));
     chat.must("bia", "notify", json!({"with": "ana", "level": "none"}));
@@ -118,6 +121,6 @@ fn levels_have_defaults_and_a_pause_ends_by_itself() {
     );
     for (keys, is_paused) in [(json!({}), true), (json!({"seconds": 0}), false)] {
         chat.must("bia", "pause", keys);
-        assert_eq!(chat.state.is_paused(bia, chat.time), is_paused);
+        assert_eq!(chat.state.preferences.is_paused(bia, chat.time), is_paused);
     }
 }

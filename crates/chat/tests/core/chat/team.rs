@@ -22,7 +22,7 @@ fn replaced_and_refused_names_are_erased_and_changes_are_signalled() {
     chat.must("ana", "team_name", json!({"name": "Antes"}));
     chat.must("bia", "team_name", json!({"name": "Depois"}));
     chat.live.announce(&chat.state, chat.accepted.last().unwrap());
-    assert!(chat.live.take_signals().iter().any(|(_, signal)| *signal == Signal::TeamChanged));
+    assert!(chat.live.signals.take_signals().iter().any(|(_, signal)| *signal == Signal::TeamChanged));
     assert_eq!(chat.tries("gil", "team_name", json!({"name": "Recusado"})), Err(Refusal::Denied));
     assert_eq!(chat.ask("gil", "team", json!({})), Ok(json!({"name": "Depois", "has_admin": true})));
     let stored = json!(chat.tables.log).to_string();
@@ -53,9 +53,9 @@ fn the_picture_outlasts_its_uploader_and_ends_when_it_is_replaced() {
 
     let second = chat.upload("bia", "b.gif", b"GIF", true).unwrap();
     chat.must("bia", "team_picture", json!({"file": second}));
-    assert_eq!(chat.state.file_info(first), None);
+    assert_eq!(chat.state.files.file_info(first), None);
     chat.must("bia", "team_picture", json!({}));
-    assert_eq!(chat.state.file_info(second), None);
+    assert_eq!(chat.state.files.file_info(second), None);
 }
 
 #[test]
@@ -68,7 +68,7 @@ fn everybody_learns_that_an_administrator_has_turned_the_copies_on_devices_off()
 
     chat.must("ana", "device_copies", json!({"off": true}));
     chat.live.announce(&chat.state, chat.accepted.last().unwrap());
-    assert!(chat.live.take_signals().iter().any(|(_, signal)| *signal == Signal::TeamChanged));
+    assert!(chat.live.signals.take_signals().iter().any(|(_, signal)| *signal == Signal::TeamChanged));
     assert_eq!(chat.ask("gil", "team", json!({})).unwrap()["device_copies_off"], true);
 
     chat.must("bia", "device_copies", json!({"off": false}));

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use papo_chat::channels;
 use papo_chat::views::{List, Rows};
 use papo_fuzz::Unseen;
 use papo_fuzz::samples::name;
@@ -14,7 +15,7 @@ use super::*;
 /// Checks the counts of one conversation. Returns its unread calls.
 fn compare(chat: &mut MemoryChat, user: &str, counts: &UnreadConversation, case: &str) -> Vec<Index> {
     let reader = chat.user(user).expect("a user");
-    let id = |kind, key: &Option<String>| chat.state.id_of(kind, &name(key.as_ref()?));
+    let id = |kind, key: &Option<String>| channels::id_of(&chat.state, kind, &name(key.as_ref()?));
     let with = id(NameKind::User, &counts.with).or_else(|| Name::id_in_handle(counts.with.as_ref()?));
     let timeline = id(NameKind::Channel, &counts.channel)
         .map(Timeline::Channel)
@@ -59,7 +60,7 @@ fn counts_and_activity_equal_those_of_a_naive_model_before_and_after_markers_are
             let Ok(answer) = before else { continue };
             let UnreadCounts { conversations, reminders } = serde_json::from_value(answer).expect("its keys");
             let channels = conversations.iter().filter_map(|it| it.channel.as_deref());
-            assert!(channels.eq(chat.state.joined(&name(user)).map(|(_, channel)| channel)));
+            assert!(channels.eq(channels::joined(&chat.state, &name(user)).map(|(_, channel)| channel)));
             let mut calls = BTreeSet::from_iter(reminders);
             for counts in &conversations {
                 calls.extend(compare(&mut chat, user, counts, &case));

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use papo_chat::credentials;
 use papo_protocol::Refusal;
 use papo_protocol::clock::{WallTime, timestamp};
 use papo_protocol::log::{Payload, RequestId};
@@ -65,10 +66,10 @@ fn a_message_from_the_wait_is_not_as_old_as_its_timestamp() {
 fn a_clock_that_is_set_back_revives_no_session_that_was_ended() {
     let chat = &mut team();
     let began = chat.time;
-    let session = chat.state.sign_session(&papo_fuzz::samples::name("ana"), began, 1).unwrap();
-    assert!(chat.state.verify_session(&session, began).is_some());
+    let session = credentials::sign_session(&chat.state, &papo_fuzz::samples::name("ana"), began, 1).unwrap();
+    assert!(credentials::verify_session(&chat.state, &session, began).is_some());
     chat.must("ana", "logout", json!({"session_id": 1}));
     chat.time = chat.time.shifted(YEAR);
     chat.must("ana", "logout", json!({"session_id": 2}));
-    assert!(chat.state.verify_session(&session, began).is_none());
+    assert!(credentials::verify_session(&chat.state, &session, began).is_none());
 }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use papo_chat::operation::WithRule;
 use papo_chat::query::{Asker, Plan, QueryRule};
 use papo_chat::views::Tables;
-use papo_chat::{ChatState, Live, NameResolver};
+use papo_chat::{ChatState, Live, NameResolver, channels, records};
 use papo_client::operation::{CreateChannel, Login};
 use papo_client::query::{MessagePage, Messages, QueryReply};
 use papo_client::{Operation, Record};
@@ -52,7 +52,7 @@ impl Chat {
     pub(super) fn write(&mut self, user: &str, operation: impl Into<Operation>) -> Option<Arc<Record>> {
         let (user, mut operation) = (name(user), operation.into());
         if let Some(target) = operation.handler().target_entry() {
-            let target = self.state.target(&self.tables.entry(target)?)?;
+            let target = records::target(&self.state, &self.tables.entry(target)?)?;
             operation.rule_mut().authorize(&self.state, &user, &target).ok()?;
         }
         self.append(Some(&user), operation.into())
@@ -82,7 +82,7 @@ impl Chat {
     /// A record as a client gets it that missed it: its text may be erased by now, or be that of a later edit.
     pub(super) fn missed(&self, index: Index, with_present_text: bool) -> Arc<Record> {
         let entry = if with_present_text { self.tables.present(index) } else { self.tables.entry(index) };
-        Arc::new(entry.and_then(|entry| self.state.record(&entry)).expect("it was published"))
+        Arc::new(entry.and_then(|entry| records::record(&self.state, &entry)).expect("it was published"))
     }
 
     /// Answers Ana's query. Returns the page, and the index that it reflects.
@@ -91,7 +91,7 @@ impl Chat {
         for (_, typed) in query.names_mut() {
             *typed = name(typed.display()).into();
         }
-        let user = self.state.id_of(NameKind::User, &name("ana"));
+        let user = channels::id_of(&self.state, NameKind::User, &name("ana"));
         let asker = Asker {
             chat: &self.state,
             live: &mut Live::default(),

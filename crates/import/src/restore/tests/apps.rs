@@ -2,6 +2,8 @@
 
 use std::time::Duration;
 
+use papo_chat::channels;
+
 use super::comeback::{bring_back, delete};
 use super::facts::stored_texts;
 use super::operator::move_in;
@@ -80,9 +82,10 @@ fn ids_outlast_restores_although_imported_channels_share_their_time_and_one_is_d
     chat.must("um", "login", json!({}));
     chat.must("um", "channel", json!({"channel": "um"}));
 
-    let users: Vec<_> = chat.state.users().chain(["alertas"]).collect();
-    let joined =
-        chat.state.joined(&samples::name("robo")).map(|(_, name)| name.to_owned()).collect::<Vec<_>>();
+    let users: Vec<_> = chat.state.accounts.users().chain(["alertas"]).collect();
+    let joined = channels::joined(&chat.state, &samples::name("robo"))
+        .map(|(_, name)| name.to_owned())
+        .collect::<Vec<_>>();
     let all = json!({"users": users, "channels": [joined[0], joined[1], "um", "dois", "tres"]});
     let before = ids(&mut chat, all.clone());
     assert_eq!(["users", "channels"].map(|key| before[key].as_array().map(Vec::len)), [Some(9), Some(5)]);

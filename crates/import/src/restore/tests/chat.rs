@@ -7,7 +7,7 @@ use std::sync::atomic::{AtomicI64, Ordering};
 use std::time::Duration;
 
 use papo_chat::query::{Asker, Plan, WithQueryRule};
-use papo_chat::{Supplements, ViewUpdate};
+use papo_chat::{Supplements, ViewUpdate, accounts, channels, descriptions};
 use papo_fuzz::chat::{CHANNELS, USERS};
 use papo_fuzz::samples::{self, name};
 use papo_protocol::clock::Lamport;
@@ -117,7 +117,7 @@ impl MemoryChat {
     pub(super) fn files(&self) -> Vec<String> {
         let messages = self.messages().into_iter().filter_map(|index| self.record(index));
         let sent = messages.flat_map(|record| record.files().cloned().collect::<Vec<_>>());
-        let pictures = USERS.into_iter().filter_map(|user| self.state.avatar(self.user(user)?));
+        let pictures = USERS.into_iter().filter_map(|user| self.state.files.avatar(self.user(user)?));
         let emoji = self.records().filter_map(|record| match record.operation {
             Operation::AddEmoji(emoji) => Some(emoji.file),
             _ => None,
@@ -131,22 +131,23 @@ impl MemoryChat {
                 bytes.extend(part.data);
             }
             let readers = USERS.map(|user| read(self.user(user), u64::MAX, false).is_ok());
-            let name = self.state.file_info(file).map(|info| info.name);
+            let name = self.state.files.file_info(file).map(|info| info.name);
             format!("{file} {name:?} {} {readers:?}", blake3::hash(&bytes))
         };
         sent.flat_map(|file| [Some(file.id), file.thumbnail])
             .flatten()
             .chain(pictures)
             .chain(emoji)
-            .chain(self.state.team_picture())
+            .chain(self.state.files.team_picture())
             .map(describe)
             .collect()
     }
 
     pub(super) fn has_private_data(&self, user: &str) -> bool {
-        let Some(id) = self.state.id_of(NameKind::User, &name(user)) else { return false };
+        let Some(id) = channels::id_of(&self.state, NameKind::User, &name(user)) else { return false };
         !self.timeline(Timeline::Inbox(id)).is_empty()
-            || self.state.joined(&name(user)).any(|(channel, _)| !self.state.may_read(None, channel))
+            || channels::joined(&self.state, &name(user))
+                .any(|(channel, _)| !self.state.channels.may_read(None, channel))
     }
 
     /// Records are known by their clocks, since indices differ between logs.
@@ -251,7 +252,7 @@ impl MemoryChat {
         ask("message_controls", json!({"targets": self.messages()}));
         ask("previews", json!({"targets": self.messages()}));
         ask("ids", json!({"channels": CHANNELS}));
-        let channels = self.state.channels().chain(CHANNELS).map(|channel| ("channel", channel));
+        let channels = self.state.channels.channels().chain(CHANNELS).map(|channel| ("channel", channel));
         for (key, place) in channels.chain(USERS.map(|other| ("with", other))) {
             ask("tokens", json!({key: place}));
             ask("messages", json!({key: place, "pinned": true}));
@@ -269,33 +270,35 @@ impl MemoryChat {
     /// Everything that each person sees, and the outcome of everything that they may try.
     pub(super) fn observe(&self) -> Vec<String> {
         let state = &self.state;
-        let mut seen = vec![format!("users: {:?}", state.users().collect::<Vec<_>>())];
+        let mut seen = vec![format!("users: {:?}", state.accounts.users().collect::<Vec<_>>())];
         seen.extend(self.files());
-        for channel in state.channels() {
-            let id =
-                state.id_of(NameKind::Channel, &papo_protocol::wire::names::refer(channel).expect("a name"));
+        for channel in state.channels.channels() {
+            let id = channels::id_of(
+                state,
+                NameKind::Channel,
+                &papo_protocol::wire::names::refer(channel).expect("a name"),
+            );
             seen.extend(self.timeline(Timeline::Channel(id.expect("it is listed"))));
         }
-        for user in USERS.into_iter().filter(|user| state.user(&name(user)).is_some()) {
+        for user in USERS.into_iter().filter(|user| state.accounts.user(&name(user)).is_some()) {
             seen.extend(self.queries(user));
             let who = name(user);
-            let password = state.password(&who).map(|password| &password.hash);
-            let subscriptions = state.subscriptions(self.user(user).expect("it is listed"));
+            let password = accounts::password(state, &who).map(|password| &password.hash);
+            let subscriptions = state.credentials.subscriptions(self.user(user).expect("it is listed"));
             seen.extend(
                 subscriptions
                     .map(|it| format!("{user}: {:?}", (it.id, it.endpoint, it.auth, it.signing_key))),
             );
-            seen.push(format!("{user}: admin {}, {password:?}", state.is_admin(&who)));
-            seen.extend(
-                CHANNELS
-                    .map(|channel| format!("{user}: {:?}", state.channel_info(Some(&who), &name(channel)))),
-            );
-            seen.extend(
-                self.timeline(Timeline::Inbox(state.id_of(NameKind::User, &who).expect("it is listed"))),
-            );
+            seen.push(format!("{user}: admin {}, {password:?}", accounts::is_admin(state, &who)));
+            seen.extend(CHANNELS.map(|channel| {
+                format!("{user}: {:?}", descriptions::channel_info(state, Some(&who), &name(channel)))
+            }));
+            seen.extend(self.timeline(Timeline::Inbox(
+                channels::id_of(state, NameKind::User, &who).expect("it is listed"),
+            )));
         }
         for (label, operation) in self.possible_operations() {
-            for user in USERS.into_iter().filter(|user| state.user(&name(user)).is_some()) {
+            for user in USERS.into_iter().filter(|user| state.accounts.user(&name(user)).is_some()) {
                 let outcome = self.would(user, operation.clone());
                 seen.push(format!("{user} tries {label}: {outcome:?}"));
             }
@@ -325,7 +328,7 @@ impl MemoryChat {
             }
             for (channel, user) in CHANNELS.iter().flat_map(|channel| USERS.map(|user| (channel, user))) {
                 // It also accepts a name that only refused entries have, which no backup holds.
-                if *service == "delete_messages" && self.state.user(&name(user)).is_none() {
+                if *service == "delete_messages" && self.state.accounts.user(&name(user)).is_none() {
                     continue;
                 }
                 let operation = sample(service, channel, user);
@@ -354,7 +357,7 @@ impl MemoryChat {
         }
         let answer = match request.body {
             Body::Status => Ok(Answer::Status(Box::new(Status {
-                cluster_version: self.state.cluster_version(),
+                cluster_version: self.state.cluster.cluster_version(),
                 ..Status::default()
             }))),
             Body::Read(Query::SaveMarkersNow(_)) => {

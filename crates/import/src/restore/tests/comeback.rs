@@ -1,5 +1,6 @@
 //! Deleted channels that come back into the chat that has deleted them.
 
+use papo_chat::{channels, descriptions};
 use papo_fuzz::samples::name;
 
 use super::*;
@@ -23,7 +24,8 @@ fn shown(chat: &mut MemoryChat, user: &str, channel: &str) -> (Vec<String>, Vec<
     let messages = page["messages"].as_array().expect("a list").iter();
     let parts = messages
         .map(|it| json!(["link", "user", "message", "reactions", "pinned", "files"].map(|key| &it[key])));
-    let info = chat.state.channel_info(Some(&name(user)), &name(channel)).expect("it is there");
+    let info =
+        descriptions::channel_info(&chat.state, Some(&name(user)), &name(channel)).expect("it is there");
     (info.users, parts.collect())
 }
 
@@ -40,15 +42,15 @@ proptest! {
             import(&mut chat, &backup).expect("it is restored");
         }
         let channel = channels[random.usize(..2)];
-        let id = |chat: &MemoryChat| chat.state.id_of(papo_protocol::log::NameKind::Channel, &name(channel));
+        let id = |chat: &MemoryChat| channels::id_of(&chat.state, papo_protocol::log::NameKind::Channel, &name(channel));
         for _ in 0..2 {
             let first = id(&chat);
             (0..80).for_each(|_| act(&mut chat, &mut random));
             let may_delete = |user: &&str| chat.clone().tries(user, "delete_channel", json!({"channel": channel})).is_ok();
-            let may_read = |user: &&str| chat.state.channel_info(Some(&name(user)), &name(channel)).is_some();
+            let may_read = |user: &&str| descriptions::channel_info(&chat.state, Some(&name(user)), &name(channel)).is_some();
             let Some(user) = USERS.into_iter().filter(may_read).find(may_delete).filter(|_| id(&chat) == first) else { break };
             let (members, messages) = shown(&mut chat, user, channel);
-            let users: Vec<String> = chat.state.users().map(str::to_owned).collect();
+            let users: Vec<String> = chat.state.accounts.users().map(str::to_owned).collect();
             delete(&mut chat, user, channel);
             let run = |chat: &mut MemoryChat| if is_plain { import(chat, &backup) } else { bring_back(chat, &backup, channel) };
             chat.answers_left = crash;
@@ -63,7 +65,7 @@ proptest! {
             for message in back.1.iter().filter(|it| it[2].as_str().is_some_and(|text| !text.is_empty())) {
                 assert!(messages.contains(message), "{message} is not in {messages:?}");
             }
-            assert_eq!(chat.state.users().collect::<Vec<_>>(), users);
+            assert_eq!(chat.state.accounts.users().collect::<Vec<_>>(), users);
             let before = chat.state.last_applied();
             run(&mut chat).expect("it can be repeated");
             assert_eq!(chat.state.last_applied(), before, "imported twice: {:?}", chat.tables.log.last());
@@ -92,7 +94,7 @@ fn only_the_chosen_channel_returns_and_a_plain_import_names_the_others() {
         let notes = bring_back(&mut chat, &backup, wanted).expect("it returns");
         assert!(notes.ends_with("the deleted channel \"sala\" is back"), "{notes}");
         assert_eq!((shown(&mut chat, "bia", "sala"), chat.files(), chat.messages().len()), before);
-        assert_eq!(chat.state.channels().count(), 1);
+        assert_eq!(chat.state.channels.channels().count(), 1);
     }
     let error = bring_back(&mut chat, &backup, "obras").expect_err("it never existed");
     assert!(error.contains(r#"no channel "obras"; it has ["geral", "sala"]"#), "{error}");
@@ -101,7 +103,7 @@ fn only_the_chosen_channel_returns_and_a_plain_import_names_the_others() {
 
     let mut empty = MemoryChat::new();
     assert!(bring_back(&mut empty, &backup, "sala").expect("it is restored").contains("papo invite"));
-    assert_eq!(empty.state.users().collect::<Vec<_>>(), ["bia", "caio"]);
+    assert_eq!(empty.state.accounts.users().collect::<Vec<_>>(), ["bia", "caio"]);
 }
 
 #[test]
@@ -187,7 +189,7 @@ fn names_that_were_taken_meanwhile_stay_with_those_who_took_them() {
     delete(&mut chat, "dora", "cofre");
     bring_back(&mut chat, &backup, "cofre").expect("its name is free");
     assert_eq!(shown(&mut chat, "bia", "cofre").1.len(), 2);
-    assert!(!chat.state.is_bot(chat.user("eva").expect("she is there")));
+    assert!(!chat.state.accounts.is_bot(chat.user("eva").expect("she is there")));
 }
 
 #[test]
@@ -199,7 +201,7 @@ fn a_newer_backup_brings_the_messages_of_an_account_that_is_deleted_here() {
     say(&mut original, "caio", "geral", "depois");
     import(&mut chat, &stream(exported(&mut original))).expect("it is imported");
     assert_eq!(shown(&mut chat, "bia", "geral").1[0][1], "(conta apagada)");
-    assert_eq!(chat.state.users().collect::<Vec<_>>(), ["ana", "bia", "dora"]);
+    assert_eq!(chat.state.accounts.users().collect::<Vec<_>>(), ["ana", "bia", "dora"]);
 }
 
 #[test]

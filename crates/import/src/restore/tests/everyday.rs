@@ -1,5 +1,6 @@
 //! Handles, scheduled messages and previews in backups.
 
+use papo_chat::{channels, schedule};
 use papo_protocol::log::{NameKind, NameRef};
 use papo_protocol::operation::EditMessage;
 
@@ -79,7 +80,9 @@ fn a_freed_handle_stays_free_and_an_edit_keeps_its_call() {
     call(&mut chat, "equipe");
     let mut edit = EditMessage::new(chat.state.last_applied(), "vejam!".into());
     edit.channel = Some(samples::name("geral").into());
-    edit.mentions.0.extend(chat.state.id_of(NameKind::User, &samples::name("equipe")).map(NameRef::ById));
+    edit.mentions
+        .0
+        .extend(channels::id_of(&chat.state, NameKind::User, &samples::name("equipe")).map(NameRef::ById));
     let mut earlier = restore(&mut chat);
     chat.must("ana", "free_handle", json!({"handle": "equipe"}));
     chat.append(Some(&samples::name("ana")), true, None, Payload::Chat(edit.into()))
@@ -102,7 +105,7 @@ fn a_handle_whose_name_is_a_persons_here_gets_a_number() {
     merge(&mut chat, &mut original);
     assert_eq!(handles(&mut chat), ["eva-2"]);
     assert_eq!(calls(&mut chat), 2);
-    assert!(!chat.state.is_bot(chat.user("eva").expect("she is there")));
+    assert!(!chat.state.accounts.is_bot(chat.user("eva").expect("she is there")));
 }
 
 #[test]
@@ -154,7 +157,7 @@ fn only_waiting_messages_are_restored_and_none_is_due() {
         assert_eq!(stored_texts(restored), [3].into());
         assert_eq!(column(restored, "scheduled", "messages", "refused"), ["restored"]);
         assert_eq!(column(restored, "scheduled", "messages", "files")[0][0]["name"], "planta");
-        assert!(restored.state.due_messages(papo_protocol::clock::WallTime::NEVER).is_none());
+        assert!(schedule::due_messages(&restored.state, papo_protocol::clock::WallTime::NEVER).is_none());
     }
     // The withdrawal stays in the backup, and its message goes with the channel. The waiting one has returned to its author.
     delete(&mut chat, "bia", "cofre");

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use papo_chat::views::{List, Rows};
+use papo_chat::{accounts, channels, credentials, descriptions};
 use papo_fuzz::samples::name;
 use papo_protocol::log::{Name, NameKind};
 
@@ -15,13 +16,13 @@ pub(super) struct Facts(pub(super) BTreeMap<(String, String), Value>);
 impl Facts {
     pub(super) fn of(chat: &mut MemoryChat) -> Self {
         let mut facts = Self::default();
-        facts.set("chat", "retention", json!(chat.state.retention_days(None)));
-        facts.set("chat", "guarded", json!(chat.state.guards_passwords()));
-        facts.set("chat", "team_name", json!(chat.state.team_name()));
-        facts.set("chat", "team_picture", json!(chat.state.team_picture()));
-        facts.set("chat", "device_copies_off", json!(chat.state.are_device_copies_off()));
+        facts.set("chat", "retention", json!(chat.state.retention.retention_days(None)));
+        facts.set("chat", "guarded", json!(credentials::guards_passwords(&chat.state)));
+        facts.set("chat", "team_name", json!(chat.state.administration.team_name()));
+        facts.set("chat", "team_picture", json!(chat.state.files.team_picture()));
+        facts.set("chat", "device_copies_off", json!(chat.state.administration.are_device_copies_off()));
         facts.add_accounts(chat);
-        for channel in chat.state.channels().map(str::to_owned).collect::<Vec<_>>() {
+        for channel in chat.state.channels.channels().map(str::to_owned).collect::<Vec<_>>() {
             facts.add_channel(chat, &channel);
         }
         for index in chat.messages() {
@@ -81,7 +82,7 @@ impl Facts {
             self.set(&bot, &format!("command {}", command["name"]), command["description"].clone());
         }
         for record in chat.records() {
-            if let Some(link) = chat.state.invitation_link_at(record.index) {
+            if let Some(link) = chat.state.invitations.invitation_link_at(record.index) {
                 self.set("credentials", &link, json!(true));
             }
         }
@@ -89,8 +90,14 @@ impl Facts {
 
     fn add_personal(&mut self, chat: &mut MemoryChat, user: &str) {
         let subject = &format!("@{user}");
-        self.set(subject, "password", json!(chat.state.password(&name(user)).map(|it| it.hash.to_string())));
-        for subscription in chat.user(user).into_iter().flat_map(|user| chat.state.subscriptions(user)) {
+        self.set(
+            subject,
+            "password",
+            json!(accounts::password(&chat.state, &name(user)).map(|it| it.hash.to_string())),
+        );
+        for subscription in
+            chat.user(user).into_iter().flat_map(|user| chat.state.credentials.subscriptions(user))
+        {
             self.set(
                 "credentials",
                 &format!("push {} of {user}", subscription.id),
@@ -139,10 +146,11 @@ impl Facts {
 
     fn add_channel(&mut self, chat: &MemoryChat, channel: &str) {
         let subject = &format!("#{channel}");
-        let id = chat.state.id_of(NameKind::Channel, &name(channel)).expect("it is listed");
-        let members: Vec<_> = chat.state.members(id).map(|member| chat.state.account_name(member)).collect();
+        let id = channels::id_of(&chat.state, NameKind::Channel, &name(channel)).expect("it is listed");
+        let members: Vec<_> =
+            chat.state.channels.members(id).map(|member| chat.state.accounts.account_name(member)).collect();
         let mut readers = [None].into_iter().chain(members.iter().map(Some));
-        let info = readers.find_map(|reader| chat.state.channel_info(reader, &name(channel)));
+        let info = readers.find_map(|reader| descriptions::channel_info(&chat.state, reader, &name(channel)));
         self.copy(
             subject,
             &json!(info),

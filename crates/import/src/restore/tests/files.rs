@@ -5,6 +5,7 @@ use std::io::Cursor;
 
 use flate2::Compression;
 use flate2::write::GzEncoder;
+use papo_chat::files;
 use papo_protocol::log::Payload;
 use papo_protocol::operation::StartUpload;
 use papo_protocol::{CHUNK_BYTES, FileId, FileUpkeep, Refusal};
@@ -30,7 +31,7 @@ pub(super) fn team_with_files(size: usize) -> MemoryChat {
     let thumbnail = Some(upload(&mut chat, "caio", "mini", 10));
     let start = StartUpload { thumbnail, ..StartUpload::new("planta.pdf", Some(size as u64)) };
     let started = chat.write("caio", true, start.into()).expect("it is started");
-    let plan = chat.state.file_started_at(started);
+    let plan = files::file_started_at(&chat.state, started);
     let bytes: Vec<u8> = (0..size).map(|at| (at % 251) as u8).collect();
     for (offset, chunk) in (0..).step_by(CHUNK_BYTES).zip(bytes.chunks(CHUNK_BYTES)) {
         chat.store("caio", plan, offset, chunk);
@@ -58,7 +59,7 @@ fn pipe(bytes: impl Into<Vec<u8>>, file: Option<fs::File>) -> Source {
 }
 
 fn files(chat: &MemoryChat) -> u64 {
-    chat.state.file_usage().files
+    chat.state.files.file_usage().files
 }
 
 fn delete_private_message(chat: &mut MemoryChat) {
@@ -131,7 +132,7 @@ fn an_import_goes_on_from_wherever_it_has_stopped() {
         }
         import(&mut restored, &backup).expect("it continues");
         assert_shows(&restored, &seen);
-        assert_eq!(restored.state.file_usage(), original.state.file_usage());
+        assert_eq!(restored.state.files.file_usage(), original.state.files.file_usage());
         let chunks = |chat: &MemoryChat| chat.tables.log.iter().filter(|it| it.chunk().is_some()).count();
         let is_same = chunks(&restored) == chunks(&uninterrupted);
         assert!(is_same || has_expired, "something was sent twice after {answers} answers");

@@ -8,7 +8,8 @@ use super::*;
 use crate::backup::{EarlierBackups, Stream, verify, write_files, write_records};
 
 fn fail_file(chat: &mut MemoryChat, name: &str, refusal: Refusal) -> FileId {
-    let mut files = chat.tables.log.iter().filter_map(|entry| chat.state.file_info(entry.chunk()?.file));
+    let mut files =
+        chat.tables.log.iter().filter_map(|entry| chat.state.files.file_info(entry.chunk()?.file));
     let file = files.find(|file| file.name == name).expect(name).id;
     chat.unreadable.insert(file, refusal);
     file

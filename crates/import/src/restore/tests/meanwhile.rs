@@ -1,5 +1,6 @@
 //! Chats that change during an export, or between two imports.
 
+use papo_chat::accounts;
 use papo_fuzz::samples::name;
 
 use super::*;
@@ -45,7 +46,7 @@ fn a_message_that_is_edited_during_the_export_has_its_last_text() {
 }
 
 fn password(chat: &MemoryChat, user: &str) -> Option<String> {
-    chat.state.password(&name(user)).map(|password| password.hash.to_string())
+    accounts::password(&chat.state, &name(user)).map(|password| password.hash.to_string())
 }
 
 /// Gives Bia and Caio a password by an invitation, and then another one.

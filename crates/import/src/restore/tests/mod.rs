@@ -22,6 +22,7 @@ mod vanished;
 use std::io::Write;
 use std::path::Path;
 
+use papo_chat::{accounts, descriptions};
 use papo_fuzz::chat::USERS;
 use papo_fuzz::{corrupted, corruptions, samples};
 use papo_protocol::log::Payload;
@@ -259,7 +260,7 @@ fn an_ended_call_is_restored_without_deleted_people_and_a_running_one_as_a_plain
     let page = restored.ask("ana", "full_messages", place).expect("she is in the group");
     assert_eq!(page["messages"][0]["call_state"], json!({"seconds": 0, "missed": ["bia"]}));
     assert_eq!(page["messages"][1]["message"], "Chamada");
-    assert!(!restored.state.has_running_calls());
+    assert!(!restored.state.calls.has_running_calls());
 }
 
 #[test]
@@ -283,7 +284,7 @@ fn what_is_public_is_merged_and_a_name_without_private_data_stays_free() {
     chat.must("bot", "login", json!({}));
     chat.must("bot", "channel", json!({"channel": "geral"}));
     import(&mut chat, &stream(exported(&mut team()))).expect("it is restored");
-    let geral = chat.state.channel_info(None, &samples::name("geral")).expect("a channel");
+    let geral = descriptions::channel_info(&chat.state, None, &samples::name("geral")).expect("a channel");
     assert_eq!(geral.owner.as_deref(), Some("caio"));
     chat.must("dora", "login", json!({}));
 }
@@ -352,8 +353,11 @@ fn the_backups_of_the_second_release_restore_one_chat() {
     assert_same(&files, &stream);
     let written = std::fs::read_to_string(release.join("backup/messages.jsonl")).expect("it is kept");
     assert_eq!(stream.messages().len(), written.lines().count());
-    assert!(stream.state.is_admin(&samples::name("ana")));
-    assert!(stream.state.users().all(|user| !user.starts_with('(')), "deleted accounts stay deleted");
+    assert!(accounts::is_admin(&stream.state, &samples::name("ana")));
+    assert!(
+        stream.state.accounts.users().all(|user| !user.starts_with('(')),
+        "deleted accounts stay deleted"
+    );
 }
 
 #[test]
@@ -366,13 +370,13 @@ fn a_later_backup_ends_subscriptions_and_overrides_no_decision_of_this_chat() {
     let (mut original, mut restored) = (team(), MemoryChat::new());
     subscribe(&mut original, "caio", 1);
     import(&mut restored, &stream(exported(&mut original))).expect("it is restored");
-    assert_eq!(restored.state.subscribers().count(), 1);
+    assert_eq!(restored.state.credentials.subscribers().count(), 1);
     restored.must("ana", "remove", json!({"user": "bia"}));
 
     original.must("caio", "logout", json!({}));
     subscribe(&mut original, "bia", 2);
     original.must("ana", "role", json!({"user": "bia", "admin": true}));
     import(&mut restored, &stream(exported(&mut original))).expect("it is restored");
-    assert_eq!(restored.state.subscribers().count(), 0);
-    assert!(!restored.state.is_admin(&samples::name("bia")));
+    assert_eq!(restored.state.credentials.subscribers().count(), 0);
+    assert!(!accounts::is_admin(&restored.state, &samples::name("bia")));
 }

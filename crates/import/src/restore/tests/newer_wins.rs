@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use papo_chat::accounts;
 use papo_protocol::RegistrationRule;
 
 use super::comeback::{bring_back, delete};
@@ -135,7 +136,7 @@ fn an_older_backup_deletes_only_the_accounts_that_nobody_has_used_since() {
     }
     chat.must("caio", "publish", json!({"channel": "geral", "message": "oi"}));
     let report = merge(&mut chat, &mut original);
-    assert_eq!(chat.state.users().collect::<Vec<_>>(), ["ana", "bia", "caio"]);
+    assert_eq!(chat.state.accounts.users().collect::<Vec<_>>(), ["ana", "bia", "caio"]);
     assert!(
         report.contains("Repeat those") && names(&report, "`forget` by ana", "later activity of caio"),
         "{report}"
@@ -148,7 +149,7 @@ fn an_older_backup_deletes_an_account_that_has_only_lost_access_since() {
     original.must("ana", "forget", json!({"user": "caio"}));
     chat.must("ana", "guest", json!({"user": "caio"}));
     merge(&mut chat, &mut original);
-    assert_eq!(chat.state.users().collect::<Vec<_>>(), ["ana", "bia", "dora"]);
+    assert_eq!(chat.state.accounts.users().collect::<Vec<_>>(), ["ana", "bia", "dora"]);
 }
 
 #[test]
@@ -256,8 +257,8 @@ fn a_channel_that_comes_back_admits_nobody_against_the_rule() {
 fn the_report_names_new_channels_and_those_who_used_a_revoked_link() {
     let mut chat = team();
     let made = chat.must("ana", "invitation_link", json!({}));
-    let link = chat.state.invitation_link_at(made).expect("it is open");
-    let grant = json!(chat.state.invitation_link_grant(&link, chat.time));
+    let link = chat.state.invitations.invitation_link_at(made).expect("it is open");
+    let grant = json!(chat.state.invitations.invitation_link_grant(&link, chat.time));
     let (mut chat, mut later) = parted(chat);
     chat.must("ana", "revoke_invitation", json!({"id": grant["id"]}));
     later.must("eva", "login", json!({"hash": "$argon2id$x", "grant": grant}));
@@ -311,8 +312,8 @@ fn a_pin_and_a_reaction_that_were_taken_back_later_stay_away() {
 fn a_backup_brings_back_who_gets_in_but_opens_no_chat_that_is_in_use() {
     let is_open = |chat: &MemoryChat| {
         [
-            chat.state.is_open_to_newcomers(RegistrationRule::Auto),
-            chat.state.admits_keyless(RegistrationRule::Auto),
+            accounts::is_open_to_newcomers(&chat.state, RegistrationRule::Auto),
+            accounts::admits_keyless(&chat.state, RegistrationRule::Auto),
         ]
     };
     let (mut in_use, mut opened) = parted(team());
@@ -343,7 +344,7 @@ fn a_chat_that_was_closed_again_is_never_open_during_its_restore() {
         restored.answers_left = answers;
         let is_whole = import(&mut restored, &backup).is_ok();
         assert_eq!(
-            restored.state.registration_rule(RegistrationRule::Auto),
+            restored.state.accounts.registration_rule(RegistrationRule::Auto),
             RegistrationRule::Auto,
             "after {answers} requests"
         );
@@ -360,9 +361,9 @@ fn the_newer_decision_about_copies_on_devices_wins() {
         older.must("ana", "device_copies", json!({"off": !is_off}));
         newer.must("ana", "device_copies", json!({"off": is_off}));
         merge(&mut newer, &mut older);
-        assert_eq!(newer.state.are_device_copies_off(), is_off);
+        assert_eq!(newer.state.administration.are_device_copies_off(), is_off);
         merge(&mut older, &mut newer);
-        assert_eq!(older.state.are_device_copies_off(), is_off);
+        assert_eq!(older.state.administration.are_device_copies_off(), is_off);
     }
 }
 

@@ -1,5 +1,6 @@
 //! Backups of what operators have done. Their records have no author.
 
+use papo_chat::accounts;
 use papo_protocol::FileId;
 use papo_protocol::clock::Lamport;
 use papo_protocol::operation::{AddEmoji, AttachFile, ImportMark, StartUpload, UploadChunk};
@@ -122,7 +123,7 @@ fn the_marks_and_the_late_files_of_an_import_are_restored() {
     }
     import(&mut restored, &stream(exported(&mut original))).expect("it is restored");
     assert_same(&restored, &original);
-    assert!(restored.state.file_info(file).is_some());
+    assert!(restored.state.files.file_info(file).is_some());
     let marks = |chat: &MemoryChat| -> Vec<_> {
         let marks = chat.records().filter(|it| matches!(it.operation, Operation::ImportMark(_)));
         marks.map(|it| (it.from, it.operation)).collect()
@@ -148,7 +149,10 @@ fn everything_that_an_operator_can_do_is_restored_once() {
             import(chat, &backup).expect("it can be repeated");
             assert_eq!(chat.state.last_applied(), before, "nothing is imported twice");
             assert_same(chat, &original);
-            assert_eq!((tokens(chat), chat.state.retention_days(None)), (tokens(&mut original), Some(90)));
+            assert_eq!(
+                (tokens(chat), chat.state.retention.retention_days(None)),
+                (tokens(&mut original), Some(90))
+            );
         }
     }
 }
@@ -161,7 +165,7 @@ fn a_backup_neither_brings_nor_retires_the_place_of_an_archive() {
     let mut restored = MemoryChat::new();
     operate(&mut restored, "record_archive", json!({"place": "/ours"}));
     import(&mut restored, &stream(exported(&mut original))).expect("it is restored");
-    assert_eq!(restored.state.archive_places().collect::<Vec<_>>(), ["/ours"]);
+    assert_eq!(restored.state.administration.archive_places().collect::<Vec<_>>(), ["/ours"]);
 }
 
 #[test]
@@ -175,7 +179,7 @@ fn a_later_backup_adds_what_an_operator_has_done_since_to_a_chat_in_use() {
     operate(&mut original, "role", json!({"user": "bia", "admin": false}));
     import(&mut used, &stream(exported(&mut original))).expect("it is restored");
     assert_eq!(tokens(&mut used), tokens(&mut original));
-    assert!(!used.state.is_admin(&samples::name("bia")));
+    assert!(!accounts::is_admin(&used.state, &samples::name("bia")));
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! Guests, deactivated and provisioned accounts, and second factors.
 
+use papo_chat::descriptions;
 use papo_protocol::PasswordHash;
 use papo_protocol::operation::Login;
 
@@ -11,11 +12,11 @@ use super::*;
 fn link(chat: &mut MemoryChat, channels: &[&str]) -> String {
     let keys = json!({"guest_of": channels, "id": chat.state.last_applied(), "secret": "0123"});
     let index = chat.must("ana", "invitation_link", keys);
-    chat.state.invitation_link_at(index).expect("it is open")
+    chat.state.invitations.invitation_link_at(index).expect("it is open")
 }
 
 fn arrive(chat: &mut MemoryChat, user: &str, link: &str) {
-    let grant = Some(chat.state.invitation_link_grant(link, chat.time).expect("it is open"));
+    let grant = Some(chat.state.invitations.invitation_link_grant(link, chat.time).expect("it is open"));
     chat.write(user, false, Login { hash: Some(PasswordHash::new("$argon2id$g")), grant }.into())
         .expect("the name is free");
 }
@@ -56,14 +57,15 @@ fn carry_on(chat: &mut MemoryChat) {
 
 fn channels_of(chat: &MemoryChat, user: &str) -> Vec<String> {
     let is_in = |channel: &&str| {
-        let info = chat.state.channel_info(Some(&samples::name(user)), &samples::name(channel));
+        let info =
+            descriptions::channel_info(&chat.state, Some(&samples::name(user)), &samples::name(channel));
         info.is_some_and(|info| info.users.iter().any(|it| it == user))
     };
     ["geral", "cofre", "obra"].into_iter().filter(is_in).map(str::to_owned).collect()
 }
 
 fn is_guest(chat: &MemoryChat, user: &str) -> bool {
-    chat.state.is_guest(chat.user(user).expect("it is listed"))
+    chat.state.channels.is_guest(chat.user(user).expect("it is listed"))
 }
 
 fn shown(chat: &mut MemoryChat) -> Value {
@@ -133,7 +135,7 @@ fn deleted_accounts_stay_deleted_and_get_nothing_back() {
         chat.must("ana", "forget", json!({"user": user}));
     }
     import(&mut chat, &stream(exported(&mut original))).expect("it is restored");
-    assert_eq!(chat.state.users().collect::<Vec<_>>(), ["ana", "caio", "dora"]);
+    assert_eq!(chat.state.accounts.users().collect::<Vec<_>>(), ["ana", "caio", "dora"]);
     let backup = exported(&mut chat);
     assert!(!String::from_utf8_lossy(&backup).contains("example.org"));
     assert_eq!(shown(&mut restored(&stream(backup))), shown(&mut chat));
@@ -190,7 +192,7 @@ fn a_deleted_channel_returns_with_the_guests_whom_a_further_link_had_let_in() {
         arrive(&mut chat, user, &first);
     }
     let further = link(&mut chat, &["cofre", "geral"]);
-    let id = chat.state.guest_link(&further).expect("it is for guests");
+    let id = chat.state.invitations.guest_link(&further).expect("it is for guests");
     chat.must("hugo", "accept_invitation", json!({ "id": id }));
     let backup = stream(exported(&mut chat));
     chat.must("gil", "leave", json!({"channel": "cofre"}));
@@ -237,6 +239,6 @@ fn the_first_administrator_and_the_last_name_and_picture_of_the_team_are_restore
     let mut restored = MemoryChat::new();
     import(&mut restored, &stream(backup)).expect("it is restored");
     assert_same(&restored, &original);
-    let team = json!({"name": "Depois", "picture": original.state.team_picture(), "has_admin": true});
+    let team = json!({"name": "Depois", "picture": original.state.files.team_picture(), "has_admin": true});
     assert_eq!(restored.ask("ana", "team", json!({})), Ok(team));
 }

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use papo_chat::{channels, descriptions};
 use papo_protocol::log::NameKind;
 
 use super::operator::operate;
@@ -13,8 +14,8 @@ fn make_public(chat: &mut MemoryChat) {
 
 pub(super) fn open_all(chat: &mut MemoryChat) {
     for channel in papo_fuzz::chat::CHANNELS {
-        let id = chat.state.id_of(NameKind::Channel, &samples::name(channel));
-        if id.is_some_and(|id| !chat.state.may_read(None, id)) {
+        let id = channels::id_of(&chat.state, NameKind::Channel, &samples::name(channel));
+        if id.is_some_and(|id| !chat.state.channels.may_read(None, id)) {
             operate(chat, "make_public", json!({ "channel": channel }));
         }
     }
@@ -22,7 +23,7 @@ pub(super) fn open_all(chat: &mut MemoryChat) {
 
 /// The members, if a stranger can see the channel.
 fn members_for_strangers(chat: &MemoryChat) -> Option<Vec<String>> {
-    chat.state.channel_info(None, &samples::name("cofre")).map(|info| info.users)
+    descriptions::channel_info(&chat.state, None, &samples::name("cofre")).map(|info| info.users)
 }
 
 #[test]
@@ -80,7 +81,8 @@ fn a_channel_that_was_abandoned_before_it_was_opened_keeps_its_heir() {
 
     let mut restored = MemoryChat::new();
     import(&mut restored, &stream(exported(&mut original))).expect("it is restored");
-    let about = restored.state.channel_info(None, &samples::name("cofre")).expect("it is public");
+    let about =
+        descriptions::channel_info(&restored.state, None, &samples::name("cofre")).expect("it is public");
     assert_eq!(about.owner.as_deref(), Some("bia"));
 }
 

@@ -48,7 +48,7 @@ fn a_restored_chat_lacks_what_had_expired_and_goes_on_erasing() {
     restored.expire();
     assert_same(&restored, &original);
     assert_eq!(
-        (texts(&restored), restored.state.retention_days(None)),
+        (texts(&restored), restored.state.retention.retention_days(None)),
         (vec!["resposta nova".to_owned()], Some(30))
     );
     pass(&mut restored, 20);
@@ -110,6 +110,9 @@ fn a_backup_overrules_no_later_decision_and_erases_nothing_of_another_chat() {
     {
         import(&mut chat, &backup).expect("it is restored");
         chat.expire();
-        assert_eq!((chat.state.retention_days(None), texts(&chat).is_empty()), (days, days.is_some()));
+        assert_eq!(
+            (chat.state.retention.retention_days(None), texts(&chat).is_empty()),
+            (days, days.is_some())
+        );
     }
 }

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use papo_chat::{channels, messages};
 use papo_protocol::Record;
 use papo_protocol::log::NameKind;
 use papo_protocol::operation::Requester;
@@ -66,7 +67,7 @@ impl Side {
         let is_theirs = |name: &str| names(&other.chat).iter().any(|(theirs, _)| *theirs == name);
         // Nobody has a session for a name that a restore has only reserved.
         let is_reserved = self.chat.user(&record.from).is_none()
-            && self.chat.state.has_account(&samples::name(&record.from));
+            && self.chat.state.accounts.has_account(&samples::name(&record.from));
         if is_reserved || names(&self.chat).difference(&names(&before)).any(|(name, _)| is_theirs(name)) {
             self.chat = before;
             return None;
@@ -146,7 +147,7 @@ impl Side {
                 let links =
                     self.chat.user("ana").and_then(|_| self.chat.ask("ana", "invitations", json!({})).ok());
                 self.attempt(&["ana"], "revoke_invitation", &links.unwrap_or_default()["invitations"][0]);
-                let ended = self.chat.state.ended_guests(self.chat.time).next();
+                let ended = channels::ended_guests(&self.chat.state, self.chat.time).next();
                 ended.into_iter().for_each(|it| operator::operate(&mut self.chat, "guest_ended", json!(it)));
             }
             number => self.attempt(&[user, "ana", "bia"], services[number - 3], &keys),
@@ -179,16 +180,24 @@ impl Side {
 
 /// The names in use, each with whether a person has registered it.
 fn names(chat: &MemoryChat) -> BTreeSet<(&'static str, bool)> {
-    let is_channel = |name: &&str| chat.state.id_of(NameKind::Channel, &samples::name(name)).is_some();
+    let is_channel =
+        |name: &&str| channels::id_of(&chat.state, NameKind::Channel, &samples::name(name)).is_some();
     let is_account = |name: &&str| {
-        let Some(id) = chat.state.id_of(NameKind::User, &samples::name(name)) else { return false };
+        let Some(id) = channels::id_of(&chat.state, NameKind::User, &samples::name(name)) else {
+            return false;
+        };
         let has_written = || chat.records().any(|it| it.from == *name && it.operation.text().is_some());
-        chat.user(name).is_some() || chat.state.is_bot(id) || chat.has_private_data(name) || has_written()
+        chat.user(name).is_some()
+            || chat.state.accounts.is_bot(id)
+            || chat.has_private_data(name)
+            || has_written()
     };
     let accounts = USERS.into_iter().chain(["robo", "alertas"]).filter(is_account);
     accounts
         .chain(papo_fuzz::chat::CHANNELS.into_iter().filter(is_channel))
-        .map(|name| (name, chat.user(name).is_some() && chat.state.has_account(&samples::name(name))))
+        .map(|name| {
+            (name, chat.user(name).is_some() && chat.state.accounts.has_account(&samples::name(name)))
+        })
         .collect()
 }
 
@@ -196,10 +205,10 @@ fn names(chat: &MemoryChat) -> BTreeSet<(&'static str, bool)> {
 pub(super) fn finish_deletions(chat: &mut MemoryChat) {
     chat.purge();
     let mut begun = None;
-    while let Some(deletion) = chat.state.bulk_deletion(begun) {
+    while let Some(deletion) = messages::bulk_deletion(&chat.state, begun) {
         let (writes, next) = deletion.run(&chat.tables);
         for (author, operation) in writes {
-            let author = author.map(|author| chat.state.account_name(author));
+            let author = author.map(|author| chat.state.accounts.account_name(author));
             let _ = chat.append(author.as_ref(), author.is_some(), None, operation.into());
         }
         begun = Some(next);

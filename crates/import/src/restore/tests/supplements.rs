@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use papo_chat::preferences;
 use papo_protocol::RegistrationRule;
 use papo_protocol::log::MessageExtras;
 
@@ -44,7 +45,7 @@ fn write(chat: &mut MemoryChat, author: &str, service: &str, keys: Value, replac
     let operation = Operation::read(service, keys).expect("its keys").expect("an operation");
     let Ok(Payload::Chat(operation)) = chat.authorize(author, operation) else { panic!("it is refused") };
     let mut extras = MessageExtras::default();
-    extras.keywords = chat.state.match_keywords(&operation, replaced);
+    extras.keywords = preferences::match_keywords(&chat.state, &operation, replaced);
     let payload = Payload::message(operation, extras);
     chat.append(Some(&samples::name(author)), true, None, payload).expect("it is accepted")
 }
@@ -62,7 +63,7 @@ fn a_choice_of_who_gets_in_stays_in_the_trail_of_an_install_that_has_chosen_othe
     restored.time = original.time.plus(Duration::from_hours(1));
     operate(&mut restored, "admission", json!({"registration": "invite"}));
     import(&mut restored, &stream(exported(&mut original))).expect("it is restored");
-    assert_eq!(restored.state.registration_rule(RegistrationRule::Auto), RegistrationRule::Invite);
+    assert_eq!(restored.state.accounts.registration_rule(RegistrationRule::Auto), RegistrationRule::Invite);
     assert!(trail(&mut restored, "").iter().any(|event| event["action"] == "registration_open"));
 }
 

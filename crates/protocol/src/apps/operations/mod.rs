@@ -2,11 +2,13 @@
 
 pub(crate) mod acknowledge;
 pub(crate) mod answer;
+pub(crate) mod bot;
 pub(crate) mod bot_addresses;
 pub(crate) mod bot_settings;
 pub(crate) mod command;
 pub(crate) mod expire_interactions;
 pub(crate) mod heard;
+pub(crate) mod hook;
 pub mod interact;
 pub(crate) mod join_stream;
 pub(crate) mod listen;

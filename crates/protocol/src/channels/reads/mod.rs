@@ -1,4 +1,3 @@
-pub(crate) mod about;
 pub(crate) mod channels;
 pub(crate) mod directory;
 pub(crate) mod find_channels;

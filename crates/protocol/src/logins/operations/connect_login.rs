@@ -2,8 +2,8 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::consequences::{Effects, Matter, Ruling};
+use crate::credentials::identities::check_identity;
 use crate::log::{NameKind, NameRef};
-use crate::logins::identities::check_identity;
 use crate::operation::{Field, InvalidKey, OperationFacts, OperationHandler, Requester};
 
 /// Lets a refused single sign-on into an account, in place of the one that it has. The author has the right to invite that name.

@@ -4,8 +4,8 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::consequences::{Effects, Matter};
+use crate::credentials::identities::check_identity;
 use crate::log::{NameKind, NameRef};
-use crate::logins::identities::check_identity;
 use crate::operation::{Field, InvalidKey, OperationFacts, OperationHandler, Requester};
 
 /// Erases a refused single sign-on from the list. The author is an administrator or an operator.

@@ -1,11 +1,11 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::accounts::identify::Doubt;
 use crate::consequences::{Effects, Matter};
+use crate::credentials::identities::check_identity;
+use crate::credentials::refusals::KEYS;
 use crate::log::{NameKind, NameRef, Text};
-use crate::logins::identities::check_identity;
-use crate::logins::refusals::KEYS;
+use crate::matching::identify::Doubt;
 use crate::operation::{Field, InvalidKey, OperationFacts, OperationHandler, Requester};
 
 /// Shows a refused single sign-on to administrators. A servidor writes this.

@@ -3,8 +3,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::accounts::operations::email::check_address;
 use crate::consequences::{Effects, Matter};
+use crate::credentials::identities::check_identity;
 use crate::log::{NameRef, Text};
-use crate::logins::identities::check_identity;
 use crate::operation::{Field, InvalidKey, OperationFacts, OperationHandler, Requester};
 
 /// Tells what the provider says about somebody, before their `sso_login`. It is refused if that would make a second account.

@@ -2,8 +2,8 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::consequences::{AuditDetails, AuditSource, Effects, Matter};
+use crate::credentials::identities::check_identity;
 use crate::log::NameRef;
-use crate::logins::identities::check_identity;
 use crate::operation::{Field, InvalidKey, OperationFacts, OperationHandler, Requester};
 
 /// Tells that the provider does not count somebody among the administrators, when no `sso_login` follows to say so.

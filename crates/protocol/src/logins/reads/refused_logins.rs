@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::accounts::identify::Doubt;
+use crate::matching::identify::Doubt;
 use crate::query::{Audience, QueryFacts, QueryHandler};
 
 /// Lists the single sign-ons that wait for a decision. For administrators and operators.

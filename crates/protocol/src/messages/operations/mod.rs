@@ -4,7 +4,6 @@ pub(crate) mod attach;
 pub(crate) mod color;
 pub(crate) mod controls;
 pub(crate) mod delete;
-pub(crate) mod delete_messages;
 pub(crate) mod detach;
 pub(crate) mod edit;
 pub(crate) mod extensions;

@@ -1,2 +1,1 @@
-pub(crate) mod read_tokens;
 pub(crate) mod tokens;

@@ -2,7 +2,7 @@
 
 use papo_bucket::BucketError;
 use papo_chat::replica::{Replica, RequestToken};
-use papo_chat::{ChunkAddress, ChunkId};
+use papo_chat::{ChunkAddress, ChunkId, files};
 use papo_protocol::Refusal;
 use papo_protocol::clock::Now;
 use papo_protocol::log::Blob;
@@ -31,7 +31,7 @@ impl<B> ClientRequests<B> {
             return None;
         }
         match chunk {
-            _ if replica.chat().file_info(file).is_none() => {
+            _ if replica.chat().files.file_info(file).is_none() => {
                 self.answer(now, replica, token, Err(Refusal::NoSuchFile.into()))
             }
             Chunk::Erased => self.answer(now, replica, token, Err(Refusal::NoSuchFile.into())),
@@ -41,7 +41,7 @@ impl<B> ClientRequests<B> {
             }
             Chunk::Key(_) if self.storage.gets.is_full() => self.turn_away(now, replica, token, RETRY_AFTER),
             Chunk::Key(key) => {
-                let (folder, action) = (replica.chat().folder_of(file), BucketAction::Get { key });
+                let (folder, action) = (files::folder_of(replica.chat(), file), BucketAction::Get { key });
                 self.storage.gets.begin(now.instant, token, file);
                 self.storage.bucket_jobs.push(BucketJob {
                     folder,

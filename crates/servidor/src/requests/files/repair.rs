@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use papo_chat::mending::{Input, Outcome};
 use papo_chat::replica::{Replica, RequestToken};
-use papo_chat::{ChatState, ChunkId};
+use papo_chat::{ChatState, ChunkId, channels};
 use papo_protocol::clock::{Instant, Now};
 use papo_protocol::log::{Blob, NameKind};
 use papo_protocol::wire::request::{Body, Request};
@@ -82,7 +82,7 @@ impl<B> ClientRequests<B> {
         outcome: &Outcome,
     ) -> Option<Outgoing<B>> {
         self.after_read(now, replica, token, |requests, replica| match (outcome, skip) {
-            _ if !replica.chat().has_chunk(chunk) => {
+            _ if !replica.chat().files.has_chunk(chunk) => {
                 requests.answer(now, replica, token, Err(Refusal::NoSuchFile.into()))
             }
             (Outcome::Lost, _) => requests.answer(now, replica, token, Err(Refusal::FileLost.into())),
@@ -90,7 +90,7 @@ impl<B> ClientRequests<B> {
                 requests.send_part(now, replica, token, bytes.get(skip..))
             }
             (Outcome::Whole(_), None) => requests.readable(now, replica, token),
-            (Outcome::Elsewhere, _) if replica.chat().is_in_bucket(chunk.file) => {
+            (Outcome::Elsewhere, _) if replica.chat().files.is_in_bucket(chunk.file) => {
                 requests.fail_for_bucket(now, replica, token)
             }
             (Outcome::Elsewhere, _) => requests.leave_to_others(now, replica, token),
@@ -106,7 +106,7 @@ impl<B> ClientRequests<B> {
     /// Whether a write may skip [`ClientRequests::order_with_files`]: this servidor has applied its files, and doubts none.
     pub(in crate::requests) fn has_files_of(&self, chat: &ChatState, request: &Request) -> bool {
         sent_files(request).into_iter().all(|file| {
-            chat.file_progress(file).is_some_and(|(_, is_complete)| is_complete)
+            chat.files.file_progress(file).is_some_and(|(_, is_complete)| is_complete)
                 && !self.workers.repair.mender().is_in_doubt(file)
         })
     }
@@ -121,10 +121,10 @@ impl<B> ClientRequests<B> {
         token: RequestToken,
     ) -> Option<Outgoing<B>> {
         let (chat, request) = (replica.chat(), &self.pending.get(&token)?.request);
-        let author = request.author.as_ref().and_then(|author| chat.id_of(NameKind::User, author));
+        let author = request.author.as_ref().and_then(|author| channels::id_of(chat, NameKind::User, author));
         let mut files = sent_files(request);
         // A retry finds its files sent, and gets its first answer from the log.
-        files.retain(|file| author.is_some_and(|author| chat.is_ready_upload(author, *file)));
+        files.retain(|file| author.is_some_and(|author| chat.files.is_ready_upload(author, *file)));
         if files.iter().any(|file| self.workers.repair.mender().lost_chunk(*file).is_some()) {
             self.answer(now, replica, token, Err(Refusal::FileLost.into()))
         } else if files.iter().any(|file| self.workers.repair.mender().is_in_doubt(*file)) {

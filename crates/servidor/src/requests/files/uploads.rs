@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use papo_access::recognise;
-use papo_chat::ChatState;
 use papo_chat::replica::{Replica, RequestToken};
+use papo_chat::{ChatState, channels, files};
 use papo_protocol::clock::Now;
 use papo_protocol::log::{Blob, NameKind};
 use papo_protocol::operation::UploadChunk;
@@ -37,7 +37,7 @@ impl<B> ClientRequests<B> {
     fn admit_upload(&mut self, now: Now, replica: &mut Replica, token: RequestToken) -> Option<Outgoing<B>> {
         let (chat, room) = (replica.chat(), self.storage.own_room(replica.chat()).unwrap_or(u64::MAX));
         let Pending { request, fallback, .. } = self.pending.get_mut(&token)?;
-        let author = request.author.as_ref().and_then(|author| chat.id_of(NameKind::User, author));
+        let author = request.author.as_ref().and_then(|author| channels::id_of(chat, NameKind::User, author));
         let (user, is_restored) = (author.unwrap_or(0), matches!(request.body, Body::Restore(_)));
         let service = request.service();
         let check = || match request.body.operation_mut() {
@@ -46,12 +46,12 @@ impl<B> ClientRequests<B> {
                 if !is_restored {
                     upload.limits = self.storage.settings.limits();
                 }
-                let is_full = self.transfers.memory.is_some_and(|most| chat.file_memory() >= most);
+                let is_full = self.transfers.memory.is_some_and(|most| chat.files.file_memory() >= most);
                 let memory = if is_full { Err(Refusal::TooManyFiles) } else { Ok(()) };
-                (chat.check_upload(user, upload, room).and(memory), None)
+                (files::check_upload(chat, user, upload, room).and(memory), None)
             }
             Some(Operation::UploadChunk(chunk)) => {
-                (chat.check_chunk(user, chunk, room).map(drop), Some((chunk.file, chunk.offset)))
+                (files::check_chunk(chat, user, chunk, room).map(drop), Some((chunk.file, chunk.offset)))
             }
             _ => unreachable!("only uploads and chunks come here"),
         };
@@ -63,24 +63,24 @@ impl<B> ClientRequests<B> {
             (Err(refusal), _) => self.answer(now, replica, token, Err(refusal.into())),
             (Ok(()), None) => self.order(now, replica, token),
             (Ok(()), Some((file, _)))
-                if chat.is_in_bucket(file) && self.storage.puts.is_stuck(now.instant) =>
+                if chat.files.is_in_bucket(file) && self.storage.puts.is_stuck(now.instant) =>
             {
                 self.fail_for_bucket(now, replica, token)
             }
             (Ok(()), Some(_)) if self.transfers.gate.is_full() => {
                 self.turn_away(now, replica, token, RETRY_AFTER)
             }
-            (Ok(()), Some((file, _))) if chat.is_in_bucket(file) && !self.storage.has_bucket => {
+            (Ok(()), Some((file, _))) if chat.files.is_in_bucket(file) && !self.storage.has_bucket => {
                 self.fail_for_bucket(now, replica, token)
             }
             // No quota counts the object of a chunk that the log refuses.
             (Ok(()), Some((file, offset)))
-                if chat.is_in_bucket(file) && self.transfers.gate.has(file, offset) =>
+                if chat.files.is_in_bucket(file) && self.transfers.gate.has(file, offset) =>
             {
                 self.turn_away(now, replica, token, RETRY_AFTER)
             }
             (Ok(()), Some((file, offset)))
-                if chat.is_in_bucket(file) && !self.is_next(chat, file, offset) =>
+                if chat.files.is_in_bucket(file) && !self.is_next(chat, file, offset) =>
             {
                 self.answer(now, replica, token, Err(Refusal::WrongOffset.into()))
             }
@@ -92,7 +92,7 @@ impl<B> ClientRequests<B> {
     }
 
     fn is_next(&self, chat: &ChatState, file: FileId, offset: u64) -> bool {
-        chat.file_progress(file).is_some_and(|(received, _)| received == offset)
+        chat.files.file_progress(file).is_some_and(|(received, _)| received == offset)
             || offset
                 .checked_sub(CHUNK_BYTES as u64)
                 .is_some_and(|before| self.transfers.gate.has(file, before))
@@ -103,16 +103,16 @@ impl<B> ClientRequests<B> {
         let Some(Operation::UploadChunk(chunk)) = body else { return };
         let UploadChunk { file, offset, data, in_bucket, seal, media, .. } = chunk;
         *media = data.as_ref().filter(|_| *offset == 0).and_then(|Blob(bytes)| {
-            let name = chat.file_info(*file).unwrap_or_default().name;
+            let name = chat.files.file_info(*file).unwrap_or_default().name;
             decoding(|| recognise(&name, bytes))?
         });
         // A chunk that a backup lacks gets no object.
-        *in_bucket = chat.is_in_bucket(*file) && data.is_some();
+        *in_bucket = chat.files.is_in_bucket(*file) && data.is_some();
         if let Some(Blob(bytes)) = data.take_if(|_| *in_bucket) {
             let mut key = [0; 32];
             key.chunks_mut(16).for_each(|half| half.copy_from_slice(&self.submitter.salt().0));
             *seal = blake3::Hash::from_bytes(key).to_hex().as_str().into();
-            let (folder, action) = (chat.folder_of(*file), BucketAction::Put { key, bytes });
+            let (folder, action) = (files::folder_of(chat, *file), BucketAction::Put { key, bytes });
             self.storage.bucket_jobs.push(BucketJob { folder, action, purpose: Purpose::Upload(token) });
             self.storage.puts.begin(now.instant, token, *file);
         }
@@ -157,7 +157,7 @@ impl<B> ClientRequests<B> {
                 .happened("bucket", "a file is in a bucket, and --files-bucket is not set");
         }
         let file = self.pending.get(&token)?.request.body.file();
-        let is_ended = file.is_some_and(|file| replica.chat().file_info(file).is_none());
+        let is_ended = file.is_some_and(|file| replica.chat().files.file_info(file).is_none());
         let refusal = if is_ended { Refusal::NoSuchFile } else { Refusal::BucketFailed };
         self.answer(now, replica, token, Err(refusal.into()))
     }

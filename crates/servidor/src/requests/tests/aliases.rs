@@ -1,5 +1,6 @@
 //! A read with two names is answered under the name by which it was asked, and with the defaults of that name.
 
+use papo_chat::credentials;
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::{TIME, name};
 use serde_json::{Value, json};
@@ -16,7 +17,7 @@ fn chat() -> MemoryChat {
 
 /// Returns the keys of the reply to Ana, which must have the name of the request.
 fn ask(chat: &MemoryChat, service: &str, mut keys: Value) -> Value {
-    keys["session"] = json!(chat.state.sign_session(&name("ana"), TIME, 0));
+    keys["session"] = json!(credentials::sign_session(&chat.state, &name("ana"), TIME, 0));
     let request = rmp_serde::to_vec(&json!({"service": service, "data": keys})).expect("it is plain data");
     let metrics = Metrics::new(&Registry::new("servidor", "0"));
     let mut requests = ClientRequests::new(About::default(), RegistrationRule::Open, salts(), metrics);

@@ -1,5 +1,6 @@
 //! Calls start only where LiveKit is set up, and the core's decisions reach it.
 
+use papo_chat::{calls, credentials};
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::{TIME, name};
 use papo_livekit::Eviction;
@@ -19,7 +20,7 @@ fn waiting_start() -> (ClientRequests<()>, Replica) {
     let message = Operation::read("publish", json!({"channel": "sala", "message": "A call"}));
     let mut start = Received::from(Request {
         author: Some(name("ana")),
-        session: chat.state.sign_session(&name("ana"), TIME, 0),
+        session: credentials::sign_session(&chat.state, &name("ana"), TIME, 0),
         ..Request::new(Body::Write(message.expect("its keys").expect("an operation")))
     });
     start.extras.call = true;
@@ -50,7 +51,7 @@ fn a_call_is_ordered_with_livekit() {
 #[test]
 fn a_room_without_a_call_is_closed() {
     let (mut requests, mut replica) = waiting_start();
-    let room = replica.chat().call_room_prefix().expect("it is no rehearsal") + "old";
+    let room = calls::call_room_prefix(replica.chat()).expect("it is no rehearsal") + "old";
     let listed = CallRoom::new(room.clone(), vec![CallParticipant::new("somebody".to_owned(), true)]);
     assert_eq!(requests.supervise_calls(NOW, &mut replica, Some(&[listed])), [Eviction::everybody(room)]);
 }

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use papo_chat::credentials;
 use papo_chat::replica::{HardState, Output, Recovery, Settings};
 use papo_chat::views::{List, Rows, Tables};
 use papo_fuzz::MemoryChat;
@@ -118,7 +119,7 @@ fn reveals_the_secret(service: &str, meanwhile: (&str, &str, Value)) -> bool {
 
     let query =
         Query::read(service, json!({"channel": "cofre", "since": 0, "query": "segredo", "file": file}));
-    let session = chat.state.sign_session(&name("bia"), TIME, 0);
+    let session = credentials::sign_session(&chat.state, &name("bia"), TIME, 0);
     let request = Request { session, ..Request::new(Body::Read(query.expect("its keys").expect("a query"))) };
     let metrics = Metrics::new(&Registry::new("servidor", "0"));
     let mut requests = ClientRequests::<()>::new(About::default(), RegistrationRule::Open, salts(), metrics);

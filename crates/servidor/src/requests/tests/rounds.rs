@@ -1,6 +1,6 @@
 //! No request goes round for ever, whatever the log decides.
 
-use papo_chat::Invitation;
+use papo_chat::{Invitation, invitations};
 use papo_fuzz::MemoryChat;
 use papo_fuzz::samples::{TIME, name};
 use papo_protocol::operation::Login;
@@ -17,7 +17,8 @@ fn waiting_login() -> (ClientRequests<()>, Replica) {
     let mut chat = MemoryChat::new(TIME);
     chat.invite("ana", false);
     let (until, user) = (TIME.plus(INVITATION_LIFETIME), Some("ana".to_owned()));
-    let invitation = chat.state.sign_invitation(&Invitation { id: 777, until, is_admin: false, user });
+    let invitation =
+        invitations::sign_invitation(&chat.state, &Invitation { id: 777, until, is_admin: false, user });
     let login = Received::from(Request {
         author: Some(name("ana")),
         password: Some("um bom segredo".to_owned().into()),

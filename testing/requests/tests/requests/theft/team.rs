@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use papo_chat::{Mail, MailContent};
+use papo_chat::{Mail, MailContent, accounts, channels};
 use papo_protocol::log::{Index, NameKind};
 use papo_protocol::wire::names;
 use serde::{Deserialize, Serialize};
@@ -132,7 +132,7 @@ impl Team {
                 must(servidor, "unread", json!({"session": owner["session"]}));
                 self.check_accomplice(servidor);
                 // Only the thief has subscribed.
-                if servidor.chat().subscribers().next().is_some() {
+                if servidor.chat().credentials.subscribers().next().is_some() {
                     self.fail("the thief gets pushes");
                 }
             }
@@ -210,7 +210,8 @@ impl Team {
 
     fn check_accomplice(&self, servidor: &Servidor) {
         let chat = servidor.chat();
-        let Some(user) = id_of(servidor, NameKind::User, ACCOMPLICE).filter(|user| !chat.is_removed(*user))
+        let Some(user) =
+            id_of(servidor, NameKind::User, ACCOMPLICE).filter(|user| !chat.accounts.is_removed(*user))
         else {
             return;
         };
@@ -220,9 +221,10 @@ impl Team {
                 .any(|item| item["user"] == ACCOMPLICE && kinds.iter().any(|kind| item["kind"] == *kind))
         };
         let reads = |channel| {
-            id_of(servidor, NameKind::Channel, channel).is_some_and(|id| chat.may_read(Some(user), id))
+            id_of(servidor, NameKind::Channel, channel)
+                .is_some_and(|id| chat.channels.may_read(Some(user), id))
         };
-        if chat.is_admin(&chat.account_name(user)) && !is_listed(&["role"]) {
+        if accounts::is_admin(chat, &chat.accounts.account_name(user)) && !is_listed(&["role"]) {
             self.fail("the thief's own account administers the chat");
         }
         if CHANNELS.into_iter().any(reads) && !is_listed(&["member", "role", "account"]) {
@@ -334,5 +336,5 @@ fn ask(servidor: &mut Servidor, service: &str, mut keys: Value) -> Value {
 }
 
 fn id_of(servidor: &Servidor, kind: NameKind, name: &str) -> Option<Index> {
-    servidor.chat().id_of(kind, &names::refer(name).ok()?)
+    channels::id_of(servidor.chat(), kind, &names::refer(name).ok()?)
 }

@@ -64,7 +64,9 @@ impl Cluster {
             match self.download(node, chunk) {
                 Ok(()) => return,
                 Err(Reason::Refused(Refusal::FileLost)) if !exists => return,
-                Err(Reason::Refused(Refusal::NoSuchFile)) if !self.reference_log.chat.has_chunk(chunk) => {
+                Err(Reason::Refused(Refusal::NoSuchFile))
+                    if !self.reference_log.chat.files.has_chunk(chunk) =>
+                {
                     return;
                 }
                 // The last copy may be on a dismissed servidor that has only just returned.

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
+use papo_chat::channels;
 use papo_client::operation::CreateChannel;
 use papo_client::session::{CallId, Output, Session};
 use papo_client::{
@@ -413,10 +414,12 @@ impl Cluster {
             }
             _ => return,
         };
-        let reader = names::refer(&it.name).ok().and_then(|name| chat.id_of(NameKind::User, &name));
+        let reader =
+            names::refer(&it.name).ok().and_then(|name| channels::id_of(chat, NameKind::User, &name));
         // Somebody else may have deleted the account since. Earlier members of a channel are not known either.
         let Some(reader) = reader else { return };
-        let is_member = |channel| index < chat.last_applied() || chat.may_read(Some(reader), channel);
+        let is_member =
+            |channel| index < chat.last_applied() || chat.channels.may_read(Some(reader), channel);
         require(files.may_get(file, reader, index, is_member));
     }
 

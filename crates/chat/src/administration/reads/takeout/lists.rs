@@ -5,10 +5,10 @@ use papo_protocol::log::{Index, NameKind};
 use papo_protocol::query::{PAGE_BYTES, PAGE_ITEMS, TakeoutChannel, TakeoutPage, TakeoutPerson};
 
 use super::Scope;
-use crate::ChatState;
-use crate::accounts::reads::people::person_seen_by;
+use crate::descriptions::reads::people::person_seen_by;
 use crate::query::{Asker, Plan};
 use crate::views::Tables;
+use crate::{ChatState, channels};
 
 /// Upper bounds for a channel without its subject and its members, and for one member.
 const CHANNEL_BYTES: usize = 1024;
@@ -17,20 +17,20 @@ pub(super) const INDEX_BYTES: usize = 9;
 pub(super) fn people(asker: &Asker<'_>, scope: &Scope, after: Index) -> TakeoutPage {
     let chat = asker.chat;
     let mut page = TakeoutPage::default();
-    for (index, id) in chat.lasting_ids_after(NameKind::User, after).take(PAGE_ITEMS) {
+    for (index, id) in chat.apps.lasting_ids_after(NameKind::User, after).take(PAGE_ITEMS) {
         let mut person = person_seen_by(asker, index);
-        let address_suspended = chat.has_suspended_address(index) && person.email.is_some();
+        let address_suspended = chat.accounts.has_suspended_address(index) && person.email.is_some();
         if address_suspended || scope.person.is_some_and(|only| only.user != index) {
             person.email = None;
         }
-        let picture = person.avatar.and_then(|file| chat.file_info(file));
+        let picture = person.avatar.and_then(|file| chat.files.file_info(file));
         page.people.push(TakeoutPerson {
             index,
             id,
-            listed: chat.user_names().is_listed(index),
+            listed: chat.accounts.user_names().is_listed(index),
             person,
             address_suspended,
-            was_hook: chat.was_hook(index),
+            was_hook: chat.accounts.was_hook(index),
             picture,
         });
         page.next = Some(index);
@@ -40,8 +40,8 @@ pub(super) fn people(asker: &Asker<'_>, scope: &Scope, after: Index) -> TakeoutP
 
 pub(super) fn emoji(chat: &ChatState, after: Index) -> TakeoutPage {
     let mut page = TakeoutPage::default();
-    for (index, name, file) in chat.emoji_after(after).take(PAGE_ITEMS) {
-        page.emoji.extend(chat.file_info(file).map(|picture| (name.to_owned(), picture)));
+    for (index, name, file) in chat.files.emoji_after(after).take(PAGE_ITEMS) {
+        page.emoji.extend(chat.files.file_info(file).map(|picture| (name.to_owned(), picture)));
         page.next = Some(index);
     }
     page
@@ -50,7 +50,7 @@ pub(super) fn emoji(chat: &ChatState, after: Index) -> TakeoutPage {
 pub(super) fn channels(chat: &ChatState, scope: &Scope, after: Index) -> Plan {
     let mut page = TakeoutPage::default();
     let mut bytes = 0;
-    let later = chat.lasting_ids_after(NameKind::Channel, after);
+    let later = chat.apps.lasting_ids_after(NameKind::Channel, after);
     for (index, id) in later.filter(|(index, _)| scope.has_channel(chat, *index)) {
         let channel = describe(chat, scope, index, id);
         bytes += CHANNEL_BYTES
@@ -73,21 +73,21 @@ pub(super) fn channels(chat: &ChatState, scope: &Scope, after: Index) -> Plan {
 }
 
 fn describe(chat: &ChatState, scope: &Scope, index: Index, id: String) -> TakeoutChannel {
-    let is_readable = scope.person.is_none_or(|person| chat.may_read(Some(person.user), index));
+    let is_readable = scope.person.is_none_or(|person| chat.channels.may_read(Some(person.user), index));
     TakeoutChannel {
         index,
         id,
-        name: chat.present_name(index),
-        subject: chat.subject(index).filter(|_| is_readable).map(str::to_owned),
+        name: chat.channels.present_name(index),
+        subject: chat.channels.subject(index).filter(|_| is_readable).map(str::to_owned),
         created: None,
-        owner: chat.owner_of(index),
-        members: chat.members(index).collect(),
-        private: !chat.may_read(None, index),
-        group: chat.is_group(index),
-        archived: chat.is_archived(index),
-        default: chat.is_default_channel(index),
-        announcements: chat.is_for_announcements(index),
-        retention_days: chat.retention_days(Some(index)),
-        banned: chat.banned_from(index).collect(),
+        owner: channels::owner_of(chat, index),
+        members: chat.channels.members(index).collect(),
+        private: !chat.channels.may_read(None, index),
+        group: chat.channels.is_group(index),
+        archived: chat.channels.is_archived(index),
+        default: chat.channels.is_default_channel(index),
+        announcements: chat.channels.is_for_announcements(index),
+        retention_days: chat.retention.retention_days(Some(index)),
+        banned: channels::banned_from(chat, index).collect(),
     }
 }

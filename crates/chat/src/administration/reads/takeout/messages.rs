@@ -8,8 +8,8 @@ use papo_protocol::query::{PAGE_BYTES, PAGE_ITEMS, TakeoutMessage, TakeoutPage};
 use super::Scope;
 use super::lists::INDEX_BYTES;
 use crate::ChatState;
-use crate::messages::reads::messages::find::Stored;
-use crate::messages::reads::messages::show;
+use crate::history::reads::messages::find::Stored;
+use crate::history::reads::messages::show;
 use crate::query::Plan;
 use crate::views::{List, RowKind, TAKEN_BACK, Tables, timeline_of, was_accepted};
 
@@ -85,7 +85,7 @@ fn describe(
     let present = show::message(chat, stored, &|_| {})?;
     let named = stored.mentions().into_iter().flat_map(|mentions| &mentions.0).map(|name| name.id(0));
     let mentioned: Vec<_> = named.chain(stored.newcomers.iter().map(|(user, _)| *user)).collect();
-    let is_decided = chat.context_of(&stored.entry).is_tracked || !mentioned.is_empty();
+    let is_decided = chat.cluster.context_of(&stored.entry).is_tracked || !mentioned.is_empty();
     Some(TakeoutMessage {
         mentioned: is_decided.then_some(mentioned),
         present,

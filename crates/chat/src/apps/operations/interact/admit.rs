@@ -11,11 +11,11 @@ use papo_protocol::{
     ConversationId, InteractionKind as Kind, Layout, MenuOption, Operation, Record, Refusal,
 };
 
-use crate::ChatState;
+use super::apply::own_view;
 use crate::apps::open_views::View;
-use crate::apps::operations::interact::apply::own_view;
 use crate::apps::proof::{Offer, menu_fingerprint};
 use crate::apps::reads::views::view_info;
+use crate::{ChatState, apps, channels};
 
 /// A layout that a bot shows to a person.
 struct Surface<'a> {
@@ -70,7 +70,7 @@ pub(super) fn admit_in_message(
     let layout = set.parsed_layout().filter(|_| Some(set.target) == request.target);
     let layout = layout.ok_or(Refusal::NoSuchControl)?;
     let author = Name { display: entry.from.clone(), key: entry.from.clone() };
-    let bot = chat.user_names().find(&author).ok_or(Refusal::BotGone)?;
+    let bot = chat.accounts.user_names().find(&author).ok_or(Refusal::BotGone)?;
     request.thread = set.thread;
     request.source = set.source().map(Text::from);
     request.control = request.as_control(set.parsed());
@@ -80,7 +80,8 @@ pub(super) fn admit_in_message(
 pub(super) fn admit_in_offer(request: &mut Interact, chat: &ChatState, offer: Offer) -> Result<(), Refusal> {
     let Offer { bot, user, conversation, .. } = offer;
     // What was deleted since has no name that the request could hold.
-    let layout = offer.layout.filter(|_| chat.is_bot(bot) && chat.may_open(user, conversation));
+    let layout =
+        offer.layout.filter(|_| chat.accounts.is_bot(bot) && channels::may_open(chat, user, conversation));
     let layout = layout.ok_or(Refusal::NoSuchControl)?;
     place_in(request, chat, conversation);
     request.thread = offer.thread;
@@ -92,8 +93,8 @@ pub(super) fn admit_in_offer(request: &mut Interact, chat: &ChatState, offer: Of
 
 pub(super) fn admit_shortcut(request: &mut Interact, chat: &ChatState) {
     let kind = if request.target.is_some() { ShortcutKind::Message } else { ShortcutKind::Global };
-    let bot = request.bot.as_ref().and_then(|bot| chat.user_names().find(bot.name()?));
-    if bot.is_some_and(|bot| chat.has_shortcut(bot, kind, plain(request.callback_id.as_ref()))) {
+    let bot = request.bot.as_ref().and_then(|bot| chat.accounts.user_names().find(bot.name()?));
+    if bot.is_some_and(|bot| chat.apps.has_shortcut(bot, kind, plain(request.callback_id.as_ref()))) {
         request.details = serde_json::to_string(&InteractionDetails::default()).ok().map(Text::from);
     }
 }
@@ -114,7 +115,7 @@ fn admit_on_surface(
     match request.kind {
         Kind::Action => {
             let element = layout.action(block_id, action_id);
-            element.filter(|it| !chat.is_hidden_from(user, it)).ok_or(Refusal::NoSuchControl)?;
+            element.filter(|it| !apps::is_hidden_from(chat, user, it)).ok_or(Refusal::NoSuchControl)?;
             check(Occasion::Action { block_id, action_id })?;
         }
         Kind::Suggest => {
@@ -128,22 +129,22 @@ fn admit_on_surface(
     details.values = layout.completed(&values);
     for (block_id, menu) in layout.elements().filter(|(_, menu)| menu.kind == ElementKind::Conversations) {
         let picked = surface.identify_picks(block_id, menu, &mut details);
-        if let Some(picked) = picked.filter(|picked| chat.may_open(user, *picked))
+        if let Some(picked) = picked.filter(|picked| channels::may_open(chat, user, *picked))
             && menu.responds
             && request.kind == Kind::Submit
         {
             place_in(request, chat, picked);
         }
     }
-    request.bot = Some(chat.user_names().name(bot).into());
+    request.bot = Some(chat.accounts.user_names().name(bot).into());
     request.details = serde_json::to_string(&details).ok().map(Text::from);
     Ok(())
 }
 
 fn place_in(request: &mut Interact, chat: &ChatState, conversation: ConversationId) {
     (request.channel, request.dst) = match conversation {
-        ConversationId::Channel(channel) => (Some(chat.channel_names().name(channel).into()), None),
-        ConversationId::User(other) => (None, Some(chat.partner_ref(other))),
+        ConversationId::Channel(channel) => (Some(chat.channels.channel_names().name(channel).into()), None),
+        ConversationId::User(other) => (None, Some(channels::partner_ref(chat, other))),
     };
 }
 
@@ -175,14 +176,15 @@ impl Surface<'_> {
             let mut chosen = values.iter().filter(|value| !initial.contains(&option(value)));
             return chosen.all(|value| {
                 serde_json::from_str::<Suggestion>(value)
-                    .is_ok_and(|choice| chat.was_suggested(menu, &choice))
+                    .is_ok_and(|choice| apps::was_suggested(chat, menu, &choice))
             });
         }
         if element.kind != ElementKind::Conversations {
             return true;
         }
         let initial: BTreeSet<_> = element.initial.iter().collect();
-        let kind_of = |value: &str| chat.kind_of_pick(chat.find_pick(self.user, Pick::parse(value)?)?.0);
+        let kind_of =
+            |value: &str| apps::kind_of_pick(chat, apps::find_pick(chat, self.user, Pick::parse(value)?)?.0);
         let mut chosen = values.iter().filter(|value| !initial.contains(value));
         chosen.all(|value| kind_of(value).is_some_and(|kind| element.includes(&[kind])))
     }
@@ -200,9 +202,11 @@ impl Surface<'_> {
         for value in &mut values {
             // An initial value is the bot's own, and must not tell it which hidden channels exist.
             let viewer = if initial.contains(&*value) { self.bot } else { self.user };
-            let found = Pick::parse(value).and_then(|pick| self.chat.find_pick(viewer, pick));
+            let found = Pick::parse(value).and_then(|pick| apps::find_pick(self.chat, viewer, pick));
             let Some((picked, mut named)) = found else { continue };
-            if matches!(picked, ConversationId::Channel(_)) && !self.chat.may_open(self.bot, picked) {
+            if matches!(picked, ConversationId::Channel(_))
+                && !channels::may_open(self.chat, self.bot, picked)
+            {
                 named.name = format!("#{}", named.id);
                 value.clone_from(&named.name);
             }

@@ -4,12 +4,12 @@ use papo_protocol::log::{ErasableData, Index};
 use papo_protocol::operation::{ConversationRef, Interact};
 use papo_protocol::{ConversationId, Refusal};
 
-use crate::ChatState;
+use super::admit::lowest_closed;
 use crate::apps::interactions::Interaction;
 use crate::apps::open_views::View;
-use crate::apps::operations::interact::admit::lowest_closed;
 use crate::messages::operations::target;
 use crate::operation::ApplyContext;
+use crate::{ChatState, apps, channels};
 
 pub(super) fn own_view<'a>(
     request: &Interact,
@@ -25,14 +25,14 @@ pub(super) fn own_view<'a>(
     }
 }
 
-fn new_interaction(
+fn interaction_of(
     request: &Interact,
     chat: &ChatState,
     context: ApplyContext,
 ) -> Result<Interaction, Refusal> {
     let name = request.bot.as_ref().ok_or(Refusal::NoSuchControl)?;
     let bot = name.id(context.index);
-    if !chat.may_use_bot(context.author, bot) {
+    if !apps::may_use_bot(chat, context.author, bot) {
         return Err(Refusal::BotGone);
     }
     let private = ConversationRef::User(name);
@@ -51,7 +51,7 @@ fn new_interaction(
         view: request.view,
         menu: request.menu,
         tab: request.tab,
-        ..chat.new_interaction(context, bot, written_in)?
+        ..apps::new_interaction(chat, context, bot, written_in)?
     })
 }
 
@@ -63,18 +63,19 @@ pub(super) fn use_element(
     if request.view.is_some() {
         own_view(request, chat, context.author)?;
     }
-    if request.details.is_none() || request.target.is_some_and(|message| chat.controls_of(message).is_none())
+    if request.details.is_none()
+        || request.target.is_some_and(|message| chat.messages.controls_of(message).is_none())
     {
         return Err(Refusal::NoSuchControl);
     }
-    let interaction = new_interaction(request, chat, context)?;
+    let interaction = interaction_of(request, chat, context)?;
     if request.target.is_some() && !may_bot_read(chat, &interaction) {
         return Err(Refusal::BotGone);
     }
     if request.menu.is_some() {
-        chat.expire_interactions(|outdated| outdated.menu == request.menu);
+        apps::expire_interactions(chat, |outdated| outdated.menu == request.menu);
     }
-    chat.add_interaction(context, interaction);
+    apps::add_interaction(chat, context, interaction);
     Ok(())
 }
 
@@ -84,14 +85,14 @@ pub(super) fn submit_view(
     context: ApplyContext,
 ) -> Result<(), Refusal> {
     let &View { id, stack, submission, .. } = own_view(request, chat, context.author)?;
-    if submission.is_some_and(|earlier| chat.is_waiting(earlier)) {
+    if submission.is_some_and(|earlier| chat.apps.is_waiting(earlier)) {
         return Err(Refusal::SubmissionWaits);
     }
     if request.details.is_none() || chat.apps.views.of_stack(stack).any(|above| above.id > id) {
         return Err(Refusal::ViewChanged);
     }
-    chat.add_interaction(context, new_interaction(request, chat, context)?);
-    chat.erase_answers(|answer| answer.view == Some(id));
+    apps::add_interaction(chat, context, interaction_of(request, chat, context)?);
+    apps::erase_answers(chat, |answer| answer.view == Some(id));
     if let Some(view) = chat.apps.views.get_mut(id) {
         view.submission = Some(context.index);
         view.content.problem = None;
@@ -109,9 +110,9 @@ pub(super) fn close_view(
     if view.is_home() {
         return Err(Refusal::NoSuchControl);
     }
-    chat.close_modal(lowest_closed(request, view));
-    match new_interaction(request, chat, context) {
-        Ok(interaction) if request.details.is_some() => chat.add_interaction(context, interaction),
+    apps::close_modal(chat, lowest_closed(request, view));
+    match interaction_of(request, chat, context) {
+        Ok(interaction) if request.details.is_some() => apps::add_interaction(chat, context, interaction),
         _ => chat.erasures.push(ErasableData::Text(context.index)),
     }
     Ok(())
@@ -122,7 +123,7 @@ pub(super) fn run_shortcut(
     chat: &mut ChatState,
     context: ApplyContext,
 ) -> Result<(), Refusal> {
-    let interaction = new_interaction(request, chat, context)?;
+    let interaction = interaction_of(request, chat, context)?;
     request.details.as_ref().ok_or(Refusal::NoSuchCommand)?;
     if let Some(message) = request.target {
         target::require_present(chat, message)?;
@@ -130,7 +131,7 @@ pub(super) fn run_shortcut(
             return Err(Refusal::BotCannotRead);
         }
     }
-    chat.add_interaction(context, interaction);
+    apps::add_interaction(chat, context, interaction);
     Ok(())
 }
 
@@ -139,19 +140,19 @@ pub(super) fn open_home(
     chat: &mut ChatState,
     context: ApplyContext,
 ) -> Result<(), Refusal> {
-    let interaction = new_interaction(request, chat, context)?;
-    if chat.hears_opening(interaction.bot) {
+    let interaction = interaction_of(request, chat, context)?;
+    if chat.apps.hears_opening(interaction.bot) {
         // A bot that returns should greet the person once.
         let place = |opening: &Interaction| (opening.bot, opening.user, opening.tab);
-        chat.expire_interactions(|earlier| place(earlier) == place(&interaction));
-        chat.add_interaction(context, interaction);
+        apps::expire_interactions(chat, |earlier| place(earlier) == place(&interaction));
+        apps::add_interaction(chat, context, interaction);
     }
     Ok(())
 }
 
 fn may_bot_read(chat: &ChatState, interaction: &Interaction) -> bool {
     match interaction.conversation {
-        ConversationId::Channel(_) => chat.may_open(interaction.bot, interaction.conversation),
+        ConversationId::Channel(_) => channels::may_open(chat, interaction.bot, interaction.conversation),
         ConversationId::User(other) => other == interaction.bot,
     }
 }

@@ -4,8 +4,8 @@ use papo_protocol::log::Index;
 use papo_protocol::{ConversationId, Operation};
 
 use super::find::{Event, Search};
-use crate::ChatState;
 use crate::apps::assistants::CHAT_STARTED;
+use crate::{ChatState, apps};
 
 impl Search {
     /// Slack's assistants answer only inside threads. So the message that starts a chat counts as a reply to itself.
@@ -32,6 +32,6 @@ impl Event {
             _ if self.subscriptions.contains(&CHAT_STARTED) => self.entry.extras().chat?.context?,
             _ => return None,
         };
-        chat.shared_context(self.user, bot, id)
+        apps::shared_context(chat, self.user, bot, id)
     }
 }

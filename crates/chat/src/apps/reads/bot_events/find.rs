@@ -7,12 +7,12 @@ use papo_protocol::log::{Entry, Index};
 use papo_protocol::query::BotEventKind as Kind;
 use papo_protocol::{ConversationId, Operation, Timeline};
 
-use crate::ChatState;
 use crate::apps::interactions::Interaction;
 use crate::apps::news::News;
 use crate::apps::subscriptions::{ConversationKind, Subscriptions};
-use crate::messages::reads::messages::find::Stored;
+use crate::history::reads::messages::find::Stored;
 use crate::views::{CallRow, List, Order, Tables, changed_by, timeline_of, was_accepted};
+use crate::{ChatState, apps, channels};
 
 /// The most entries that one search looks at. Other reads wait meanwhile.
 const LOOKS: usize = 1000;
@@ -89,10 +89,14 @@ impl Event {
             // What a person asks of the bot comes without a conversation that the bot may not read.
             _ if self.subscriptions.is_empty() => true,
             (Kind::ChannelDeleted | Kind::ChannelLost, _) => true,
-            (_, Some(channel @ ConversationId::Channel(_))) => chat.may_open(bot, channel),
-            (Kind::PersonJoined | Kind::StatusChanged, _) if chat.user_names().is_deleted(self.user) => false,
+            (_, Some(channel @ ConversationId::Channel(_))) => channels::may_open(chat, bot, channel),
+            (Kind::PersonJoined | Kind::StatusChanged, _)
+                if chat.accounts.user_names().is_deleted(self.user) =>
+            {
+                false
+            }
             (Kind::PersonJoined | Kind::PersonChanged | Kind::StatusChanged, _) => {
-                chat.may_see(bot, self.user)
+                chat.channels.may_see(bot, self.user)
             }
             _ => true,
         }
@@ -136,8 +140,10 @@ impl Candidates {
 
 impl Search {
     pub(super) fn of_interactions(chat: &ChatState, bot: Index, since: Index, now: WallTime) -> Self {
-        let due = chat.waiting_for(bot).filter(|(entry, it)| *entry > since && now < it.delivered_until());
-        let with_controls = |(entry, it): (Index, &Interaction)| (entry, (it.clone(), chat.content_for(it)));
+        let due =
+            chat.apps.waiting_for(bot).filter(|(entry, it)| *entry > since && now < it.delivered_until());
+        let with_controls =
+            |(entry, it): (Index, &Interaction)| (entry, (it.clone(), apps::content_for(chat, it)));
         let interactions = due.map(with_controls).collect();
         Self {
             bot,
@@ -145,7 +151,7 @@ impl Search {
             until: chat.last_applied(),
             now,
             scope: Scope::Interactions,
-            has_chats: chat.has_chats(bot),
+            has_chats: chat.apps.has_chats(bot),
             subscriptions: Subscriptions::default(),
             channels: BTreeMap::new(),
             interactions,
@@ -153,18 +159,26 @@ impl Search {
     }
 
     pub(in crate::apps) fn of_everything(chat: &ChatState, bot: Index, since: Index, now: WallTime) -> Self {
-        let describe =
-            |id| (id, Channel { place: chat.kind_of_channel(id), subject: chat.subject_changed_at(id) });
+        let describe = |id| {
+            (
+                id,
+                Channel {
+                    place: apps::kind_of_channel(chat, id),
+                    subject: chat.channels.subject_changed_at(id),
+                },
+            )
+        };
         Self {
             scope: Scope::Everything,
             subscriptions: Subscriptions::of(chat, bot),
-            channels: chat.channels_of(bot).map(describe).collect(),
+            channels: chat.channels.channels_of(bot).map(describe).collect(),
             ..Self::of_interactions(chat, bot, since, now)
         }
     }
 
     pub(super) fn of_entries(chat: &ChatState, bot: Index, entries: BTreeSet<Index>, now: WallTime) -> Self {
-        let since = entries.first().map_or(0, |first| first.saturating_sub(1)).max(chat.skipped_upto(bot));
+        let since =
+            entries.first().map_or(0, |first| first.saturating_sub(1)).max(chat.apps.skipped_upto(bot));
         let until = entries.last().map_or(0, |last| chat.last_applied().min(*last));
         Self { until, scope: Scope::Entries(entries), ..Self::of_everything(chat, bot, since, now) }
     }

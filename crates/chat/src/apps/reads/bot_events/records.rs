@@ -9,7 +9,7 @@ use papo_protocol::{ConversationId, Operation, Timeline};
 
 use super::find::{Event, Search, has_text};
 use crate::apps::subscriptions::ConversationKind;
-use crate::messages::reads::messages::find::{Stored, conversation_of};
+use crate::history::reads::messages::find::{Stored, conversation_of};
 use crate::views::{ALL, Call, List, Order, Tables, changed_by, timeline_of, was_accepted};
 
 /// How long a text waits for its blocks, which are in an entry of their own.

@@ -10,10 +10,10 @@ use papo_protocol::query::{
 use papo_protocol::{Control, ConversationId, Operation, Record};
 
 use super::find::{Event, Found};
-use crate::ChatState;
-use crate::apps::reads::ids::lasting_ids;
+use crate::apps::ids::lasting_ids;
 use crate::apps::reads::interaction_details::interaction_details;
-use crate::messages::reads::messages::show;
+use crate::history::reads::messages::show;
+use crate::{ChatState, apps, channels};
 
 /// Upper bound for the keys, names and times of one event, in bytes.
 const OVERHEAD: usize = 512;
@@ -42,12 +42,13 @@ pub(super) fn page(
         bytes += size(&event);
         page.events.push(event);
     }
-    page.has_settings = chat.bot_settings(bot).is_some();
-    page.subscribed = chat.named_subscriptions(bot).is_some();
+    page.has_settings = chat.apps.bot_settings(bot).is_some();
+    page.subscribed = chat.apps.named_subscriptions(bot).is_some();
     let last = page.events.last().map_or(0, |event| event.index);
     page.passed = found.passed.filter(|passed| last < *passed && *passed <= page.upto);
     let names: BTreeSet<_> = page.events.iter().flat_map(names).collect();
-    let find = |name: &String| chat.user_names().find(&Name { display: name.clone(), key: name.clone() });
+    let find =
+        |name: &String| chat.accounts.user_names().find(&Name { display: name.clone(), key: name.clone() });
     page.ids = lasting_ids(chat, bot, &names.into_iter().filter_map(find).collect(), &channels);
     page
 }
@@ -63,23 +64,26 @@ fn event(
         service: *kind,
         subscriptions: found.subscriptions.iter().map(ToString::to_string).collect(),
         gone: id_of_gone(chat, bot, found),
-        context: found.context(chat, bot).map(|channel| chat.channel_names().display(channel).to_owned()),
+        context: found
+            .context(chat, bot)
+            .map(|channel| chat.channels.channel_names().display(channel).to_owned()),
         index: entry.index,
         timestamp: timestamp::format(entry.time),
-        user: chat.user_names().display(found.user).to_owned(),
+        user: chat.accounts.user_names().display(found.user).to_owned(),
         ..BotEvent::default()
     };
     // In mode `open`, the sender of a private message need not have registered.
-    let is_readable = |it: &ConversationId| matches!(it, ConversationId::User(_)) || chat.may_open(bot, *it);
+    let is_readable =
+        |it: &ConversationId| matches!(it, ConversationId::User(_)) || channels::may_open(chat, bot, *it);
     match found.conversation.filter(is_readable) {
         Some(conversation) => {
-            (event.channel, event.with) = chat.conversation_keys(conversation);
+            (event.channel, event.with) = channels::conversation_keys(chat, conversation);
             event.about =
                 found.message.as_ref().and_then(|stored| show::message(chat, stored, find_mentions));
             let message = found.whole_root.as_ref().and_then(|root| show::message(chat, root, find_mentions));
             event.thread = found.root.as_ref().map(|root| ThreadRoot { message, ..thread(chat, root) });
             if let Some(stored) = &found.message {
-                event.hook = chat.is_hook(stored.entry.author.id(stored.entry.index));
+                event.hook = chat.accounts.is_hook(stored.entry.author.id(stored.entry.index));
                 event.blocks = stored.source().map(str::to_owned);
             }
         }
@@ -87,9 +91,9 @@ fn event(
         None => {}
     }
     if matches!(kind, Kind::RunCommand | Kind::Press) {
-        let (_, interaction) = chat.waiting_for(bot).find(|(index, _)| *index == entry.index)?;
+        let (_, interaction) = chat.apps.waiting_for(bot).find(|(index, _)| *index == entry.index)?;
         // Whoever has been deactivated meanwhile must not act any more.
-        if chat.is_removed(interaction.user) {
+        if chat.accounts.is_removed(interaction.user) {
             return None;
         }
         event.expires = Some(timestamp::format(interaction.delivered_until()));
@@ -100,7 +104,9 @@ fn event(
     match entry.payload.operation()? {
         Operation::React(react) => event.emoji = Some(react.emoji.clone()),
         Operation::InviteToChannel(_) => event.by = Some(author(chat, entry)),
-        Operation::SetSubject(set) => event.text = chat.subject(set.channel.id(0)).map(str::to_owned),
+        Operation::SetSubject(set) => {
+            event.text = chat.channels.subject(set.channel.id(0)).map(str::to_owned)
+        }
         Operation::RenameChannel(rename) => event.name = rename.title.as_str().map(str::to_owned),
         Operation::AddEmoji(emoji) => {
             event.name = Some(emoji.name.as_str()?.to_owned());
@@ -109,8 +115,8 @@ fn event(
         Operation::RunCommand(command) => {
             event.name = Some(command.name.clone());
             event.text = Some(command.text.as_ref().map_or(Some(""), Text::as_str)?.to_owned());
-            let escaped = event.text.as_ref().filter(|_| chat.escapes_command(bot, &command.name));
-            event.named = escaped.map(|text| chat.named_in_command(found.user, text));
+            let escaped = event.text.as_ref().filter(|_| chat.apps.escapes_command(bot, &command.name));
+            event.named = escaped.map(|text| apps::named_in_command(chat, found.user, text));
         }
         Operation::Press(press) => {
             event.control = Some(serde_json::from_str(press.control.as_ref()?.as_str()?).ok()?);
@@ -136,19 +142,19 @@ fn event(
 fn id_of_gone(chat: &ChatState, bot: Index, event: &Event) -> Option<String> {
     match (event.kind, event.conversation) {
         (Kind::ChannelDeleted | Kind::ChannelLost, Some(channel @ ConversationId::Channel(id)))
-            if !chat.may_open(bot, channel) =>
+            if !channels::may_open(chat, bot, channel) =>
         {
-            chat.lasting_id(NameKind::Channel, id)
+            chat.apps.lasting_id(NameKind::Channel, id)
         }
-        (Kind::PersonChanged, _) if chat.user_names().is_deleted(event.user) => {
-            chat.lasting_id(NameKind::User, event.user)
+        (Kind::PersonChanged, _) if chat.accounts.user_names().is_deleted(event.user) => {
+            chat.apps.lasting_id(NameKind::User, event.user)
         }
         _ => None,
     }
 }
 
 fn author(chat: &ChatState, entry: &Entry) -> String {
-    chat.user_names().display(entry.author.id(entry.index)).to_owned()
+    chat.accounts.user_names().display(entry.author.id(entry.index)).to_owned()
 }
 
 fn thread(chat: &ChatState, root: &Entry) -> ThreadRoot {

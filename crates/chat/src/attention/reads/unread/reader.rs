@@ -8,8 +8,7 @@ use papo_protocol::operation::EVERYBODY;
 use papo_protocol::query::{LateMention, Unread, UnreadConversation, UnreadMessage, UnreadThread};
 use papo_protocol::{ConversationId, Timeline};
 
-use crate::attention::live::Place;
-use crate::views::{ALL, List, Order, Progress, RowKind, Tables, reply_called_at};
+use crate::views::{ALL, List, Order, Place, Progress, RowKind, Tables, reply_called_at};
 
 /// How many of the newest records of a conversation are looked at. Replies, reactions and the asker's own messages are not
 /// counted, so [`Unread::MAX_COUNT`] alone does not bound the work. Mentions are found beyond it too.

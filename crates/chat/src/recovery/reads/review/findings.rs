@@ -8,7 +8,7 @@ use papo_protocol::log::Index;
 
 use crate::ChatState;
 use crate::query::Asker;
-use crate::recovery::{Opening, Stamp};
+use crate::recovery::{self, Opening, Stamp};
 
 /// An item of a review, with ids. An id is 0 where it does not apply.
 pub(super) struct Finding {
@@ -76,7 +76,7 @@ pub(super) fn find(asker: &Asker<'_>, account: Index, since: WallTime) -> Vec<Fi
         }));
     }
     if appointed.is_some() {
-        let links = chat.open_links(asker.time);
+        let links = chat.invitations.open_links(asker.time);
         found.extend(
             links.map(|(id, by, time)| Finding { id: Some(id), ..Finding::new("link", time, by, 0) }),
         );
@@ -102,7 +102,7 @@ fn author_of_link(chat: &ChatState, user: Index, opening: &Opening) -> Option<In
     let key = (user, opening.clone());
     let uses =
         chat.recovery.by_any_admin.iter().filter_map(|(link, uses)| Some((uses.get(&key)?.last, *link)));
-    chat.issuer_of_link(uses.max()?.1?)
+    chat.invitations.issuer_of_link(uses.max()?.1?)
 }
 
 /// `appointed` is the entry since which the account could make invitations and copy links, if that counts.
@@ -126,7 +126,9 @@ fn follow(chat: &ChatState, account: Index, since: WallTime, appointed: Option<I
             // A suspension does not end by itself, however old its opening is.
             if stamp.last > after && (stamp.time >= since || stamp.is_handled) {
                 trail.insert((*user, opening, author), *stamp);
-                if (stamp.time >= since || chat.user_names().is_deleted(*user)) && opening.gives_control() {
+                if (stamp.time >= since || chat.accounts.user_names().is_deleted(*user))
+                    && opening.gives_control()
+                {
                     entered.push((*user, stamp.first));
                 }
             }
@@ -137,14 +139,15 @@ fn follow(chat: &ChatState, account: Index, since: WallTime, appointed: Option<I
 
 /// Returns `None` for an opening that was undone.
 fn weigh(chat: &ChatState, user: Index, opening: &Opening, by: Index, stamp: Stamp) -> Option<Finding> {
-    if user != 0 && (chat.user_names().is_deleted(user) || chat.is_removed(user)) {
+    if user != 0 && (chat.accounts.user_names().is_deleted(user) || chat.accounts.is_removed(user)) {
         return None;
     }
     let plain = |kind| Finding::new(kind, stamp.time, by, user);
     match *opening {
         Opening::Address => {
-            let is_present = chat.is_present_address(user, stamp) && chat.email(user).is_some();
-            let is_suspended = is_present && chat.has_suspended_address(user);
+            let is_present =
+                recovery::is_present_address(chat, user, stamp) && chat.accounts.email(user).is_some();
+            let is_suspended = is_present && chat.accounts.has_suspended_address(user);
             Some(Finding {
                 is_suspended,
                 is_replaced: !is_present,
@@ -153,8 +156,8 @@ fn weigh(chat: &ChatState, user: Index, opening: &Opening, by: Index, stamp: Sta
             })
         }
         Opening::Login { ref identity } => {
-            let is_suspended = chat.suspended_login(user) == Some(identity);
-            let is_replaced = !is_suspended && chat.login_of(user) != Some(identity);
+            let is_suspended = chat.credentials.suspended_login(user) == Some(identity);
+            let is_replaced = !is_suspended && chat.credentials.login_of(user) != Some(identity);
             Some(Finding { is_suspended, is_replaced, ..plain("login") })
         }
         Opening::Password => Some(plain("password")),
@@ -164,20 +167,21 @@ fn weigh(chat: &ChatState, user: Index, opening: &Opening, by: Index, stamp: Sta
         }
         Opening::SecondFactor => Some(plain("second_factor")),
         Opening::Account => {
-            Some(Finding { shows_address: !chat.has_suspended_address(user), ..plain("account") })
+            Some(Finding { shows_address: !chat.accounts.has_suspended_address(user), ..plain("account") })
         }
         Opening::Role => chat.accounts.is_admin(user).then(|| plain("role")),
         Opening::Bot => Some(plain("bot")),
         Opening::Hook { id } => {
-            Some(Finding { id: Some(id), channel: chat.token(id)?.channel()?, ..plain("hook") })
+            Some(Finding { id: Some(id), channel: chat.programs.token(id)?.channel()?, ..plain("hook") })
         }
         Opening::Member { channel } => {
-            let is_member = !chat.is_deleted_channel(channel) && chat.is_member(user, channel);
+            let is_member =
+                !chat.channels.is_deleted_channel(channel) && chat.channels.is_member(user, channel);
             is_member.then(|| Finding { channel, ..plain("member") })
         }
         Opening::Setting { action, channel } => {
             let setting = Finding { channel, action: AuditAction::from_code(action), ..plain("setting") };
-            (channel == 0 || !chat.is_deleted_channel(channel)).then_some(setting)
+            (channel == 0 || !chat.channels.is_deleted_channel(channel)).then_some(setting)
         }
     }
 }

@@ -7,10 +7,11 @@ use papo_protocol::query::SearchPage;
 use papo_protocol::search::reads::search::filters::Fault;
 
 use super::names::{Directory, Named};
-use crate::ChatState;
+use crate::search::dates::Calendar;
 use crate::search::ranking::{Question, TypedWords};
-use crate::search::syntax::{Calendar, Filter, Key, Term, folded};
+use crate::search::syntax::{Filter, Key, Term, folded};
 use crate::search::{Condition, Criteria, Facet, Scope};
+use crate::{ChatState, attention, handles};
 
 const IMAGES: &str = "png jpg jpeg gif webp avif heic svg bmp tif tiff";
 const VIDEOS: &str = "mp4 m4v mov webm mkv avi ogv";
@@ -162,7 +163,7 @@ impl Resolver<'_> {
     /// The meaning of a value of `has:` or `is:`.
     fn property(&self, value: &str) -> Option<Condition> {
         let custom =
-            papo_markup::between_colons(value).filter(|name| !self.chat.emoji_named(name).is_empty());
+            papo_markup::between_colons(value).filter(|name| !self.chat.files.emoji_named(name).is_empty());
         if let Some(emoji) = custom.map(|_| value).or_else(|| papo_markup::emoji(value)) {
             return Some(Condition::Reaction(Some(emoji.to_owned())));
         }
@@ -177,7 +178,7 @@ impl Resolver<'_> {
             "reaction" | "reacao" | "reacoe" => Condition::Reaction(None),
             "pin" | "pinned" | "fixada" | "fixado" => Condition::Pinned,
             "saved" | "star" | "starred" | "flagged" | "salva" | "salvo" => {
-                Condition::Among(self.chat.saved_messages(self.reader).collect())
+                Condition::Among(attention::saved_messages(self.chat, self.reader).collect())
             }
             "dm" | "private" | "direct" | "privada" | "privado" | "md" => self.private_with(&[self.reader]),
             "mentioned" | "mencionado" | "mencionada" => self.mentions(&[self.reader]),
@@ -192,8 +193,10 @@ impl Resolver<'_> {
     /// The reader's private conversations and groups in which one of these people takes part. They are ascending.
     fn private_with(&self, people: &[Index]) -> Condition {
         let (chat, is_named) = (self.chat, |user| people.binary_search(&user).is_ok());
-        let groups =
-            chat.channels_of(self.reader).filter(|it| chat.is_group(*it) && chat.members(*it).any(is_named));
+        let groups = chat
+            .channels
+            .channels_of(self.reader)
+            .filter(|it| chat.channels.is_group(*it) && chat.channels.members(*it).any(is_named));
         self.within(groups.collect(), (!is_named(self.reader)).then(|| people.to_vec()))
     }
 
@@ -201,9 +204,9 @@ impl Resolver<'_> {
     fn mentions(&self, people: &[Index]) -> Condition {
         let mut any: Vec<_> = people.iter().map(|user| Condition::Has(Facet::Mention(*user))).collect();
         if people == [self.reader] {
-            let joined = self.within(self.chat.channels_of(self.reader).collect(), None);
+            let joined = self.within(self.chat.channels.channels_of(self.reader).collect(), None);
             let of_others = !Condition::From(vec![self.reader]);
-            let crowds = self.chat.handles_of(self.reader).chain([EVERYBODY]);
+            let crowds = handles::handles_of(self.chat, self.reader).chain([EVERYBODY]);
             let to_crowd =
                 Condition::Any(crowds.map(|crowd| Condition::Has(Facet::Mention(crowd))).collect());
             any.push(Condition::All(vec![to_crowd, of_others, joined]));

@@ -6,11 +6,12 @@ use papo_protocol::Timeline;
 use papo_protocol::log::{Entry, Index};
 use papo_protocol::search::Excerpt;
 
-use crate::messages::reads::messages::find::Stored;
+use crate::history::reads::messages::find::Stored;
 use crate::search::index::candidates::Finder;
 use crate::search::newest_first::{Moment, NewestFirst};
 use crate::search::stretch::Stretch;
-use crate::search::{Criteria, Document, SearchIndex, edited_since};
+use crate::search::{Criteria, Document, SearchIndex};
+use crate::views::rewrites::edited_since;
 use crate::views::{Tables, was_accepted};
 
 pub(in crate::search) struct Found {

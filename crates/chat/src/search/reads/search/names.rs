@@ -4,8 +4,8 @@ use papo_protocol::ConversationId;
 use papo_protocol::log::{Index, Name};
 use papo_protocol::search::Words;
 
-use crate::ChatState;
 use crate::search::syntax::{Filter, Key, Term};
+use crate::{ChatState, channels};
 
 /// How many words after a filter may belong to its name.
 const MAX_FURTHER_TERMS: usize = 5;
@@ -26,7 +26,11 @@ pub(super) struct Directory<'a> {
 
 impl Directory<'_> {
     pub(super) fn readable(&self) -> impl Iterator<Item = Index> {
-        self.chat.channel_names().listed().filter(|channel| self.chat.may_read(Some(self.reader), *channel))
+        self.chat
+            .channels
+            .channel_names()
+            .listed()
+            .filter(|channel| self.chat.channels.may_read(Some(self.reader), *channel))
     }
 
     /// What each of the terms names.
@@ -53,12 +57,15 @@ impl Directory<'_> {
     /// wins, so that `in:#dev ops` searches #dev even if there is a #dev-ops.
     fn channels<'q>(&self, mut wanted: Vec<Wanted<'q>>) -> Vec<Wanted<'q>> {
         let chat = self.chat;
-        let is_open = |channel: &Index| chat.may_open(self.reader, ConversationId::Channel(*channel));
+        let is_open =
+            |channel: &Index| channels::may_open(chat, self.reader, ConversationId::Channel(*channel));
         for it in &mut wanted {
-            it.ids.extend(chat.channel_names().find(&exactly(it.filter.value)).filter(is_open));
+            it.ids.extend(chat.channels.channel_names().find(&exactly(it.filter.value)).filter(is_open));
         }
         let names = self.readable().flat_map(move |channel| {
-            let names = [chat.channel_names().display(channel)].into_iter().chain(chat.title(channel));
+            let names = [chat.channels.channel_names().display(channel)]
+                .into_iter()
+                .chain(chat.channels.title(channel));
             names.map(move |name| (channel, name))
         });
         compare(wanted.iter_mut().filter(|it| it.ids.is_empty()).collect(), names, |it, channel, name| {
@@ -76,8 +83,11 @@ impl Directory<'_> {
         let chat = self.chat;
         for it in &mut wanted {
             let name = exactly(it.filter.value);
-            let account =
-                chat.user_names().find_listed(&name).filter(|user| chat.may_look_back(self.reader, *user));
+            let account = chat
+                .accounts
+                .user_names()
+                .find_listed(&name)
+                .filter(|user| chat.channels.may_look_back(self.reader, *user));
             let is_reader = match name.key.as_str() {
                 "me" | "eu" => it.filter.sigil.is_none() || account.is_none(),
                 other => other == "mim" && account.is_none(),
@@ -87,12 +97,17 @@ impl Directory<'_> {
                 it.only = (is_reader || it.filter.sigil.is_some()).then_some(user);
             }
         }
-        let names = chat.user_names().listed().filter(|user| chat.may_see(self.reader, *user)).flat_map(
-            move |user| {
-                let names = [chat.user_names().display(user)].into_iter().chain(chat.display_name(user));
+        let names = chat
+            .accounts
+            .user_names()
+            .listed()
+            .filter(|user| chat.channels.may_see(self.reader, *user))
+            .flat_map(move |user| {
+                let names = [chat.accounts.user_names().display(user)]
+                    .into_iter()
+                    .chain(chat.accounts.display_name(user));
                 names.map(move |name| (user, name))
-            },
-        );
+            });
         let open = wanted.iter_mut().filter(|it| it.ids.is_empty() || it.readings.len() > 1);
         compare(open.collect(), names, |it, user, name| {
             let longest = it.readings.iter().map_while(|typed| Fit::of(name, typed)).enumerate().last();

@@ -93,16 +93,16 @@ fn a_late_command_is_not_delivered_and_its_person_is_told() {
     let recent = chat.must("bia", "run_command", json!({"name": "deploy", "dst": "robo"}));
     assert_eq!(waiting(chat), [late, recent]);
     pass(chat, 5);
-    assert_eq!((waiting(chat), chat.state.overdue_interactions(chat.time)), (vec![recent], None));
+    assert_eq!((waiting(chat), chat.state.apps.overdue_interactions(chat.time)), (vec![recent], None));
     pass(chat, 1);
-    let overdue = chat.state.overdue_interactions(chat.time).expect("two minutes have passed");
+    let overdue = chat.state.apps.overdue_interactions(chat.time).expect("two minutes have passed");
     chat.append(None, false, None, Operation::from(overdue).into()).expect("it is never refused");
     announce(chat);
     assert_eq!(
         pick(&signal_for(chat, "bia"), "interaction state command"),
         json!([late, "expired", "deploy"])
     );
-    assert_eq!((waiting(chat), chat.state.overdue_interactions(chat.time)), (vec![recent], None));
+    assert_eq!((waiting(chat), chat.state.apps.overdue_interactions(chat.time)), (vec![recent], None));
     assert!(!is_stored(chat, "versão 7"));
 }
 

@@ -1,5 +1,6 @@
 //! The layouts of messages, and texts that go on in later messages.
 
+use papo_chat::schedule;
 use papo_protocol::log::Salt;
 
 use super::*;
@@ -77,7 +78,7 @@ fn scheduled_parts_belong_together_once_they_are_sent() {
     chat.must("robo", "schedule", keys(Some(first)));
     pass(chat, 1);
     let mut sent = Vec::new();
-    for due in chat.state.due_messages(chat.time).unwrap().run(&chat.tables) {
+    for due in schedule::due_messages(&chat.state, chat.time).unwrap().run(&chat.tables) {
         let (_, payload) = due.attempt(&chat.state, due.message(&chat.state).unwrap(), Salt([0; 16]));
         sent.push(chat.append(Some(&name("robo")), true, None, payload).unwrap());
     }

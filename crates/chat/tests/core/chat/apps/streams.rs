@@ -47,8 +47,8 @@ fn one_writer_a_second_gets_a_turn_until_all_is_written() {
 #[test]
 fn a_new_coordinator_takes_no_piece_before_it_has_the_copies_of_all_writers() {
     let chat = &mut shared_stream();
-    chat.live.keep_up_streams(false, chat.now);
-    chat.live.keep_up_streams(true, chat.now);
+    chat.live.streams.keep_up_streams(false, chat.now);
+    chat.live.streams.keep_up_streams(true, chat.now);
     let last = json!({"writer": 0, "known": 3, "copy": "um ", "piece": "fim"});
     assert_eq!(sync(chat, last.clone())["state"], "gathering");
     assert_eq!(pick(&sync(chat, json!({"writer": 7, "known": 8})), "state length"), json!(["gathering", 3]));
@@ -63,6 +63,6 @@ fn a_bot_has_limited_room_and_gets_back_that_of_abandoned_streams() {
     let other = json!({"target": 6, "writer": 0, "piece": "b"});
     assert_eq!(chat.ask("robo", "sync_stream", other.clone()), Err(Refusal::TooMuchStreamed));
     pass(chat, 301);
-    chat.live.keep_up_streams(true, chat.now);
+    chat.live.streams.keep_up_streams(true, chat.now);
     assert_eq!(chat.ask("robo", "sync_stream", other).unwrap()["news"], "b");
 }

@@ -1,5 +1,6 @@
 //! A bot gets the events that it has asked for, and only for real changes.
 
+use papo_chat::apps;
 use papo_protocol::SUBSCRIPTIONS;
 use papo_protocol::clock::Lamport;
 use papo_protocol::log::MessageExtras;
@@ -28,7 +29,7 @@ fn write(chat: &mut MemoryChat, service: &str, keys: &Value, unchanged_at: Optio
     let Ok(Payload::Chat(operation)) = chat.authorize("ana", operation) else {
         panic!("{service} is refused")
     };
-    let is_repeat = chat.state.repeats_text(&operation, chat.user("ana").unwrap());
+    let is_repeat = apps::repeats_text(&chat.state, &operation, chat.user("ana").unwrap());
     let mut extras = MessageExtras::default();
     extras.unchanged_at = unchanged_at.or(is_repeat.then_some(chat.state.last_applied()));
     chat.append(Some(&name("ana")), true, None, Payload::message(operation, extras)).expect(service)

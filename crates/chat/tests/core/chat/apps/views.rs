@@ -79,9 +79,9 @@ fn last_event(chat: &mut MemoryChat, keys: &str) -> Value {
 
 fn expire_after(chat: &mut MemoryChat, seconds: u64) {
     pass(chat, seconds);
-    let expiry = chat.state.overdue_interactions(chat.time).expect("something is due");
+    let expiry = chat.state.apps.overdue_interactions(chat.time).expect("something is due");
     chat.append(None, false, None, Operation::from(expiry).into()).unwrap();
-    assert_eq!(chat.state.overdue_interactions(chat.time), None);
+    assert_eq!(chat.state.apps.overdue_interactions(chat.time), None);
 }
 
 #[test]

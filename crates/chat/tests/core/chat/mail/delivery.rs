@@ -1,6 +1,7 @@
 //! The order and the pace of mails, and which failures are the server's.
 
 use super::*;
+use papo_chat::mail;
 
 fn invite(office: &mut Office, count: usize) {
     for number in 0..count {
@@ -40,17 +41,17 @@ fn one_mail_that_is_put_off_for_minutes_is_a_problem_until_another_succeeds() {
     office.answer = refusal.clone();
     invite(&mut office, 1);
     office.after(Duration::ZERO);
-    assert_eq!(office.chat.live.mail_problem(), None);
+    assert_eq!(office.chat.live.mail.mail_problem(), None);
     office.after(DELAY);
     office.after(DELAY);
-    assert_eq!(office.chat.live.mail_problem(), Some("554 no"));
+    assert_eq!(office.chat.live.mail.mail_problem(), Some("554 no"));
 
     office.answer = Ok(());
     office.forget_password("bia");
     office.only_mail(Duration::ZERO);
     office.answer = refusal;
     office.only_mail(DELAY);
-    assert_eq!(office.chat.live.mail_problem(), None);
+    assert_eq!(office.chat.live.mail.mail_problem(), None);
 }
 
 #[test]
@@ -63,6 +64,9 @@ fn unknown_and_full_mailboxes_are_no_problem_of_the_server() {
         invite(&mut office, 9);
         office.after(Duration::ZERO);
         assert_eq!(office.after(DELAY).len(), waiting);
-        assert_eq!((office.chat.live.mail_problem(), office.chat.state.waiting_mails()), (None, waiting));
+        assert_eq!(
+            (office.chat.live.mail.mail_problem(), mail::waiting_mails(&office.chat.state)),
+            (None, waiting)
+        );
     }
 }

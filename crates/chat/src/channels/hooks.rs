@@ -1,0 +1,24 @@
+//! Which hooks may post in a channel.
+
+use papo_protocol::log::Index;
+
+use super::Channels;
+
+impl Channels {
+    pub(crate) fn add_hook(&mut self, channel: Index, user: Index, token: u64) {
+        self.hooks.insert((channel, user, token));
+    }
+
+    pub(crate) fn remove_hook(&mut self, channel: Index, user: Index, token: u64) {
+        self.hooks.remove(&(channel, user, token));
+    }
+
+    pub(crate) fn has_hook(&self, channel: Index, user: Index) -> bool {
+        self.hooks.range((channel, user, 0)..=(channel, user, u64::MAX)).next().is_some()
+    }
+
+    /// Whether a hook of any channel posts under this account.
+    pub(crate) fn has_any_hook(&self, user: Index) -> bool {
+        self.hooks.iter().any(|(_, of, _)| *of == user)
+    }
+}

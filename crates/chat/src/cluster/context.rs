@@ -1,0 +1,30 @@
+//! How an entry came into the log, as its rules see that.
+
+use papo_protocol::RestoreStep;
+use papo_protocol::log::{Entry, Payload};
+
+use super::Cluster;
+use crate::operation::ApplyContext;
+
+impl Cluster {
+    pub(crate) fn context_of(&self, entry: &Entry) -> ApplyContext {
+        let native = ApplyContext {
+            index: entry.index,
+            time: entry.first_written().0,
+            author: entry.author.id(entry.index),
+            is_authenticated: entry.is_authenticated,
+            is_imported: false,
+            is_restored: false,
+            is_tracked: self.is_tracked(entry.index),
+        };
+        match entry.payload {
+            Payload::Restore(RestoreStep::Record { is_authenticated, is_tracked, .. }) => {
+                ApplyContext { is_authenticated, is_imported: true, is_restored: true, is_tracked, ..native }
+            }
+            Payload::Imported { .. } => {
+                ApplyContext { is_authenticated: true, is_imported: true, is_tracked: false, ..native }
+            }
+            _ => native,
+        }
+    }
+}

@@ -1,0 +1,173 @@
+//! Which account each identity at a provider of single sign-on belongs to.
+
+use std::collections::BTreeMap;
+
+use papo_protocol::Refusal;
+use papo_protocol::log::{Index, Name, NameRef};
+use serde::{Deserialize, Serialize};
+
+use super::Credentials;
+use crate::accounts::credentials::AccountState;
+use crate::accounts::notices::NoticeKind;
+use crate::operation::ApplyContext;
+use crate::views::Change;
+use crate::{ChatState, accounts, channels, credentials, programs};
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Identities {
+    accounts: BTreeMap<String, Index>,
+    /// The inverse of `accounts`.
+    users: BTreeMap<Index, String>,
+    /// The account that a disconnected identity has opened last.
+    pub(crate) former: BTreeMap<String, Index>,
+    /// The identities that may make an account, each with the one that was taken for theirs; 0 for a deleted one.
+    admitted: BTreeMap<String, Index>,
+}
+
+impl Identities {
+    pub(crate) fn get(&self, identity: &str) -> Option<&Index> {
+        self.accounts.get(identity)
+    }
+
+    pub(super) fn has_user(&self, user: Index) -> bool {
+        self.users.contains_key(&user)
+    }
+
+    pub(crate) fn insert(&mut self, identity: String, user: Index) {
+        self.former.remove(&identity);
+        self.admitted.remove(&identity);
+        self.users.insert(user, identity.clone());
+        // Only a restore or an administrator moves an identity to another account.
+        if self.accounts.insert(identity, user).is_some_and(|before| before != user) {
+            self.users = self.accounts.iter().map(|(identity, user)| (*user, identity.clone())).collect();
+        }
+    }
+
+    pub(crate) fn remove_user(&mut self, user: Index) {
+        if self.users.remove(&user).is_some() {
+            self.former.extend(self.accounts.extract_if(.., |_, of| *of == user));
+        }
+    }
+
+    pub(super) fn forget_former(&mut self, user: Index) {
+        self.former.retain(|_, of| *of != user);
+    }
+
+    pub(crate) fn admit(&mut self, identity: &str, beside: Index) {
+        if !self.accounts.contains_key(identity) {
+            self.admitted.insert(identity.to_owned(), beside);
+        }
+    }
+
+    pub(crate) fn admitted_beside(&self, identity: &str) -> Option<Index> {
+        self.admitted.get(identity).copied()
+    }
+}
+
+/// The name of the account that belongs to an identity of single sign-on.
+pub fn account_of_identity(chat: &ChatState, identity: &str) -> Option<Name> {
+    chat.credentials.identities.get(identity).map(|user| chat.accounts.user_names().name(*user))
+}
+
+impl Credentials {
+    pub(crate) fn identity_of(&self, user: Index) -> Option<String> {
+        self.identities.accounts.iter().find(|(_, of)| **of == user).map(|(identity, _)| identity.clone())
+    }
+
+    /// The identity that was last connected to the account. Only an import can give it a second one.
+    pub(crate) fn login_of(&self, user: Index) -> Option<&str> {
+        self.identities.users.get(&user).map(String::as_str)
+    }
+
+    pub(crate) fn withdraw_admission(&mut self, identity: &str) {
+        self.identities.admitted.remove(identity);
+    }
+
+    /// Whether the user can log in by single sign-on.
+    pub(crate) fn has_identity(&self, user: Index) -> bool {
+        self.identities.has_user(user)
+    }
+
+    pub(crate) fn is_known_identity(&self, identity: &str) -> bool {
+        self.identities.get(identity).is_some()
+    }
+
+    pub(crate) fn is_suspended_login(&self, user: Index, identity: &str) -> bool {
+        self.suspended_login(user).is_some_and(|suspended| suspended == identity)
+    }
+
+    /// The login that `reinstate` would give back. An administrator may have given it to another account since.
+    pub(crate) fn suspended_login(&self, user: Index) -> Option<&String> {
+        self.suspended_logins.get(&user).filter(|identity| !self.is_known_identity(identity))
+    }
+}
+
+/// Returns the account, if the author may let somebody into it.
+pub(crate) fn require_connectable(
+    chat: &ChatState,
+    context: ApplyContext,
+    user: &NameRef,
+) -> Result<Index, Refusal> {
+    let user = chat.accounts.require_managed_person(context, user)?;
+    context.require(chat.accounts.may_give_away(context.author, user))?;
+    if chat.accounts.is_removed(user) && !context.is_restored {
+        Err(Refusal::AccountDeactivated)
+    } else {
+        Ok(user)
+    }
+}
+
+/// Makes an identity the only one of an account, because an administrator says so.
+pub(crate) fn hand_over_login(chat: &mut ChatState, context: ApplyContext, user: Index, identity: &str) {
+    // Nobody stays in an account that their login no longer opens.
+    let left = chat.credentials.identities.get(identity).copied();
+    for account in left.into_iter().chain(chat.credentials.has_identity(user).then_some(user)) {
+        credentials::end_sessions_of(chat, account, context.index);
+        if programs::ends_own_tokens(chat, context) {
+            programs::revoke_own_tokens(chat, account);
+        }
+        accounts::note_changed_person(chat, account);
+    }
+    if chat.accounts.is_unclaimed(user) {
+        channels::join_default_channels(chat, user);
+    }
+    chat.credentials.identities.remove_user(user);
+    connect(chat, user, identity, context.index);
+    credentials::note_sign_on(chat, context, user);
+    accounts::tell_owner(chat, context, user, NoticeKind::LoginConnected);
+}
+
+pub(crate) fn connect(chat: &mut ChatState, user: Index, identity: &str, index: Index) {
+    chat.credentials.identities.insert(identity.to_owned(), user);
+    credentials::remove_refused_logins(chat, |refusal| refusal.identity == identity);
+    chat.accounts.claim(user);
+    if !chat.accounts.is_protected(user) {
+        channels::replace_topics_of(chat, user, index);
+    }
+    // This ends the invitations for its name.
+    if !chat.accounts.is_removed(user) && chat.accounts.password(user).is_none() {
+        chat.accounts.set_state(user, AccountState::Passwordless, index);
+    }
+    accounts::note_changed_person(chat, user);
+}
+
+/// Has the user's single sign-on refused until it is connected again.
+pub(crate) fn disconnect_login(chat: &mut ChatState, user: Index) {
+    chat.credentials.identities.remove_user(user);
+    chat.note(Change::Person { user });
+}
+
+/// Refuses to connect a suspended login to its account again, which only `reinstate` may do.
+pub(crate) fn require_unsuspended_login(
+    chat: &ChatState,
+    context: ApplyContext,
+    user: Index,
+    identity: &str,
+) -> Result<(), Refusal> {
+    let is_checked = chat.cluster.rules().guards_suspended_logins() && !context.is_restored;
+    if is_checked && chat.credentials.is_suspended_login(user, identity) {
+        Err(Refusal::LoginSuspended)
+    } else {
+        Ok(())
+    }
+}

@@ -1,0 +1,9 @@
+//! Which account belongs to a person whom a provider, a directory or an import describes, and which accounts are duplicates.
+
+pub(crate) mod candidates;
+pub(crate) mod identify;
+pub(crate) mod operations;
+pub(crate) mod twins;
+
+pub(crate) use self::candidates::*;
+pub(crate) use self::twins::*;

@@ -1,0 +1,2 @@
+pub(crate) mod keep_traces;
+pub(crate) mod twin;

@@ -1,0 +1,83 @@
+//! Of which messages each user wants to be notified.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use papo_protocol::clock::WallTime;
+use papo_protocol::log::Index;
+use papo_protocol::{ConversationId, NotifyLevel};
+use serde::{Deserialize, Serialize};
+
+use super::Preferences;
+use crate::ChatState;
+
+/// The choices of one user.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct NotifyPreferences {
+    pub(super) levels: BTreeMap<ConversationId, NotifyLevel>,
+    pub(super) paused_until: Option<WallTime>,
+}
+
+/// The level that the user has chosen for a conversation, or else its default.
+pub fn notify_level(chat: &ChatState, user: Index, conversation: ConversationId) -> NotifyLevel {
+    let chosen =
+        chat.preferences.notifications.get(&user).and_then(|chosen| chosen.levels.get(&conversation));
+    chosen.copied().unwrap_or(match conversation {
+        ConversationId::Channel(channel) if !chat.channels.is_group(channel) => {
+            chat.preferences.default_level(user)
+        }
+        _ => NotifyLevel::All,
+    })
+}
+
+impl Preferences {
+    /// The level of the channels for which the user has chosen none.
+    pub(super) fn default_level(&self, user: Index) -> NotifyLevel {
+        self.default_levels.get(&user).copied().unwrap_or(NotifyLevel::Mentions)
+    }
+
+    /// Whether the user has paused all notifications.
+    pub fn is_paused(&self, user: Index, now: WallTime) -> bool {
+        self.notifications.get(&user).is_some_and(|chosen| chosen.paused_until > Some(now))
+    }
+}
+
+/// The members of a channel who want to be notified of all its messages.
+pub(crate) fn watchers(chat: &ChatState, channel: Index) -> Vec<Index> {
+    let defaults = &chat.preferences.default_levels;
+    // Either list has all of them, so the shorter one is searched.
+    let candidates: BTreeSet<_> = if chat.channels.members(channel).nth(defaults.len()).is_none() {
+        chat.channels.members(channel).collect()
+    } else {
+        let chosen = chat.preferences.watchers.range((channel, 0)..=(channel, Index::MAX));
+        chosen.map(|(_, user)| user).chain(defaults.keys()).copied().collect()
+    };
+    let wants_all = |user| notify_level(chat, user, ConversationId::Channel(channel)) == NotifyLevel::All;
+    candidates
+        .into_iter()
+        .filter(|user| chat.channels.is_member(*user, channel) && wants_all(*user))
+        .collect()
+}
+
+/// Whether it is a conversation of two people, or a group.
+pub(super) fn is_private_conversation(chat: &ChatState, conversation: ConversationId) -> bool {
+    !matches!(conversation, ConversationId::Channel(channel) if !chat.channels.is_group(channel))
+}
+
+/// Whether all replies in a conversation call the user, unless they stop following a thread.
+pub(crate) fn follows_all_threads(chat: &ChatState, user: Index, conversation: ConversationId) -> bool {
+    is_private_conversation(chat, conversation) || notify_level(chat, user, conversation) == NotifyLevel::All
+}
+
+/// The users whom a message calls although it neither mentions them nor is in a thread in which they took part.
+pub(crate) fn audience(chat: &ChatState, conversation: ConversationId, is_reply: bool) -> Vec<Index> {
+    match conversation {
+        // An upgrade must not make old replies unread.
+        _ if is_reply && !chat.cluster.rules().notifies_of_all_replies() => Vec::new(),
+        ConversationId::User(recipient) => vec![recipient],
+        ConversationId::Channel(channel) if chat.channels.is_group(channel) => {
+            chat.channels.members(channel).collect()
+        }
+        ConversationId::Channel(channel) if is_reply => watchers(chat, channel),
+        ConversationId::Channel(_) => Vec::new(),
+    }
+}

@@ -1,0 +1,28 @@
+use papo_protocol::Refusal;
+use papo_protocol::clock::timestamp;
+use papo_protocol::operation::{OperationHandler, SetStatus};
+
+use crate::consequences::{Act, Consequences, Scene};
+use crate::erasable_text::ErasableText;
+use crate::operation::{ApplyContext, Rule};
+use crate::{ChatState, preferences};
+
+impl Rule for SetStatus {
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let until = self.until.as_deref().and_then(timestamp::parse);
+        let status = self.text.as_ref().map(|text| (ErasableText::new(context.index, text), until));
+        preferences::replace_status(chat, context.author, status);
+        Ok(())
+    }
+}
+
+impl Consequences for SetStatus {
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        let had_one = scene.chat.preferences.personal(scene.context.author).status.is_some();
+        had_one.then(|| format!("the status of {} was replaced or removed", scene.author()))
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+}

@@ -1,0 +1,29 @@
+use papo_protocol::Refusal;
+use papo_protocol::log::ErasableData;
+use papo_protocol::operation::SetTimeZone;
+
+use crate::ChatState;
+use crate::consequences::{Act, Consequences, Scene};
+use crate::erasable_text::ErasableText;
+use crate::operation::{ApplyContext, Rule};
+
+impl Rule for SetTimeZone {
+    fn apply(&self, chat: &mut ChatState, context: ApplyContext) -> Result<(), Refusal> {
+        let zone = self.time_zone.as_ref().map(|zone| ErasableText::new(context.index, zone));
+        let personal = chat.preferences.personal.entry(context.author).or_default();
+        let replaced = std::mem::replace(&mut personal.time_zone, zone);
+        chat.erasures.extend(replaced.map(|zone| ErasableData::Text(zone.set)));
+        Ok(())
+    }
+}
+
+impl Consequences for SetTimeZone {
+    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+        let had_one = scene.chat.preferences.personal(scene.context.author).time_zone.is_some();
+        had_one.then(|| format!("the time zone of {} was replaced or removed", scene.author()))
+    }
+
+    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+        None
+    }
+}

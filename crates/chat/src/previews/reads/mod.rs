@@ -1,3 +1,0 @@
-//! Each of these reads also has a line in [the list](crate::chat::query).
-
-pub(crate) mod previews;

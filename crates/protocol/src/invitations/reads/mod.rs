@@ -1,0 +1,5 @@
+//! The reads of this subject.
+
+pub(crate) mod invitations;
+pub(crate) mod named_invitations;
+pub(crate) mod setup_link;

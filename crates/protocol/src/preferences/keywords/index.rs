@@ -1,0 +1,94 @@
+//! Finds whose keywords a text has, with about one lookup for each of its words.
+//!
+//! An automaton such as Aho-Corasick would have to be built again whenever anybody changes a keyword.
+
+use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::fmt;
+use std::hash::{BuildHasherDefault, DefaultHasher};
+use std::ops::Bound;
+
+use crate::log::Index;
+use crate::preferences::keywords::Folded;
+
+/// Keywords, each with the users who have it.
+#[derive(Clone, Default)]
+pub struct KeywordIndex {
+    users: BTreeMap<Box<str>, BTreeSet<Index>>,
+    /// How many keywords begin with each token. Most words of a text begin none.
+    beginnings: HashMap<Box<str>, usize, BuildHasherDefault<DefaultHasher>>,
+}
+
+impl KeywordIndex {
+    /// The keywords of one person, for a client of theirs.
+    pub fn of(keywords: &[String]) -> Self {
+        let mut index = Self::default();
+        index.insert(0, keywords.iter().map(String::as_str));
+        index
+    }
+
+    /// Whether the text has any of the keywords.
+    pub fn matches(&self, text: &str) -> bool {
+        !self.find(text).is_empty()
+    }
+
+    pub fn insert<'a>(&mut self, user: Index, keywords: impl Iterator<Item = &'a str>) {
+        for (keyword, beginning) in keywords.filter_map(keys_of) {
+            let users = self.users.entry(keyword).or_default();
+            if users.is_empty() {
+                *self.beginnings.entry(beginning).or_default() += 1;
+            }
+            users.insert(user);
+        }
+    }
+
+    pub fn remove<'a>(&mut self, user: Index, keywords: impl Iterator<Item = &'a str>) {
+        for (keyword, beginning) in keywords.filter_map(keys_of) {
+            let Some(users) = self.users.get_mut(&keyword) else { continue };
+            users.remove(&user);
+            if users.is_empty() {
+                self.users.remove(&keyword);
+                if let Some(count @ 2..) = self.beginnings.remove(&beginning) {
+                    self.beginnings.insert(beginning, count - 1);
+                }
+            }
+        }
+    }
+
+    /// The users with a keyword in the text.
+    pub fn find(&self, text: &str) -> BTreeSet<Index> {
+        if self.users.is_empty() {
+            return BTreeSet::new();
+        }
+        let text = Folded::of(text);
+        // A keyword that the text repeats must not cost its users again.
+        let mut found = BTreeMap::new();
+        for (position, _) in
+            text.tokens().enumerate().filter(|(_, token)| self.beginnings.contains_key(*token))
+        {
+            for phrase in text.phrases_from(position) {
+                let next = self.users.range::<str, _>((Bound::Included(phrase), Bound::Unbounded)).next();
+                let Some((keyword, users)) = next.filter(|(keyword, _)| keyword.starts_with(phrase)) else {
+                    break;
+                };
+                if keyword.len() == phrase.len() {
+                    found.insert(phrase, users);
+                }
+            }
+        }
+        found.into_values().flatten().copied().collect()
+    }
+}
+
+/// A keyword in its folded form, and the first token of that.
+fn keys_of(keyword: &str) -> Option<(Box<str>, Box<str>)> {
+    let folded = Folded::of(keyword);
+    let beginning = folded.tokens().next()?.into();
+    Some((folded.as_keyword()?.into(), beginning))
+}
+
+/// Without the keywords, which are private.
+impl fmt::Debug for KeywordIndex {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("KeywordIndex").finish_non_exhaustive()
+    }
+}

@@ -1,0 +1,5 @@
+//! The reads of this subject.
+
+pub(crate) mod local_time;
+pub(crate) mod preferences;
+pub(crate) mod sidebar;
