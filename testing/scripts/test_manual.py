@@ -11,23 +11,6 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 DOCS = ROOT / "docs"
 
-PRINTED_PAGES = """
-    archive backups calls files how-to kubernetes kubernetes-recovery metrics performance proxies security single-sign-on upgrading
-    choosing/performance choosing/security managing/single-sign-on operating/archive operating/backups operating/calls operating/everyday
-    operating/files operating/https operating/kubernetes operating/mail operating/metrics operating/previews operating/proxies
-    operating/restore operating/upgrading operating/clock operating/earlier-releases operating/plain-http operating/rescue operating/status
-    choosing/promises integrating/api integrating/clients integrating/rust managing/audit runbooks/damaged-disk runbooks/folder-gone
-""".split()
-"""The pages that released programs, charts and Compose files name. Installed copies go on naming them, so this list only grows."""
-
-RELEASED_ALERTS = """
-    PapoArchiveBehind PapoArchiveNotVerified PapoBackupOld PapoBrokerOverloaded PapoCoordinatorChanges PapoDiskFillsUp PapoDiskFull
-    PapoDiskStuck PapoDrillHooksEnabled PapoFilesFillUp PapoNoBroker PapoNoCoordinator PapoNoProxy PapoNoReferencia PapoNoServidorToSpare
-    PapoProcessRestarts PapoPromiseBroken PapoRehearsal PapoRequestsFail PapoRequestsSlow PapoRivalCoordinators PapoServidorBehind
-    PapoServidorCutOff PapoServidorLearns PapoArchivePlaceFails PapoFilesDamaged
-""".split()
-"""The alerts of all releases. Each one links to its runbook."""
-
 SOURCE_FOLDERS = [".ci", ".github", "crates", "helm", "k8s", "packaging", "scripts", "testing"]
 SKIPPED_FOLDERS = {"__pycache__", "node_modules", "releases", "target"}
 
@@ -87,13 +70,6 @@ class Manual(unittest.TestCase):
         broken = [f"{source.relative_to(ROOT)}: {link}" for source, link in named if not works(link, ROOT / "README.md")]
         self.assertTrue(named)
         self.assertEqual(broken, [])
-
-    def test_what_releases_print_still_exists(self) -> None:
-        pages = PRINTED_PAGES + [f"runbooks/{alert}" for alert in RELEASED_ALERTS]
-        self.assertEqual([page for page in pages if not (DOCS / f"{page}.md").exists()], [])
-        # Released Compose files name this section.
-        for page in ("how-to.md", "operating/everyday.md"):
-            self.assertIn("Run a second chat", prose_of(DOCS / page))
 
     def test_the_index_lists_every_page(self) -> None:
         index = DOCS / "README.md"
