@@ -777,9 +777,9 @@ s3:
 upgrade:
   # -- Run `papo upgrade finish` in a Job, with the pod values of `members`. New features start to work, and rolling back to the old release is no longer possible. While it is true, a new image is refused
   finish: false
-  # -- Seconds that this Job waits until every servidor runs the new release
+  # -- Seconds that this Job waits until every servidor runs the new release. They also limit the Job that runs `papo upgrade check` before a new release
   timeoutSeconds: 240
-  # -- Upgrade although a servidor is down and the chat will pause for lack of a majority, or although the installed chart is too old to roll from. It counts only for the upgrade that turns it on
+  # -- Upgrade although a servidor is down and the chat will pause for lack of a majority, or although the installed chart is too old to roll from. It also skips `papo upgrade check`. It counts only for the upgrade that turns it on
   force: false
 
 # The continuous, encrypted copy of the chat and its files (docs/operating/archive.md).

@@ -9,9 +9,7 @@ and a rollback, which renders nothing, never meets it. Takes a dict of root, and
 {{- if and $live $root.Values.upgrade.finish (ne .image (first $live.spec.template.spec.containers).image) -}}
 {{- fail "upgrade.finish is true, so the new image could not be rolled back. Add --set upgrade.finish=false, and finish once the chat works." -}}
 {{- end -}}
-{{- /* Helm remembers `force` too, so it counts only for the upgrade that sets it. */ -}}
-{{- $isForced := and $root.Values.upgrade.force (not (dig "metadata" "annotations" "papo/forced" "" $live)) -}}
-{{- if and (dig "spec" "replicas" 0 $live) (include "papo.hasKeys" $live) (not $isForced) -}}
+{{- if include "papo.isGuarded" (dict "root" $root "live" $live) -}}
 {{- include "papo.checkRelease" $live -}}
 {{- $sameValues := eq .checksum (dig "metadata" "annotations" "papo/pod-checksum" "" $live) -}}
 {{- $sameImage := eq .image (first $live.spec.template.spec.containers).image -}}
@@ -21,13 +19,35 @@ and a rollback, which renders nothing, never meets it. Takes a dict of root, and
 {{- end -}}
 {{- end -}}
 
+{{- /* Whether an upgrade rolls into a running chat, and is not forced. Takes a dict of root and the live StatefulSet. */ -}}
+{{- define "papo.isGuarded" -}}
+{{- /* Helm remembers `force`, so it counts only for the upgrade that sets it. */ -}}
+{{- $isForced := and .root.Values.upgrade.force (not (dig "metadata" "annotations" "papo/forced" "" .live)) -}}
+{{- if and (dig "spec" "replicas" 0 .live) (include "papo.hasKeys" .live) (not $isForced) }}yes{{ end -}}
+{{- end -}}
+
+{{- /* The release of a live StatefulSet, if it is known. An image's tag says nothing of its release, so this goes by the chart. */ -}}
+{{- define "papo.releaseOf" -}}
+{{- dig "metadata" "labels" "helm.sh/chart" "" . | regexFind "[0-9]+[.][0-9]+[.][0-9]+" -}}
+{{- end -}}
+
+{{- /* Whether a guarded upgrade brings a newer release. Only the chat knows its cluster version, so a Job must then ask it. */ -}}
+{{- define "papo.bringsNewRelease" -}}
+{{- $root := . -}}
+{{- $live := lookup "apps/v1" "StatefulSet" $root.Release.Namespace (include "papo.name" (dict "root" $root "component" "servidor")) -}}
+{{- $running := include "papo.releaseOf" $live -}}
+{{- if and $running (include "papo.isGuarded" (dict "root" $root "live" $live)) -}}
+{{- if semverCompare (print "<" $root.Chart.Version) $running }}yes{{ end -}}
+{{- end -}}
+{{- end -}}
+
 {{- /*
-Refuses a roll from a release that is too old, which would stop at its first servidor (crates/status/src/releases.rs). An image's tag says
-nothing of its release, so this goes by the chart that made the live StatefulSet, which it takes.
+Refuses a roll from a release that is too old, which would stop at its first servidor (crates/status/src/releases.rs). Takes the live
+StatefulSet.
 */ -}}
 {{- define "papo.checkRelease" -}}
 {{- $oldest := "0.5.0" -}}
-{{- $running := dig "metadata" "labels" "helm.sh/chart" "" . | regexFind "[0-9]+[.][0-9]+[.][0-9]+" -}}
+{{- $running := include "papo.releaseOf" . -}}
 {{- if and $running (semverCompare (print "<" $oldest) $running) -}}
 {{- fail (printf "The chat runs release %s, and a rolling upgrade works only from %s. Either upgrade to %s first, or stop the chat and repeat this command (docs/operating/earlier-releases.md). If only the chart is that old, and not the image, use --set upgrade.force=true." $running $oldest $oldest) -}}
 {{- end -}}

@@ -2,6 +2,7 @@
 
 import copy
 import json
+import os
 import pathlib
 import re
 import secrets
@@ -9,7 +10,7 @@ import shutil
 import tempfile
 import unittest
 
-from chart import ARCHIVE, CALLS, CHART, KNOWS_KINDS, Refused, container, environment, manifests, parse, render, rendered, run
+from chart import ARCHIVE, CALLS, CHART, KNOWS_KINDS, Objects, Refused, container, environment, labels, manifests, parse, render, rendered, run
 from test_server import cluster_answers
 
 (VALUES,) = parse((CHART / "values.yaml").read_text())
@@ -45,26 +46,83 @@ class OldValues(unittest.TestCase):
         self.assertEqual({name: after[name] for name in before}, before)
 
 
+def upgrade(chart_label, replicas=3, setting="image.tag=new", before=()):
+    """Renders an upgrade. A file stands in for the cluster's StatefulSet."""
+    live = copy.deepcopy(render(*before).one("StatefulSet", "papo-servidor"))
+    live["metadata"]["labels"]["helm.sh/chart"] = chart_label
+    live["spec"]["replicas"] = replicas
+    with tempfile.TemporaryDirectory() as directory:
+        chart = shutil.copytree(CHART, pathlib.Path(directory, "papo"))
+        (chart / "live.json").write_text(json.dumps(live))
+        template = chart / "templates" / "_upgrade.tpl"
+        template.write_text(re.sub(r'lookup "apps/v1" .*\)', '$root.Files.Get "live.json" | fromJson', template.read_text()))
+        return run("helm", "template", "papo", chart, "--kube-version=1.34", *KNOWS_KINDS, "--set", setting)
+
+
 class ClusterVersion(unittest.TestCase):
-    def test_helm_test_requires_cluster_version_2(self):
-        """The process test `release_2ec15c8` shows that this command then asks for `papo upgrade finish`."""
+    CHECK = "papo-upgrade-check"
+
+    def objects(self, chart_label="papo-0.5.0", **how):
+        ended = upgrade(chart_label, **how)
+        self.assertEqual(ended.returncode, 0, ended.stderr)
+        return Objects(parse(ended.stdout))
+
+    def is_checked(self, *chart_label, **how):
+        return f"Job/{self.CHECK}" in self.objects(*chart_label, **how).pods()
+
+    def test_only_a_running_chat_of_an_earlier_release_is_asked(self):
+        self.assertTrue(self.is_checked())
+        self.assertFalse(self.is_checked(replicas=0))
+        for label in (labels(rendered().one("StatefulSet", "papo-servidor"))["helm.sh/chart"], "papo-10.0.0", ""):
+            self.assertFalse(self.is_checked(label), label)
+        self.assertNotIn(f"Job/{self.CHECK}", rendered().pods())
+
+    def test_force_skips_the_check_once(self):
+        self.assertFalse(self.is_checked(setting="upgrade.force=true"))
+        self.assertTrue(self.is_checked(setting="upgrade.force=true", before=["upgrade.force=true"]))
+
+    def test_it_comes_before_any_change_and_shows_its_refusal(self):
+        objects = self.objects(setting="members.hook=always")
+        check, members = (objects.one("Job", name)["metadata"]["annotations"] for name in (self.CHECK, "papo-members-upgrade"))
+        self.assertEqual(check["helm.sh/hook"], "pre-upgrade")
+        self.assertLess(int(check["helm.sh/hook-weight"]), int(members["helm.sh/hook-weight"]))
+        self.assertEqual(check["helm.sh/hook-output-log-policy"], "hook-failed")
+
+    def test_the_new_image_asks_as_an_operator_whom_the_installed_policies_let_in(self):
+        pods = self.objects().pods()
+        check, members = pods[f"Job/{self.CHECK}"], pods["Job/papo-members-rollback"]
+        self.assertRegex(container(check)["image"], ":new$")
+        self.assertEqual(environment(check), {"PAPO_FROM": "papo-servidor:5570", "PAPO_KEYS": "/keys/operators.yaml"})
+        self.assertEqual(labels(check), labels(members))
+        for field in ("serviceAccountName", "volumes"):
+            self.assertEqual(check["spec"][field], members["spec"][field])
+
+    def test_a_refusal_stops_the_upgrade_and_an_old_image_or_lost_keys_do_not(self):
+        check = container(self.objects().pods()[f"Job/{self.CHECK}"])
+        with tempfile.TemporaryDirectory() as directory:
+            papo = pathlib.Path(directory, "papo")
+            papo.write_text('#!/bin/sh\n[ "$*" = "upgrade check" ] && exit "$STATUS"\n')
+            papo.chmod(0o755)
+            for status, keys, passes in ((0, papo, True), (1, papo, False), (64, papo, True), (78, papo, False), (78, f"{papo}.lost", True)):
+                variables = (f"PATH={directory}:{os.defpath}", f"STATUS={status}", f"PAPO_KEYS={keys}")
+                ended = run("env", *variables, *check["command"], *check["args"])
+                self.assertEqual(ended.returncode == 0, passes, (status, keys))
+
+    def test_helm_test_writes_and_needs_no_finished_upgrade(self):
         pod = rendered().one("Pod", "papo-test-status")
         self.assertEqual(container(pod)["args"][:2], ["status", "--write"])
-        self.assertEqual(environment(pod)["PAPO_MIN_CLUSTER_VERSION"], "2")
+        self.assertNotIn("PAPO_MIN_CLUSTER_VERSION", environment(pod))
+
+    def test_the_finish_follows_an_install_or_an_upgrade(self):
+        job = render("upgrade.finish=true").one("Job", "papo-upgrade-finish")
+        self.assertEqual(job["metadata"]["annotations"]["helm.sh/hook"], "post-install,post-upgrade")
+        self.assertEqual(container(job["spec"]["template"])["args"][:2], ["upgrade", "finish"])
 
 
 class OldReleases(unittest.TestCase):
-    def refusal(self, chart_label, replicas=3, setting="image.tag=new", before=()):
-        """What the chart says to an upgrade. A file stands in for the cluster's StatefulSet."""
-        live = copy.deepcopy(render(*before).one("StatefulSet", "papo-servidor"))
-        live["metadata"]["labels"]["helm.sh/chart"] = chart_label
-        live["spec"]["replicas"] = replicas
-        with tempfile.TemporaryDirectory() as directory:
-            chart = shutil.copytree(CHART, pathlib.Path(directory, "papo"))
-            (chart / "live.json").write_text(json.dumps(live))
-            template = chart / "templates" / "_upgrade.tpl"
-            template.write_text(re.sub(r'lookup "apps/v1" .*\)', '$root.Files.Get "live.json" | fromJson', template.read_text()))
-            ended = run("helm", "template", "papo", chart, "--kube-version=1.34", "--set", setting)
+    def refusal(self, chart_label, **how):
+        """What the chart says to an upgrade."""
+        ended = upgrade(chart_label, **how)
         return ended.stderr if ended.returncode else ""
 
     def test_a_roll_from_before_the_last_release_is_refused_with_both_ways(self):

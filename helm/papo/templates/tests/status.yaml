@@ -9,8 +9,6 @@ restartPolicy: Never
 stopSeconds: 1
 env:
   - { name: PAPO_BROKER, value: "{{ include "papo.fullname" . }}-broker:5557" }
-  # The page needs version 2, and only such a chat can be upgraded without a stop. Older images would refuse this as a flag.
-  - { name: PAPO_MIN_CLUSTER_VERSION, value: "2" }
 {{- end -}}
 
 {{- define "papo.testHook" -}}
