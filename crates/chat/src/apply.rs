@@ -9,7 +9,6 @@ use papo_protocol::{CLUSTER_VERSION, ConversationId, Delivery, Outcome, Refusal,
 use crate::consequences::Scene;
 use crate::ending::Ending;
 use crate::operation::{ApplyContext, WithRule};
-use crate::query::WithQueryRule;
 use crate::views::Change;
 use crate::{
     ChatState, ContentHash, RecordedOutcome, Rules, ViewUpdate, accounts, administration, apps, calls,

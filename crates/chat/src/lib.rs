@@ -1,47 +1,72 @@
-//! The chat as a deterministic function of the log: names, channels, messages, channel membership, and which
-//! requests were already carried out.
+//! The rules of the chat, without any I/O. [`papo_protocol`] has the requests, replies and records, in folders of the same names.
 //!
-//! [`ChatState::apply`] applies the committed entries in order. All replicas apply the same entries and so
-//! reach the same results (Schneider 1990); [`ChatState::digest`] shows whether they did. A refusal is a
-//! result too: it is remembered under the request's id, and retries get it again. Two things are decided
-//! before an entry is appended: the ids of names, and what depends on an earlier message or on a text.
+//! The chat is a deterministic function of the log. [`ChatState::apply`] applies the committed entries in order, so all replicas reach
+//! the same results (Schneider 1990), and [`ChatState::digest`] shows whether they did. A refusal is a result too: it is remembered
+//! under the request's id, and retries get it again. Messages are not kept here: [`ApplyResult`] contains each once, and the store
+//! reads them again from the log.
 //!
-//! The *desired* members are decided here ([`DesiredMembers`]), because changing them is a request like any
-//! other. The *voters* are not, because they belong to the log (see [`crate::voters`]).
+//! Events and the time go in, and actions come out. This crate opens no socket or file, reads no clock and starts no thread, which
+//! `clippy.toml` enforces. So the same code runs in a servidor and in the simulator. [`replica::Replica`] drives it.
 //!
-//! [`operation`] lists the operations, with one file for each. [`NameResolver`] replaces names by ids on the
-//! way into the log, and [`ChatState::record`] turns ids back into names for users. Messages are not kept
-//! here: [`ApplyResult`] contains each once, and the store reads them again from the log.
-//! [`views`] derives their present state, and [`query`] lists the reads.
+//! # The order
 //!
-//! The rules are ordered by subject. Each folder has that subject's state, whose fields are private to it, and its `operations` and
-//! `reads`. A subject changes only itself and, through their functions, the subjects before it in this list. Its `mod.rs` names the
-//! few questions that it asks of later ones.
+//! The rules are ordered by subject. A subject's folder has its part of the state, its `operations` and its `reads`. What needs only
+//! that part is a method of it, such as `chat.accounts.is_admin(user)`. What needs more is a function of the module, such as
+//! `channels::may_post(chat, …)`. A subject calls only the subjects above it in this table, which `tests/core/order.rs` checks.
 //!
-//! | folder | is about |
+//! | subject | is about |
 //! |---|---|
+//! | `cluster` | the cluster's id, its desired members, and the rules of each version |
+//! | `timekeeping` | what the log knows of the wall clocks |
 //! | `accounts` | who exists: names, roles, profiles, the directory |
 //! | `channels` | channels and groups, members, guests, permissions, topics |
-//! | `handles` | names such as `@designers`, which call the members of a channel |
 //! | `programs` | bots, hooks and tokens |
+//! | `credentials` | passwords, identities, second factors, sessions and devices |
+//! | `matching` | which account belongs to a person whom another system describes |
+//! | `outbox` | the mails that wait to be sent |
+//! | `invitations` | who may come in |
+//! | `handles` | names such as `@designers`, which mention the members of a channel |
 //! | `files` | uploads, profile pictures, custom emoji |
-//! | `messages` | sending, editing, deleting, reactions, pins, history |
+//! | `records` | entries as users see them, with names instead of ids |
+//! | `preferences` | what each person has chosen |
+//! | `messages` | sending, editing, deleting, reactions, pins |
 //! | `previews` | the titles and descriptions of links |
 //! | `schedule` | messages that are sent later |
-//! | `attention` | what is unread or saved, the sidebar, presence, notifications |
 //! | `calls` | who may be in a call, for whom it rings, and when it ends |
+//! | `history` | reading messages |
+//! | `attention` | what is unread, reminders, presence, notifications |
 //! | `apps` | bots that listen: their events, commands and presses |
 //! | `search` | finding messages |
 //! | `retention` | erasing old messages |
-//! | `logins` | passwords, single sign-on, second factors, invitations |
-//! | `mail` | invitations, forgotten passwords and unread messages by e-mail |
+//! | `logins` | registering and logging in |
+//! | `descriptions` | people and channels as a reader sees them |
 //! | `recovery` | what the thief of an account may have set up |
 //! | `administration` | deactivating, deleting accounts and channels, the audit trail |
+//! | `mail` | what each mail says, and when it is sent |
 //!
-//! Everything else here is machinery that all subjects share.
+//! Every subject may use these modules. Through `ending` and `views`, it tells later subjects what has happened without knowing them.
 //!
-//! Out of scope: checking that names, ids and texts are well-formed, and that an author may use a name. Both
-//! happen where a request enters (`papo_wire`, `papo_access`), the latter with [`ChatState::verify_session`].
+//! | shared | is about |
+//! |---|---|
+//! | `state`, `live` | the replicated state, and the coordinator's state outside the log |
+//! | `operation`, `query`, `consequences`, `outcome` | what an operation or a read implements |
+//! | `ending`, `views` | what has ended, and the tables that are derived from the log |
+//! | `requests` | which requests were already carried out |
+//! | `names`, `name_search`, `erasable_text`, `shortlist` | containers |
+//!
+//! No subject uses these, which stand after all of them:
+//!
+//! | combining | is about |
+//! |---|---|
+//! | `name_resolver`, `expectation` | what is decided before an entry is appended |
+//! | `apply`, `announcements` | applying an entry, and the signals that follow |
+//! | `restore`, `supplements`, `fork` | backups, and copies of the chat |
+//! | `snapshot`, `memory` | saving and measuring the state |
+//! | `replica` | the chat as the state machine of [`papo_replica`] |
+//! | `mending` | which copies of files are checked and replaced |
+//!
+//! Whether a request is well-formed, and whether its author may use a name, is checked where it enters: in `papo_protocol::wire` and
+//! `papo_access`.
 
 pub mod accounts;
 pub mod administration;

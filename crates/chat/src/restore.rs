@@ -12,7 +12,6 @@ use crate::handles::operations::free_handle::freeing_for_backup;
 use crate::invitations::codes::grant_for_backup;
 use crate::logins::operations::admission::is_admission_in_force;
 use crate::operation::{ApplyContext, WithRule};
-use crate::query::WithQueryRule;
 use crate::{ChatState, cluster, records, schedule};
 
 impl ChatState {

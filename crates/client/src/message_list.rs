@@ -20,6 +20,7 @@ use papo_protocol::{ConversationName, Record, Signal};
 /// whenever the list [is stale](Self::is_stale), fetch the first page again.
 ///
 /// After the deletion of a thread's latest reply, its root has no `last_reply` until the next one, because the record does not tell.
+/// Its messages are [without details](PresentMessage::without_details), which records cannot keep current.
 #[derive(Clone, Debug)]
 pub struct MessageList {
     user: String,
@@ -251,7 +252,8 @@ impl Window {
 }
 
 impl Item {
-    const fn fetched(message: PresentMessage, as_of: Index) -> Self {
+    fn fetched(message: PresentMessage, as_of: Index) -> Self {
+        let message = message.without_details();
         Self { is_deleted: message.message.is_none(), message, as_of }
     }
 

@@ -1,5 +1,16 @@
-//! The chat as a deterministic function of the log: names, channels, messages, channel membership, and which
-//! requests were already carried out.
+//! What Papo's programs say to each other and store: requests, replies, records and entries, with their codecs.
+//!
+//! It knows no rule that needs the state of the chat. Those are in `papo-chat`, whose folders have the same names, so a client compiles
+//! none of them.
+//!
+//! | module | has |
+//! |---|---|
+//! | [`operation`], [`query`] | the one list of writes and the one list of reads, which are defined in their subjects' folders |
+//! | [`log`] | what an entry holds: names, erasable texts, operations |
+//! | [`codec`] | the one decoder, and the encoding of the log |
+//! | [`wire`] | the messages between clients, brokers, proxies and servidores, and the checks of a request |
+//!
+//! The digest of the history hashes each entry as it is encoded, so that encoding never changes.
 
 pub mod accounts;
 mod administration;
@@ -12,11 +23,13 @@ pub mod codec;
 pub mod consequences;
 pub mod credentials;
 mod descriptions;
+/// The digest of the history: what it hashes of each entry and outcome.
 pub mod digest;
 mod disguise;
 mod expectation;
 pub mod files;
 mod handles;
+/// Hashes that are the same in every build.
 pub mod hash;
 mod history;
 pub mod invitations;
@@ -28,6 +41,7 @@ mod message_link;
 pub mod messages;
 pub mod name_search;
 pub mod operation;
+/// How an operation ends: done, or refused for a reason.
 pub mod outcome;
 pub mod preferences;
 mod previews;

@@ -6,7 +6,9 @@ use crate::clock::{Lamport, WallTime};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct MessageLink {
+    /// The message's Lamport clock.
     pub clock: u64,
+    /// Its time, in microseconds since 1970.
     pub micros: u64,
 }
 
@@ -15,6 +17,7 @@ impl MessageLink {
         Self { clock: clock.get(), micros: time.as_micros() }
     }
 
+    /// Reads a link, whose two numbers are hexadecimal.
     pub fn parse(link: &str) -> Option<Self> {
         let number = |hex| u64::from_str_radix(hex, 16).ok();
         let (clock, micros) = link.split_once('-')?;

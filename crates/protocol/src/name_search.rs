@@ -14,11 +14,17 @@ const TWO_SLIPS: usize = 8;
 /// How well a name fits a query, the best first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Fit {
+    /// The name is the query.
     Whole,
+    /// It begins with it.
     Beginning,
+    /// One of its words does.
     Word,
+    /// It contains it.
     Inside,
+    /// It fits but for one typo.
     OneSlip,
+    /// It fits but for two.
     TwoSlips,
 }
 
@@ -43,6 +49,7 @@ impl NameQuery {
         if query.len() <= MOST_QUERY_BYTES { Ok(()) } else { Err(BadKey::Range("query")) }
     }
 
+    /// Prepares a query.
     pub fn new(query: &str) -> Self {
         let folded = fold(query.trim());
         Self { letters: folded.chars().count(), folded }

@@ -31,6 +31,7 @@ macro_rules! refusals {
                 match self { $(Self::$Refusal => $english,)* }
             }
 
+            /// Its number in digests.
             pub const fn code(self) -> u16 {
                 match self { $(Self::$Refusal => $code,)* }
             }

@@ -212,13 +212,18 @@ pub fn query_reply(service: &str, channel: &str, user: &str, text: &str, index: 
         "id": FILE, "name": text, "size": 3, "type": "image/gif", "width": 2, "height": 1, "thumbnail": FileId(7),
         "url": "/api/v1/files/000000000000f11e", "received": 3, "complete": true,
     });
-    let message = json!({
-        "index": index, "user": user, "message": text, "timestamp": time, "link": "29-642b73c0a8a00",
-        "request_id": "pedido-1", "edited": time, "reply_to": 2, "mentions": [user], "mentions_all": true, "bot": true, "color": "#a30200",
-        "reactions": {"👍": [user]}, "replies": 3, "pinned": true, "files": [file],
-        "preview": {"index": index, "address": "https://example.org/obra", "title": text, "description": text},
-        "controls": [control()], "caption": text, "repliers": [user],
+    let mut message = json!({
+    "index": index, "user": user, "message": text, "timestamp": time, "link": "29-642b73c0a8a00",
+    "request_id": "pedido-1", "edited": time, "reply_to": 2, "mentions": [user], "mentions_all": true, "bot": true, "color": "#a30200",
+    "reactions": {"👍": [user]}, "replies": 3, "pinned": true, "files": [file],
     });
+    // The samples of the other reads were recorded without details.
+    if service.starts_with("full_") || ["ranked_search", "messages_by_time"].contains(&service) {
+        message["preview"] = json!({"index": index, "address": "https://example.org/obra", "title": text, "description": text});
+        message["controls"] = json!([control()]);
+        message["caption"] = json!(text);
+        message["repliers"] = json!([user]);
+    }
     let deleted = json!({
         "index": 2, "user": user, "message": null, "timestamp": time, "link": "2-1", "reactions": {}, "replies": 1,
     });

@@ -62,10 +62,10 @@ fn a_bad_key_among_the_extras_does_not_drop_the_others() {
 }
 
 #[test]
-fn a_login_comes_from_the_page_by_its_key_or_by_the_id_of_an_earlier_gateway() {
+fn a_login_comes_from_the_page_only_by_its_key() {
     for (key, value, kind) in [
         ("from_page", json!(true), SessionKind::Page),
-        ("request_id", json!("page:7"), SessionKind::Page),
+        ("request_id", json!("page:7"), SessionKind::Program),
         ("from_page", json!("sim"), SessionKind::Program),
     ] {
         let chat = &mut chat_with_link(false);

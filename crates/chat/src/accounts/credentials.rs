@@ -8,7 +8,6 @@
 //! ([`super::sessions`]). This module records which sessions ended early, and drops their [devices](super::devices) in the same step.
 
 use std::collections::BTreeSet;
-use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
 use papo_protocol::clock::WallTime;

@@ -2,10 +2,6 @@
 //!
 //! **Keeps** their names, passwords, roles, display names and entries in a company's directory, the key that signs sessions, and
 //! who is admitted without an invitation.
-//!
-//! **Uses** no other subject, except to show a person. The read `people` asks `channels`, `files`, `attention` and `logins`, and
-//! [`ChatState::label`] asks `channels` whom a guest may see. To tell who somebody is, it asks `logins` for their single sign-on, and
-//! `channels` whether they are a guest.
 
 pub(super) mod admission;
 pub(super) mod bots;

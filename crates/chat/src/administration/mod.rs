@@ -3,8 +3,6 @@
 //!
 //! **Keeps** the team's name, whether devices keep copies, when the last import was, which expulsions may have decided who owns
 //! a channel, and where the chat is archived.
-//!
-//! **Uses** all other subjects that keep something. None of them uses it.
 
 pub(super) mod archives;
 pub(super) mod audit;
@@ -24,7 +22,7 @@ use crate::erasable_text::ErasableText;
 pub use self::archives::*;
 pub(crate) use self::audit::*;
 pub use self::deactivation::*;
-pub(crate) use self::team::*;
+use self::team::*;
 
 /// The state of this subject.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -2,8 +2,6 @@
 //!
 //! **Keeps** the commands and settings of bots, the titles of chats with them, the interactions of the last half hour, the open views,
 //! how far each bot has heard, and the lasting ids.
-//!
-//! **Uses** `accounts`, `channels`, `programs`, `messages`, and the signals of `attention`.
 
 mod allowance;
 mod answers;
@@ -48,19 +46,19 @@ use crate::erasable_text::Texts;
 use crate::messages::revisions::Revisions;
 use crate::operation::ApplyContext;
 
-pub(crate) use self::answers::*;
+use self::answers::*;
 pub(crate) use self::assistants::*;
-pub(crate) use self::commands::*;
+use self::commands::*;
 pub(crate) use self::ids::*;
 pub(crate) use self::interactions::*;
-pub(crate) use self::listeners::*;
-pub(crate) use self::named::*;
+use self::listeners::*;
+use self::named::*;
 pub(crate) use self::news::*;
-pub(crate) use self::open_views::*;
-pub(crate) use self::proof::*;
+use self::open_views::*;
+use self::proof::*;
 pub use self::repeats::*;
 pub(crate) use self::settings::*;
-pub(crate) use self::subscriptions::*;
+use self::subscriptions::*;
 
 /// The state of this subject.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -1,10 +1,6 @@
-//! What each person has read, keeps for later, and is notified of.
+//! What each person has read, and is reminded and notified of.
 //!
-//! **Keeps** preferences, keywords, sidebars, statuses, time zones, working hours, saved messages, reminders and push subscriptions. Read markers
-//! are in the [views](super::views), and presence is [outside the log](live).
-//!
-//! **Uses** `accounts`, `channels`, `files` and `messages`. Against the order, a push asks `logins` whether its receiver lacks a required
-//! second factor, and keywords are made of the words of `search`.
+//! **Keeps** reminders. Read markers are in the [views](super::views), and presence is [outside the log](crate::Live).
 
 pub(super) mod marker_copies;
 pub(super) mod notification;

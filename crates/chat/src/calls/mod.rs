@@ -5,8 +5,6 @@
 //!
 //! **Keeps** the running calls. The length of an ended call is a detail of its message. Deleting that message does not end the call,
 //! because an author who has lost the conversation may still delete.
-//!
-//! **Uses** `accounts`, `channels`, `messages` and `attention`. Against the order, `logins` says whether a session still counts.
 
 mod attendance;
 pub(super) mod operations;
@@ -25,7 +23,6 @@ use serde::{Deserialize, Serialize};
 use crate::ending::Ending;
 use crate::messages::operations::extensions::require_message_sender;
 use crate::operation::{ApplyContext, WithRule};
-use crate::query::WithQueryRule;
 use crate::views::Change;
 use crate::{ChatState, channels, preferences, timekeeping};
 

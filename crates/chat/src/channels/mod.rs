@@ -1,8 +1,6 @@
 //! Where people talk, and who may read and write there: channels, groups and private conversations.
 //!
 //! **Keeps** the names, owners, members and settings of channels, the guests, and the topic and the tip of each conversation.
-//!
-//! **Uses** `accounts`. Against the order, it asks `programs` where a hook may post, and `retention` for the age that `about` shows.
 
 mod deletion;
 mod guests;
@@ -40,7 +38,7 @@ use crate::erasable_text::{ErasableText, Texts};
 use crate::names::Names;
 use crate::views::Change;
 
-pub(crate) use self::deletion::*;
+use self::deletion::*;
 pub use self::guests::*;
 pub(crate) use self::inheritance::*;
 pub(crate) use self::labels::*;

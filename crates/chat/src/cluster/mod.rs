@@ -1,8 +1,6 @@
 //! The cluster as the log describes it. It has no operations: entries of other kinds change it.
 //!
 //! **Keeps** its id, its version, the desired members, and when it was restored.
-//!
-//! **Uses** no subject, except that a [`fork`] tells `accounts` and `files` that a new history begins.
 
 pub(crate) mod context;
 pub(super) mod desired_members;

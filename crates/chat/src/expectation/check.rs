@@ -6,7 +6,6 @@ use papo_protocol::operation::Field;
 use papo_protocol::{ConversationId, Expectation, Operation, Refusal};
 
 use crate::operation::WithRule;
-use crate::query::WithQueryRule;
 use crate::{ChatState, channels};
 
 /// A channel or a person that a write names.

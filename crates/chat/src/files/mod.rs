@@ -4,8 +4,6 @@
 //! file belongs to its uploader until a message takes it, and ends with that message.
 //!
 //! **Keeps** uploads, attachments, profile pictures, the team's picture, custom emoji, and what they take of the quotas.
-//!
-//! **Uses** `accounts` and `channels`.
 
 mod emoji;
 pub(crate) mod limits;
@@ -33,13 +31,13 @@ use crate::operation::ApplyContext;
 use crate::views::Change;
 use crate::{ChatState, channels};
 
-pub(crate) use self::emoji::*;
+use self::emoji::*;
 pub use self::limits::FileUsage;
 pub use self::limits::*;
 pub use self::losses::ChunkId;
 pub use self::losses::*;
 pub(crate) use self::moving::*;
-pub(crate) use self::texts::*;
+use self::texts::*;
 pub use self::upload::*;
 
 /// All files that have not ended.

@@ -4,8 +4,6 @@
 //! like any other name. Only the views learn whom it has called: a record stays small, and reveals no member of a private channel.
 //!
 //! **Keeps** the channel of each handle, also of those that were renamed or removed, and who has set it.
-//!
-//! **Uses** `accounts` and `channels`. Against the order, it asks `logins` who is invited.
 
 mod former;
 pub(super) mod operations;

@@ -9,7 +9,7 @@ use crate::attention::unsaved_markers::UnsavedMarkers;
 use crate::calls::supervision::LiveCalls;
 use crate::mail::health::MailHealth;
 
-pub use self::signals::Signals;
+pub(crate) use self::signals::Signals;
 
 /// The state outside the log. Each part belongs to a subject.
 #[derive(Clone, Debug, Default)]

@@ -9,6 +9,7 @@ use crate::ChatState;
 /// How many attempts are remembered.
 const REMEMBERED: usize = 20;
 
+/// Whether mail can be sent, as the coordinator has last seen it.
 #[derive(Clone, Debug, Default)]
 pub struct MailHealth {
     is_on: bool,

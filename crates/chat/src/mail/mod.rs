@@ -22,11 +22,11 @@ use crate::operation::ApplyContext;
 use crate::outbox::{LetterId, LetterKind};
 use crate::{ChatState, timekeeping};
 
-pub(crate) use self::alerts::*;
+use self::alerts::*;
 pub(crate) use self::content::*;
 pub use self::health::*;
 pub use self::links::*;
-pub(crate) use self::unread::*;
+use self::unread::*;
 
 /// After this time a letter that no server has taken is given up, and an unread message is no longer worth a mail.
 const LETTER_LIFETIME: Duration = INVITATION_LIFETIME;

@@ -1,9 +1,6 @@
-//! Messages: sending, editing, deleting, reacting, pinning, and reading them.
+//! Messages: sending, editing, deleting, reacting and pinning.
 //!
 //! **Keeps** which messages are edited, deleted, have controls, continue another or have just expired. Texts are in the log, and all else is in the [views](super::views).
-//!
-//! **Uses** `accounts`, `channels`, `handles` and `files`. Against the order, it asks `attention` who follows all threads of a conversation, and for
-//! the status of a recipient.
 
 pub(super) mod authored;
 pub(super) mod operations;

@@ -5,7 +5,6 @@ use papo_protocol::{Operation, Refusal, Writing};
 use super::operations::edit::apply_edit;
 use crate::ChatState;
 use crate::operation::{ApplyContext, WithRule};
-use crate::query::WithQueryRule;
 
 pub(crate) fn apply_writing(
     chat: &mut ChatState,

@@ -1,12 +1,7 @@
-//! **The one list of the operations of the chat**, and how each is handled.
-//!
-//! An operation is one type in one file of its subject's `operations`. The file defines its fields, who may request it, what
-//! applying it does, the reply to its author, and its [`Consequences`]. Everything else (the wire, the log, digests, exports, the
-//! client library, the simulator, the tests that check every promise) works with [`Operation`], whatever is
-//! in the list. `docs/developing/adding-a-feature.md` shows how to add one.
+//! What an operation does to the chat: its [`Rule`], and its [`Consequences`](crate::consequences::Consequences).
 //!
 //! The same type is used all the way. A client fills it in with names, the coordinator replaces them by ids
-//! ([`super::NameResolver`]), and users see names again ([`super::ChatState::record`]).
+//! ([`NameResolver`](crate::NameResolver)), and users see names again in its [record](crate::records::record).
 
 use papo_protocol::clock::WallTime;
 use papo_protocol::log::{ErasableData, Index, Name};

@@ -1,8 +1,6 @@
 //! Previews of links. A gateway fetches the title and the description once, and the log keeps them, so readers contact nobody.
 //!
 //! **Keeps**, for each message with a preview, the entry that holds it. It also keeps whose present text is to get none.
-//!
-//! **Uses** `messages`. Against the order, that removes a preview whenever it erases the text of its message.
 
 pub(super) mod operations;
 

@@ -1,8 +1,6 @@
 //! How programs get in: bots, hooks and tokens.
 //!
 //! **Keeps** the tokens. A bot itself is an account.
-//!
-//! **Uses** `accounts` and `channels`.
 
 mod bots;
 pub(super) mod operations;

@@ -1,7 +1,4 @@
-//! **The one list of the reads of the chat**, and of the other requests that write nothing to the log.
-//!
-//! A query is one type in one file of its subject's `reads`. The file defines its keys, who may ask, its reply, and how that is
-//! found. The wire, the servidor, the client library and the gateway work with [`Query`], whatever is in the list.
+//! How a read is answered: its [`QueryRule`].
 
 mod plan;
 

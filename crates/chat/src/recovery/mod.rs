@@ -4,8 +4,6 @@
 //! its sessions. A recovery suspends the recent addresses and logins, and the read `review` lists them with all other recent openings.
 //!
 //! **Keeps** the openings, and when each account was last recovered.
-//!
-//! **Uses** `accounts`, `channels`, `programs`, `logins` and `mail`.
 
 mod actions;
 pub(super) mod operations;
@@ -27,7 +25,7 @@ use crate::ending::Ending;
 use crate::operation::ApplyContext;
 use crate::{ChatState, credentials, timekeeping};
 
-pub(crate) use self::actions::*;
+use self::actions::*;
 pub(crate) use self::own_tokens::*;
 pub(crate) use self::suspension::*;
 pub(crate) use self::watch::*;

@@ -7,8 +7,6 @@
 //! The private conversations of two deleted accounts expire in the same way, at any age: nobody could read or delete them.
 //!
 //! **Keeps** the ages, and where in the log old messages may be.
-//!
-//! **Uses** `accounts`, `channels`, `files`, `messages` and `attention`.
 
 pub(crate) mod find;
 pub(super) mod operations;

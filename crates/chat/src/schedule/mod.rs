@@ -4,8 +4,6 @@
 //! ordinary message in the author's name, and that erases the waiting copy.
 //!
 //! **Keeps** when and where each one is to be sent, or why it was not. Its text stays in the log.
-//!
-//! **Uses** `accounts`, `channels`, `files` and `messages`. Against the order, deleting all messages of a person erases theirs here.
 
 pub(super) mod operations;
 pub(super) mod reads;

@@ -7,7 +7,6 @@ use papo_protocol::operation::{Extensions, ReturnScheduled, ScheduleMessage, Sen
 use papo_protocol::{ConversationId, Operation, Refusal};
 
 use crate::operation::{ApplyContext, WithRule};
-use crate::query::WithQueryRule;
 use crate::views::{Tables, was_accepted};
 use crate::{ChatState, DueTime, preferences, schedule, timekeeping};
 

@@ -3,11 +3,9 @@
 //! An index only proposes candidates. Each one is read from the log as it is now, and compared with the [`Criteria`]. So
 //! deleted and replaced words leave the results at once, and a search without any index gives the same results, slowly.
 //!
-//! This is the only part of the core that uses Unicode tables. No replicated state depends on it.
+//! No replicated state depends on its Unicode tables.
 //!
 //! **Keeps** nothing: the store has the index.
-//!
-//! **Uses** `accounts`, `channels`, `files`, `messages` and `attention`.
 
 mod criteria;
 mod dates;

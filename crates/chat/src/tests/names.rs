@@ -10,7 +10,6 @@ use super::script::run;
 use super::support::{Chat, any_log, in_channel, join, leave, login, name, replay, tip, to_user};
 use crate::channels::joined;
 use crate::operation::WithRule;
-use crate::query::WithQueryRule;
 use crate::records::record;
 
 #[test]

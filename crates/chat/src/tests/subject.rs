@@ -6,7 +6,6 @@ use papo_protocol::{Outcome, Refusal};
 
 use super::support::{Chat, channel, erased, join, login, name, subject};
 use crate::operation::WithRule;
-use crate::query::WithQueryRule;
 
 /// The answer to `bob` when he enters the channel.
 fn entering(chat: &mut Chat) -> OperationReply {

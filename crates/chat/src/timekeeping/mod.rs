@@ -4,8 +4,6 @@
 //! coordinator then logs a [`ClockReading`], from which a replay gets the wall time of each entry, and the waits after a step.
 //!
 //! **Keeps** the last reading, the waits, and the spans in which timestamps were too early.
-//!
-//! **Uses** no subject, except that it tells `logins` and `mail` when the clock is set back.
 
 pub(super) mod due_time;
 pub(super) mod logged_clock;

@@ -5,5 +5,6 @@ mod chat;
 mod founding;
 mod honesty;
 mod leadership;
+mod order;
 mod snapshots;
 mod state_machine;

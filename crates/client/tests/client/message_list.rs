@@ -136,8 +136,9 @@ impl World {
         }
         let (_, mut fresh) =
             self.chat.fetch(&Messages { limit: Limit::new(PAGE_ITEMS), ..everything.clone() });
-        // A list cannot know the reply before one that was deleted.
         for message in fresh.messages.iter_mut().chain(&mut fresh.root) {
+            *message = message.clone().without_details();
+            // A list cannot know the reply before one that was deleted.
             message.last_reply.take_if(|_| list.get(message.index).is_some_and(|it| it.last_reply.is_none()));
         }
         assert_eq!(list.messages().cloned().collect::<Vec<_>>(), fresh.messages);

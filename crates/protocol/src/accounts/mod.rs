@@ -8,6 +8,7 @@ pub(super) mod listings;
 pub mod operations;
 pub(super) mod reads;
 pub mod roles;
+/// What a session token claims, and how it is written.
 pub mod sessions;
 pub(super) mod traces;
 pub(super) mod twins;

@@ -10,6 +10,7 @@ use crate::Control;
 pub struct MenuChoice {
     /// The fingerprint of the message and the menu. A menu that its bot changes begins anew.
     pub menu: u64,
+    /// The option's position in that menu.
     pub position: usize,
 }
 
@@ -20,6 +21,7 @@ impl MenuChoice {
     }
 }
 
+/// The position of the option with that value.
 pub fn position_of(menu: &Control, value: &str) -> Option<usize> {
     menu.options.iter().position(|option| option.value == value)
 }

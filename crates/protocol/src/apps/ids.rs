@@ -4,8 +4,10 @@ use serde::{Deserialize, Serialize};
 
 /// An id is a digit and ten digits or capitals, which the strictest of Slack's programs accept after their letter.
 pub const LENGTH: u32 = 11;
+/// Ids are written with digits and letters.
 pub const RADIX: u32 = 36;
 
+/// The id as it is shown, in capitals.
 pub fn write(id: u64) -> String {
     let radix = u64::from(RADIX);
     let digits = (0..LENGTH).rev().map(|place| (id / radix.pow(place) % radix) as u32);
@@ -18,6 +20,7 @@ pub fn write(id: u64) -> String {
 pub struct LastingId(pub u64);
 
 impl LastingId {
+    /// Reads an id, but only in the spelling that [`write`] gives.
     pub fn parse(id: &str) -> Option<Self> {
         u64::from_str_radix(id, RADIX).ok().filter(|number| write(*number) == id).map(Self)
     }

@@ -119,10 +119,12 @@ impl AuditAction {
         word.parse().ok()
     }
 
+    /// Its number in the views.
     pub const fn code(self) -> u8 {
         self as u8
     }
 
+    /// The action with that [number](Self::code).
     pub fn from_code(code: u8) -> Option<Self> {
         Self::ALL.get(usize::from(code)).copied()
     }

@@ -7,6 +7,7 @@ pub const ROLE: &str = "reset";
 
 /// A grant has no field to spare. So the id of a reset is this tag, followed by the entry that asked for it.
 pub const TAG: u64 = 0x7e_5e7e;
+/// How many bits of a link's id hold the entry that asked for it.
 pub const ENTRY_BITS: u32 = 40;
 
 /// Whether a code has the form of a reset link. That says nothing about its signature.

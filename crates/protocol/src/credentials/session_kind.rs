@@ -31,6 +31,7 @@ impl SessionKind {
         (tag << RANDOM_BITS) | (random % (1 << RANDOM_BITS))
     }
 
+    /// The kind of the session with that id.
     pub const fn of(id: u64) -> Self {
         match id >> RANDOM_BITS {
             PAGE_TAG => Self::Page,

@@ -7,6 +7,7 @@ use totp_rs::{Builder, Secret};
 use crate::clock::WallTime;
 use crate::operation::UseCode;
 
+/// How many recovery codes a person gets.
 pub const RECOVERY_CODES: u8 = 10;
 
 /// TOTP (RFC 6238) as every app knows it: six digits for 30 seconds, with SHA-1. The steps before and after count too.

@@ -70,6 +70,7 @@ pub struct Media {
 }
 
 impl Media {
+    /// Whether it is an image.
     pub fn is_picture(&self) -> bool {
         self.media_type.starts_with("image/")
     }

@@ -12,14 +12,18 @@ pub const INVITATION_LIFETIME: Duration = Duration::from_secs(7 * 24 * 3600);
 /// What an invitation allows. The login that uses the invitation carries this into the log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Deserialize)]
 pub struct InvitationGrant {
+    /// The invitation's id.
     pub id: u64,
+    /// When it expires.
     pub until: WallTime,
+    /// Whether it makes an administrator.
     pub is_admin: bool,
     /// Whether the invitation is for one name only.
     pub is_named: bool,
     /// Its link says so too, but a guest must stay one even if a restore lacks the link.
     #[serde(default)]
     pub is_guest: bool,
+    /// Who has issued it, if that is tracked.
     #[serde(default)]
     pub origin: Option<GrantOrigin>,
 }

@@ -8,6 +8,7 @@ use crate::log::Index;
 /// Where a grant comes from, since cluster version 5. Backups leave out its numbers, because a restore renumbers the entries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct GrantOrigin {
+    /// The issuer's id.
     pub issuer: Index,
     /// The issuer's [version](ChatState::issuer_version) when the invitation was checked.
     pub version: Index,

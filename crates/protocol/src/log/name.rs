@@ -109,6 +109,7 @@ impl Name {
         text.strip_prefix(Self::DELETED_USER)?.strip_prefix(':')?.parse().ok()
     }
 
+    /// The name as one erasable text: as it is shown, and its key if that differs.
     pub fn to_text(&self, salt: Salt) -> Text {
         let Self { display, key } = self;
         let both = if display == key { display.clone() } else { format!("{display}\n{key}") };

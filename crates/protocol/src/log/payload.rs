@@ -97,6 +97,7 @@ impl Payload {
         Self::Checked { operation, extras, expectation: Box::new(expectation) }
     }
 
+    /// What the chat must be like for the entry to take effect.
     pub fn expectation(&self) -> Option<&Expectation> {
         if let Self::Checked { expectation, .. } = self { Some(expectation) } else { None }
     }
@@ -124,6 +125,7 @@ impl Payload {
         }
     }
 
+    /// Its operation, if it has one.
     pub fn operation_mut(&mut self) -> Option<&mut Operation> {
         match self {
             Self::Chat(operation)

@@ -14,6 +14,10 @@ pub struct InvalidKey {
     pub english: &'static str,
 }
 
+/// Refuses a key that is not valid, with the reason in both languages.
+///
+/// # Errors
+/// If it is not valid.
 pub const fn require(
     is_valid: bool,
     key: &'static str,

@@ -1,4 +1,8 @@
-//! **The one list of the operations of the chat**, and how each is handled.
+//! **The one list of the operations of the chat.**
+//!
+//! An operation is one type in one file of its subject's `operations`, which defines its fields and its [facts](OperationFacts). The file
+//! of the same name in `papo-chat` says what applying it does. Everything else works with [`Operation`], whatever is in the list.
+//! `docs/developing/adding-a-feature.md` shows how to add one.
 
 mod facts;
 pub mod invalid;

@@ -1,4 +1,7 @@
 //! **The one list of the reads of the chat**, and of the other requests that write nothing to the log.
+//!
+//! A query is one type in one file of its subject's `reads`, which defines its keys, its [facts](QueryFacts) and its reply. The file of
+//! the same name in `papo-chat` says how the reply is found. Everything else works with [`Query`], whatever is in the list.
 
 mod page;
 
@@ -285,6 +288,10 @@ pub fn conversation_names<'a>(
     channel.or_else(|| with.as_mut().map(|name| (NameKind::User, name))).into_iter().collect()
 }
 
+/// Checks that a read names a conversation.
+///
+/// # Errors
+/// If it names none.
 pub fn require_conversation(channel: Option<&NameRef>, with: Option<&NameRef>) -> Result<(), BadKey> {
     channel.or(with).map(drop).ok_or(BadKey::Missing("channel"))
 }

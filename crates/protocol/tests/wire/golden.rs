@@ -69,6 +69,11 @@ fn later_queries() -> impl Iterator<Item = &'static str> {
     Query::WIRE_NAMES.iter().copied().filter(|service| Query::introduced_in(service) > Some(1))
 }
 
+/// The service of a sample of a read.
+fn service_of(label: &str) -> Option<Service> {
+    label.split('-').next().filter(|name| Query::WIRE_NAMES.contains(name)).and_then(Service::parse)
+}
+
 fn asked() -> Vec<(String, Request)> {
     let geral = || Conversation::Channel(name("geral"));
     let history = Body::history;
@@ -111,7 +116,7 @@ fn asked() -> Vec<(String, Request)> {
         (format!("restore-{service}"), Body::Restore(step))
     });
     let request = |(label, body): (String, Body)| {
-        let full = Request {
+        let mut full = Request {
             author: Some(name("Ana")),
             request_id: Some(text("pedido-1")),
             seen: 69_999,
@@ -123,6 +128,8 @@ fn asked() -> Vec<(String, Request)> {
             invitation: Some(text("convite.1").into()),
             ..Request::new(body)
         };
+        // Today's clients send a read under its alias, but earlier ones have sent both names.
+        full.extras.asked_as = service_of(&label).filter(|service| *service != full.body.service());
         (label, full)
     };
     let reads = reads.into_iter().map(|(label, body)| (text(label), body));
@@ -193,6 +200,9 @@ fn answered() -> Vec<(String, Reply)> {
         let message = |record: Record| Message { previous: record.request_id.as_ref().map(|_| 3), record };
         records(1).into_iter().map(message).collect()
     };
+    let services = "login password logout channel publish message join leave delete subject invite remove forget \
+                    users channels about history sync status export invitation features import";
+    let services = services.split(' ').map(text).collect();
     let answers = [
         ("login-with-session", Answer::Done(login, session)),
         ("users", Answer::Users(vec![text("Ana"), text("bia")])),
@@ -230,7 +240,7 @@ fn answered() -> Vec<(String, Reply)> {
                 ..status()
             })),
         ),
-        ("features", Answer::Features(Features { supported_version: 2, ..Features::at(1) })),
+        ("features", Answer::Features(Features { cluster_version: 1, supported_version: 2, services })),
         ("invitation", Answer::Invitation(text("convite.1").into())),
         (
             "export",
@@ -329,7 +339,19 @@ fn requests_are_encoded_as_in_earlier_releases() {
 
 #[test]
 fn replies_are_encoded_as_in_earlier_releases() {
-    agree("replies.txt", &answered(), Reply::encode, |bytes| Reply::decode(bytes).expect("a reply"));
+    let named = |(label, reply): (String, Reply)| {
+        let service = service_of(&label);
+        (label, (service, reply))
+    };
+    agree(
+        "replies.txt",
+        &answered().into_iter().map(named).collect::<Vec<_>>(),
+        |(service, reply)| service.map_or_else(|| reply.encode(), |service| reply.encode_as(service)),
+        |bytes| {
+            let envelope = rmpv::decode::read_value(&mut &*bytes).expect("a message");
+            (envelope["service"].as_str().and_then(service_of), Reply::decode(bytes).expect("a reply"))
+        },
+    );
 }
 
 #[test]

@@ -1,6 +1,6 @@
 use papo_protocol::apps::choices::MenuChoice;
 use papo_protocol::log::{Index, Name, Text};
-use papo_protocol::operation::{OperationHandler, Press};
+use papo_protocol::operation::Press;
 use papo_protocol::{Control, ConversationId, Layout, Operation, Record, Refusal};
 
 use crate::apps::interactions::Interaction;

@@ -22,7 +22,7 @@ use papo_protocol::log::Index;
 use self::read::{Found, Progress, Read};
 use crate::{ChatState, Live};
 
-pub use self::read::{DueReminder, NotifierRead, NotifierReadDone};
+pub(crate) use self::read::{DueReminder, NotifierRead, NotifierReadDone};
 
 /// A successor repeats what was due this long before it last heard its predecessor: that may still have been on its way.
 const OVERLAP: Duration = Duration::from_secs(5);

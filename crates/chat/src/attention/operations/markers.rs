@@ -1,5 +1,5 @@
 use papo_protocol::Refusal;
-use papo_protocol::operation::{OperationHandler, SaveMarkers};
+use papo_protocol::operation::SaveMarkers;
 
 use crate::ChatState;
 use crate::consequences::NoConsequences;

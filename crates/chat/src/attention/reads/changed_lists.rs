@@ -5,7 +5,6 @@ use papo_protocol::query::{ChangedList, ChangedLists, ListChanges, PAGE_BYTES, Q
 use papo_protocol::{CLUSTER_VERSION, Refusal};
 
 use crate::ChatState;
-use crate::operation::WithRule;
 use crate::query::{Asker, Plan, QueryRule, WithQueryRule};
 use crate::views::Tables;
 

@@ -1,5 +1,5 @@
 use papo_protocol::Refusal;
-use papo_protocol::operation::{NoteDeviceUse, OperationHandler};
+use papo_protocol::operation::NoteDeviceUse;
 
 use crate::consequences::NoConsequences;
 use crate::operation::{ApplyContext, Rule};

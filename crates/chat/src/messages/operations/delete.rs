@@ -1,6 +1,6 @@
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::log::{ErasableData, Name, NameKind, NameRef};
-use papo_protocol::operation::{ConversationRef, DeleteMessage, OperationHandler};
+use papo_protocol::operation::{ConversationRef, DeleteMessage};
 use papo_protocol::{ConversationId, Record, Refusal};
 
 use super::target;

@@ -1,6 +1,6 @@
 use papo_protocol::Refusal;
 use papo_protocol::clock::timestamp;
-use papo_protocol::operation::{OperationHandler, SetStatus};
+use papo_protocol::operation::SetStatus;
 
 use crate::consequences::{Act, Consequences, Scene};
 use crate::erasable_text::ErasableText;

@@ -2,7 +2,7 @@ use std::time::Duration;
 
 use papo_protocol::clock::timestamp;
 use papo_protocol::log::Name;
-use papo_protocol::operation::{OperationHandler, ScheduleMessage};
+use papo_protocol::operation::ScheduleMessage;
 use papo_protocol::{Record, Refusal};
 
 use crate::consequences::{Act, Consequences, Scene};

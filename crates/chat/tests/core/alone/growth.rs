@@ -2,28 +2,27 @@
 //! none is a voter afterwards.
 
 use papo_chat::replica::{Answer, Input};
-use papo_protocol::log::{Index, Name, Payload, RequestId};
-use papo_protocol::operation::Login;
-use papo_protocol::{CLUSTER_VERSION, Operation, Outcome};
+use papo_protocol::log::{Index, Payload, RequestId};
+use papo_protocol::{CLUSTER_VERSION, Outcome};
 
 use crate::alone::{Alone, voter};
+use papo_fuzz::samples;
 
-/// A version that has no operations yet.
-const OLDER: u32 = 0;
+const OLDER: u32 = CLUSTER_VERSION - 1;
 const EVERYTHING: Option<Index> = Some(Index::MAX);
 
 #[test]
 fn new_operations_are_rejected_until_an_operator_finishes_the_upgrade_of_every_live_servidor() {
     let mut alone = Alone::coordinating(vec![voter("a", 1)], OLDER, []);
-    let log_in = |alone: &mut Alone, id: &str| {
-        let ana = Name { display: "ana".to_owned(), key: "ana".to_owned() };
-        alone.ask(Some(ana), RequestId::Client(id.to_owned()), Operation::from(Login::default()))
+    let admit = |alone: &mut Alone, id: &str| {
+        let operation = samples::operation("admission", "geral", "bia", "oi");
+        alone.ask(None, RequestId::Operator(id.to_owned()), operation)
     };
     alone.hear(OLDER, EVERYTHING);
     alone.handle(Input::FinishUpgrade);
     let last = alone.status().last;
     assert_eq!(alone.status().cluster_version, OLDER, "an older build listens");
-    assert_eq!(log_in(&mut alone, "first"), Answer::UnsupportedByCluster);
+    assert_eq!(admit(&mut alone, "first"), Answer::UnsupportedByCluster);
     assert_eq!(alone.status().last, last, "nor was it appended");
     // It is upgraded.
     alone.hear(CLUSTER_VERSION, EVERYTHING);
@@ -31,7 +30,7 @@ fn new_operations_are_rejected_until_an_operator_finishes_the_upgrade_of_every_l
     alone.handle(Input::FinishUpgrade);
     alone.handle(Input::FinishUpgrade);
     assert_eq!((alone.status().cluster_version, alone.status().last), (CLUSTER_VERSION, last + 1));
-    assert!(matches!(log_in(&mut alone, "second"), Answer::Written { outcome: Outcome::Done, .. }));
+    assert!(matches!(admit(&mut alone, "second"), Answer::Written { outcome: Outcome::Done, .. }));
 }
 
 #[test]

@@ -208,13 +208,3 @@ fn rights_are_what_trying_gives() {
     }
     assert!(compared > 1000, "only {compared}");
 }
-
-#[test]
-fn an_unfinished_upgrade_offers_only_the_first_operations() {
-    let mut chat = MemoryChat::of_version(1, TIME);
-    chat.must("bia", "login", json!({}));
-    chat.must("bia", "channel", json!({"channel": "geral"}));
-    let may =
-        json!({"own": ["delete"], "others": ["delete"], "here": ["post", "subject", "invite", "remove"]});
-    assert_eq!(page(&mut chat, json!({}))["may"], may);
-}

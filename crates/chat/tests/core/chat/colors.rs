@@ -1,6 +1,5 @@
 //! The bar beside a message.
 
-use papo_fuzz::samples::TIME;
 use papo_protocol::operation::{Color, ColorChange, EditMessage};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
@@ -8,17 +7,12 @@ use proptest::test_runner::RngSeed;
 use super::*;
 
 #[test]
-fn an_edit_loses_only_its_colour_until_the_upgrade_is_finished() {
-    for (version, color) in [(2, "#d00000"), (3, "#2eb886")] {
-        let mut chat = MemoryChat::of_version(version, TIME);
-        chat.invite("ana", true);
-        chat.must("ana", "channel", json!({"channel": "geral"}));
-        let said =
-            chat.must("ana", "publish", json!({"channel": "geral", "message": "1", "color": "danger"}));
-        chat.must("ana", "edit", json!({"target": said, "message": "2", "color": "good"}));
-        let page = chat.ask("ana", "messages", json!({"channel": "geral"})).expect("it is hers");
-        assert_eq!(["message", "color"].map(|key| &page["messages"][0][key]), ["2", color]);
-    }
+fn an_edit_changes_the_colour_with_the_text() {
+    let mut chat = team();
+    let said = chat.must("ana", "publish", json!({"channel": "geral", "message": "1", "color": "danger"}));
+    chat.must("ana", "edit", json!({"target": said, "message": "2", "color": "good"}));
+    let page = chat.ask("ana", "messages", json!({"channel": "geral"})).expect("it is hers");
+    assert_eq!(["message", "color"].map(|key| &page["messages"][0][key]), ["2", "#2eb886"]);
 }
 
 proptest! {

@@ -73,7 +73,7 @@ fn an_excerpt_shows_the_place_with_most_of_the_words() {
 }
 
 #[test]
-fn sent_files_wait_until_the_upgrade_is_finished_and_pictures_never() {
+fn sent_files_of_an_earlier_release_wait_for_their_texts_and_pictures_never() {
     let mut chat = MemoryChat::of_version(4, TIME);
     chat.must("ana", "login", json!({"hash": "$argon2id$"}));
     chat.must("ana", "channel", json!({"channel": "geral"}));
@@ -81,7 +81,6 @@ fn sent_files_wait_until_the_upgrade_is_finished_and_pictures_never() {
     chat.upload_text("ana", "rascunho", "três");
     let picture = chat.upload("ana", "foto", b"GIF", true).expect("there is no limit");
     chat.must("ana", "publish", json!({"channel": "geral", "files": [picture]}));
-    assert_eq!(waiting(&chat), []);
     log(&mut chat, Payload::RaiseClusterVersion(5));
     assert_eq!(waiting(&chat), [newer, older]);
     chat.note_file_texts();

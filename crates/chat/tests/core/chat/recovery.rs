@@ -5,7 +5,7 @@ use std::time::Duration;
 use papo_chat::{Invitation, credentials, invitations, logins, reset_note};
 use papo_fuzz::samples::name;
 use papo_protocol::clock::{Lamport, WallTime};
-use papo_protocol::log::{Payload, RequestId};
+use papo_protocol::log::{NameRef, Payload, RequestId};
 use papo_protocol::operation::{EndSessions, Login, NoteDevices, SsoClaims};
 use papo_protocol::query::ForgotPassword;
 use papo_protocol::{Operation, PasswordHash, Refusal, RestoreStep};
@@ -227,7 +227,8 @@ fn a_recovery_of_the_release_before_suspends_nothing_but_a_later_one_covers_its_
     let mut chat = company(4);
     chat.must("ana", "confirm_email", json!({"email": "thief@example.net"}));
     let_in(&mut chat, "ana", "mole");
-    recover(&mut chat, "ana");
+    let as_logged_then = EndSessions::new(NameRef::ById(chat.user("ana").unwrap()));
+    chat.append(Some(&name("eva")), true, None, Operation::from(as_logged_then).into()).unwrap();
     chat.append(None, false, None, Payload::RaiseClusterVersion(5)).unwrap();
     let now = chat.time;
     restore(&mut chat, "eva", now, EndSessions::new(name("ana").into()).into());

@@ -112,12 +112,15 @@ fn levels_have_defaults_and_a_pause_ends_by_itself() {
     chat.must("bia", "notify", json!({"channel": "geral", "level": "default"}));
     chat.must("bia", "pause", json!({"seconds": 60}));
     let conversations = json!([{"with": "ana", "level": "none"}]);
-    let paused = json!({"conversations": conversations, "paused": true, "paused_until": "2025-11-03T21:15:07.123456Z"});
+    let paused = json!({
+        "conversations": conversations, "default_level": "mentions", "paused": true,
+        "paused_until": "2025-11-03T21:15:07.123456Z",
+    });
     assert_eq!(chat.ask("bia", "preferences", json!({})), Ok(paused));
     chat.time = chat.time.plus(Duration::from_secs(60));
     assert_eq!(
         chat.ask("bia", "preferences", json!({})),
-        Ok(json!({"conversations": conversations, "paused": false}))
+        Ok(json!({"conversations": conversations, "default_level": "mentions", "paused": false}))
     );
     for (keys, is_paused) in [(json!({}), true), (json!({"seconds": 0}), false)] {
         chat.must("bia", "pause", keys);

@@ -83,7 +83,7 @@ fn a_deleted_message_takes_nothing_more_and_stays_only_while_it_has_replies() {
     assert_eq!(left["last_reply"]["index"], answer);
     left.as_object_mut()
         .expect("a message")
-        .retain(|key, _| !["timestamp", "link", "last_reply"].contains(&key.as_str()));
+        .retain(|key, _| !["timestamp", "link", "last_reply", "repliers"].contains(&key.as_str()));
     assert_eq!(
         left,
         json!({"index": root, "user": "ana", "message": null, "files": [], "reactions": {}, "replies": 1})

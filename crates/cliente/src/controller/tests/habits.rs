@@ -29,7 +29,7 @@ fn an_invitation_at_the_login_prompt_is_kept_for_a_free_name() {
     for pasted in ["convite.2a.3f", "https://papo.example/team/#convite=convite.2a.3f"] {
         let mut harness = Harness::new(Options::default());
         harness.enter(pasted);
-        assert!(!matches!(harness.last().1, Ask::Login { .. }), "it is no name");
+        assert!(harness.notes.asked.borrow().is_empty(), "it is no name");
         for user in ["ana", "bia"] {
             harness.enter(user);
             let question = Question::FirstPassword { user: user.to_owned(), invitation: invitation() };

@@ -61,6 +61,10 @@ pub(crate) fn text_fields(texts: [&mut Option<Text>; 3]) -> impl Iterator<Item =
     KEYS.into_iter().zip(texts).filter_map(|(key, text)| Some(Field::Text(key, text.as_mut()?)))
 }
 
+/// Drops the empty texts of an entry, and checks the lengths of the others.
+///
+/// # Errors
+/// The key that is too long.
 pub fn check_texts([user_name, external_id, attributes]: [&mut Option<Text>; 3]) -> Result<(), InvalidKey> {
     let fits = |text: &mut Option<Text>, most| {
         text.take_if(|text| text.is_empty());

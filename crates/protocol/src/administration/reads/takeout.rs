@@ -85,6 +85,7 @@ pub struct TakeoutPage {
 }
 
 impl TakeoutPage {
+    /// The page as the reply to its query.
     pub fn into_reply(self) -> QueryReply {
         QueryReply::Takeout(Box::new(self))
     }

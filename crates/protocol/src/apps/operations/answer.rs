@@ -28,10 +28,12 @@ pub struct AnswerInteraction {
 }
 
 impl AnswerInteraction {
+    /// The message for each input that the bot has refused.
     pub fn parsed_errors(&self) -> Option<BTreeMap<String, String>> {
         serde_json::from_str(self.errors.as_ref()?.as_str()?).ok()
     }
 
+    /// The options that the bot offers; `None` if they are unreadable or too many.
     pub fn parsed_options(&self) -> Option<Vec<Choice>> {
         let options: Vec<Choice> = serde_json::from_str(self.options.as_ref()?.as_str()?).ok()?;
         (options.len() <= Control::MAX_COUNT).then_some(options)

@@ -103,6 +103,7 @@ impl SetBotSettings {
         }))
     }
 
+    /// The kind and the callback id of each shortcut.
     pub fn callbacks(&self) -> BTreeSet<(ShortcutKind, String)> {
         self.0.shortcuts.iter().map(|shortcut| (shortcut.kind, shortcut.callback_id.clone())).collect()
     }

@@ -99,6 +99,7 @@ impl Press {
         }))
     }
 
+    /// Whether this press is on that control.
     pub fn names(&self, control: &Control) -> bool {
         self.action_id.as_str() == Some(&control.action_id)
             && self.block_id.as_ref().is_none_or(|id| id.as_str() == Some(&control.block_id))

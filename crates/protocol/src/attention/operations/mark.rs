@@ -29,6 +29,7 @@ macro_rules! mark_operation {
         }
 
         impl $Operation {
+            /// What it marks.
             pub fn marked(&self) -> super::mark::Marked<'_> {
                 super::mark::Marked::new(self.target, self.thread, self.channel.as_ref(), self.dst.as_ref())
             }
@@ -57,8 +58,11 @@ pub(super) use mark_handler;
 
 /// The message that is marked.
 pub struct Marked<'a> {
+    /// The message from which, or up to which, it marks.
     pub message: Index,
+    /// The root, if it marks a thread.
     pub thread: Option<Index>,
+    /// The conversation, if the request names one.
     pub conversation: Option<ConversationRef<'a>>,
 }
 

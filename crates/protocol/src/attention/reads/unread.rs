@@ -129,6 +129,7 @@ impl QueryHandler for Unread {
 }
 
 impl UnreadConversation {
+    /// Keeps only that many of the newest unread messages.
     pub fn keep_newest(&mut self, most: usize) {
         self.newest.drain(..self.newest.len().saturating_sub(most));
     }

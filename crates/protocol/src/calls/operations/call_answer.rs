@@ -15,6 +15,7 @@ pub struct NoteCallAnswer {
 }
 
 impl NoteCallAnswer {
+    /// The note that this person has answered the call of that message.
     pub const fn new(target: Index, answerer: Index) -> Self {
         Self { target, answerer }
     }

@@ -41,6 +41,7 @@ impl CreateGroup {
         format!("grupo-{:012x}", random >> 80)
     }
 
+    /// Whether a name has the form of those that are drawn for groups.
     pub fn is_drawn_name(name: &str) -> bool {
         let digits = name.strip_prefix("grupo-").unwrap_or_default();
         digits.len() == 12 && digits.bytes().all(|digit| digit.is_ascii_hexdigit())

@@ -10,6 +10,7 @@ use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
 pub struct ListDevice {
+    /// The session of the device.
     #[schemars(skip)]
     pub session: Option<SessionClaims>,
     /// The same number for all devices of the account that have this label. A full list makes room by it.

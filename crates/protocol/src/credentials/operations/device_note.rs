@@ -10,8 +10,10 @@ use crate::{DeviceLabel, SessionClaims};
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
 pub struct NoteDevices {
+    /// The sessions to list.
     #[schemars(skip)]
     pub sessions: Vec<SessionClaims>,
+    /// What their device says that it is.
     pub device: DeviceLabel,
 }
 

@@ -85,6 +85,7 @@ impl QueryHandler for Accounts {
 }
 
 impl Accounts {
+    /// The text under which the index has the accounts that it asks for.
     pub fn indexed_text(&self) -> Option<String> {
         let name = self.account.as_deref().or(self.user_name.as_deref()).map(fold_user_name);
         name.or_else(|| self.external_id.as_deref().map(|id| Trace::ExternalId.of(id)))

@@ -69,6 +69,7 @@ impl OperationHandler for AddEmoji {
     }
 }
 
+/// Whether a standard emoji has this name.
 pub fn is_standard(name: &str) -> bool {
     papo_markup::emoji(&format!(":{name}:")).is_some()
 }

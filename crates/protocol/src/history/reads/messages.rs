@@ -192,6 +192,27 @@ pub struct PresentMessage {
     pub call_state: Option<CallSummary>,
 }
 
+impl PresentMessage {
+    /// The message without what other entries and the servidor have added to it: its preview, controls, repliers and the like.
+    #[must_use]
+    pub fn without_details(self) -> Self {
+        Self {
+            preview: None,
+            controls: Vec::new(),
+            caption: None,
+            layout: None,
+            continues: None,
+            repliers: None,
+            lost_files: Vec::new(),
+            former_handles: Vec::new(),
+            excerpts: Vec::new(),
+            thread_title: None,
+            call_state: None,
+            ..self
+        }
+    }
+}
+
 /// The latest reply of a thread.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct LastReply {

@@ -33,6 +33,7 @@ pub struct MailInvitation {
 }
 
 impl MailInvitation {
+    /// The address, unless it is erased.
     pub fn address(&self) -> Option<&str> {
         self.email.as_ref()?.as_str()
     }

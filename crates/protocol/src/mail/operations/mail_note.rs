@@ -11,15 +11,18 @@ use crate::operation::{OperationFacts, OperationHandler, Requester};
 /// What a servidor notes about the mail of some people. A note that is repeated or outdated changes nothing, and is not refused.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct NoteMail {
+    /// What has happened.
     pub happening: MailEvent,
     /// Their ids.
     pub people: Vec<Index>,
     /// The entry of the letter that was sent or discarded.
     #[serde(default)]
     pub entry: Index,
+    /// The language that the request has asked for.
     pub language: Option<MailLanguage>,
 }
 
+/// What has happened that concerns somebody's mail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum MailEvent {
@@ -37,6 +40,7 @@ pub enum MailEvent {
     Refused,
     /// The coordinator sends mail, or no longer does. These two concern no people.
     TurnedOn,
+    /// The servidores send no more mail.
     TurnedOff,
 }
 
@@ -44,6 +48,7 @@ impl NoteMail {
     /// The name on the wire.
     pub const WIRE_NAME: &str = "mail_note";
 
+    /// A note about these people.
     pub const fn new(happening: MailEvent, people: Vec<Index>) -> Self {
         Self { happening, people, entry: 0, language: None }
     }

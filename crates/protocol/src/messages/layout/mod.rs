@@ -272,6 +272,10 @@ pub fn is_link(url: &str) -> bool {
     rests.any(|rest| !rest.is_empty() && !rest.contains(char::is_control))
 }
 
+/// Checks an address in a layout.
+///
+/// # Errors
+/// If it is no link.
 pub fn check_link(url: &str) -> Result<(), InvalidKey> {
     require(
         is_link(url),
@@ -281,6 +285,7 @@ pub fn check_link(url: &str) -> Result<(), InvalidKey> {
     )
 }
 
+/// Whether a field may be left out.
 pub fn is_default<T: Default + PartialEq>(value: &T) -> bool {
     *value == T::default()
 }

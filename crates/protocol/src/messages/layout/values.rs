@@ -229,6 +229,10 @@ impl Element {
         }
     }
 
+    /// Checks that the values are among the options, each once, and not too many.
+    ///
+    /// # Errors
+    /// What is wrong with them.
     pub fn check_offered(&self, values: &[String]) -> Result<(), Problem> {
         let distinct: BTreeSet<_> = values.iter().collect();
         Problem::TooMany.unless(distinct.len() == values.len() && values.len() <= self.most_values())?;

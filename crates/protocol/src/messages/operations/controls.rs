@@ -73,6 +73,7 @@ impl SetControlsFields {
         self.layout.is_some() || self.continues.is_some()
     }
 
+    /// Whether it sets controls or a layout, instead of removing them.
     pub const fn has_content(&self) -> bool {
         self.controls.is_some() || self.layout.is_some()
     }

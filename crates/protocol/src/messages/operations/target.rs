@@ -9,6 +9,7 @@ pub(crate) fn fields<'a>(channel: &'a mut Option<NameRef>, dst: &'a mut Option<N
     channel.into_iter().chain(dst).collect()
 }
 
+/// The conversation that the keys `channel` and `dst` name.
 pub fn conversation<'a>(
     channel: Option<&'a NameRef>,
     dst: Option<&'a NameRef>,

@@ -31,6 +31,7 @@ impl KeywordIndex {
         !self.find(text).is_empty()
     }
 
+    /// Adds keywords of a person.
     pub fn insert<'a>(&mut self, user: Index, keywords: impl Iterator<Item = &'a str>) {
         for (keyword, beginning) in keywords.filter_map(keys_of) {
             let users = self.users.entry(keyword).or_default();
@@ -41,6 +42,7 @@ impl KeywordIndex {
         }
     }
 
+    /// Removes keywords of a person.
     pub fn remove<'a>(&mut self, user: Index, keywords: impl Iterator<Item = &'a str>) {
         for (keyword, beginning) in keywords.filter_map(keys_of) {
             let Some(users) = self.users.get_mut(&keyword) else { continue };

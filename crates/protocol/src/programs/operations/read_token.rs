@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 use crate::TokenDigest;
 use crate::consequences::{AuditDetails, Effects};
 use crate::log::NameRef;
-use crate::operation::{CreateToken, Field, OperationFacts, OperationHandler, Requester};
+use crate::operation::{CreateToken, Field, OperationFacts, OperationHandler};
 
 /// Creates a token that only reads. It can write nothing, and marks nothing as read. Only the reply has it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
@@ -22,17 +22,7 @@ impl From<CreateToken> for CreateReadToken {
 
 impl OperationHandler for CreateReadToken {
     fn facts() -> OperationFacts {
-        OperationFacts {
-            requester: Requester::Authenticated,
-            author_key: "user",
-            gives_a_session: false,
-            for_guests: true,
-            for_tokens: false,
-            fast_path: false,
-            may_give_access: true,
-            in_backups: true,
-            is_logged: true,
-        }
+        CreateToken::facts()
     }
 
     fn adjust(&self, facts: &mut OperationFacts) {

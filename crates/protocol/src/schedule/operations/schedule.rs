@@ -65,10 +65,15 @@ impl ScheduleMessage {
         Self(Box::new(ScheduleFields { message: Some(message), at, ..ScheduleFields::default() }))
     }
 
+    /// The conversation to which it is to be sent.
+    ///
+    /// # Errors
+    /// If it names none.
     pub fn destination(&self) -> Result<ConversationRef<'_>, Refusal> {
         target::conversation(self.0.channel.as_ref(), self.0.dst.as_ref()).ok_or(Refusal::NoSuchChannel)
     }
 
+    /// What the message will have besides its text.
     pub fn extensions(&self) -> Extensions {
         Extensions {
             reply_to: self.0.reply_to,

@@ -90,6 +90,7 @@ impl QueryHandler for Search {
 }
 
 impl Search {
+    /// How many hits a page may have.
     pub fn page_size(&self) -> usize {
         self.limit.map_or(DEFAULT_HITS, |limit| limit.clamp(1, MAX_HITS as u64) as usize)
     }

@@ -74,14 +74,3 @@ fn passing_run(seed: u64) -> Player {
     failed.shrink();
     panic!("repeat this with PAPO_SEED={seed}: {}", failed.report());
 }
-
-/// Cluster version 4 applies entries as 0.4.0 did. This fault does not come from the lack of a review.
-#[test]
-fn the_thief_gets_back_in_under_the_rules_of_0_4_0() {
-    let is_found = |seed| {
-        println!("seed {seed}");
-        let fault = fault_of(|| thief::run(seed, 4, &mut Player::default()));
-        fault.is_some_and(|fault| fault.kind == "after the recovery, the thief's `login` works as ana")
-    };
-    assert!((0..MOST_SEEDS).filter(|seed| !thief::robs_administrator(*seed)).any(is_found));
-}

@@ -33,27 +33,21 @@ fn read(chat: &mut MemoryChat, service: &str, targets: &[Index]) -> Value {
 }
 
 #[test]
-fn each_successor_adds_the_details_to_the_released_reply() {
+fn every_read_of_messages_has_their_details_under_both_names() {
     let chat = &mut team_with_bot();
     let target = post(chat, &json!([control()]));
+    let preview = json!({"index": target, "address": "https://example.org", "title": "Obra"});
     for service in READS {
-        let mut expected = read(chat, service, &[target]);
-        let message = &mut expected["messages"][0];
+        let reply = read(chat, service, &[target]);
         assert_eq!(
-            pick(message, "index preview controls repliers"),
-            json!([target, null, null, null]),
+            pick(&reply["messages"][0], "index preview controls caption repliers"),
+            json!([target, preview, [control()], "Aprovar?", ["bia"]]),
             "{service}"
         );
-        message["preview"] = json!({"index": target, "address": "https://example.org", "title": "Obra"});
-        message["controls"] = json!([control()]);
-        message["caption"] = "Aprovar?".into();
-        message["repliers"] = json!(["bia"]);
-        if service == "lookup" {
-            // By this index, gateways keep a shared lookup from those who had left before the controls were set.
-            message["revision"] = chat.state.last_applied().into();
-        }
-        assert_eq!(read(chat, &format!("full_{service}"), &[target]), expected, "{service}");
+        assert_eq!(read(chat, &format!("full_{service}"), &[target]), reply, "{service}");
     }
+    // By this index, gateways keep a shared lookup from those who had left before the controls were set.
+    assert_eq!(read(chat, "lookup", &[target])["messages"][0]["revision"], chat.state.last_applied());
 }
 
 #[test]
@@ -82,7 +76,6 @@ fn details_count_towards_the_size_of_a_page() {
         let page = read(chat, &format!("full_{service}"), &targets);
         assert!(page["messages"].to_string().len() <= PAGE_BYTES, "{service}");
         assert!(page["more"] == true || page["rest"].is_array(), "{service}");
-        assert_eq!(list(&read(chat, service, &targets)["messages"]).len(), targets.len(), "{service}");
     }
 }
 

@@ -22,6 +22,7 @@ impl Interact {
     }
 }
 
+/// The text, or nothing if it is absent or erased.
 pub fn plain(text: Option<&Text>) -> &str {
     text.and_then(Text::as_str).unwrap_or_default()
 }

@@ -4,12 +4,16 @@ use super::SearchPage;
 
 /// Why a filter is not understood.
 pub enum Fault {
+    /// Nobody and no channel has that name.
     Name,
+    /// The date cannot be read.
     Date,
+    /// Papo has no such filter.
     Unsupported,
 }
 
 impl SearchPage {
+    /// Tells the reader of a filter that was not applied.
     pub fn note(&mut self, filter: &str, fault: &Fault) {
         self.unknown.push(filter.to_owned());
         match fault {
