@@ -8,10 +8,12 @@ from pathlib import Path
 from backups import texts
 from checks import SHORT
 from documented import documented
-from stack import PATIENCE_S
+from stack import PATIENCE_S, until
 
 FROZEN = Path(__file__).resolve().parents[1] / "releases" / "3e71388"
 SAID = [json.loads(line)["message"] for line in (FROZEN / "backup" / "messages.jsonl").read_text().splitlines()]
+OLDEST_SERVED = 5
+"""The cluster version to which older disks are raised."""
 
 
 def fill_volume(stack, service, folders):
@@ -30,7 +32,11 @@ def follow(stack, page, words):
 
 
 def holds(check, scene, when, expected):
+    def versions():
+        return {status.get("cluster_version", 0) for status, _ in scene.servidores.statuses().values()}
+
     scene.servidores.wait_until_whole()
+    until(f"the chat has cluster version {OLDEST_SERVED} or a later one", lambda: min(versions(), default=0) >= OLDEST_SERVED, versions)
     digests = {status["digest"] for status in scene.servidores.wait_until_level()}
     stored = texts(scene.stack.compose("exec", "-T", "broker", "papo", "export", "-"))
     check.that(f"{when}: all servidores hold all {len(expected)} messages", len(digests) == 1 and stored == expected, (digests, stored))
@@ -58,6 +64,8 @@ def old_disks_are_converted(check, scene):
     fill_volume(stack, "cliente", {"users": "terminal/users"})
     stack.compose("up", "-d")
     holds(check, scene, "on the disks of 3e71388", SAID)
+    state = json.loads(stack.compose("exec", "-T", "broker", "papo", "upgrade", "--json"))
+    check.that("the chat has raised itself until it is served, and no further", state["cluster_version"] == OLDEST_SERVED, state)
     shown = old_login_says(scene, "de volta", missed="ainda não lida")
     check.that("an old login works, and is shown only what it missed", "já lida" not in shown, shown)
     if SHORT:

@@ -22,6 +22,7 @@ from kubernetes.operations import ready  # noqa: E402
 from stack import until  # noqa: E402
 
 FIRST = "3e71388"
+OLDEST_SERVED = 5
 OLD, NEW = "papo:e2e-first", story.IMAGE
 SERVIDORES = [f"papo-servidor-{number}" for number in range(story.COMPONENTS["servidor"])]
 
@@ -100,6 +101,7 @@ def convert(check, scene):
     check.that("the notes of helm upgrade name the step that is left", "ONE STEP IS LEFT" in notes, notes)
     scene.follow("operating/earlier-releases.md", "kubectl delete pods")
     scene.wait_for(NEW)
+    until("the chat has raised its version by itself", lambda: release.status().get("cluster_version") == OLDEST_SERVED, release.status)
     nothing_is_lost(check, scene, "converted")
 
 
