@@ -64,9 +64,7 @@ test('the audit trail goes on through empty pages, and resumes where it has fail
 });
 
 test('every action of the audit trail has a sentence', () => {
-  const variants = ['audit', 'later_action'].flatMap((file) => {
-    const source = readFileSync(new URL(`../../crates/core/src/chat/consequences/${file}.rs`, import.meta.url), 'utf8');
-    return /enum (?:Audit|Later)Action \{([^}]*)/.exec(source)[1].match(/(?<=^ +)\w+(?=,$)/gm);
-  });
+  const source = readFileSync(new URL('../../crates/protocol/src/consequences/audit.rs', import.meta.url), 'utf8');
+  const variants = /enum AuditAction \{([^}]*)/.exec(source)[1].match(/(?<=^ +)\w+(?=,$)/gm);
   assert.deepEqual(Object.keys(audit.actions).sort(), variants.map((name) => name.replace(/\B[A-Z]/g, '_$&').toLowerCase()).sort());
 });

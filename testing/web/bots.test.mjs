@@ -23,7 +23,7 @@ async function open(shelf) {
 }
 
 test('no bot can take a word of the page’s own commands', () => {
-  const source = readFileSync(new URL('../../crates/core/src/chat/apps/commands.rs', import.meta.url), 'utf8');
+  const source = readFileSync(new URL('../../crates/chat/src/apps/commands.rs', import.meta.url), 'utf8');
   const builtIn = /const BUILT_IN: &str =\s*"([^"]+)"/.exec(source)[1].split(/[\s\\]+/);
   // A question mark is no name.
   assert.deepEqual(Object.values(WORDS).join(' ').split(' ').filter((word) => !builtIn.includes(word)), ['?']);

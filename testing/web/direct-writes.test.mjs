@@ -10,7 +10,9 @@ const CRATES = new URL('../../crates/', import.meta.url);
 const STORED = { event: 'answer', outcome: 'stored', index: 101 };
 
 const source = (path) => readFileSync(new URL(path, CRATES), 'utf8');
-const servicesOf = (list) => [...source(`core/src/chat/${list}/mod.rs`).matchAll(/^ +"(\w+)" (?:\d+ )?\w+::/gm)].map(([, service]) => service);
+/** The names in a list of the protocol. A read may have two. */
+const servicesOf = (list) => [...source(`protocol/src/${list}/mod.rs`).matchAll(/^ +"(\w+)" (?:\| "(\w+)" )?\d+ \w+::/gm)]
+  .flatMap(([, ...names]) => names.filter(Boolean));
 const outcomeOf = (request) => request.then(() => 'stored', ({ reason }) => reason);
 const stages = () => slowWrites.all.map(({ stage }) => stage);
 /** What any connection of the page has been given. */

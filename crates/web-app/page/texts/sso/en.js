@@ -16,7 +16,6 @@ const failures = {
   address_unverified: 'An account here has your e-mail address, but the login provider has not verified that it is yours. Verify it there, or ask an administrator of this chat.',
   ask_administrator: 'You may have an account here already. Ask an administrator of this chat to look at your login under People, and then try again.',
   login_suspended: 'This login was suspended when an account was recovered. If it is yours, ask an administrator of this chat to reinstate it.',
-  upgrade_unfinished: 'Single sign-on works only once the upgrade of the chat is finished. Ask its operator to run “papo upgrade finish”.',
   unavailable: 'The chat did not answer. Try again in a few seconds.',
   session_ended: 'Your session ended before the account was connected. Log in with your password, and connect it again.',
   already_connected: 'That login already belongs to another account of this chat. Use that account, or ask an administrator to keep only one of the two.',

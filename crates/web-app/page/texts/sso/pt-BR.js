@@ -16,7 +16,6 @@ const failures = {
   address_unverified: 'Uma conta daqui tem o seu e-mail, mas o provedor de login não verificou que ele é seu. Verifique-o lá, ou fale com um administrador deste chat.',
   ask_administrator: 'Talvez você já tenha uma conta aqui. Peça a um administrador deste chat que veja o seu login em Pessoas, e depois tente de novo.',
   login_suspended: 'Este login foi suspenso na recuperação de uma conta. Se ele é seu, peça a um administrador deste chat que o restabeleça.',
-  upgrade_unfinished: 'O login único só funciona depois que a atualização do chat for concluída. Peça a quem o opera que execute “papo upgrade finish”.',
   unavailable: 'O chat não respondeu. Tente de novo em alguns segundos.',
   session_ended: 'Sua sessão terminou antes de a conta ser conectada. Entre com a sua senha e conecte de novo.',
   already_connected: 'Esse login já pertence a outra conta deste chat. Use aquela conta, ou peça a um administrador para manter só uma das duas.',
