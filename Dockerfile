@@ -35,7 +35,7 @@ ARG PROGRAM=""
 # file's time, and that of a file in a build context says little: it may come from another branch, or a clone of another day.
 # So the sources are compared by content with those of the last build, and only what differs gets a new time.
 #
-# The core takes 3.7 GiB as one unit. So a small builder splits each crate, which takes longer but a third less memory.
+# The largest crate takes gigabytes as one unit. So a small builder splits each crate, which takes longer but a third less memory.
 WORKDIR /build
 RUN --mount=type=bind,target=/context \
     --mount=type=cache,id=papo-build,target=/build,sharing=locked \

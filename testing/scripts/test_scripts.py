@@ -85,7 +85,8 @@ class Plan(unittest.TestCase):
         self.assertEqual(plan_for("docs/operating/proxies.md")["deployments"], ["proxies"])
 
     def test_a_format_or_the_servidor_requires_the_upgrade_and_the_page_does_not(self):
-        for path in ["core/src/chat/messages/operations/pin.rs", "store/src/meta.rs", "archive/src/format.rs", "servidor/src/lib.rs"]:
+        pin = [f"{crate}/src/messages/operations/pin.rs" for crate in ("protocol", "chat")]
+        for path in [*pin, "store/src/meta.rs", "archive/src/format.rs", "servidor/src/lib.rs"]:
             self.assertEqual(plan_for(f"crates/{path}")["required"], ["upgrade"], path)
         self.assertEqual(plan_for("crates/web-app/page/dom.js")["required"], [])
 
@@ -97,6 +98,8 @@ class Plan(unittest.TestCase):
             ("crates/web-app/page/elements/forward.js", "forwarding"),
             ("crates/web-app/page/logic/outbox.js", "waiting"),
             ("crates/https/src/client.rs", "sso"),
+            ("crates/chat/src/matching/identify.rs", "identities"),
+            ("crates/protocol/src/matching/identify.rs", "identities"),
             ("testing/web/stories/polls.mjs", "polls"),
         ]:
             self.assertNotIn(story, plan_for()["features"])
