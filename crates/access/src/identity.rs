@@ -53,8 +53,9 @@ impl Received {
             // People who delete their own account may have no right to revoke.
             return Ok(PreliminaryWrite::step(chat, author.filter(|_| by != user), revocation.into(), None));
         }
-        let twin =
-            |user| administration::twin_to_deactivate(chat, author, id_of(chat, user)?).map(Operation::from);
+        let twin = |user| {
+            administration::duplicate_to_deactivate(chat, author, id_of(chat, user)?).map(Operation::from)
+        };
         let first = match operation {
             Operation::Deactivate(Deactivate { user }) => twin(user),
             Operation::Ban(Ban { user, .. })

@@ -84,7 +84,7 @@ impl Received {
         }
         let author = self.authenticated_user;
         let (id, until) = match user {
-            Some(name) if self.has_had_prelude => {
+            Some(name) if self.has_had_preliminary_write => {
                 chat.invitations.noted_invitation(author, name).ok_or(Refusal::InvitationUsed)?
             }
             Some(name) => {

@@ -40,7 +40,9 @@ impl Received {
     /// Returns the write that must be logged before a query is answered, if it needs one.
     pub(crate) fn before_mail_read(&mut self, chat: &ChatState, at: &Moment) -> Result<Option<Step>, Reason> {
         match &self.body {
-            Body::Read(query) if !self.has_had_prelude => Ok(self.preliminary_write(chat, at, query)),
+            Body::Read(query) if !self.has_had_preliminary_write => {
+                Ok(self.preliminary_write(chat, at, query))
+            }
             _ => Ok(None),
         }
     }

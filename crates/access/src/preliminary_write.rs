@@ -62,7 +62,7 @@ impl Received {
     /// Returns the note that must be logged before an export in another format begins. Unlike a backup, that can wait.
     pub(crate) fn before_takeout(&mut self, chat: &ChatState, _: &Moment) -> Result<Option<Step>, Reason> {
         let Body::Read(Query::Takeout(takeout)) = &self.body else { return Ok(None) };
-        let Some(note) = export_note(takeout, chat).filter(|_| !self.has_had_prelude) else {
+        let Some(note) = export_note(takeout, chat).filter(|_| !self.has_had_preliminary_write) else {
             return Ok(None);
         };
         // A read is not refused for reusing a request id, so an export with other limits needs a note of its own.
@@ -75,7 +75,7 @@ impl Received {
     /// but give no request id.
     pub fn audit_note(&self, chat: &ChatState, random: u64) -> Option<PreliminaryWrite> {
         let (action, user, subject) = match &self.body {
-            _ if self.has_had_prelude => return None,
+            _ if self.has_had_preliminary_write => return None,
             // Each attempt makes another invitation.
             Body::Invitation { user, is_admin: false } => (AuditAction::Invitation, user.clone(), random),
             Body::Invitation { user, is_admin: true } => (AuditAction::AdminInvitation, user.clone(), random),

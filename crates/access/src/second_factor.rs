@@ -33,7 +33,8 @@ impl Received {
     /// Returns `next` once the author's code is used up, or if they have no second factor. Call it only after their password,
     /// session or invitation was found right: otherwise a stranger could lock them out.
     pub(crate) fn after_code(&self, chat: &ChatState, at: &Moment, next: Step) -> Result<Step, Reason> {
-        let Some(user) = self.user_with_second_factor(chat).filter(|_| !self.has_had_prelude) else {
+        let Some(user) = self.user_with_second_factor(chat).filter(|_| !self.has_had_preliminary_write)
+        else {
             return Ok(next);
         };
         let typed = self.code.as_ref().ok_or(Refusal::CodeRequired)?.reveal();

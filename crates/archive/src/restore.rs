@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use papo_chat::{ApplyResult, ChatState};
 use papo_protocol::clock::WallTime;
-use papo_protocol::consequences::Ruling;
+use papo_protocol::consequences::MergeRule;
 use papo_protocol::log::{Blob, ClusterId, Entry, ErasableData, Index, Payload};
 use papo_protocol::{FileId, ForkStep, HistoryDigest, Operation, Outcome};
 
@@ -380,8 +380,7 @@ impl<'a> Replay<'a> {
 fn concerns_only_later(entry: &Entry, result: &ApplyResult, last: Index) -> bool {
     let Some(operation) = entry.payload.operation() else { return false };
     let effects = operation.handler().effects(&entry.author);
-    let only_replaces =
-        matches!(&effects.decisions[..], [only] if only.ruling == Ruling::Set && !effects.is_confidential);
+    let only_replaces = matches!(&effects.decisions[..], [only] if only.merge_rule == MergeRule::Set && !effects.is_confidential);
     let oldest_erased = result.erasures().map(|erased| erased.index()).min().filter(|_| only_replaces);
     // A scheduled message is no target, because it is in no conversation.
     let is_scheduled = matches!(operation, Operation::ScheduleMessage(_) | Operation::Unschedule(_));

@@ -6,7 +6,7 @@ use papo_protocol::log::{
 use papo_protocol::operation::{Field, Operation, Requester};
 use papo_protocol::{CLUSTER_VERSION, ConversationId, Delivery, Outcome, Refusal, RequestKey, Timeline};
 
-use crate::consequences::Scene;
+use crate::consequences::Context;
 use crate::ending::Ending;
 use crate::operation::{ApplyContext, WithRule};
 use crate::views::Change;
@@ -343,9 +343,9 @@ impl ChatState {
         }
         let operation = entry.payload.operation()?;
         let new_author = if let NameRef::New(name) = &entry.author { Name::of_text(name) } else { None };
-        let mut scene = Scene::new(self, operation, self.cluster.context_of(entry));
-        scene.new_author = new_author.as_ref();
-        operation.consequences().withdrawal(scene)
+        let mut context = Context::new(self, operation, self.cluster.context_of(entry));
+        context.new_author = new_author.as_ref();
+        operation.consequences().withdrawal(context)
     }
 
     /// Applies the bootstrap entry. A log has only one; another would change nothing.

@@ -17,7 +17,7 @@ impl ChatState {
                 self.files.forget_storage();
                 self.calls.forget_calls();
                 apps::skip_all_backlogs(self, index);
-                mail::discard_letters(self, |_, _| true);
+                mail::discard_mails(self, |_, _| true);
             }
             ForkStep::MoveToDisks(operation) => {
                 let Operation::UploadChunk(chunk) = &**operation else { return Err(Refusal::Denied) };

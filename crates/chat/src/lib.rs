@@ -63,7 +63,7 @@
 //! | `restore`, `supplements`, `fork` | backups, and copies of the chat |
 //! | `snapshot`, `memory` | saving and measuring the state |
 //! | `replica` | the chat as the state machine of [`papo_replica`] |
-//! | `mending` | which copies of files are checked and replaced |
+//! | `repair` | which copies of files are checked and replaced |
 //!
 //! Whether a request is well-formed, and whether its author may use a name, is checked where it enters: in `papo_protocol::wire` and
 //! `papo_access`.
@@ -93,7 +93,6 @@ pub mod logins;
 pub mod mail;
 pub mod matching;
 mod memory;
-pub mod mending;
 pub mod messages;
 mod name_resolver;
 mod name_search;
@@ -107,6 +106,7 @@ pub mod programs;
 pub mod query;
 pub mod records;
 pub mod recovery;
+pub mod repair;
 pub mod replica;
 mod requests;
 mod restore;

@@ -1,7 +1,7 @@
 //! The users and channels that a record names, and what it decides about them.
 
 use papo_protocol::Operation;
-use papo_protocol::consequences::{Decision, Effects, Matter, Origin, Ruling, Thing};
+use papo_protocol::consequences::{ConflictKey, Decision, Effects, MergeRule, Origin, Thing};
 use papo_protocol::log::{Index, NameKind, NameRef};
 use papo_protocol::operation::Field;
 
@@ -73,14 +73,14 @@ impl Meaning {
     }
 
     /// The first decision of this kind.
-    pub(crate) fn decision(&self, matter: Matter) -> Option<&Decision> {
-        self.effects.decisions.iter().find(|decision| decision.thing.matter == matter)
+    pub(crate) fn decision(&self, conflict_key: ConflictKey) -> Option<&Decision> {
+        self.effects.decisions.iter().find(|decision| decision.thing.conflict_key == conflict_key)
     }
 
     /// The thing of this kind that the record ends.
-    pub(crate) fn ended(&self, matter: Matter) -> Option<&Thing> {
-        self.decision(matter)
-            .filter(|decision| decision.ruling == Ruling::End)
+    pub(crate) fn ended(&self, conflict_key: ConflictKey) -> Option<&Thing> {
+        self.decision(conflict_key)
+            .filter(|decision| decision.merge_rule == MergeRule::End)
             .map(|decision| &decision.thing)
     }
 
@@ -93,12 +93,12 @@ impl Meaning {
     }
 
     pub(crate) fn deletes_a_channel(&self) -> bool {
-        self.ended(Matter::Existence).is_some_and(|thing| thing.channel.is_some())
+        self.ended(ConflictKey::Existence).is_some_and(|thing| thing.channel.is_some())
     }
 
     /// Whether the record deletes an account or a channel.
     pub(crate) fn frees_a_name(&self) -> bool {
-        self.ended(Matter::Existence).is_some_and(|thing| thing.entry.is_none())
+        self.ended(ConflictKey::Existence).is_some_and(|thing| thing.entry.is_none())
     }
 }
 

@@ -7,9 +7,9 @@ use super::query::BadKey;
 
 /// No name is longer.
 const MOST_QUERY_BYTES: usize = 512;
-/// From this many letters on, a query may have one slip.
-const ONE_SLIP: usize = 3;
-const TWO_SLIPS: usize = 8;
+/// From this many letters on, a query may have one typo.
+const ONE_TYPO: usize = 3;
+const TWO_TYPOS: usize = 8;
 
 /// How well a name fits a query, the best first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -23,9 +23,9 @@ pub enum Fit {
     /// It contains it.
     Inside,
     /// It fits but for one typo.
-    OneSlip,
+    OneTypo,
     /// It fits but for two.
-    TwoSlips,
+    TwoTypos,
 }
 
 /// Removes accents and case.
@@ -74,11 +74,11 @@ impl NameQuery {
 
     /// How nearly a word of a [folded](fold) name begins with the query.
     pub fn near_fit(&self, name: &str) -> Option<Fit> {
-        let fits = |slips| tails(name).any(|tail| begins_with(tail, &self.folded, slips));
-        if self.letters >= ONE_SLIP && fits(1) {
-            return Some(Fit::OneSlip);
+        let fits = |typos| tails(name).any(|tail| begins_with(tail, &self.folded, typos));
+        if self.letters >= ONE_TYPO && fits(1) {
+            return Some(Fit::OneTypo);
         }
-        (self.letters >= TWO_SLIPS && fits(2)).then_some(Fit::TwoSlips)
+        (self.letters >= TWO_TYPOS && fits(2)).then_some(Fit::TwoTypos)
     }
 }
 
@@ -91,15 +91,15 @@ fn tails(name: &str) -> impl Iterator<Item = &str> {
     })
 }
 
-/// A slip is a missing, extra or wrong letter, or two swapped ones.
-fn begins_with(name: &str, typed: &str, slips: u8) -> bool {
+/// A typo is a missing, extra or wrong letter, or two swapped ones.
+fn begins_with(name: &str, typed: &str, typos: u8) -> bool {
     let pairs = name.chars().zip(typed.chars());
     let common: usize = pairs.take_while(|(one, other)| one == other).map(|(c, _)| c.len_utf8()).sum();
     let (name, typed) = (&name[common..], &typed[common..]);
-    if typed.is_empty() || slips == 0 {
+    if typed.is_empty() || typos == 0 {
         return typed.is_empty();
     }
-    let skipping = |of_name, of_typed| begins_with(skip(name, of_name), skip(typed, of_typed), slips - 1);
+    let skipping = |of_name, of_typed| begins_with(skip(name, of_name), skip(typed, of_typed), typos - 1);
     let first = |text: &str| text.chars().next();
     let are_swapped = first(name) == first(skip(typed, 1)) && first(skip(name, 1)) == first(typed);
     skipping(1, 0) || skipping(0, 1) || skipping(1, 1) || (are_swapped && skipping(2, 2))

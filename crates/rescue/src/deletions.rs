@@ -6,7 +6,7 @@ use std::io;
 
 use papo_chat::messages;
 use papo_protocol::Operation;
-use papo_protocol::consequences::{Decision, Matter, Ruling};
+use papo_protocol::consequences::{ConflictKey, Decision, MergeRule};
 use papo_protocol::log::{Entry, ErasableData, Index, NameRef};
 use papo_store::StoppedLog;
 
@@ -48,9 +48,10 @@ impl Replay {
         let decision = effects.as_ref().and_then(|effects| effects.decisions.first());
         let target = entry.payload.operation().and_then(|operation| operation.handler().target_entry());
         let mut matters =
-            effects.iter().flat_map(|effects| &effects.decisions).map(|decision| decision.thing.matter);
-        let changes_rights =
-            matters.any(|matter| matches!(matter, Matter::Role | Matter::Owner | Matter::FullMembership));
+            effects.iter().flat_map(|effects| &effects.decisions).map(|decision| decision.thing.conflict_key);
+        let changes_rights = matters.any(|conflict_key| {
+            matches!(conflict_key, ConflictKey::Role | ConflictKey::Owner | ConflictKey::FullMembership)
+        });
         // The right to delete a message is checked before the log. Other deletions may have been refused by rights that are missing here.
         let is_doubtful = self.lacks_rights && target.is_none();
         self.lacks_rights |= changes_rights;
@@ -111,8 +112,9 @@ fn brings_words(entry: &Entry) -> bool {
 }
 
 fn deletes(decision: &Decision) -> bool {
-    decision.ruling == Ruling::End
-        || (decision.ruling, decision.thing.matter) == (Ruling::Revoke, Matter::BulkDeletion)
+    decision.merge_rule == MergeRule::End
+        || (decision.merge_rule, decision.thing.conflict_key)
+            == (MergeRule::Revoke, ConflictKey::BulkDeletion)
 }
 
 /// Whether the people, the channel and the message of a decision came no later than the entry `last`.

@@ -3,7 +3,7 @@
 use std::sync::mpsc;
 
 use papo_bucket::{BucketError, BucketSettings};
-use papo_chat::mending::{Finding, Task};
+use papo_chat::repair::{Finding, Task};
 use papo_protocol::log::{Blob, Index};
 use papo_service::Failure;
 use papo_transport::Waker;

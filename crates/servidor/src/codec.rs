@@ -8,7 +8,7 @@
 //! [Copies of read markers](MarkerCopies) begin with the byte 3.
 
 use papo_chat::replica::Message;
-use papo_chat::{MarkerCopies, mending};
+use papo_chat::{MarkerCopies, repair};
 use papo_protocol::log::ClusterId;
 use papo_protocol::voters::{DiskId, ServerId};
 use serde::de::DeserializeOwned;
@@ -96,12 +96,12 @@ pub(crate) fn decode(frames: &[Vec<u8>]) -> Result<PeerMessage, BadPeerMessage> 
 }
 
 /// Encodes both frames of a message about chunks.
-pub(crate) fn encode_mending(sender: &Sender, message: &mending::Message) -> Vec<Vec<u8>> {
+pub(crate) fn encode_mending(sender: &Sender, message: &repair::Message) -> Vec<Vec<u8>> {
     encode_as(MENDING, sender, message)
 }
 
 /// Decodes a message about chunks; `None` for anything else.
-pub(crate) fn decode_mending(frames: &[Vec<u8>]) -> Option<(Sender, mending::Message)> {
+pub(crate) fn decode_mending(frames: &[Vec<u8>]) -> Option<(Sender, repair::Message)> {
     decode_as(MENDING, frames)
 }
 

@@ -8,7 +8,7 @@ use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 use std::{fs, io};
 
-use papo_chat::mending::{Finding, Task};
+use papo_chat::repair::{Finding, Task};
 use papo_protocol::log::{Blob, Index};
 use rustix::io::Errno;
 

@@ -81,7 +81,7 @@ pub(crate) fn send(
                     let refusal = preliminary.refusal;
                     append(chat, request.preliminary_request(&chat.state, *preliminary, &id, salt))?;
                     refusal.map_or(Ok(()), Err)?;
-                    request.has_had_prelude = true;
+                    request.has_had_preliminary_write = true;
                 }
                 step @ (Step::Order | Step::LookUp(_) | Step::FindImport(_)) => {
                     if let Step::LookUp(index) = step {

@@ -40,7 +40,7 @@ use self::profiles::Profiles;
 use self::recent_people::RecentPeople;
 use self::sessions::SessionKey;
 use self::traces::Traces;
-use self::twins::Twins;
+use self::twins::Duplicates;
 use crate::ChatState;
 use crate::ending::Ending;
 use crate::erasable_text::Texts;
@@ -70,7 +70,7 @@ pub struct Accounts {
     pub(crate) directory: Directory,
     pub(crate) listings: Listings,
     traces: Traces,
-    pub(crate) twins: Twins,
+    pub(crate) twins: Duplicates,
     /// The deleted accounts whose people are still recognised, each with whether it was deactivated or a guest's.
     pub(crate) departed: BTreeMap<Index, bool>,
     pub(crate) notices: StoredNotices,

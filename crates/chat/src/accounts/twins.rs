@@ -6,7 +6,7 @@ use papo_protocol::log::Index;
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Twins {
+pub(crate) struct Duplicates {
     /// Whether an administrator has called a pair one person. The older account comes first.
     pub(crate) decided: BTreeMap<(Index, Index), bool>,
     /// The accounts whose address a provider has verified, each with whether it has replaced another verified one.
@@ -15,7 +15,7 @@ pub(crate) struct Twins {
     pub(crate) successors: BTreeMap<Index, Index>,
 }
 
-impl Twins {
+impl Duplicates {
     pub(super) fn remove(&mut self, user: Index) {
         self.decided.retain(|(one, other), _| *one != user && *other != user);
         self.verified.remove(&user);

@@ -10,7 +10,7 @@ use papo_protocol::log::{Entry, Index, Payload};
 use papo_protocol::{ForkStep, Operation};
 
 use crate::ChatState;
-use crate::consequences::{Act, Scene};
+use crate::consequences::{Act, Context};
 use crate::operation::{ApplyContext, WithRule};
 use crate::views::Change;
 
@@ -29,7 +29,7 @@ pub(crate) fn act_of(chat: &ChatState, entry: &Entry, context: ApplyContext) -> 
         Payload::Imported { .. } => return None,
         payload => {
             let operation = payload.operation()?;
-            return operation.consequences().audited_act(Scene::new(chat, operation, context));
+            return operation.consequences().audited_act(Context::new(chat, operation, context));
         }
     }))
 }

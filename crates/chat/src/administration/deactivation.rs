@@ -38,12 +38,12 @@ pub(super) fn require_dispensable(
 /// The deactivation of a twin that must precede that of `user`, if one is left. The author's own account stays.
 ///
 /// Each twin gets an entry of its own, because applying cannot compare addresses.
-pub fn twin_to_deactivate(chat: &ChatState, author: Option<Index>, user: Index) -> Option<Deactivate> {
+pub fn duplicate_to_deactivate(chat: &ChatState, author: Option<Index>, user: Index) -> Option<Deactivate> {
     let author = author.unwrap_or(OPERATOR);
     if !chat.accounts.administers(author) || author != OPERATOR && chat.accounts.is_last_admin(user) {
         return None;
     }
-    let twin = matching::active_twins(chat, user)
+    let twin = matching::active_duplicates(chat, user)
         .find(|twin| *twin != author && !chat.accounts.is_last_admin(*twin))?;
     Some(Deactivate { user: chat.accounts.account_name(twin).into() })
 }
@@ -52,7 +52,7 @@ pub fn twin_to_deactivate(chat: &ChatState, author: Option<Index>, user: Index) 
 pub fn due_deactivations(chat: &ChatState, now: impl Into<DueTime>) -> impl Iterator<Item = Operation> {
     channels::ended_guests(chat, now).map(|end| {
         let guest = end.user.name().and_then(|name| chat.accounts.user_names().find(name));
-        let twin = guest.and_then(|guest| twin_to_deactivate(chat, None, guest));
+        let twin = guest.and_then(|guest| duplicate_to_deactivate(chat, None, guest));
         twin.map_or_else(|| end.into(), Operation::from)
     })
 }

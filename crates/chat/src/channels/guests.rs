@@ -123,7 +123,7 @@ pub(crate) fn make_member(chat: &mut ChatState, user: Index) {
     }
 }
 
-/// Reads an end date. One that has passed is more likely a slip than a wish to deactivate.
+/// Reads an end date. One that has passed is more likely a typo than a wish to deactivate.
 pub(crate) fn end_date(
     chat: &ChatState,
     context: ApplyContext,

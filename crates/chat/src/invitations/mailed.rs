@@ -18,15 +18,15 @@ use self::acceptance::Acceptance;
 use super::Invitations;
 use crate::erasable_text::{ErasableText, Texts};
 use crate::invitations::invitation_note;
-use crate::outbox::{self, Letter, LetterId, LetterKind};
+use crate::outbox::{self, MailId, MailKind, OutgoingMail};
 use crate::shortlist::Shortlist;
 use crate::{ChatState, timekeeping};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct MailedInvitations {
-    by_letter: BTreeMap<LetterId, MailedInvitation>,
-    by_invitee: BTreeSet<(Index, LetterId)>,
-    by_end: BTreeSet<(WallTime, LetterId)>,
+    by_mail: BTreeMap<MailId, MailedInvitation>,
+    by_invitee: BTreeSet<(Index, MailId)>,
+    by_end: BTreeSet<(WallTime, MailId)>,
     /// The entries of the invitations for newcomers.
     #[serde(skip)]
     by_address: Shortlist,
@@ -41,7 +41,7 @@ pub(crate) struct MailedInvitation {
     author: Index,
     until: WallTime,
     delivery: MailDelivery,
-    /// The address of a newcomer. Before cluster version 5, it is erased with the letter.
+    /// The address of a newcomer. Before cluster version 5, it is erased with the mail.
     address: Option<ErasableText>,
     /// The invitation link of which a newcomer gets one place.
     link: Option<u64>,
@@ -49,7 +49,7 @@ pub(crate) struct MailedInvitation {
     pub(crate) note: Option<Index>,
 }
 
-impl LetterId {
+impl MailId {
     const fn of_newcomer(entry: Index) -> Self {
         Self { entry, user: 0 }
     }
@@ -58,28 +58,28 @@ impl LetterId {
 impl MailedInvitations {
     /// Reads the texts that a snapshot lacks.
     pub(super) fn load(&mut self, texts: &mut Texts<'_>) -> Option<()> {
-        for address in self.by_letter.values_mut().filter_map(|invitation| invitation.address.as_mut()) {
+        for address in self.by_mail.values_mut().filter_map(|invitation| invitation.address.as_mut()) {
             texts.fill(address, "email")?;
             self.by_address.set(address.set, [&*address.text.to_ascii_lowercase()]);
         }
         Some(())
     }
 
-    pub(crate) fn get(&self, id: LetterId) -> Option<&MailedInvitation> {
-        self.by_letter.get(&id)
+    pub(crate) fn get(&self, id: MailId) -> Option<&MailedInvitation> {
+        self.by_mail.get(&id)
     }
 
-    fn insert(&mut self, id: LetterId, invitation: MailedInvitation) {
+    fn insert(&mut self, id: MailId, invitation: MailedInvitation) {
         self.by_invitee.insert((invitation.invitee, id));
         self.by_end.insert((invitation.until, id));
         if let Some(address) = &invitation.address {
             self.by_address.set(id.entry, [&*address.text.to_ascii_lowercase()]);
         }
-        self.by_letter.insert(id, invitation);
+        self.by_mail.insert(id, invitation);
     }
 
-    fn remove(&mut self, id: LetterId) -> Option<MailedInvitation> {
-        let invitation = self.by_letter.remove(&id)?;
+    fn remove(&mut self, id: MailId) -> Option<MailedInvitation> {
+        let invitation = self.by_mail.remove(&id)?;
         self.by_invitee.remove(&(invitation.invitee, id));
         self.by_end.remove(&(invitation.until, id));
         self.by_address.remove(id.entry);
@@ -87,37 +87,42 @@ impl MailedInvitations {
     }
 
     /// The newest first.
-    fn of_invitee(&self, invitee: Index) -> impl Iterator<Item = (LetterId, &MailedInvitation)> {
-        let all = (invitee, LetterId::of_newcomer(0))..=(invitee, LetterId::of_newcomer(Index::MAX));
+    fn of_invitee(&self, invitee: Index) -> impl Iterator<Item = (MailId, &MailedInvitation)> {
+        let all = (invitee, MailId::of_newcomer(0))..=(invitee, MailId::of_newcomer(Index::MAX));
         self.by_invitee.range(all).rev().filter_map(|(_, id)| Some((*id, self.get(*id)?)))
     }
 
     /// The newcomer who is invited at this address already.
     pub(crate) fn invitee_at(&self, address: &str) -> Option<Index> {
         self.by_address.find(&address.to_ascii_lowercase()).find_map(|entry| {
-            let invitation = self.get(LetterId::of_newcomer(entry))?;
+            let invitation = self.get(MailId::of_newcomer(entry))?;
             invitation.address.as_ref()?.text.eq_ignore_ascii_case(address).then_some(invitation.invitee)
         })
     }
 }
 
-pub(crate) fn add_mailed_invitation(chat: &mut ChatState, id: LetterId, invitee: Index, letter: Letter) {
+pub(crate) fn add_mailed_invitation(
+    chat: &mut ChatState,
+    id: MailId,
+    invitee: Index,
+    outgoing: OutgoingMail,
+) {
     let invitation = MailedInvitation {
         invitee,
-        author: letter.author,
-        until: letter.time.plus(INVITATION_LIFETIME),
+        author: outgoing.author,
+        until: outgoing.time.plus(INVITATION_LIFETIME),
         delivery: MailDelivery::Waiting,
-        address: letter.address.clone(),
-        link: if let LetterKind::Invitation { link } = letter.kind { link } else { None },
+        address: outgoing.address.clone(),
+        link: if let MailKind::Invitation { link } = outgoing.kind { link } else { None },
         note: None,
     };
     chat.invitations.mailed.insert(id, invitation);
-    chat.outbox.add(id.entry, id.user, letter);
+    chat.outbox.add(id.entry, id.user, outgoing);
 }
 
-/// Strikes off a letter of any kind on which the mail server has given its last word.
-pub(crate) fn finish_letter(chat: &mut ChatState, id: LetterId, delivery: MailDelivery) {
-    if remove_letter(chat, id).is_none() {
+/// Strikes off a mail of any kind on which the mail server has given its last word.
+pub(crate) fn finish_mail(chat: &mut ChatState, id: MailId, delivery: MailDelivery) {
+    if remove_mail(chat, id).is_none() {
         return;
     }
     let Some(invitation) = chat.invitations.mailed.remove(id) else { return };
@@ -131,40 +136,40 @@ pub(crate) fn finish_letter(chat: &mut ChatState, id: LetterId, delivery: MailDe
 }
 
 /// What to log before the invitation for an account is mailed.
-pub(crate) fn note_for_letter(chat: &ChatState, id: LetterId) -> NoteInvitation {
+pub(crate) fn note_for_mail(chat: &ChatState, id: MailId) -> NoteInvitation {
     NoteInvitation {
         letter: Some(id.entry),
         ..invitation_note(chat, &chat.accounts.account_name(id.user), false)
     }
 }
 
-/// Gives a new note for an account to the letter that has asked for it, and returns that letter's entry. Any other note ends the
+/// Gives a new note for an account to the mail that has asked for it, and returns that mail's entry. Any other note ends the
 /// invitations that were mailed.
 pub(super) fn attach_note(
     chat: &mut ChatState,
     user: Index,
-    letter: Option<Index>,
+    outgoing: Option<Index>,
     note: Index,
     until: WallTime,
 ) -> Result<Option<Index>, Refusal> {
-    let found = chat.invitations.mailed.of_invitee(user).find(|(id, invitation)| match letter {
+    let found = chat.invitations.mailed.of_invitee(user).find(|(id, invitation)| match outgoing {
         Some(entry) => id.entry == entry && invitation.note.is_none(),
-        // Before cluster version 5, a letter takes whichever note comes next.
+        // Before cluster version 5, a mail takes whichever note comes next.
         None => !chat.cluster.rules().tracks_invitations() && invitation.delivery == MailDelivery::Waiting,
     });
     let found = found.map(|(id, _)| id).and_then(|id| Some((id, chat.invitations.mailed.remove(id)?)));
-    if letter.is_none() {
+    if outgoing.is_none() {
         end_mailed_invitations_for(chat, user);
     }
     let Some((id, invitation)) = found else {
-        return if letter.is_some() { Err(Refusal::NoSuchInvitation) } else { Ok(None) };
+        return if outgoing.is_some() { Err(Refusal::NoSuchInvitation) } else { Ok(None) };
     };
     chat.invitations.mailed.insert(id, MailedInvitation { note: Some(note), until, ..invitation });
     Ok(Some(id.entry))
 }
 
 /// Whether an invitation can be used, as far as that depends on no text.
-pub(crate) fn is_open_mail(chat: &ChatState, id: LetterId, now: WallTime) -> bool {
+pub(crate) fn is_open_mail(chat: &ChatState, id: MailId, now: WallTime) -> bool {
     chat.invitations.mailed.get(id).is_some_and(|invitation| {
         now < invitation.until
             && chat.accounts.administers(invitation.author)
@@ -174,7 +179,7 @@ pub(crate) fn is_open_mail(chat: &ChatState, id: LetterId, now: WallTime) -> boo
     })
 }
 
-fn is_still_offered(chat: &ChatState, id: LetterId, invitation: &MailedInvitation) -> bool {
+fn is_still_offered(chat: &ChatState, id: MailId, invitation: &MailedInvitation) -> bool {
     may_offer(chat, invitation.author, id.user)
         && !chat.accounts.has_unconfirmed_address(id.user)
         && chat.accounts.email_set_at(id.user).is_some_and(|set| set < id.entry)
@@ -183,7 +188,7 @@ fn is_still_offered(chat: &ChatState, id: LetterId, invitation: &MailedInvitatio
 
 /// Whether the invitation that this entry has mailed to an account can be used.
 pub(super) fn is_open_claim(chat: &ChatState, entry: Index, user: Index, now: WallTime) -> bool {
-    is_open_mail(chat, LetterId { entry, user }, now)
+    is_open_mail(chat, MailId { entry, user }, now)
 }
 
 fn newest_open_mail(
@@ -191,7 +196,7 @@ fn newest_open_mail(
     invitee: Index,
     link: Option<u64>,
     now: WallTime,
-) -> Option<(LetterId, &MailedInvitation)> {
+) -> Option<(MailId, &MailedInvitation)> {
     let mut mails = chat.invitations.mailed.of_invitee(invitee);
     mails.find(|(id, invitation)| invitation.link == link && is_open_mail(chat, *id, now))
 }
@@ -210,8 +215,8 @@ pub(super) fn mailed_invitations(
 ) -> impl Iterator<Item = NamedInvitation> {
     let all = &chat.invitations.mailed;
     let first = after.saturating_add(1);
-    let newcomers = all.by_letter.range(LetterId::of_newcomer(first)..).map(|(id, _)| *id);
-    let accounts = all.by_invitee.range((first, LetterId::of_newcomer(0))..).map(|(_, id)| *id);
+    let newcomers = all.by_mail.range(MailId::of_newcomer(first)..).map(|(id, _)| *id);
+    let accounts = all.by_invitee.range((first, MailId::of_newcomer(0))..).map(|(_, id)| *id);
     let describe = move |id| describe_mail(chat, id, now);
     let newcomers = newcomers.filter(|id| id.user == 0).filter_map(describe).take(limit);
     newcomers.chain(accounts.filter(|id| id.user != 0).filter_map(describe).take(limit))
@@ -219,11 +224,11 @@ pub(super) fn mailed_invitations(
 
 /// The address to which that entry has mailed an invitation for a newcomer, while that is open.
 pub(super) fn awaited_newcomer(chat: &ChatState, entry: Index, now: WallTime) -> Option<String> {
-    describe_mail(chat, LetterId::of_newcomer(entry), now)?.email
+    describe_mail(chat, MailId::of_newcomer(entry), now)?.email
 }
 
 /// Of the mails that give one invitee the same access, only the newest is listed.
-fn describe_mail(chat: &ChatState, id: LetterId, now: WallTime) -> Option<NamedInvitation> {
+fn describe_mail(chat: &ChatState, id: MailId, now: WallTime) -> Option<NamedInvitation> {
     let invitation = chat.invitations.mailed.get(id)?;
     let (newest, _) = newest_open_mail(chat, invitation.invitee, invitation.link, now)?;
     if newest != id || !crate::invitations::awaits_addressee(chat, id, invitation) {
@@ -256,13 +261,13 @@ impl Invitations {
     }
 }
 
-/// Ends an invitation for good, takes back its letter, and erases its address.
-pub(crate) fn end_mailed_invitation(chat: &mut ChatState, id: LetterId) {
+/// Ends an invitation for good, takes back its mail, and erases its address.
+pub(crate) fn end_mailed_invitation(chat: &mut ChatState, id: MailId) {
     let Some(invitation) = chat.invitations.mailed.remove(id) else { return };
     if !chat.cluster.rules().tracks_invitations() {
         return;
     }
-    remove_letter(chat, id);
+    remove_mail(chat, id);
     chat.erasures.extend(invitation.address.map(|address| ErasableData::Text(address.set)));
     if let Some(note) = invitation.note {
         crate::invitations::erase_invitation_note(chat, note);
@@ -276,9 +281,9 @@ pub(crate) fn end_mailed_invitation(chat: &mut ChatState, id: LetterId) {
 /// Returns whether `is_meant` has selected any.
 fn end_mailed_invitations(
     chat: &mut ChatState,
-    is_meant: impl Fn(LetterId, &MailedInvitation) -> bool,
+    is_meant: impl Fn(MailId, &MailedInvitation) -> bool,
 ) -> bool {
-    let all = chat.invitations.mailed.by_letter.iter();
+    let all = chat.invitations.mailed.by_mail.iter();
     let meant: Vec<_> = all.filter(|(id, mail)| is_meant(**id, mail)).map(|(id, _)| *id).collect();
     for id in &meant {
         end_mailed_invitation(chat, *id);
@@ -300,16 +305,16 @@ pub(super) fn end_mails_of_link(chat: &mut ChatState, link: u64) {
     end_mailed_invitations(chat, |_, invitation| invitation.link == Some(link));
 }
 
-/// Call it when the key is replaced. The letters that wait will be signed with the new one.
+/// Call it when the key is replaced. The mails that wait will be signed with the new one.
 pub(crate) fn end_signed_mails(chat: &mut ChatState) {
     end_mailed_invitations(chat, |_, mail| mail.delivery != MailDelivery::Waiting || mail.note.is_some());
 }
 
 /// Ends all mails to the people whom `id` stands for: as it is listed, as a note, or as the entry that has invited them.
 pub(super) fn revoke_mailed_invitations(chat: &mut ChatState, id: u64) -> bool {
-    let all = chat.invitations.mailed.by_letter.iter();
+    let all = chat.invitations.mailed.by_mail.iter();
     let meant =
-        all.filter(|(letter, mail)| letter.entry == id || mail.invitee == id || mail.note == Some(id));
+        all.filter(|(outgoing, mail)| outgoing.entry == id || mail.invitee == id || mail.note == Some(id));
     let invitees: BTreeSet<_> = meant.map(|(_, mail)| mail.invitee).collect();
     end_mailed_invitations(chat, |_, mail| invitees.contains(&mail.invitee))
 }
@@ -322,15 +327,15 @@ pub(crate) fn expire_mailed_invitations(chat: &mut ChatState) {
     }
 }
 
-/// Strikes off a letter, and erases its address unless its invitation goes on.
-pub(crate) fn remove_letter(chat: &mut ChatState, id: LetterId) -> Option<LetterKind> {
-    let letter = chat.outbox.letters.remove(&id)?;
-    if letter.kind == LetterKind::Alert {
-        outbox::end_alert(chat, id, &letter.address?);
+/// Strikes off a mail, and erases its address unless its invitation goes on.
+pub(crate) fn remove_mail(chat: &mut ChatState, id: MailId) -> Option<MailKind> {
+    let outgoing = chat.outbox.outgoing_mails.remove(&id)?;
+    if outgoing.kind == MailKind::Alert {
+        outbox::end_alert(chat, id, &outgoing.address?);
     } else if !chat.cluster.rules().tracks_invitations() || chat.invitations.mailed.get(id).is_none() {
-        chat.erasures.extend(letter.address.map(|address| ErasableData::Text(address.set)));
+        chat.erasures.extend(outgoing.address.map(|address| ErasableData::Text(address.set)));
     }
-    Some(letter.kind)
+    Some(outgoing.kind)
 }
 
 /// Whether the account waits for its person, or has lost every way in, as by a deactivation.

@@ -33,8 +33,8 @@ pub(super) struct InvitationNote {
     pub(super) until: WallTime,
     pub(super) is_admin: bool,
     pub(super) has_ended: bool,
-    /// The entry of the letter in which it is mailed.
-    pub(super) letter: Option<Index>,
+    /// The entry of the mail in which it is mailed.
+    pub(super) outgoing: Option<Index>,
 }
 
 impl InvitationNotes {
@@ -102,10 +102,10 @@ impl Invitations {
     }
 }
 
-/// The letter's entry and the account of a note whose mailed invitation decides about it.
+/// The mail's entry and the account of a note whose mailed invitation decides about it.
 pub(super) fn mail_of_note(chat: &ChatState, id: Index) -> Option<(Index, Index)> {
     let note = chat.invitations.notes.by_id.get(&id).filter(|_| chat.cluster.rules().tracks_invitations())?;
-    note.letter.zip(note.user)
+    note.outgoing.zip(note.user)
 }
 
 /// The name or the address for which that entry has made an invitation, while that is open.

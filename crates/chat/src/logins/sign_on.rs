@@ -172,7 +172,7 @@ pub(super) fn claim_by_sign_on(
     context.require(!chat.accounts.is_removed(user) && known.map_or(is_open, |it| it == user))?;
     if let Some(other) = known {
         // A backup may have another account for the same login.
-        matching::decide_twins(chat, user, other, true);
+        matching::decide_duplicates(chat, user, other, true);
     } else {
         credentials::connect(chat, user, identity, context.index);
         channels::join_default_channels(chat, user);

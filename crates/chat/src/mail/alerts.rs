@@ -2,13 +2,13 @@
 
 use papo_protocol::log::Index;
 
-use crate::outbox::{Letter, LetterId};
+use crate::outbox::{MailId, OutgoingMail};
 use crate::{AccountChange, ChatState, MailContent, mail};
 
 pub(super) fn discard_alerts_of(chat: &mut ChatState, user: Index) {
     let waiting: Vec<_> = chat.outbox.alerts_of(user).map(|(id, _)| id).collect();
     for id in waiting {
-        mail::discard_letter(chat, id);
+        mail::discard_mail(chat, id);
     }
 }
 
@@ -22,8 +22,8 @@ pub(super) fn switch_alerts(chat: &mut ChatState, is_on: bool) {
     }
 }
 
-pub(super) fn alert_content(chat: &ChatState, id: LetterId, letter: &Letter) -> Option<MailContent> {
-    let address = letter.address.as_ref().filter(|address| !address.text.is_empty())?;
+pub(super) fn alert_content(chat: &ChatState, id: MailId, outgoing: &OutgoingMail) -> Option<MailContent> {
+    let address = outgoing.address.as_ref().filter(|address| !address.text.is_empty())?;
     let present = chat.accounts.stored_address(id.user);
     if present == Some(address) && chat.accounts.has_suspended_address(id.user) {
         return None;
@@ -34,5 +34,5 @@ pub(super) fn alert_content(chat: &ChatState, id: LetterId, letter: &Letter) -> 
     let is_repeated = successor.is_some_and(|next| next.text.eq_ignore_ascii_case(&address.text));
     let mut changes = chat.outbox.people.get(&id.user)?.alerts.get(&id.entry)?.clone();
     changes.retain(|change| *change != AccountChange::Address || !is_repeated);
-    (!changes.is_empty()).then_some(MailContent::Alert { changes, time: letter.time })
+    (!changes.is_empty()).then_some(MailContent::Alert { changes, time: outgoing.time })
 }

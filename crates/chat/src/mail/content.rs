@@ -1,4 +1,4 @@
-//! What a letter says at the moment at which it is sent. Words and links are made outside the core.
+//! What a mail says at the moment at which it is sent. Words and links are made outside the core.
 
 use std::fmt;
 
@@ -7,7 +7,7 @@ use papo_protocol::accounts::roles::OPERATOR;
 use papo_protocol::clock::WallTime;
 use papo_protocol::log::Index;
 
-use crate::outbox::{Letter, LetterId, LetterKind};
+use crate::outbox::{MailId, MailKind, OutgoingMail};
 use crate::{AccountChange, ChatState, Invitation, channels, credentials, invitations, mail, timekeeping};
 
 /// A mail to send. All names in it are users' text.
@@ -98,87 +98,88 @@ pub struct Missed {
     pub link: String,
 }
 
-/// Addresses the content of a letter; `None` if its account has lost the address.
-pub(super) fn mail(chat: &ChatState, id: LetterId, letter: &Letter, content: MailContent) -> Option<Mail> {
+/// Addresses the content of a mail; `None` if its account has lost the address.
+pub(super) fn mail(
+    chat: &ChatState,
+    id: MailId,
+    outgoing: &OutgoingMail,
+    content: MailContent,
+) -> Option<Mail> {
     let chosen = chat.outbox.people.get(&id.user).and_then(|it| it.language);
     Some(Mail {
         user: (id.user != 0).then(|| chat.accounts.user_names().display(id.user).to_owned()),
         display_name: chat.accounts.display_name(id.user).map(str::to_owned),
-        language: letter.language.or(chosen),
+        language: outgoing.language.or(chosen),
         team: chat.administration.team_name().map(str::to_owned),
-        ..Mail::new(address_of(chat, id, letter)?, content)
+        ..Mail::new(address_of(chat, id, outgoing)?, content)
     })
 }
 
-fn address_of<'a>(chat: &'a ChatState, id: LetterId, letter: &'a Letter) -> Option<&'a str> {
+fn address_of<'a>(chat: &'a ChatState, id: MailId, outgoing: &'a OutgoingMail) -> Option<&'a str> {
     let own = chat.accounts.email(id.user).filter(|_| !chat.accounts.has_suspended_address(id.user));
-    letter.address.as_ref().map_or(own, |address| Some(&address.text))
+    outgoing.address.as_ref().map_or(own, |address| Some(&address.text))
 }
 
-/// Whether an invitation must be noted before this letter can be sent, so that administrators can list and revoke it.
-pub(super) fn lacks_note(chat: &ChatState, id: LetterId, letter: &Letter) -> bool {
-    letter.kind == LetterKind::Claim
+/// Whether an invitation must be noted before this mail can be sent, so that administrators can list and revoke it.
+pub(super) fn lacks_note(chat: &ChatState, id: MailId, outgoing: &OutgoingMail) -> bool {
+    outgoing.kind == MailKind::Claim
         && chat.credentials.allows_password(None)
-        && may_send_claim(chat, id, letter)
-        && note_of_letter(chat, id).is_none()
+        && may_send_claim(chat, id, outgoing)
+        && note_of_mail(chat, id).is_none()
         && invitations::is_open_mail(chat, id, timekeeping::wall_time(chat))
 }
 
-fn note_of_letter(chat: &ChatState, id: LetterId) -> Option<Index> {
+fn note_of_mail(chat: &ChatState, id: MailId) -> Option<Index> {
     chat.invitations.mailed.get(id)?.note
 }
 
 /// A later address may be the choice of somebody who could not have invited this person.
-fn may_send_claim(chat: &ChatState, id: LetterId, letter: &Letter) -> bool {
-    invitations::may_offer(chat, letter.author, id.user)
-        && address_of(chat, id, letter).is_some()
+fn may_send_claim(chat: &ChatState, id: MailId, outgoing: &OutgoingMail) -> bool {
+    invitations::may_offer(chat, outgoing.author, id.user)
+        && address_of(chat, id, outgoing).is_some()
         && chat.accounts.email_set_at(id.user) < Some(id.entry)
 }
 
-/// The content of a letter that needs no views; `None` if it is no longer allowed.
+/// The content of a mail that needs no views; `None` if it is no longer allowed.
 pub(super) fn content_of(
     chat: &ChatState,
-    id: LetterId,
-    letter: &Letter,
+    id: MailId,
+    outgoing: &OutgoingMail,
     now: WallTime,
 ) -> Option<MailContent> {
     let confirmation =
-        |invitation| mail::sign_confirmation(chat, id, invitation, address_of(chat, id, letter)?, now);
-    match letter.kind {
-        LetterKind::Invitation { .. } | LetterKind::Claim if !invitations::is_open_mail(chat, id, now) => {
-            None
-        }
-        LetterKind::Invitation { link }
-            if chat.accounts.administers(letter.author)
+        |invitation| mail::sign_confirmation(chat, id, invitation, address_of(chat, id, outgoing)?, now);
+    match outgoing.kind {
+        MailKind::Invitation { .. } | MailKind::Claim if !invitations::is_open_mail(chat, id, now) => None,
+        MailKind::Invitation { link }
+            if chat.accounts.administers(outgoing.author)
                 && (link.is_none() || chat.credentials.allows_password(None)) =>
         {
-            invitation(chat, letter.author, confirmation(link.unwrap_or(id.entry)), || {
+            invitation(chat, outgoing.author, confirmation(link.unwrap_or(id.entry)), || {
                 invitations::sign_mail(chat, id, now)
             })
         }
-        LetterKind::Claim if may_send_claim(chat, id, letter) => {
-            invitation(chat, letter.author, None, || {
-                let note = note_of_letter(chat, id)?;
+        MailKind::Claim if may_send_claim(chat, id, outgoing) => {
+            invitation(chat, outgoing.author, None, || {
+                let note = note_of_mail(chat, id)?;
                 sign_for(
                     chat,
-                    letter,
+                    outgoing,
                     note,
                     chat.invitations.end_of_note(note)?,
                     Some(chat.accounts.account_name(id.user).key),
                 )
             })
         }
-        LetterKind::Reset => {
+        MailKind::Reset => {
             Some(MailContent::Reset { code: credentials::sign_reset_link(chat, id.user, id.entry, now)? })
         }
-        LetterKind::Confirmation if mail::may_choose_address(chat, id.user) => {
+        MailKind::Confirmation if mail::may_choose_address(chat, id.user) => {
             Some(MailContent::Confirmation { code: confirmation(0)? })
         }
-        LetterKind::Alert => mail::alert_content(chat, id, letter),
-        LetterKind::Test => Some(MailContent::Test),
-        LetterKind::Invitation { .. } | LetterKind::Claim | LetterKind::Confirmation | LetterKind::Unread => {
-            None
-        }
+        MailKind::Alert => mail::alert_content(chat, id, outgoing),
+        MailKind::Test => Some(MailContent::Test),
+        MailKind::Invitation { .. } | MailKind::Claim | MailKind::Confirmation | MailKind::Unread => None,
     }
 }
 
@@ -203,12 +204,12 @@ fn invitation(
 
 fn sign_for(
     chat: &ChatState,
-    letter: &Letter,
+    outgoing: &OutgoingMail,
     id: u64,
     until: WallTime,
     user: Option<String>,
 ) -> Option<(String, WallTime)> {
-    let issuer = (letter.author != OPERATOR).then_some(letter.author);
+    let issuer = (outgoing.author != OPERATOR).then_some(outgoing.author);
     Some((
         invitations::sign_invitation_by(chat, issuer, &Invitation { id, until, is_admin: false, user })?,
         until,

@@ -53,5 +53,5 @@ impl MailHealth {
 
 /// How many mails wait to be sent.
 pub fn waiting_mails(chat: &ChatState) -> usize {
-    chat.outbox.letters.len()
+    chat.outbox.outgoing_mails.len()
 }

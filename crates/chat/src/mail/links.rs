@@ -7,9 +7,9 @@ use papo_protocol::Refusal;
 use papo_protocol::clock::WallTime;
 use papo_protocol::log::Index;
 
-use super::LETTER_LIFETIME;
+use super::MAIL_LIFETIME;
 use crate::accounts::sessions::unhex;
-use crate::outbox::LetterId;
+use crate::outbox::MailId;
 use crate::{ChatState, mail};
 
 const CONFIRM: &str = "confirm address";
@@ -20,20 +20,20 @@ const AFTER_REGISTERING: Duration = Duration::from_mins(10);
 
 /// What a code for `confirm_email` says.
 struct Confirmation {
-    letter: LetterId,
-    /// The id of the invitation in that letter, if the letter concerns no account.
+    outgoing: MailId,
+    /// The id of the invitation in that mail, if the mail concerns no account.
     invitation: u64,
     address: String,
 }
 
 pub(super) fn sign_confirmation(
     chat: &ChatState,
-    id: LetterId,
+    id: MailId,
     invitation: u64,
     address: &str,
     now: WallTime,
 ) -> Option<String> {
-    let until = now.plus(LETTER_LIFETIME).as_nanos();
+    let until = now.plus(MAIL_LIFETIME).as_nanos();
     let signed_part =
         format!("{}.{}.{invitation}.{until}.{}", id.entry, id.user, HEXLOWER.encode(address.as_bytes()));
     Some(chat.accounts.session_key()?.sign_code(CONFIRM, &signed_part))
@@ -46,7 +46,7 @@ fn read_confirmation(chat: &ChatState, code: &str, now: WallTime) -> Option<Conf
         return None;
     };
     (now.as_nanos() < until.parse().ok()?).then_some(Confirmation {
-        letter: LetterId { entry: entry.parse().ok()?, user: user.parse().ok()? },
+        outgoing: MailId { entry: entry.parse().ok()?, user: user.parse().ok()? },
         invitation: invitation.parse().ok()?,
         address: String::from_utf8(unhex(address)?).ok()?,
     })
@@ -67,7 +67,7 @@ pub fn confirmed_address(
     code: &str,
     now: WallTime,
 ) -> Result<Option<String>, Refusal> {
-    let Confirmation { letter: id, invitation, address } =
+    let Confirmation { outgoing: id, invitation, address } =
         read_confirmation(chat, code, now).ok_or(Refusal::BadMailLink)?;
     if chat.accounts.email(user) == Some(&address) && !chat.accounts.has_unconfirmed_address(user) {
         return Ok(None);

@@ -1,4 +1,4 @@
-//! The coordinator's work on mail: it looks for people who have missed something, and sends the letters one by one.
+//! The coordinator's work on mail: it looks for people who have missed something, and sends the mails one by one.
 //!
 //! The mailer never learns what became of its reads and writes. Each can be repeated, so it asks again for what has not shown up in time.
 
@@ -17,10 +17,10 @@ use papo_protocol::operation::NoteMail;
 use papo_protocol::query::MailAttempt;
 
 use self::queue::{Priority, Queue};
-use super::LETTER_LIFETIME;
+use super::MAIL_LIFETIME;
 use super::unread::{Absentee, UnreadCall};
 use crate::history::reads::lookup::first_since;
-use crate::outbox::{LetterId, LetterKind};
+use crate::outbox::{MailId, MailKind};
 use crate::views::Tables;
 use crate::{ChatState, DueTime, Live, Mail, MailContent, invitations, mail};
 
@@ -30,18 +30,18 @@ const INTERVAL: Duration = Duration::from_millis(100);
 const PATIENCE: Duration = Duration::from_secs(15);
 /// A new coordinator waits this long for the read markers of its predecessor.
 const MARKER_TRANSFER: Duration = Duration::from_secs(2);
-/// The longest pause after a failure of the server, and after one that concerns a single letter.
+/// The longest pause after a failure of the server, and after one that concerns a single mail.
 const SERVER_PAUSE: Duration = Duration::from_secs(30);
-const LETTER_PAUSE: Duration = Duration::from_mins(30);
-/// If this many letters in a row are put off, the server is throttling or refusing the chat, and not their recipients.
+const MAIL_PAUSE: Duration = Duration::from_mins(30);
+/// If this many mails in a row are put off, the server is throttling or refusing the chat, and not their recipients.
 const DEFERRED_IN_A_ROW: usize = 5;
-/// The server also has a problem if it has put a letter off for this long, and has taken no other.
+/// The server also has a problem if it has put a mail off for this long, and has taken no other.
 const STALLED: Duration = Duration::from_mins(2);
-/// So many letters may leave at once, whatever the pace.
+/// So many mails may leave at once, whatever the pace.
 const BURST: u32 = 10;
-/// The most letters that one look at the state considers.
+/// The most mails that one look at the state considers.
 const MOST_CONSIDERED: usize = 1000;
-/// How many people one read looks at, and how many writes one look at the letters makes.
+/// How many people one read looks at, and how many writes one look at the mails makes.
 const BATCH: usize = 50;
 
 /// What the servidor does next.
@@ -85,8 +85,8 @@ pub struct MailRead {
     people: Vec<Absentee>,
     /// The timestamps of the calls that have waited long enough, but not too long.
     written: Range<WallTime>,
-    /// The letter whose content is read, unless this looks for people who need one.
-    letter: Option<LetterId>,
+    /// The mail whose content is read, unless this looks for people who need one.
+    outgoing: Option<MailId>,
 }
 
 /// The result of a [`MailRead`].
@@ -94,18 +94,18 @@ pub struct MailRead {
 pub struct MailReadDone {
     calls: Vec<(Index, Vec<UnreadCall>)>,
     upto: Index,
-    letter: Option<LetterId>,
+    outgoing: Option<MailId>,
 }
 
 impl MailRead {
     /// Reads the views.
     pub fn run(self, tables: &dyn Tables) -> MailReadDone {
         let since = |time: WallTime| first_since(tables, time.as_micros());
-        let upto = if self.letter.is_some() { tables.applied() } else { since(self.written.end) - 1 };
+        let upto = if self.outgoing.is_some() { tables.applied() } else { since(self.written.end) - 1 };
         let entries = since(self.written.start)..=upto;
         let calls =
             self.people.into_iter().map(|person| (person.user, person.calls(tables, &entries))).collect();
-        MailReadDone { calls, upto, letter: self.letter }
+        MailReadDone { calls, upto, outgoing: self.outgoing }
     }
 }
 
@@ -135,17 +135,17 @@ pub struct Mailer {
     searched: Index,
     /// For each person, the entry up to which nothing is worth a mail.
     checked: BTreeMap<Index, Index>,
-    /// The letter whose content is being read, and when that is given up.
-    reading: Option<(LetterId, Instant)>,
-    /// The letter that the server is getting.
-    sending: Option<(LetterId, MailAttempt)>,
+    /// The mail whose content is being read, and when that is given up.
+    reading: Option<(MailId, Instant)>,
+    /// The mail that the server is getting.
+    sending: Option<(MailId, MailAttempt)>,
     queue: Queue,
-    /// The average time between two paced letters, and when a whole burst is allowed again.
+    /// The average time between two paced mails, and when a whole burst is allowed again.
     pace: Duration,
     rested_at: Instant,
     last_success: Option<Instant>,
     server: Backoff,
-    /// How many letters were put off at their first attempt since the last success.
+    /// How many mails were put off at their first attempt since the last success.
     deferred: usize,
 }
 
@@ -182,21 +182,21 @@ impl Mailer {
             return Vec::new();
         }
         self.next_poll = instant + INTERVAL;
-        self.queue.refresh(&chat.outbox.letters, instant);
+        self.queue.refresh(&chat.outbox.outgoing_mails, instant);
         self.reading.take_if(|(_, deadline)| *deadline <= instant);
         let mut steps: Vec<_> = self.search(chat, live, instant, now).into_iter().collect();
         for _ in 0..MOST_CONSIDERED {
             if self.sending.is_some() || self.reading.is_some() || steps.len() >= BATCH {
                 break;
             }
-            let Some(id) = self.next_letter(instant) else { break };
+            let Some(id) = self.next_mail(instant) else { break };
             steps.extend(self.advance(id, chat, live, instant, now));
         }
         steps
     }
 
-    /// Whatever holds back the first letter also holds back all that follow.
-    fn next_letter(&self, instant: Instant) -> Option<LetterId> {
+    /// Whatever holds back the first mail also holds back all that follow.
+    fn next_mail(&self, instant: Instant) -> Option<MailId> {
         let (priority, id) = self.queue.first()?;
         let is_paused = priority != Priority::Urgent && instant < self.server.until;
         let is_early = priority.is_paced() && instant + self.pace * (BURST - 1) < self.rested_at;
@@ -236,7 +236,7 @@ impl Mailer {
             return None;
         }
         self.next_search = instant + PATIENCE;
-        Some(MailStep::Read(MailRead { people, written: self.due_timestamps(chat, now), letter: None }))
+        Some(MailStep::Read(MailRead { people, written: self.due_timestamps(chat, now), outgoing: None }))
     }
 
     /// What was written while a jump of the clock was doubted is younger than its timestamp says.
@@ -245,7 +245,7 @@ impl Mailer {
             let age = i64::try_from(age.as_nanos()).unwrap_or(i64::MAX);
             chat.timekeeping.timestamp_before(now.certain_timestamp().shifted(-age))
         };
-        older_than(self.delay.saturating_add(LETTER_LIFETIME))..older_than(self.delay)
+        older_than(self.delay.saturating_add(MAIL_LIFETIME))..older_than(self.delay)
     }
 
     fn pause_search(&mut self, instant: Instant) {
@@ -253,16 +253,16 @@ impl Mailer {
         self.next_search = instant + if self.searched == 0 { between_rounds } else { Duration::ZERO };
     }
 
-    /// The next step of one letter.
+    /// The next step of one mail.
     fn advance(
         &mut self,
-        id: LetterId,
+        id: MailId,
         chat: &ChatState,
         live: &Live,
         instant: Instant,
         now: DueTime,
     ) -> Option<MailStep> {
-        let Some(letter) = chat.outbox.letters.get(&id) else {
+        let Some(outgoing) = chat.outbox.outgoing_mails.get(&id) else {
             self.queue.remove(id);
             return None;
         };
@@ -270,48 +270,51 @@ impl Mailer {
         if let Some(outcome) = progress.outcome {
             return Some(self.strike_off(id, outcome, instant));
         }
-        // A wrong clock would discard the letter for its age, or for that of its link.
+        // A wrong clock would discard the mail for its age, or for that of its link.
         if now.has_stepped_since(id.entry) {
             return None;
         }
-        if letter.time.plus(LETTER_LIFETIME) <= now.certain {
+        if outgoing.time.plus(MAIL_LIFETIME) <= now.certain {
             return self.send(id, None, chat, instant);
         }
-        if mail::lacks_note(chat, id, letter) {
+        if mail::lacks_note(chat, id, outgoing) {
             self.queue.postpone(id, instant);
             if instant < progress.noting_until {
                 return None;
             }
             self.queue.update(id, |progress| progress.noting_until = instant + PATIENCE);
-            let note = invitations::note_for_letter(chat, id);
-            return Some(MailStep::Write((letter.author != OPERATOR).then_some(letter.author), note.into()));
+            let note = invitations::note_for_mail(chat, id);
+            return Some(MailStep::Write(
+                (outgoing.author != OPERATOR).then_some(outgoing.author),
+                note.into(),
+            ));
         }
-        // A letter that has waited into somebody's evening is discarded, and the search finds them again in the morning.
-        if letter.kind == LetterKind::Unread && !mail::is_resting(chat, id.user, now.wall) {
+        // A mail that has waited into somebody's evening is discarded, and the search finds them again in the morning.
+        if outgoing.kind == MailKind::Unread && !mail::is_resting(chat, id.user, now.wall) {
             self.reading = Some((id, instant + PATIENCE));
             let people = vec![Absentee::new(chat, live, id.user)];
             return Some(MailStep::Read(MailRead {
                 people,
                 written: self.due_timestamps(chat, now),
-                letter: Some(id),
+                outgoing: Some(id),
             }));
         }
-        self.send(id, mail::content_of(chat, id, letter, now.wall), chat, instant)
+        self.send(id, mail::content_of(chat, id, outgoing, now.wall), chat, instant)
     }
 
-    /// Sends a letter, or discards it if it has nothing to say.
+    /// Sends a mail, or discards it if it has nothing to say.
     fn send(
         &mut self,
-        id: LetterId,
+        id: MailId,
         content: Option<MailContent>,
         chat: &ChatState,
         instant: Instant,
     ) -> Option<MailStep> {
-        let letter = chat.outbox.letters.get(&id)?;
-        let Some(mail) = content.and_then(|content| mail::mail(chat, id, letter, content)) else {
+        let outgoing = chat.outbox.outgoing_mails.get(&id)?;
+        let Some(mail) = content.and_then(|content| mail::mail(chat, id, outgoing, content)) else {
             return Some(self.strike_off(id, MailEvent::Discarded, instant));
         };
-        let test = letter.kind == LetterKind::Test;
+        let test = outgoing.kind == MailKind::Test;
         let is_shown = test || matches!(mail.content, MailContent::Invitation { .. });
         let attempt = MailAttempt {
             index: id.entry,
@@ -320,13 +323,13 @@ impl Mailer {
             ..MailAttempt::default()
         };
         self.sending = Some((id, attempt));
-        if Priority::of(letter.kind).is_paced() {
+        if Priority::of(outgoing.kind).is_paced() {
             self.rested_at = self.rested_at.max(instant) + self.pace;
         }
         Some(MailStep::Send(Box::new(mail)))
     }
 
-    fn strike_off(&mut self, id: LetterId, event: MailEvent, instant: Instant) -> MailStep {
+    fn strike_off(&mut self, id: MailId, event: MailEvent, instant: Instant) -> MailStep {
         self.queue.postpone(id, instant + PATIENCE);
         MailStep::Write(None, NoteMail { entry: id.entry, ..NoteMail::new(event, vec![id.user]) }.into())
     }
@@ -339,7 +342,7 @@ impl Mailer {
         live: &Live,
         instant: Instant,
     ) -> Option<MailStep> {
-        if let Some(id) = done.letter {
+        if let Some(id) = done.outgoing {
             self.reading.take_if(|(reading, _)| *reading == id)?;
             self.next_poll = instant;
             let content =
@@ -384,7 +387,7 @@ impl Mailer {
                 self.server.extend(instant, SERVER_PAUSE);
                 self.queue.update(id, |progress| {
                     progress.priority = progress.priority.min(Priority::UrgentAgain);
-                    // Another letter comes first after the pause, in case this one is the cause.
+                    // Another mail comes first after the pause, in case this one is the cause.
                     progress.wait.until = self.server.until + Duration::from_secs(1);
                 });
                 live.mail.problem = Some(error.clone());
@@ -404,16 +407,16 @@ impl Mailer {
         Some(self.strike_off(id, outcome?, instant))
     }
 
-    fn defer(&mut self, id: LetterId, instant: Instant) {
+    fn defer(&mut self, id: MailId, instant: Instant) {
         self.queue.update(id, |progress| {
             progress.priority =
                 if progress.priority.is_paced() { Priority::Deferred } else { Priority::UrgentAgain };
-            progress.wait.extend(instant, LETTER_PAUSE);
+            progress.wait.extend(instant, MAIL_PAUSE);
         });
     }
 
     /// Returns whether the deferrals so far show a problem of the server.
-    fn count_deferral(&mut self, id: LetterId, instant: Instant) -> bool {
+    fn count_deferral(&mut self, id: MailId, instant: Instant) -> bool {
         if let Some(since) = self.queue.get(id).and_then(|progress| progress.deferred_at) {
             return since + STALLED <= instant && self.last_success < Some(since);
         }

@@ -1,6 +1,6 @@
 //! E-mail: invitations, forgotten passwords, new addresses, alerts, and one mail about what somebody has missed.
 //!
-//! It keeps nothing itself: it puts letters into the outbox, says what they contain, and drives their sending.
+//! It keeps nothing itself: it puts mails into the outbox, says what they contain, and drives their sending.
 
 pub(crate) mod alerts;
 pub(super) mod content;
@@ -19,7 +19,7 @@ use papo_protocol::{INVITATION_LIFETIME, Operation};
 
 use crate::ending::Ending;
 use crate::operation::ApplyContext;
-use crate::outbox::{LetterId, LetterKind};
+use crate::outbox::{MailId, MailKind};
 use crate::{ChatState, timekeeping};
 
 use self::alerts::*;
@@ -28,36 +28,37 @@ pub use self::health::*;
 pub use self::links::*;
 use self::unread::*;
 
-/// After this time a letter that no server has taken is given up, and an unread message is no longer worth a mail.
-const LETTER_LIFETIME: Duration = INVITATION_LIFETIME;
+/// After this time a mail that no server has taken is given up, and an unread message is no longer worth a mail.
+const MAIL_LIFETIME: Duration = INVITATION_LIFETIME;
 
 /// The same for one that was not sent, so that it keeps no later mail away.
-fn discard_letter(chat: &mut ChatState, id: LetterId) {
-    let kind = crate::invitations::remove_letter(chat, id);
+fn discard_mail(chat: &mut ChatState, id: MailId) {
+    let kind = crate::invitations::remove_mail(chat, id);
     if kind.is_some() {
         crate::invitations::end_mailed_invitation(chat, id);
     }
     match kind {
-        Some(LetterKind::Claim) => chat.outbox.recipient(id.user).invited_at = None,
-        Some(LetterKind::Unread) => chat.outbox.recipient(id.user).awaited_since = None,
+        Some(MailKind::Claim) => chat.outbox.recipient(id.user).invited_at = None,
+        Some(MailKind::Unread) => chat.outbox.recipient(id.user).awaited_since = None,
         Some(
-            LetterKind::Invitation { .. }
-            | LetterKind::Reset
-            | LetterKind::Confirmation
-            | LetterKind::Test
-            | LetterKind::Alert,
+            MailKind::Invitation { .. }
+            | MailKind::Reset
+            | MailKind::Confirmation
+            | MailKind::Test
+            | MailKind::Alert,
         )
         | None => {}
     }
 }
 
-/// Discards the letters that `is_meant` selects by their accounts and their authors. Alerts stay, or a thief could suppress them.
-pub(crate) fn discard_letters(chat: &mut ChatState, is_meant: impl Fn(Index, Index) -> bool) {
-    let letters = chat.outbox.letters.iter().filter(|(_, letter)| letter.kind != LetterKind::Alert);
-    let meant = letters.filter(|(id, letter)| is_meant(id.user, letter.author));
+/// Discards the mails that `is_meant` selects by their accounts and their authors. Alerts stay, or a thief could suppress them.
+pub(crate) fn discard_mails(chat: &mut ChatState, is_meant: impl Fn(Index, Index) -> bool) {
+    let outgoing_mails =
+        chat.outbox.outgoing_mails.iter().filter(|(_, outgoing)| outgoing.kind != MailKind::Alert);
+    let meant = outgoing_mails.filter(|(id, outgoing)| is_meant(id.user, outgoing.author));
     let meant: Vec<_> = meant.map(|(id, _)| *id).collect();
     for id in meant {
-        discard_letter(chat, id);
+        discard_mail(chat, id);
     }
 }
 
@@ -70,7 +71,7 @@ fn note_return(chat: &mut ChatState, user: Index, index: Index) {
     let Some(recipient) = chat.outbox.people.get_mut(&user) else { return };
     if let Some(entry) = recipient.awaited_since.take() {
         recipient.returned_at = index;
-        crate::invitations::remove_letter(chat, LetterId { entry, user });
+        crate::invitations::remove_mail(chat, MailId { entry, user });
     }
 }
 
@@ -78,7 +79,7 @@ fn note_return(chat: &mut ChatState, user: Index, index: Index) {
 fn note_new_address(chat: &mut ChatState, user: Index, index: Index) {
     note_return(chat, user, index);
     if chat.outbox.people.get_mut(&user).and_then(|it| it.invited_at.take()).is_some() {
-        discard_letters(chat, |recipient, _| recipient == user);
+        discard_mails(chat, |recipient, _| recipient == user);
         crate::invitations::end_invitations_for(chat, user);
     }
     crate::invitations::end_mailed_invitations_for(chat, user);
@@ -108,10 +109,10 @@ pub(crate) fn note_in_mail(chat: &mut ChatState, entry: &Entry, context: ApplyCo
     if is_by_hand && !matches!(entry.request_id, Some(RequestId::Operator(_))) {
         note_return(chat, context.author, context.index);
     }
-    while let Some((&id, oldest)) = chat.outbox.letters.first_key_value()
-        && oldest.time.plus(LETTER_LIFETIME) <= timekeeping::erasing_time(chat)
+    while let Some((&id, oldest)) = chat.outbox.outgoing_mails.first_key_value()
+        && oldest.time.plus(MAIL_LIFETIME) <= timekeeping::erasing_time(chat)
     {
-        discard_letter(chat, id);
+        discard_mail(chat, id);
     }
     crate::invitations::expire_mailed_invitations(chat);
 }
@@ -149,9 +150,9 @@ fn may_choose_address(chat: &ChatState, user: Index) -> bool {
 
 pub(crate) fn end_in_mail(chat: &mut ChatState, ending: Ending) {
     match ending {
-        Ending::Credentials(user) => discard_letters(chat, |_, author| author == user),
+        Ending::Credentials(user) => discard_mails(chat, |_, author| author == user),
         Ending::AccountDeleted(user) => {
-            discard_letters(chat, |recipient, _| recipient == user);
+            discard_mails(chat, |recipient, _| recipient == user);
             discard_alerts_of(chat, user);
             chat.outbox.people.remove(&user);
             crate::invitations::end_mailed_invitations_for(chat, user);

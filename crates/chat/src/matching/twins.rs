@@ -10,7 +10,7 @@ use crate::accounts::directory::is_same_address;
 use crate::accounts::twins::pair;
 use crate::{ChatState, matching, timekeeping};
 
-pub(crate) fn decide_twins(chat: &mut ChatState, one: Index, other: Index, is_same: bool) {
+pub(crate) fn decide_duplicates(chat: &mut ChatState, one: Index, other: Index, is_same: bool) {
     if one != other && chat.accounts.names.is_listed(one) && chat.accounts.names.is_listed(other) {
         chat.accounts.twins.decided.insert(pair(one, other), is_same);
         chat.accounts.note_history(one);
@@ -18,7 +18,7 @@ pub(crate) fn decide_twins(chat: &mut ChatState, one: Index, other: Index, is_sa
     }
 }
 
-pub(crate) fn decision_on_twins(chat: &ChatState, one: Index, other: Index) -> Option<bool> {
+pub(crate) fn decision_on_duplicates(chat: &ChatState, one: Index, other: Index) -> Option<bool> {
     chat.accounts.twins.decided.get(&pair(one, other)).copied()
 }
 
@@ -31,7 +31,7 @@ pub(crate) fn has_verified_address(chat: &ChatState, user: Index) -> bool {
 }
 
 pub(crate) fn set_successor(chat: &mut ChatState, given_up: Index, kept: Index) {
-    decide_twins(chat, given_up, kept, true);
+    decide_duplicates(chat, given_up, kept, true);
     chat.accounts.twins.successors.remove(&kept);
     chat.accounts.twins.successors.insert(given_up, kept);
 }
@@ -40,7 +40,8 @@ pub(crate) fn set_successor(chat: &mut ChatState, given_up: Index, kept: Index) 
 /// would not say that they have left.
 pub(crate) fn is_person_active(chat: &ChatState, user: Index) -> bool {
     !chat.accounts.is_removed(user)
-        || chat.accounts.twins.successors.contains_key(&user) && active_twins(chat, user).next().is_some()
+        || chat.accounts.twins.successors.contains_key(&user)
+            && active_duplicates(chat, user).next().is_some()
 }
 
 /// The account that a returning person would log in to, unless they have an active one.
@@ -56,7 +57,7 @@ pub(crate) fn account_to_revive(chat: &ChatState, user: Index) -> Option<Index> 
     })
 }
 
-pub(crate) fn active_twins(chat: &ChatState, user: Index) -> impl Iterator<Item = Index> {
+pub(crate) fn active_duplicates(chat: &ChatState, user: Index) -> impl Iterator<Item = Index> {
     twins(chat, user).filter(|twin| !chat.accounts.is_removed(*twin))
 }
 
@@ -65,25 +66,25 @@ fn twins(chat: &ChatState, user: Index) -> impl Iterator<Item = Index> {
     let mut found = BTreeSet::from([user]);
     let mut unvisited = vec![user];
     while let Some(one) = unvisited.pop() {
-        let twins =
-            direct_twins(chat, one).filter(|other| decision_on_twins(chat, user, *other) != Some(false));
+        let twins = direct_duplicates(chat, one)
+            .filter(|other| decision_on_duplicates(chat, user, *other) != Some(false));
         unvisited.extend(twins.filter(|twin| found.insert(*twin)));
     }
     found.into_iter().filter(move |twin| *twin != user)
 }
 
 /// Some may come twice.
-pub(crate) fn direct_twins(chat: &ChatState, user: Index) -> impl Iterator<Item = Index> {
+pub(crate) fn direct_duplicates(chat: &ChatState, user: Index) -> impl Iterator<Item = Index> {
     let pairs = chat.accounts.twins.decided.keys().flat_map(|&(one, other)| [(one, other), (other, one)]);
     let decided = pairs.filter(move |(one, _)| *one == user).map(|(_, other)| other);
     let by_address = chat.accounts.indexes.shortlist.find(&address_trace(chat, user).unwrap_or_default());
     decided
         .chain(by_address)
-        .filter(move |other| matching::is_listed_person(chat, *other) && are_twins(chat, user, *other))
+        .filter(move |other| matching::is_listed_person(chat, *other) && are_duplicates(chat, user, *other))
 }
 
-pub(crate) fn are_twins(chat: &ChatState, one: Index, other: Index) -> bool {
-    decision_on_twins(chat, one, other).unwrap_or_else(|| share_verified_address(chat, one, other))
+pub(crate) fn are_duplicates(chat: &ChatState, one: Index, other: Index) -> bool {
+    decision_on_duplicates(chat, one, other).unwrap_or_else(|| share_verified_address(chat, one, other))
 }
 
 fn share_verified_address(chat: &ChatState, one: Index, other: Index) -> bool {
@@ -115,7 +116,7 @@ fn address_trace(chat: &ChatState, user: Index) -> Option<String> {
 }
 
 /// The pairs that an administrator should look at.
-pub(crate) fn possible_twins(chat: &ChatState) -> BTreeMap<(Index, Index), Likeness> {
+pub(crate) fn possible_duplicates(chat: &ChatState) -> BTreeMap<(Index, Index), Likeness> {
     let mut pairs = BTreeMap::new();
     let mut last_with_address = BTreeMap::new();
     for user in matching::people(chat) {
@@ -130,7 +131,7 @@ pub(crate) fn possible_twins(chat: &ChatState) -> BTreeMap<(Index, Index), Liken
     pairs.retain(|(one, other), likeness| {
         *likeness == Likeness::Address || !are_both_managed(chat, *one, *other)
     });
-    pairs.retain(|(one, other), _| decision_on_twins(chat, *one, *other).is_none());
+    pairs.retain(|(one, other), _| decision_on_duplicates(chat, *one, *other).is_none());
     let confirmed = chat.accounts.twins.decided.iter().filter(|(_, is_same)| **is_same);
     pairs.extend(confirmed.map(|(pair, _)| (*pair, Likeness::Administrator)));
     pairs.retain(|(one, other), _| !chat.accounts.is_removed(*one) || !chat.accounts.is_removed(*other));

@@ -5,7 +5,7 @@
 use papo_protocol::log::{ErasableData, Index};
 use serde::{Deserialize, Serialize};
 
-use super::{Letter, LetterId, LetterKind, Outbox};
+use super::{MailId, MailKind, Outbox, OutgoingMail};
 use crate::erasable_text::ErasableText;
 use crate::operation::ApplyContext;
 use crate::{ChatState, timekeeping};
@@ -33,7 +33,7 @@ pub(crate) fn alert(
     address: ErasableText,
     changes: Vec<AccountChange>,
 ) {
-    // In a chat that sends no mail, the letter would only keep the address from being erased.
+    // In a chat that sends no mail, the mail would only keep the address from being erased.
     if !chat.outbox.is_on || context.is_imported || chat.accounts.is_removed(user) {
         return;
     }
@@ -46,24 +46,24 @@ pub(crate) fn alert(
     }
     waiting.insert(context.index, changes);
     chat.erasures.retain(|erased| *erased != ErasableData::Text(address.set));
-    let letter = Letter {
+    let outgoing = OutgoingMail {
         address: Some(address),
-        ..Letter::new(LetterKind::Alert, context, timekeeping::wall_time(chat), None, None)
+        ..OutgoingMail::new(MailKind::Alert, context, timekeeping::wall_time(chat), None, None)
     };
-    chat.outbox.add(context.index, user, letter);
+    chat.outbox.add(context.index, user, outgoing);
 }
 
 impl Outbox {
     /// The alerts that wait for the user, the oldest first, each with its address.
-    pub(crate) fn alerts_of(&self, user: Index) -> impl Iterator<Item = (LetterId, &ErasableText)> {
+    pub(crate) fn alerts_of(&self, user: Index) -> impl Iterator<Item = (MailId, &ErasableText)> {
         let entries = self.people.get(&user).into_iter().flat_map(|person| person.alerts.keys());
-        let ids = entries.map(move |entry| LetterId { entry: *entry, user });
-        ids.filter_map(|id| Some((id, self.letters.get(&id)?.address.as_ref()?)))
+        let ids = entries.map(move |entry| MailId { entry: *entry, user });
+        ids.filter_map(|id| Some((id, self.outgoing_mails.get(&id)?.address.as_ref()?)))
     }
 }
 
-/// Call it when the letter of an alert is struck off.
-pub(crate) fn end_alert(chat: &mut ChatState, id: LetterId, address: &ErasableText) {
+/// Call it when the mail of an alert is struck off.
+pub(crate) fn end_alert(chat: &mut ChatState, id: MailId, address: &ErasableText) {
     chat.outbox.recipient(id.user).alerts.remove(&id.entry);
     let is_needed = chat.accounts.stored_address(id.user) == Some(address)
         || chat.outbox.alerts_of(id.user).any(|(_, other)| other == address);

@@ -1,9 +1,9 @@
-//! The mails that wait to be sent, which the code calls *letters*.
+//! The mails that wait to be sent.
 //!
-//! A letter is logged before it is sent, and struck off afterwards. So a change of coordinator may repeat a mail, but loses none. A letter
+//! A mail is logged before it is sent, and struck off afterwards. So a change of coordinator may repeat a mail, but loses none. A mail
 //! holds no secret: its link is signed when the mailer sends it, if it is still allowed then.
 //!
-//! **Keeps** the letters, each person's choices, and who has not been back since their last mail.
+//! **Keeps** the mails, each person's choices, and who has not been back since their last mail.
 
 pub(crate) mod alerts;
 
@@ -21,31 +21,31 @@ use crate::operation::ApplyContext;
 
 pub(crate) use self::alerts::*;
 
-/// Requests for mails are refused while this many letters wait.
-const MAX_LETTERS: usize = 100_000;
+/// Requests for mails are refused while this many mails wait.
+const MAX_MAILS: usize = 100_000;
 /// How many resets and confirmations one account can cause in an hour.
 const REQUESTS_AN_HOUR: usize = 5;
 
 /// The state of this subject.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Outbox {
-    pub(crate) letters: BTreeMap<LetterId, Letter>,
+    pub(crate) outgoing_mails: BTreeMap<MailId, OutgoingMail>,
     pub(crate) people: BTreeMap<Index, Recipient>,
     /// Whether the coordinator has noted that it sends mail.
     pub(crate) is_on: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub(crate) struct LetterId {
-    /// The entry that asked for the letter.
+pub(crate) struct MailId {
+    /// The entry that asked for the mail.
     pub(crate) entry: Index,
     /// The account that it concerns; 0 for somebody who has none.
     pub(crate) user: Index,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Letter {
-    pub(crate) kind: LetterKind,
+pub(crate) struct OutgoingMail {
+    pub(crate) kind: MailKind,
     pub(crate) author: Index,
     pub(crate) time: WallTime,
     pub(crate) language: Option<MailLanguage>,
@@ -54,7 +54,7 @@ pub(crate) struct Letter {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum LetterKind {
+pub(crate) enum MailKind {
     /// To make an account, perhaps with an invitation link.
     Invitation {
         link: Option<u64>,
@@ -72,7 +72,7 @@ pub(crate) enum LetterKind {
 pub(crate) struct Recipient {
     pub(crate) has_stopped_unread: bool,
     pub(crate) language: Option<MailLanguage>,
-    /// The entry of the letter about unread messages, until they are back.
+    /// The entry of the mail about unread messages, until they are back.
     pub(crate) awaited_since: Option<Index>,
     /// The entry by which they were last back. They have seen the marks of all earlier calls.
     pub(crate) returned_at: Index,
@@ -88,9 +88,9 @@ pub(crate) struct Recipient {
     pub(crate) stops_from: Index,
 }
 
-impl Letter {
+impl OutgoingMail {
     pub(crate) fn new(
-        kind: LetterKind,
+        kind: MailKind,
         context: ApplyContext,
         time: WallTime,
         language: Option<MailLanguage>,
@@ -104,12 +104,12 @@ impl Letter {
 impl Outbox {
     /// Reads the texts that a snapshot lacks.
     pub(super) fn load(&mut self, texts: &mut Texts<'_>) -> Option<()> {
-        let mut addresses = self.letters.values_mut().filter_map(|letter| letter.address.as_mut());
+        let mut addresses = self.outgoing_mails.values_mut().filter_map(|outgoing| outgoing.address.as_mut());
         addresses.try_for_each(|address| texts.fill(address, "email"))
     }
 
     pub(crate) fn require_room(&self) -> Result<(), Refusal> {
-        if self.letters.len() < MAX_LETTERS { Ok(()) } else { Err(Refusal::TooManyMails) }
+        if self.outgoing_mails.len() < MAX_MAILS { Ok(()) } else { Err(Refusal::TooManyMails) }
     }
 
     pub(crate) fn may_request(&self, user: Index, now: WallTime) -> bool {
@@ -117,18 +117,18 @@ impl Outbox {
         self.require_room().is_ok() && oldest.is_none_or(|oldest| oldest.plus(Duration::from_hours(1)) <= now)
     }
 
-    pub(crate) fn add(&mut self, entry: Index, user: Index, letter: Letter) {
-        match letter.kind {
-            LetterKind::Claim => self.recipient(user).invited_at = Some(letter.time),
-            LetterKind::Unread => self.recipient(user).awaited_since = Some(entry),
-            LetterKind::Reset | LetterKind::Confirmation => {
+    pub(crate) fn add(&mut self, entry: Index, user: Index, outgoing: OutgoingMail) {
+        match outgoing.kind {
+            MailKind::Claim => self.recipient(user).invited_at = Some(outgoing.time),
+            MailKind::Unread => self.recipient(user).awaited_since = Some(entry),
+            MailKind::Reset | MailKind::Confirmation => {
                 let requests = &mut self.recipient(user).requests;
-                requests.push(letter.time);
+                requests.push(outgoing.time);
                 requests.drain(..requests.len().saturating_sub(REQUESTS_AN_HOUR));
             }
-            LetterKind::Invitation { .. } | LetterKind::Test | LetterKind::Alert => {}
+            MailKind::Invitation { .. } | MailKind::Test | MailKind::Alert => {}
         }
-        self.letters.insert(LetterId { entry, user }, letter);
+        self.outgoing_mails.insert(MailId { entry, user }, outgoing);
     }
 
     pub(crate) fn recipient(&mut self, user: Index) -> &mut Recipient {

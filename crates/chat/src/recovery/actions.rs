@@ -1,30 +1,30 @@
-//! Which acts of the audit trail are openings. The list has no `_`, so each new action needs a decision.
+//! Which acts of the audit trail are access grants. The list has no `_`, so each new action needs a decision.
 
 use papo_protocol::{AuditAction, Operation};
 
-use super::Opening;
+use super::AccessGrant;
 use crate::ChatState;
 use crate::consequences::Act;
 
 /// Leaves out addresses, logins, passwords and second factors, which are found by [comparing](super::watch).
-pub(super) fn opening_of(chat: &ChatState, act: Act, operation: &Operation) -> Option<Opening> {
-    let member = Opening::Member { channel: act.channel };
+pub(super) fn access_grant_of(chat: &ChatState, act: Act, operation: &Operation) -> Option<AccessGrant> {
+    let member = AccessGrant::Member { channel: act.channel };
     match act.action {
-            AuditAction::Appoint => Some(Opening::Role),
+            AuditAction::Appoint => Some(AccessGrant::Role),
             AuditAction::Provision
             | AuditAction::Reactivate
             | AuditAction::MakeMember
-            | AuditAction::MakeGuest => Some(Opening::Account),
+            | AuditAction::MakeGuest => Some(AccessGrant::Account),
             // An id in the directory decides whose sign-on gets an account that waits.
             AuditAction::EditAccount => {
                 let is_entry = matches!(operation, Operation::SetDirectoryEntry(_));
-                (is_entry && chat.accounts.is_claimable(act.user)).then_some(Opening::Account)
+                (is_entry && chat.accounts.is_claimable(act.user)).then_some(AccessGrant::Account)
             }
             AuditAction::CreateBot | AuditAction::CreateToken => {
-                chat.accounts.is_bot(act.user).then_some(Opening::Bot)
+                chat.accounts.is_bot(act.user).then_some(AccessGrant::Bot)
             }
             AuditAction::CreateHook => {
-                operation.handler().audit_details().created.map(|id| Opening::Hook { id })
+                operation.handler().audit_details().created.map(|id| AccessGrant::Hook { id })
             }
             AuditAction::AddMember => (act.is_private || chat.channels.is_guest(act.user)).then_some(member),
             AuditAction::Transfer => Some(member),
@@ -40,7 +40,7 @@ pub(super) fn opening_of(chat: &ChatState, act: Act, operation: &Operation) -> O
             | AuditAction::RegistrationOpen
             | AuditAction::AdmitKeyless
             | AuditAction::DeviceCopiesOn => Some(setting(act)),
-            AuditAction::ReinstateAddress => Some(Opening::Address),
+            AuditAction::ReinstateAddress => Some(AccessGrant::Address),
             AuditAction::Dismiss
             | AuditAction::Deactivate
             | AuditAction::DeleteAccount
@@ -99,6 +99,6 @@ pub(super) fn opening_of(chat: &ChatState, act: Act, operation: &Operation) -> O
         | AuditAction::ReinstateLogin => None, }
 }
 
-const fn setting(act: Act) -> Opening {
-    Opening::Setting { action: act.action.code(), channel: act.channel }
+const fn setting(act: Act) -> AccessGrant {
+    AccessGrant::Setting { action: act.action.code(), channel: act.channel }
 }

@@ -1,9 +1,9 @@
 //! Taking an account back from somebody who has stolen its credentials.
 //!
-//! Nothing tells a thief's requests from the owner's. So the chat notes each *opening*, by which an account gives access that outlasts
-//! its sessions. A recovery suspends the recent addresses and logins, and the read `review` lists them with all other recent openings.
+//! Nothing tells a thief's requests from the owner's. So the chat notes each *access grant*, by which an account gives access that outlasts
+//! its sessions. A recovery suspends the recent addresses and logins, and the read `review` lists them with all other recent access grants.
 //!
-//! **Keeps** the openings, and when each account was last recovered.
+//! **Keeps** the access grants, and when each account was last recovered.
 
 mod actions;
 pub(super) mod operations;
@@ -39,11 +39,11 @@ const LONGEST_WAY: Duration = Duration::from_mins(5);
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Recovery {
     /// By their authors. Those of a deleted account stay, or a thief could hide them by deleting it.
-    openings: BTreeMap<Index, Openings>,
+    access_grants: BTreeMap<Index, AccessGrants>,
     /// The uses of invitations that any administrator may have given. Each of them can copy a link, and neither a backup nor the log of
     /// 0.4.0 says who has made another invitation.
     /// They are kept by the id of the link, if it was one.
-    by_any_admin: BTreeMap<Option<u64>, Openings>,
+    by_any_admin: BTreeMap<Option<u64>, AccessGrants>,
     /// The entry that first appointed each administrator, past or present.
     appointed: BTreeMap<Index, Index>,
     /// Who has admitted each refused login that has not made its account yet.
@@ -57,11 +57,11 @@ pub struct Recovery {
     tokens_ended_at: BTreeMap<Index, WallTime>,
 }
 
-/// The key has the account that an opening concerns, or 0. Repeating an opening only renews it, so that takes no further room.
-type Openings = BTreeMap<(Index, Opening), Stamp>;
+/// The key has the account that an access grant concerns, or 0. Repeating an access grant only renews it, so that takes no further room.
+type AccessGrants = BTreeMap<(Index, AccessGrant), Stamp>;
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-enum Opening {
+enum AccessGrant {
     Address,
     Login {
         identity: String,
@@ -89,8 +89,8 @@ enum Opening {
     },
 }
 
-impl Opening {
-    /// Whether the author of an opening may be behind what its account has done since.
+impl AccessGrant {
+    /// Whether the author of an access grant may be behind what its account has done since.
     const fn gives_control(&self) -> bool {
         match self {
             Self::Address | Self::Login { .. } | Self::Password | Self::Account | Self::Role | Self::Bot => {
@@ -107,7 +107,7 @@ impl Opening {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct Stamp {
-    /// The entries that made the opening first and last.
+    /// The entries that made the access grant first and last.
     first: Index,
     last: Index,
     time: WallTime,
@@ -119,20 +119,31 @@ fn period_before(time: WallTime) -> WallTime {
     time.shifted(-PERIOD_NANOS)
 }
 
-fn insert(openings: &mut Openings, key: (Index, Opening), entry: Index, time: WallTime) {
-    let first = openings.get(&key).map_or(entry, |stamp| stamp.first);
-    openings.insert(key, Stamp { first, last: entry, time, is_handled: false });
+fn insert(access_grants: &mut AccessGrants, key: (Index, AccessGrant), entry: Index, time: WallTime) {
+    let first = access_grants.get(&key).map_or(entry, |stamp| stamp.first);
+    access_grants.insert(key, Stamp { first, last: entry, time, is_handled: false });
 }
 
-fn note_opening(chat: &mut ChatState, context: ApplyContext, author: Index, user: Index, opening: Opening) {
+fn note_access_grant(
+    chat: &mut ChatState,
+    context: ApplyContext,
+    author: Index,
+    user: Index,
+    access_grant: AccessGrant,
+) {
     if author != OPERATOR {
-        let time = opening_time(chat, context);
-        insert(chat.recovery.openings.entry(author).or_default(), (user, opening), context.index, time);
+        let time = access_grant_time(chat, context);
+        insert(
+            chat.recovery.access_grants.entry(author).or_default(),
+            (user, access_grant),
+            context.index,
+            time,
+        );
     }
 }
 
-/// A wrong clock may make an opening seem younger than it is, but never older.
-fn opening_time(chat: &ChatState, context: ApplyContext) -> WallTime {
+/// A wrong clock may make an access grant seem younger than it is, but never older.
+fn access_grant_time(chat: &ChatState, context: ApplyContext) -> WallTime {
     timekeeping::wall_time_of(chat, context).max(context.time)
 }
 

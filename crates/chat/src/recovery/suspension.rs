@@ -5,13 +5,13 @@ use std::ops::RangeInclusive;
 use papo_protocol::clock::WallTime;
 use papo_protocol::log::Index;
 
-use super::{Opening, Stamp, period_before};
+use super::{AccessGrant, Stamp, period_before};
 use crate::accounts::notices::NoticeKind;
 use crate::operation::ApplyContext;
 use crate::{ChatState, accounts, credentials, invitations, programs, timekeeping};
 
 /// Call it when the credentials of the account have ended.
-pub(crate) fn suspend_openings(chat: &mut ChatState, context: ApplyContext, account: Index) {
+pub(crate) fn suspend_access_grants(chat: &mut ChatState, context: ApplyContext, account: Index) {
     // A clock that has stepped ahead must not shorten the period.
     let now = timekeeping::wall_time_of(chat, context).min(timekeeping::erasing_time(chat));
     // A recovery from a backup knows nothing of what this chat has done since.
@@ -22,7 +22,7 @@ pub(crate) fn suspend_openings(chat: &mut ChatState, context: ApplyContext, acco
     suspend_within(chat, context, account, &(period_before(now)..=end));
 }
 
-/// Call it for a restored opening. The author's recovery could not suspend it, if the chat has had that first.
+/// Call it for a restored access grant. The author's recovery could not suspend it, if the chat has had that first.
 pub(super) fn catch_up_with_recovery(chat: &mut ChatState, context: ApplyContext, author: Index) {
     if let Some(&recovered_at) = chat.recovery.recovered_at.get(&author)
         && (period_before(recovered_at)..recovered_at).contains(&context.time)
@@ -41,11 +41,11 @@ fn suspend_within(
     let mut entered = vec![(account, 0)];
     while let Some((author, after)) = entered.pop() {
         withdraw_admissions(chat, author);
-        for (user, opening, stamp) in take_suspects(chat, author, after, period) {
+        for (user, access_grant, stamp) in take_suspects(chat, author, after, period) {
             if chat.accounts.user_names().is_deleted(user) {
                 // Nobody can recover that account by itself any more.
                 entered.push((user, stamp.first));
-            } else if let Opening::Login { identity } = opening {
+            } else if let AccessGrant::Login { identity } = access_grant {
                 suspend_login(chat, context, user, identity);
                 if user != author {
                     credentials::end_sessions_of(chat, user, context.index);
@@ -66,22 +66,22 @@ fn take_suspects(
     author: Index,
     after: Index,
     period: &RangeInclusive<WallTime>,
-) -> Vec<(Index, Opening, Stamp)> {
-    let Some(mut openings) = chat.recovery.openings.remove(&author) else { return Vec::new() };
+) -> Vec<(Index, AccessGrant, Stamp)> {
+    let Some(mut access_grants) = chat.recovery.access_grants.remove(&author) else { return Vec::new() };
     let mut suspects = Vec::new();
-    for ((user, opening), stamp) in &mut openings {
-        let is_suspect = matches!(opening, Opening::Address | Opening::Login { .. })
-            || opening.gives_control() && chat.accounts.user_names().is_deleted(*user);
+    for ((user, access_grant), stamp) in &mut access_grants {
+        let is_suspect = matches!(access_grant, AccessGrant::Address | AccessGrant::Login { .. })
+            || access_grant.gives_control() && chat.accounts.user_names().is_deleted(*user);
         if is_suspect && !stamp.is_handled && stamp.last > after && period.contains(&stamp.time) {
             stamp.is_handled = true;
-            suspects.push((*user, opening.clone(), *stamp));
+            suspects.push((*user, access_grant.clone(), *stamp));
         }
     }
-    chat.recovery.openings.insert(author, openings);
+    chat.recovery.access_grants.insert(author, access_grants);
     suspects
 }
 
-/// Whether no other address has replaced that of the opening.
+/// Whether no other address has replaced that of the access grant.
 pub(super) fn is_present_address(chat: &ChatState, user: Index, stamp: Stamp) -> bool {
     chat.accounts.email_set_at(user).is_some_and(|set| set <= stamp.last)
 }

@@ -1,4 +1,4 @@
-//! Notes the openings of each entry, and has people told when the ways into their account change.
+//! Notes the access grants of each entry, and has people told when the ways into their account change.
 //!
 //! The account is compared before and after the entry, so an operation cannot forget to report a change.
 
@@ -7,7 +7,7 @@ use papo_protocol::log::Index;
 use papo_protocol::operation::{Login, SetEmail};
 use papo_protocol::{InvitationGrant, Operation};
 
-use super::{Opening, Recovery, insert, period_before};
+use super::{AccessGrant, Recovery, insert, period_before};
 use crate::consequences::Act;
 use crate::erasable_text::ErasableText;
 use crate::operation::ApplyContext;
@@ -95,26 +95,26 @@ pub(crate) fn note_in_recovery(
     let after = ways_in(chat, user);
     let changes = before.changes_to(&after);
     let author = answerable_for(chat, operation, context, &before, &after);
-    let mut openings: Vec<_> =
-        act.and_then(|act| recovery::opening_of(chat, act, operation)).into_iter().collect();
+    let mut access_grants: Vec<_> =
+        act.and_then(|act| recovery::access_grant_of(chat, act, operation)).into_iter().collect();
     if after.is_in_use && !before.is_in_use {
-        openings.push(Opening::Account);
+        access_grants.push(AccessGrant::Account);
         if before.is_claimable {
-            openings.extend(opened_by_claim(chat, operation, context, &changes, &after));
+            access_grants.extend(opened_by_claim(chat, operation, context, &changes, &after));
         }
     } else {
         let opened =
             changes.iter().filter_map(|change| chat.recovery.opened_by(*change, operation, context, &after));
-        openings.extend(opened);
+        access_grants.extend(opened);
         let mailed_to = before.address.as_ref().filter(|_| is_reset(operation));
-        openings.extend(mailed_to.map(|address| Opening::Reset { address: address.set }));
+        access_grants.extend(mailed_to.map(|address| AccessGrant::Reset { address: address.set }));
     }
-    for opening in openings {
-        if matches!(opening, Opening::Login { .. }) {
-            chat.recovery.connected_at.insert(user, recovery::opening_time(chat, context));
+    for access_grant in access_grants {
+        if matches!(access_grant, AccessGrant::Login { .. }) {
+            chat.recovery.connected_at.insert(user, recovery::access_grant_time(chat, context));
             chat.credentials.suspended_logins.remove(&user);
         }
-        recovery::note_opening(chat, context, author, user, opening);
+        recovery::note_access_grant(chat, context, author, user, access_grant);
         if context.is_restored {
             recovery::catch_up_with_recovery(chat, context, author);
         }
@@ -155,9 +155,9 @@ fn opened_by_claim(
     context: ApplyContext,
     changes: &[AccountChange],
     after: &WaysIn,
-) -> Option<Opening> {
+) -> Option<AccessGrant> {
     if changes.contains(&AccountChange::Login) {
-        chat.recovery.connected_at.insert(after.user, recovery::opening_time(chat, context));
+        chat.recovery.connected_at.insert(after.user, recovery::access_grant_time(chat, context));
     }
     let change = changes.iter().find(|change| **change == AccountChange::Address)?;
     chat.recovery.opened_by(*change, operation, context, after)
@@ -170,17 +170,17 @@ impl Recovery {
         operation: &Operation,
         context: ApplyContext,
         after: &WaysIn,
-    ) -> Option<Opening> {
+    ) -> Option<AccessGrant> {
         match change {
             AccountChange::Address => {
                 let is_erased = matches!(operation, Operation::SetEmail(SetEmail { email: None, .. }));
                 let is_chosen =
                     after.address.is_some() && !is_erased && !self.is_vouched_for(operation, context);
-                is_chosen.then_some(Opening::Address)
+                is_chosen.then_some(AccessGrant::Address)
             }
-            AccountChange::Password => after.password.map(|_| Opening::Password),
-            AccountChange::SecondFactor => after.password.map(|_| Opening::SecondFactor),
-            AccountChange::Login => after.login.clone().map(|identity| Opening::Login { identity }),
+            AccountChange::Password => after.password.map(|_| AccessGrant::Password),
+            AccountChange::SecondFactor => after.password.map(|_| AccessGrant::SecondFactor),
+            AccountChange::Login => after.login.clone().map(|identity| AccessGrant::Login { identity }),
         }
     }
 
@@ -201,7 +201,7 @@ fn note_entrance(chat: &mut ChatState, operation: &Operation, context: ApplyCont
     {
         chat.recovery.admissions.insert(login.identity.clone(), context.author);
     }
-    let (link, opening) = if let Operation::Login(Login { grant: Some(grant), .. }) = operation {
+    let (link, access_grant) = if let Operation::Login(Login { grant: Some(grant), .. }) = operation {
         let knows_issuer = !context.is_restored && chat.cluster.rules().tracks_invitations();
         let link = chat.invitations.is_of_link(*grant).then_some(grant.id);
         let is_uncertain = !knows_issuer || link.is_some() && !grant.is_mailed();
@@ -209,13 +209,13 @@ fn note_entrance(chat: &mut ChatState, operation: &Operation, context: ApplyCont
         if !is_uncertain || grant.is_admin() || grant.is_reset() {
             return;
         }
-        (link, if before.is_in_use { Opening::Password } else { Opening::Account })
+        (link, if before.is_in_use { AccessGrant::Password } else { AccessGrant::Account })
     } else if let Operation::AcceptInvitation(accept) = operation {
-        (Some(accept.id), Opening::Account)
+        (Some(accept.id), AccessGrant::Account)
     } else {
         return;
     };
-    let time = recovery::opening_time(chat, context);
+    let time = recovery::access_grant_time(chat, context);
     let uses = chat.recovery.by_any_admin.entry(link).or_default();
-    insert(uses, (context.author, opening), context.index, time);
+    insert(uses, (context.author, access_grant), context.index, time);
 }

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use papo_protocol::clock::WallTime;
-use papo_protocol::consequences::{Decision, Matter, Origin, Ruling};
+use papo_protocol::consequences::{ConflictKey, Decision, MergeRule, Origin};
 use papo_protocol::log::{Index, NameKind};
 use papo_protocol::wire::names;
 
@@ -71,27 +71,27 @@ impl Channel {
         }
         let user = logged.meaning.last_user();
         for decision in &logged.meaning.effects.decisions {
-            let is_granted = decision.ruling == Ruling::Grant;
-            match decision.thing.matter {
-                Matter::Membership if !is_granted => self.seat(user, Membership::Ended),
-                Matter::Membership if is_seated => self.seat(user, Membership::Imported),
-                Matter::Membership => self.seat(user, Membership::Granted),
-                Matter::Admission if is_granted => {
+            let is_granted = decision.merge_rule == MergeRule::Grant;
+            match decision.thing.conflict_key {
+                ConflictKey::Membership if !is_granted => self.seat(user, Membership::Ended),
+                ConflictKey::Membership if is_seated => self.seat(user, Membership::Imported),
+                ConflictKey::Membership => self.seat(user, Membership::Granted),
+                ConflictKey::Admission if is_granted => {
                     self.banned.remove(&user.id);
                 }
-                Matter::Admission => {
+                ConflictKey::Admission => {
                     self.banned.insert(user.id);
                 }
-                Matter::Owner => self.owner = user.id,
-                Matter::Visibility => {
+                ConflictKey::Owner => self.owner = user.id,
+                ConflictKey::Visibility => {
                     self.is_public = true;
                     self.was_made_public = true;
                 }
-                Matter::Subject => self.has_had_subject = true,
-                Matter::Title => self.is_renamed = true,
-                Matter::Archiving => self.is_archived = Some(is_granted),
-                Matter::DefaultChannel => self.is_default = Some(is_granted),
-                Matter::Retention => self.retention_days = days(decision),
+                ConflictKey::Subject => self.has_had_subject = true,
+                ConflictKey::Title => self.is_renamed = true,
+                ConflictKey::Archiving => self.is_archived = Some(is_granted),
+                ConflictKey::DefaultChannel => self.is_default = Some(is_granted),
+                ConflictKey::Retention => self.retention_days = days(decision),
                 // Only `Decisions` needs the other matters.
                 _ => {}
             }
@@ -140,7 +140,7 @@ impl Here {
 
     pub(super) fn add_to_channel(&mut self, logged: &mut Logged) {
         let meaning = &logged.meaning;
-        if meaning.decision(Matter::InvitationLink).is_some() {
+        if meaning.decision(ConflictKey::InvitationLink).is_some() {
             for named in meaning.named.iter().filter(|it| it.kind == NameKind::Channel) {
                 self.channel_mut(named).has_guest_link = true;
             }

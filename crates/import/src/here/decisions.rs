@@ -6,7 +6,7 @@
 use std::collections::HashMap;
 
 use papo_protocol::clock::{Lamport, WallTime};
-use papo_protocol::consequences::{Effects, Matter, Ruling, Thing};
+use papo_protocol::consequences::{ConflictKey, Effects, MergeRule, Thing};
 use papo_protocol::log::{Index, NameRef};
 use papo_service::Failure;
 use serde::{Deserialize, Serialize};
@@ -50,35 +50,36 @@ struct Loss {
 }
 
 impl History {
-    fn add(&mut self, ruling: Ruling, mut stamp: Stamp) {
+    fn add(&mut self, merge_rule: MergeRule, mut stamp: Stamp) {
         if !stamp.is_imported {
             // The chat has decided this knowing all earlier decisions, also those of a clock that ran ahead.
             stamp.moment = self.rivals(None).map(|it| it.moment).fold(stamp.moment, Moment::max);
         }
         let earlier = self.losses.partition_point(|loss| loss.revoked.moment <= stamp.moment);
-        let newest = match ruling {
-            Ruling::Revoke => {
+        let newest = match merge_rule {
+            MergeRule::Revoke => {
                 let regained = self.granted.filter(|granted| granted.moment > stamp.moment);
                 self.losses.insert(earlier, Loss { revoked: stamp, regained });
                 self.losses.drain(..self.losses.len().saturating_sub(KEPT_LOSSES));
                 return;
             }
-            Ruling::Grant => {
+            MergeRule::Grant => {
                 if let Some(loss) = self.losses[..earlier].last_mut() {
                     loss.regained = loss.regained.filter(|it| it.moment <= stamp.moment).or(Some(stamp));
                 }
                 &mut self.granted
             }
-            Ruling::End => &mut self.ended,
+            MergeRule::End => &mut self.ended,
             _ => &mut self.set,
         };
         *newest = newest.filter(|it| it.moment > stamp.moment).or(Some(stamp));
     }
 
     /// The decisions that contradict this ruling, or all for `None`.
-    fn rivals(&self, ruling: Option<Ruling>) -> impl Iterator<Item = Stamp> + use<> {
-        let granted = self.granted.filter(|_| ruling != Some(Ruling::Grant));
-        let revoked = self.losses.last().map(|loss| loss.revoked).filter(|_| ruling != Some(Ruling::Revoke));
+    fn rivals(&self, merge_rule: Option<MergeRule>) -> impl Iterator<Item = Stamp> + use<> {
+        let granted = self.granted.filter(|_| merge_rule != Some(MergeRule::Grant));
+        let revoked =
+            self.losses.last().map(|loss| loss.revoked).filter(|_| merge_rule != Some(MergeRule::Revoke));
         [granted, revoked, self.set].into_iter().flatten()
     }
 }
@@ -93,13 +94,13 @@ pub(crate) struct Decisions {
 }
 
 impl Decisions {
-    pub(crate) fn add(&mut self, thing: &Thing, ruling: Ruling, stamp: Stamp) -> Result<(), Failure> {
+    pub(crate) fn add(&mut self, thing: &Thing, merge_rule: MergeRule, stamp: Stamp) -> Result<(), Failure> {
         if is_frequent(thing) {
-            self.frequent.entry(thing.clone()).or_default().add(ruling, stamp);
+            self.frequent.entry(thing.clone()).or_default().add(merge_rule, stamp);
             return Ok(());
         }
         let mut history = self.history(thing)?.unwrap_or_default();
-        history.add(ruling, stamp);
+        history.add(merge_rule, stamp);
         self.others.set_value(&key(thing), &history)
     }
 
@@ -111,11 +112,14 @@ impl Decisions {
         stamp: Stamp,
     ) -> Result<(), Failure> {
         for decision in &effects.decisions {
-            self.add(&decision.thing, decision.ruling, stamp)?;
+            self.add(&decision.thing, decision.merge_rule, stamp)?;
         }
-        let gains = effects.decisions.iter().filter(|it| !matches!(it.ruling, Ruling::Revoke | Ruling::End));
+        let gains = effects
+            .decisions
+            .iter()
+            .filter(|it| !matches!(it.merge_rule, MergeRule::Revoke | MergeRule::End));
         for user in gains.filter_map(|it| it.thing.user).chain(actors) {
-            self.add(&account(user), Ruling::Grant, stamp)?;
+            self.add(&account(user), MergeRule::Grant, stamp)?;
         }
         Ok(())
     }
@@ -166,7 +170,7 @@ impl Decisions {
         {
             let history = history(&decision.thing)?;
             let has_ended = history.ended.is_some_and(|stamp| self.is_unknown(stamp));
-            if has_ended || history.rivals((position > 0).then_some(decision.ruling)).any(is_newer) {
+            if has_ended || history.rivals((position > 0).then_some(decision.merge_rule)).any(is_newer) {
                 return Ok(Some(decision.thing.clone()));
             }
         }
@@ -212,11 +216,11 @@ impl Decisions {
 
 /// The existence of an account.
 pub(crate) fn account(user: Index) -> Thing {
-    Matter::Existence.of_user(&NameRef::ById(user))
+    ConflictKey::Existence.of_user(&NameRef::ById(user))
 }
 
 const fn is_frequent(thing: &Thing) -> bool {
-    matches!(thing.matter, Matter::Existence | Matter::BulkDeletion) && thing.entry.is_none()
+    matches!(thing.conflict_key, ConflictKey::Existence | ConflictKey::BulkDeletion) && thing.entry.is_none()
 }
 
 /// The key begins with the entry, because most things are of messages, and come in about their order.

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, HashMap, HashSet};
 
 use papo_protocol::Operation;
-use papo_protocol::consequences::{Matter, Ruling};
+use papo_protocol::consequences::{ConflictKey, MergeRule};
 use papo_protocol::log::Index;
 use papo_protocol::wire::names;
 
@@ -45,7 +45,7 @@ impl DeletedChannels {
     fn add_arrival(&mut self, is_guest: bool, logged: &Logged) {
         let link = logged
             .meaning
-            .decision(Matter::GuestLinkUse)
+            .decision(ConflictKey::GuestLinkUse)
             .and_then(|it| self.links.get(it.thing.key.as_ref()?));
         for (id, channel) in &self.open {
             let has_left = |host| !channel.is_public && channel.members.get(host) == Some(&Membership::Ended);
@@ -84,12 +84,13 @@ impl Here {
         if matches!(record.operation, Operation::AcceptInvitation(_)) && !is_deleted(&record.from) {
             deleted.add_arrival(true, logged);
         }
-        let link = meaning.decision(Matter::InvitationLink).filter(|it| it.ruling == Ruling::Create);
+        let link =
+            meaning.decision(ConflictKey::InvitationLink).filter(|it| it.merge_rule == MergeRule::Create);
         if let Some(id) = link.and_then(|it| it.thing.key.clone()) {
             // Only the provenance has the deleted channels of a link.
             deleted.links.insert(id, (key, provenance.ids.iter().skip(1).copied().collect()));
         }
-        let Some(id) = meaning.ended(Matter::Existence).and_then(|thing| thing.channel) else { return };
+        let Some(id) = meaning.ended(ConflictKey::Existence).and_then(|thing| thing.channel) else { return };
         deleted.has_deletions = true;
         // No record says who has inherited a channel, but besides administrators only its owner could delete it.
         let private = deleted.open.remove(&id).filter(|channel| !channel.is_public && !channel.is_group);

@@ -15,7 +15,7 @@ mod records;
 use std::collections::hash_map::Entry;
 use std::collections::{BTreeMap, HashMap, HashSet};
 
-use papo_protocol::consequences::{Matter, Origin, Thing};
+use papo_protocol::consequences::{ConflictKey, Origin, Thing};
 use papo_protocol::log::{Index, NameKind};
 use papo_protocol::operation::Requester;
 use papo_protocol::wire::names;
@@ -208,9 +208,9 @@ impl Here {
     }
 
     fn add_settings(&mut self, meaning: &Meaning) {
-        if let Some(age) = meaning.decision(Matter::Retention).filter(|it| it.thing.channel.is_none()) {
+        if let Some(age) = meaning.decision(ConflictKey::Retention).filter(|it| it.thing.channel.is_none()) {
             self.retention_days = channels::days(age);
         }
-        self.emoji.extend(meaning.decision(Matter::Emoji).and_then(|it| it.thing.key.clone()));
+        self.emoji.extend(meaning.decision(ConflictKey::Emoji).and_then(|it| it.thing.key.clone()));
     }
 }

@@ -1,7 +1,7 @@
 //! The accounts of the chat.
 
 use papo_import_formats::Person;
-use papo_protocol::consequences::{Decision, Matter, Origin, Ruling};
+use papo_protocol::consequences::{ConflictKey, Decision, MergeRule, Origin};
 use papo_protocol::log::{Index, Name, NameKind};
 use papo_protocol::wire::names;
 
@@ -65,22 +65,22 @@ impl User {
     }
 
     fn add(&mut self, decision: &Decision, index: Index) {
-        let is_granted = decision.ruling == Ruling::Grant;
-        match decision.thing.matter {
-            Matter::Password if decision.ruling == Ruling::Set => self.is_protected = true,
-            Matter::Identity if is_granted => _ = self.arrived_at.get_or_insert(index),
+        let is_granted = decision.merge_rule == MergeRule::Grant;
+        match decision.thing.conflict_key {
+            ConflictKey::Password if decision.merge_rule == MergeRule::Set => self.is_protected = true,
+            ConflictKey::Identity if is_granted => _ = self.arrived_at.get_or_insert(index),
             // Somebody has put the bot to work, or vouches for the person.
-            Matter::Token | Matter::Role if is_granted => {
+            ConflictKey::Token | ConflictKey::Role if is_granted => {
                 self.is_claimed = true;
-                self.has_been_admin |= decision.thing.matter == Matter::Role;
+                self.has_been_admin |= decision.thing.conflict_key == ConflictKey::Role;
             }
-            Matter::FullMembership => self.is_guest = Some(!is_granted),
-            Matter::Activation => self.is_deactivated = Some(!is_granted),
-            Matter::Email => self.email = decision.value.as_deref().map(str::to_ascii_lowercase),
-            Matter::Traces => self.erased_traces = decision.value.clone().unwrap_or_default(),
-            Matter::Claims => self.claimed_traces = decision.value.clone().unwrap_or_default(),
-            Matter::DisplayName => self.has_had_display_name = true,
-            Matter::Picture => self.picture_set_at = Some(index),
+            ConflictKey::FullMembership => self.is_guest = Some(!is_granted),
+            ConflictKey::Activation => self.is_deactivated = Some(!is_granted),
+            ConflictKey::Email => self.email = decision.value.as_deref().map(str::to_ascii_lowercase),
+            ConflictKey::Traces => self.erased_traces = decision.value.clone().unwrap_or_default(),
+            ConflictKey::Claims => self.claimed_traces = decision.value.clone().unwrap_or_default(),
+            ConflictKey::DisplayName => self.has_had_display_name = true,
+            ConflictKey::Picture => self.picture_set_at = Some(index),
             // Only `Decisions` needs the other matters.
             _ => {}
         }
@@ -100,7 +100,8 @@ impl Here {
             };
             let user = self.users.entry(names::key(&named.name)).or_default();
             user.add(decision, record.index);
-            self.has_demoted_member |= decision.thing.matter == Matter::GuestDate && user.is_claimed;
+            self.has_demoted_member |=
+                decision.thing.conflict_key == ConflictKey::GuestDate && user.is_claimed;
         }
         let introduced = meaning.effects.introduced.filter(|(origin, _)| origin.kind() == NameKind::User);
         let Some((origin, id)) = introduced else { return };

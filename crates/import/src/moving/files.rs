@@ -5,7 +5,7 @@ use std::io::Read;
 use papo_import_formats::records::{file_name, with_missing};
 use papo_import_formats::{CustomEmoji, File, Location};
 use papo_protocol::clock::Lamport;
-use papo_protocol::consequences::Matter;
+use papo_protocol::consequences::ConflictKey;
 use papo_protocol::log::{Index, Name};
 use papo_protocol::operation::{
     AddEmoji, AttachFile, CancelUpload, Field, SetAvatar, StartUpload, UploadChunk,
@@ -102,7 +102,7 @@ impl Run<'_> {
             }
             let upload = Upload { id, file, owner: Some(author), kind: Kind::Files };
             let attached = match place.destination.keys(author).filter(|_| target >= place.since) {
-                _ if self.here.decisions.has_ended(&Matter::File.of_key(&id))? => {
+                _ if self.here.decisions.has_ended(&ConflictKey::File.of_key(&id))? => {
                     Err(left_out("removed here"))
                 }
                 Some((channel, dst)) => {

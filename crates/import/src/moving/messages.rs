@@ -270,7 +270,7 @@ impl Run<'_> {
 
     fn is_overruled(&mut self, item: &Item, place: &Place) -> Result<bool, Failure> {
         let Some(thing) = self.here.objection(&item.waiting.import)? else { return Ok(false) };
-        let what = format!("records that a newer decision here overrules ({})", thing.matter);
+        let what = format!("records that a newer decision here overrules ({})", thing.conflict_key);
         self.report.omit(item.note.kind, &what, &place.destination.label());
         Ok(true)
     }

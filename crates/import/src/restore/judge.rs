@@ -3,7 +3,7 @@
 use std::collections::{HashMap, HashSet};
 
 use papo_protocol::Operation;
-use papo_protocol::consequences::{Effects, Matter, Ruling, Thing};
+use papo_protocol::consequences::{ConflictKey, Effects, MergeRule, Thing};
 use papo_protocol::log::{Index, NameKind, NameRef};
 use papo_service::Failure;
 
@@ -75,7 +75,7 @@ impl Judge {
         let root = operation.handler().target_entry();
         let mut verdict = Verdict::default();
         if let Some(root) = root {
-            verdict.leaves_thread = self.has_ended(&Matter::Existence.of_entry(root), case, here)?;
+            verdict.leaves_thread = self.has_ended(&ConflictKey::Existence.of_entry(root), case, here)?;
             self.report.detached_replies += u64::from(verdict.leaves_thread);
         }
         if operation.text().is_some_and(|text| text.as_str().is_some())
@@ -111,18 +111,18 @@ impl Judge {
         let objection = self.objection_to_decision(case, here)?;
         let stamp = Stamp { moment: (saved.old.time, saved.old.clock), index: 0, is_imported: true };
         for decision in &effects.decisions {
-            if decision.ruling == Ruling::Grant
-                && matches!(decision.thing.matter, Matter::Membership | Matter::Role)
+            if decision.merge_rule == MergeRule::Grant
+                && matches!(decision.thing.conflict_key, ConflictKey::Membership | ConflictKey::Role)
             {
                 self.denied.remove(&decision.thing);
                 self.denied.extend(objection.as_ref().map(|_| decision.thing.clone()));
             }
             let Some(thing) = self.translate(&decision.thing, case)? else { continue };
             if objection.is_none() && here.decisions.has_any(&thing)? {
-                here.decisions.add(&thing, decision.ruling, stamp)?;
-            } else if objection.is_some() && decision.ruling == Ruling::Create {
+                here.decisions.add(&thing, decision.merge_rule, stamp)?;
+            } else if objection.is_some() && decision.merge_rule == MergeRule::Create {
                 // Later records about the thing would not find it.
-                here.decisions.add(&thing, Ruling::End, Stamp { index: here.last + 1, ..stamp })?;
+                here.decisions.add(&thing, MergeRule::End, Stamp { index: here.last + 1, ..stamp })?;
             }
         }
         let is_scheduled = matches!(saved.old.operation, Operation::ScheduleMessage(_));
@@ -136,7 +136,8 @@ impl Judge {
                 )?;
             }
             // A flag makes this choice anew in each install, even in one that only waits for its restore.
-            let is_replaced = matches!(thing.matter, Matter::Registration | Matter::KeylessClients);
+            let is_replaced =
+                matches!(thing.conflict_key, ConflictKey::Registration | ConflictKey::KeylessClients);
             return Ok(Verdict { is_left_out: !is_replaced, is_replaced, ..Verdict::default() });
         }
         if meaning.makes_a_channel() && self.first_shared.is_some() && !case.is_returning {
@@ -160,7 +161,9 @@ impl Judge {
         }
         match self.objection(&effects, case, here)? {
             // Without its first login, an account's messages would belong to whoever takes the name.
-            Some(thing) if thing.matter == Matter::InvitationLink && effects.introduced.is_some() => {
+            Some(thing)
+                if thing.conflict_key == ConflictKey::InvitationLink && effects.introduced.is_some() =>
+            {
                 self.report.add_uninvited(case);
             }
             Some(thing) => return Ok(Some(thing)),
@@ -174,7 +177,7 @@ impl Judge {
             }
         }
         // A deleted account acts through a stand-in, whose private conversations do not have the chat's messages.
-        let pinned = case.meaning.decision(Matter::Pin).and_then(|it| it.thing.entry);
+        let pinned = case.meaning.decision(ConflictKey::Pin).and_then(|it| it.thing.entry);
         if let Some(message) = pinned.filter(|_| case.meaning.channel().is_none())
             && self.index_here(message)?.is_some()
         {
@@ -190,8 +193,13 @@ impl Judge {
     fn objection(&self, effects: &Effects, case: &Case<'_>, here: &Here) -> Result<Option<Thing>, Failure> {
         let old = &case.saved.old;
         // A removal holds even if the chat has deleted its author.
-        let decided =
-            || effects.decisions.iter().map(|it| &it.thing).filter(|it| it.matter != Matter::Moderation);
+        let decided = || {
+            effects
+                .decisions
+                .iter()
+                .map(|it| &it.thing)
+                .filter(|it| it.conflict_key != ConflictKey::Moderation)
+        };
         let things = || decided().chain(&effects.required);
         let introduced = effects.introduced.filter(|(origin, _)| origin.kind() == NameKind::User);
         let users = things().filter_map(|thing| thing.user).chain(introduced.map(|(_, user)| user));
@@ -202,7 +210,7 @@ impl Judge {
         }
         let target = old.operation.handler().target_entry().filter(|_| old.operation.text().is_none());
         for entry in things().filter_map(|thing| thing.entry).chain(target) {
-            let existence = Matter::Existence.of_entry(entry);
+            let existence = ConflictKey::Existence.of_entry(entry);
             if self.copy(entry)?.is_some_and(|copy| copy.has_expired)
                 || self.has_ended(&existence, case, here)?
             {
@@ -214,12 +222,12 @@ impl Judge {
 
     /// Bots and first visitors make public channels before a first restore, and those get the backup's owner. Later ones keep theirs.
     fn newer_founder(&self, Case { saved, meaning, ids, .. }: &Case<'_>, here: &Here) -> Option<Thing> {
-        let sets_owner = meaning.makes_a_channel() || meaning.decision(Matter::Owner).is_some();
+        let sets_owner = meaning.makes_a_channel() || meaning.decision(ConflictKey::Owner).is_some();
         let channel = meaning.channel().filter(|it| sets_owner && ids.contains_key(&(it.kind, it.id)))?;
         let founded = here.channel(&channel.name)?.founded?;
         let is_newer = here.decisions.is_newer(founded, (saved.old.time, saved.old.clock));
         (is_newer && founded.index > self.first_shared?)
-            .then(|| Matter::Owner.of_channel(&NameRef::ById(channel.id)))
+            .then(|| ConflictKey::Owner.of_channel(&NameRef::ById(channel.id)))
     }
 
     fn has_ended(&self, thing: &Thing, case: &Case<'_>, here: &Here) -> Result<bool, Failure> {
@@ -259,7 +267,7 @@ impl Judge {
         let copy = thing.entry.map(|entry| self.copy(entry)).transpose()?.flatten();
         let is_gone = copy.is_some_and(|copy| copy.has_expired) || self.has_ended(thing, case, here)?;
         // Both sides have ended the same thing, so nothing is missing.
-        if !is_gone || case.meaning.ended(thing.matter) != Some(thing) {
+        if !is_gone || case.meaning.ended(thing.conflict_key) != Some(thing) {
             self.report.add(thing, is_gone, copy.map_or(0, |copy| copy.index), case, here);
         }
         Ok(())

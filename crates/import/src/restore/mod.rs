@@ -17,7 +17,7 @@ mod verdict;
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
-use papo_protocol::consequences::{Matter, Ruling};
+use papo_protocol::consequences::{ConflictKey, MergeRule};
 use papo_protocol::log::{Index, Name, NameKind, NameRef};
 use papo_protocol::operation::{Ban, CreateBot, DeleteAccount, Field, Leave, Login, RevokeToken, Unschedule};
 use papo_protocol::wire::names;
@@ -424,7 +424,7 @@ impl<'a> Restore<'a> {
             && parties[&named[0]].expelled_at != Some(index)
             && !provenance.as_ref().is_some_and(|provenance| provenance.binding);
         // What this chat did in a channel that comes back may concern somebody whom the backup has deleted.
-        let lacks_member = meaning.decision(Matter::Membership).is_some()
+        let lacks_member = meaning.decision(ConflictKey::Membership).is_some()
             && named.iter().any(|id| parties[id].is_gone_at(index));
         if lacks_member || verdict.is_some_and(|verdict| verdict.is_left_out) {
             return Err(Omission::Overruled);
@@ -433,7 +433,8 @@ impl<'a> Restore<'a> {
             return Err(why);
         }
         let is_mixed = |id: &PartyId| id.0 == NameKind::Channel && self.comeback.namesakes.is_mixed(id.1);
-        let is_admission = meaning.decision(Matter::Membership).is_some_and(|it| it.ruling == Ruling::Grant);
+        let is_admission =
+            meaning.decision(ConflictKey::Membership).is_some_and(|it| it.merge_rule == MergeRule::Grant);
         if is_admission && named.iter().any(is_mixed) && self.comeback.is_guest(meaning.last_user().id) {
             return Err(Omission::ForeignHistory);
         }
@@ -492,7 +493,8 @@ impl<'a> Restore<'a> {
         for channel in self.comeback.namesakes.closed_to_guests() {
             // What somebody has decided in this chat stays.
             if let Some(account) = &account {
-                let membership = Matter::Membership.of_user(account).in_channel(&NameRef::ById(channel.id));
+                let membership =
+                    ConflictKey::Membership.of_user(account).in_channel(&NameRef::ById(channel.id));
                 if self.here.decisions.is_decided_here(&membership)? {
                     continue;
                 }

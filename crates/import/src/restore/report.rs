@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use papo_protocol::consequences::{Matter, Origin, Ruling, Thing};
+use papo_protocol::consequences::{ConflictKey, MergeRule, Origin, Thing};
 use papo_protocol::log::{Index, NameKind};
 use papo_protocol::wire::timestamp;
 
@@ -36,11 +36,11 @@ impl Report {
             let ours = ids.get(&(kind, id?)).and_then(|id| here.names.get(&(kind, *id)));
             Some(ours.filter(|name| !is_deleted(name)).unwrap_or(&meaning.find(kind, id?)?.name))
         };
-        let decision = match thing.matter {
-            Matter::Existence if is_gone => "the deletion".to_owned(),
-            Matter::Existence => "the later activity".to_owned(),
-            Matter::BulkDeletion | Matter::Moderation => format!("the {}", thing.matter),
-            matter => format!("a decision about the {matter}"),
+        let decision = match thing.conflict_key {
+            ConflictKey::Existence if is_gone => "the deletion".to_owned(),
+            ConflictKey::Existence => "the later activity".to_owned(),
+            ConflictKey::BulkDeletion | ConflictKey::Moderation => format!("the {}", thing.conflict_key),
+            conflict_key => format!("a decision about the {conflict_key}"),
         };
         let channel = name(NameKind::Channel, thing.channel).or(meaning.channel().map(|it| &it.name));
         let words = [
@@ -55,10 +55,13 @@ impl Report {
         let cause = words.into_iter().flatten().collect::<Vec<_>>().join(" ");
         let withdraws = meaning.effects.decisions.first().is_some_and(|it| {
             let is_access = matches!(
-                it.thing.matter,
-                Matter::Activation | Matter::Role | Matter::FullMembership | Matter::Membership
+                it.thing.conflict_key,
+                ConflictKey::Activation
+                    | ConflictKey::Role
+                    | ConflictKey::FullMembership
+                    | ConflictKey::Membership
             );
-            it.ruling == Ruling::End || it.ruling == Ruling::Revoke && is_access
+            it.merge_rule == MergeRule::End || it.merge_rule == MergeRule::Revoke && is_access
         });
         let list = if withdraws && !is_gone { &mut self.withdrawals } else { &mut self.others };
         let (count, last) = list.entry((cause, saved.old.operation.wire_name())).or_default();

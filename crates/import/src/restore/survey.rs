@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
-use papo_protocol::consequences::{Matter, Origin, Ruling};
+use papo_protocol::consequences::{ConflictKey, MergeRule, Origin};
 use papo_protocol::log::{Index, Name, NameKind};
 use papo_protocol::operation::Ban;
 use papo_protocol::wire::names;
@@ -324,7 +324,8 @@ impl Survey {
             return Some(Omission::Replaced);
         }
         // Without ids, all deleted accounts are one, which is deleted at the end. Nor has such a backup anything that a logout ends.
-        let needs_ids = deleted_account(meaning).is_some() || meaning.decision(Matter::Sessions).is_some();
+        let needs_ids =
+            deleted_account(meaning).is_some() || meaning.decision(ConflictKey::Sessions).is_some();
         (needs_ids && !self.has_ids).then_some(Omission::LacksIds)
     }
 
@@ -393,7 +394,7 @@ impl Survey {
         }
         self.add_introduction(saved, meaning, found, here);
         self.add_access(saved, meaning, found);
-        if meaning.decision(Matter::Visibility).is_some() {
+        if meaning.decision(ConflictKey::Visibility).is_some() {
             let channel = self.party(named[0]);
             channel.is_made_public = true;
             channel.becomes_public = here.channel(&channel.name.display).is_some_and(|it| !it.is_public);
@@ -432,7 +433,8 @@ impl Survey {
             party.has_password = true;
             party.expelled_at = None;
         }
-        let deactivation = meaning.decision(Matter::Activation).filter(|it| it.ruling == Ruling::Revoke);
+        let deactivation =
+            meaning.decision(ConflictKey::Activation).filter(|it| it.merge_rule == MergeRule::Revoke);
         if let Some(user) = deactivation.and_then(|it| it.thing.user) {
             self.party((NameKind::User, user)).expelled_at = Some(saved.index);
         }
@@ -465,8 +467,8 @@ impl Survey {
         );
         let mut things =
             meaning.effects.decisions.iter().map(|it| &it.thing).chain(&meaning.effects.required);
-        let is_by_a_member =
-            things.any(|it| it.matter == Matter::Membership && it.user == Some(meaning.author().id));
+        let is_by_a_member = things
+            .any(|it| it.conflict_key == ConflictKey::Membership && it.user == Some(meaning.author().id));
         // A deletion may name the author of a private message, who need never have logged in.
         let needs_names = !matches!(saved.old.operation, Operation::DeleteMessage(_));
         for &id in author.iter().chain(named) {
@@ -554,5 +556,5 @@ impl Survey {
 }
 
 fn deleted_account(meaning: &Meaning) -> Option<PartyId> {
-    Some((NameKind::User, meaning.ended(Matter::Existence)?.user?))
+    Some((NameKind::User, meaning.ended(ConflictKey::Existence)?.user?))
 }

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
 use papo_protocol::Operation;
 use papo_protocol::clock::WallTime;
-use papo_protocol::consequences::{Matter, Thing};
+use papo_protocol::consequences::{ConflictKey, Thing};
 use papo_protocol::log::{Index, NameKind};
 
 use crate::backup::read::Saved;
@@ -55,10 +55,10 @@ impl Vanished {
     /// Call it for each record of the backup, with the chat's copy.
     pub(super) fn note(&mut self, saved: &Saved, meaning: &Meaning, found: Option<Found>) {
         // A scheduled message that was changed or withdrawn has a record that says so, and that record is judged.
-        if let Some(entry) = meaning.ended(Matter::Existence).and_then(|thing| thing.entry) {
+        if let Some(entry) = meaning.ended(ConflictKey::Existence).and_then(|thing| thing.entry) {
             self.sent.remove(&entry);
         }
-        if let Some(revoked) = meaning.ended(Matter::Token) {
+        if let Some(revoked) = meaning.ended(ConflictKey::Token) {
             self.tokens.retain(|token| token.thing != *revoked);
         }
         let time = saved.old.time;
@@ -75,7 +75,8 @@ impl Vanished {
         let operation = &saved.old.operation;
         self.expired += u64::from(operation.extensions().is_some_and(|extensions| extensions.expired));
         if let Some(token) = ended_token(operation) {
-            let (id, thing) = (Id::of_saved(saved).child(("ended", token)), Matter::Token.of_key(&token));
+            let (id, thing) =
+                (Id::of_saved(saved).child(("ended", token)), ConflictKey::Token.of_key(&token));
             self.tokens.push(EndedToken { id, time, author: meaning.author().id, token, thing });
         }
         if matches!(operation, Operation::ScheduleMessage(scheduled) if scheduled.0.message.is_none()) {

@@ -1,11 +1,11 @@
 //! What an operation decides, in terms that an importer can compare without knowing the operation.
 
-use super::thing::{Matter, Thing};
+use super::thing::{ConflictKey, Thing};
 use crate::log::{Index, NameKind, NameRef};
 
 /// What is decided about a thing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Ruling {
+pub enum MergeRule {
     /// The thing begins to exist.
     Create,
     /// The thing is given or turned on.
@@ -24,7 +24,7 @@ pub struct Decision {
     /// What it is about.
     pub thing: Thing,
     /// What is decided.
-    pub ruling: Ruling,
+    pub merge_rule: MergeRule,
     /// The new value, where importers need it.
     pub value: Option<String>,
     /// See [`Effects::also`].
@@ -114,20 +114,20 @@ impl Effects {
     }
 
     /// Adds a decision.
-    pub fn decides(mut self, ruling: Ruling, thing: Thing) -> Self {
-        self.is_confidential |= thing.matter.is_confidential();
-        self.decisions.push(Decision { thing, ruling, value: None, is_side_effect: false });
+    pub fn decides(mut self, merge_rule: MergeRule, thing: Thing) -> Self {
+        self.is_confidential |= thing.conflict_key.is_confidential();
+        self.decisions.push(Decision { thing, merge_rule, value: None, is_side_effect: false });
         self
     }
 
-    /// Adds a [`Ruling::Grant`].
+    /// Adds a [`MergeRule::Grant`].
     pub fn grants(self, thing: Thing) -> Self {
-        self.decides(Ruling::Grant, thing)
+        self.decides(MergeRule::Grant, thing)
     }
 
-    /// Adds a [`Ruling::Revoke`].
+    /// Adds a [`MergeRule::Revoke`].
     pub fn revokes(self, thing: Thing) -> Self {
-        self.decides(Ruling::Revoke, thing)
+        self.decides(MergeRule::Revoke, thing)
     }
 
     /// Grants the thing if `is_on`, and revokes it otherwise.
@@ -135,14 +135,14 @@ impl Effects {
         if is_on { self.grants(thing) } else { self.revokes(thing) }
     }
 
-    /// Adds a [`Ruling::Set`].
+    /// Adds a [`MergeRule::Set`].
     pub fn sets(self, thing: Thing) -> Self {
-        self.decides(Ruling::Set, thing)
+        self.decides(MergeRule::Set, thing)
     }
 
-    /// Adds a [`Ruling::End`].
+    /// Adds a [`MergeRule::End`].
     pub fn ends(self, thing: Thing) -> Self {
-        self.decides(Ruling::End, thing)
+        self.decides(MergeRule::End, thing)
     }
 
     /// Gives the last decision its value.
@@ -154,8 +154,8 @@ impl Effects {
     }
 
     /// Adds a side effect. It overrules older decisions, but a newer one does not hold this operation back.
-    pub fn also(mut self, ruling: Ruling, thing: Thing) -> Self {
-        self.decisions.push(Decision { thing, ruling, value: None, is_side_effect: true });
+    pub fn also(mut self, merge_rule: MergeRule, thing: Thing) -> Self {
+        self.decisions.push(Decision { thing, merge_rule, value: None, is_side_effect: true });
         self
     }
 
@@ -174,11 +174,11 @@ impl Effects {
     /// The same for an author who opens a channel to somebody. Call it last.
     pub fn allowed_in(self, channel: &NameRef, author: &NameRef) -> Self {
         let effects = self
-            .allowed_by(Matter::Activation.of_user(author))
-            .allowed_by(Matter::Admission.of_user(author).in_channel(channel));
+            .allowed_by(ConflictKey::Activation.of_user(author))
+            .allowed_by(ConflictKey::Admission.of_user(author).in_channel(channel));
         effects
             .clone()
-            .or_if_private(effects.allowed_by(Matter::Membership.of_user(author).in_channel(channel)))
+            .or_if_private(effects.allowed_by(ConflictKey::Membership.of_user(author).in_channel(channel)))
     }
 
     /// An import leaves the operation out if the chat has a newer decision about a thing that the operation does not decide.
@@ -195,18 +195,18 @@ impl Effects {
 
     /// Adds what every way of deactivating an account decides.
     pub fn with_deactivation(self, user: &NameRef) -> Self {
-        self.revokes(Matter::Activation.of_user(user))
-            .revokes(Matter::Password.of_user(user))
-            .revokes(Matter::Role.of_user(user))
-            .also(Ruling::Revoke, Matter::SecondFactor.of_user(user))
+        self.revokes(ConflictKey::Activation.of_user(user))
+            .revokes(ConflictKey::Password.of_user(user))
+            .revokes(ConflictKey::Role.of_user(user))
+            .also(MergeRule::Revoke, ConflictKey::SecondFactor.of_user(user))
     }
 
     /// Adds what appointing an administrator decides and needs.
     pub fn with_appointment(self, user: &NameRef) -> Self {
-        self.grants(Matter::Role.of_user(user))
-            .grants(Matter::FullMembership.of_user(user))
-            .requires(Matter::Activation.of_user(user))
-            .requires(Matter::FullMembership.of_user(user))
+        self.grants(ConflictKey::Role.of_user(user))
+            .grants(ConflictKey::FullMembership.of_user(user))
+            .requires(ConflictKey::Activation.of_user(user))
+            .requires(ConflictKey::FullMembership.of_user(user))
     }
 
     /// In a private channel, the operation has these other effects instead.
@@ -215,7 +215,7 @@ impl Effects {
         self
     }
 
-    /// Sets [`Effects::is_confidential`], where no [matter](Matter::is_confidential) does.
+    /// Sets [`Effects::is_confidential`], where no [matter](ConflictKey::is_confidential) does.
     pub const fn confidential(mut self) -> Self {
         self.is_confidential = true;
         self

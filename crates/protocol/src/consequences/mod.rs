@@ -5,5 +5,5 @@ mod effects;
 mod thing;
 
 pub use audit::{AuditAction, AuditDetails, AuditSource};
-pub use effects::{Decision, Effects, Origin, Ruling};
-pub use thing::{Matter, Thing};
+pub use effects::{Decision, Effects, MergeRule, Origin};
+pub use thing::{ConflictKey, Thing};

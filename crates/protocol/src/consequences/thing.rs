@@ -4,7 +4,7 @@ use crate::log::{Index, NameRef};
 
 /// A kind of thing. It is displayed as the report of an import names it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, strum::Display)]
-pub enum Matter {
+pub enum ConflictKey {
     /// Whether an account, a channel, a message or a section of a sidebar exists. Whatever somebody does or is given counts as a
     /// decision that their account should exist.
     #[strum(to_string = "existence")]
@@ -224,7 +224,7 @@ pub enum Matter {
     ThreadContext,
 }
 
-impl Matter {
+impl ConflictKey {
     /// Whether a decision about it leaves people something that a stranger must not get with their names.
     pub const fn is_confidential(self) -> bool {
         match self {
@@ -305,7 +305,7 @@ impl Matter {
 
     /// This matter of the whole chat.
     pub const fn of_chat(self) -> Thing {
-        Thing { matter: self, user: None, channel: None, partner: None, entry: None, key: None }
+        Thing { conflict_key: self, user: None, channel: None, partner: None, entry: None, key: None }
     }
 
     /// This matter of an account.
@@ -333,7 +333,7 @@ impl Matter {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Thing {
     /// Its kind.
-    pub matter: Matter,
+    pub conflict_key: ConflictKey,
     /// The account to which it belongs.
     pub user: Option<Index>,
     /// Its channel.

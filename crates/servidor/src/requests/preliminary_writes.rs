@@ -62,7 +62,7 @@ impl<B> ClientRequests<B> {
             (Verdict::Written { outcome: Outcome::Refused(refusal), .. }, _)
             | (Verdict::Written { .. }, Err(refusal)) => refusal.into(),
             (Verdict::Written { .. }, Ok(())) => {
-                self.pending.get_mut(&token)?.request.has_had_prelude = true;
+                self.pending.get_mut(&token)?.request.has_had_preliminary_write = true;
                 return self.readable(now, replica, token);
             }
             _ => Reason::Unavailable,

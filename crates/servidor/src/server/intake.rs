@@ -1,6 +1,6 @@
 //! Passes messages, finished jobs and address changes to the core and to the other parts of the servidor.
 
-use papo_chat::mending;
+use papo_chat::repair;
 use papo_chat::replica::{Input, Message};
 use papo_protocol::wire::archive::LogRequest;
 use papo_protocol::wire::envelope::ToServidor;
@@ -88,7 +88,7 @@ impl<N: Net> Server<N> {
     fn take_peer_message(&mut self, frames: &[Vec<u8>]) {
         if let Some((sender, message)) = codec::decode_mending(frames) {
             if self.hears(&sender) {
-                self.mend(mending::Input::Received { from: sender.id.name, message });
+                self.mend(repair::Input::Received { from: sender.id.name, message });
             }
             return;
         }

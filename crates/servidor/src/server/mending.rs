@@ -1,9 +1,9 @@
-//! Carries out what the [mender](papo_chat::mending) decides: on the disk, in the bucket, and with the other servidores.
+//! Carries out what the [repairer](papo_chat::repair) decides: on the disk, in the bucket, and with the other servidores.
 
 use std::sync::mpsc;
 use std::time::{Duration, Instant};
 
-use papo_chat::mending::{Answer, Bookmark, Condition, Finding, Input, Job, Message, Notice, Output, Task};
+use papo_chat::repair::{Answer, Bookmark, Condition, Finding, Input, Job, Message, Notice, Output, Task};
 use papo_chat::replica::Status;
 use papo_chat::{ChunkId, files};
 use papo_protocol::log::Entry;
@@ -104,7 +104,7 @@ impl<N: Net> Server<N> {
         self.requests.workers.repair.handle(self.clocks.now(), &self.replica, input);
     }
 
-    /// Takes the finished jobs, and carries out the mender's outputs.
+    /// Takes the finished jobs, and carries out the repairer's outputs.
     pub(super) fn turn_mending(&mut self) {
         for (job, done) in self.mending.done.try_iter().collect::<Vec<_>>() {
             match done {
@@ -151,7 +151,7 @@ impl<N: Net> Server<N> {
     fn can_wait(&self, job: &Job) -> bool {
         job.task == Task::Read
             && !self.mending.asked.contains(&job.chunk)
-            && self.requests.workers.repair.mender().condition(job.chunk.file).is_none()
+            && self.requests.workers.repair.repairer().condition(job.chunk.file).is_none()
     }
 
     fn examine_on_disk(&self, job: Job) {
@@ -180,7 +180,7 @@ impl<N: Net> Server<N> {
 
     fn chunk_is_examined(&mut self, job: Job, finding: Finding, cause: Option<String>) {
         let is_new =
-            self.requests.workers.repair.mender().condition(job.chunk.file) <= Some(Condition::Mending);
+            self.requests.workers.repair.repairer().condition(job.chunk.file) <= Some(Condition::Mending);
         if let Some(cause) = cause.filter(|_| is_new && self.replica.chat().files.has_chunk(job.chunk)) {
             self.mending.log.happened(BAD, format_args!("file {}: {cause}", job.chunk.file));
             let is_on_disk = !self.replica.chat().files.is_in_bucket(job.chunk.file);
@@ -228,7 +228,7 @@ impl<N: Net> Server<N> {
     pub(super) fn save_mending(&mut self) {
         self.mending.next_save = Instant::now() + SAVE_EVERY;
         let saved = Saved {
-            bookmark: self.requests.workers.repair.mender().bookmark(),
+            bookmark: self.requests.workers.repair.repairer().bookmark(),
             bucket: self.mending.bucket.clone(),
         };
         if saved != self.mending.saved {

@@ -1,6 +1,6 @@
-//! Drives the core's [`Mender`], which checks and repairs this servidor's copies of files, and answers `papo files`.
+//! Drives the core's [`Repairer`], which checks and repairs this servidor's copies of files, and answers `papo files`.
 
-use papo_chat::mending::{self, Bookmark, Condition, Finding, Input, Mender, Output};
+use papo_chat::repair::{self, Bookmark, Condition, Finding, Input, Output, Repairer};
 use papo_chat::replica::Replica;
 use papo_chat::{ChatState, files};
 use papo_protocol::clock::Now;
@@ -16,44 +16,44 @@ use crate::submitter::Context;
 /// The repair of files. Its driver has the disk and the network.
 #[derive(Debug, Default)]
 pub struct Repair {
-    mender: Mender,
+    repairer: Repairer,
     /// The other servidores, as of the last event that needed them.
     others: Option<Vec<ServerName>>,
 }
 
 impl Repair {
     /// What this servidor knows of its copies of files.
-    pub const fn mender(&self) -> &Mender {
-        &self.mender
+    pub const fn repairer(&self) -> &Repairer {
+        &self.repairer
     }
 
     /// Continues the checks of an earlier process.
     pub fn resume(&mut self, now: Now, bookmark: Bookmark) {
-        self.mender = Mender::new(now.instant, bookmark);
+        self.repairer = Repairer::new(now.instant, bookmark);
     }
 
-    /// Passes an event to the mender.
+    /// Passes an event to the repairer.
     pub fn handle(&mut self, now: Now, replica: &Replica, input: Input) {
         // Good findings are most of the events, and lead to no verdict.
         self.others.take_if(|_| !matches!(input, Input::Done(_, Finding::Present | Finding::Good(_))));
         let others = self.others.get_or_insert_with(|| other_servidores(now, replica));
-        let context = mending::Context {
+        let context = repair::Context {
             now: now.instant,
             chat: replica.chat(),
             others,
             coordinates: replica.coordinates(),
         };
-        self.mender.handle(&context, input);
+        self.repairer.handle(&context, input);
     }
 
-    /// The mender's next output. [`Output::Settled`] is for the downloads that wait.
+    /// The repairer's next output. [`Output::Settled`] is for the downloads that wait.
     pub fn poll_output(&mut self) -> Option<Output> {
-        self.mender.poll_output()
+        self.repairer.poll_output()
     }
 
     pub(crate) fn mark_lost_files(&self, message: &mut PresentMessage) {
         let files = message.files.iter().flat_map(|file| [file.id].into_iter().chain(file.thumbnail));
-        message.lost_files = files.filter(|file| self.mender.lost_chunk(*file).is_some()).collect();
+        message.lost_files = files.filter(|file| self.repairer.lost_chunk(*file).is_some()).collect();
     }
 
     /// Counts the bad files.
@@ -75,9 +75,9 @@ impl Repair {
         health
     }
 
-    /// The mender takes a moment to forget a deleted file.
+    /// The repairer takes a moment to forget a deleted file.
     fn bad_files(&self, chat: &ChatState) -> impl Iterator<Item = (FileId, Condition)> {
-        self.mender.conditions().into_iter().filter(|(file, _)| chat.files.file_progress(*file).is_some())
+        self.repairer.conditions().into_iter().filter(|(file, _)| chat.files.file_progress(*file).is_some())
     }
 
     /// Does what `papo files` asks for.
@@ -89,7 +89,7 @@ impl Repair {
         report.remaining = request.delete;
         report.remaining.retain(|file| cx.replica.chat().files.file_progress(*file).is_some());
         for &file in &report.remaining {
-            if self.mender.lost_chunk(file).is_some() {
+            if self.repairer.lost_chunk(file).is_some() {
                 tracing::info!(%file, "an operator deletes a lost file");
                 cx.write(None, Payload::Files(FileUpkeep::Delete(file)));
             }
@@ -103,7 +103,7 @@ impl Repair {
                 lost.filter_map(|(file, _)| files::describe_lost_file(chat, file)).take(PAGE).collect();
         }
         report.files = chat.files.file_usage().files;
-        report.check = self.mender.check_progress();
+        report.check = self.repairer.check_progress();
         report.health = self.health(chat, unerased);
         report
     }

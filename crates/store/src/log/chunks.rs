@@ -6,7 +6,7 @@
 //! file too many, which the next start removes. A position never has two contents, so writing a file again changes nothing.
 //!
 //! A file may still be missing: something has removed it, or its entry came from a servidor that lacked it. That is no damage
-//! to the log, and [mending](papo_chat::mending) deals with it.
+//! to the log, and [mending](papo_chat::repair) deals with it.
 
 use std::collections::BTreeSet;
 use std::fs::{self, File, OpenOptions};

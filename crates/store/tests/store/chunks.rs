@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use papo_chat::mending::{Finding, Task};
+use papo_chat::repair::{Finding, Task};
 use papo_protocol::log::{Blob, DiskWrite, Entry, Epoch, ErasableData, Index};
 use papo_protocol::operation::UploadChunk;
 use papo_protocol::{FileId, Operation};

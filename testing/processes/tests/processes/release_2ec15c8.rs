@@ -66,9 +66,8 @@ fn the_disks_get_threads_by_themselves_and_the_newest_cluster_version_by_one_fin
     chat.assert_equal_digests();
 }
 
-/// `helm test` runs this command with this variable.
 #[test]
-fn the_check_of_the_chart_fails_until_the_upgrade_is_finished() {
+fn a_status_with_a_minimum_version_fails_until_the_upgrade_is_finished() {
     let chat = RELEASE.start();
     let check = || {
         let mut papo = papo(&chat.cluster);

@@ -4,7 +4,7 @@ use std::collections::{BTreeSet, VecDeque};
 use std::sync::Arc;
 
 use papo_chat::ChunkId;
-use papo_chat::mending::{Bookmark, Finding, Task};
+use papo_chat::repair::{Bookmark, Finding, Task};
 use papo_chat::replica::{HardState, Snapshot, WriteId};
 use papo_protocol::log::{DiskWrite, Entry, ErasableData, Index, Vote};
 use papo_protocol::voters::DiskId;
@@ -215,7 +215,7 @@ impl Disk {
         Unsynced { kept: reached, lost: queued - reached }
     }
 
-    /// Runs a task of the mender on the chunk of an entry.
+    /// Runs a task of the repairer on the chunk of an entry.
     pub(super) fn examine(&mut self, index: Index, task: &Task) -> Finding {
         let Some(entry) = self.content.log.get_mut(at(index)) else { return Finding::Unknown };
         let Some(chunk) = entry.chunk().filter(|chunk| chunk.digest().is_some()) else {

@@ -25,7 +25,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BinaryHeap, HashMap, VecDeque};
 use std::sync::Arc;
 
-use papo_chat::mending;
+use papo_chat::repair;
 use papo_chat::replica::{Answer, ClientRequest, Input, Message, Notice, RequestToken, Status};
 use papo_protocol::log::{ClusterId, Entry, Index, Position};
 use papo_protocol::voters::{DiskId, ServerId, ServerName, Voter};
@@ -119,7 +119,7 @@ enum Event {
 #[derive(Clone, Debug)]
 enum Packet {
     Replica { from: ServerId, cluster: Option<ClusterId>, message: Message },
-    Mending { from: ServerName, message: mending::Message },
+    Mending { from: ServerName, message: repair::Message },
     Markers(papo_chat::MarkerCopies),
 }
 
@@ -361,7 +361,7 @@ impl Cluster {
                 self.deliver(to, Incoming::Input(Input::Received { from, cluster, message }));
             }
             Event::Arrives { to, packet: Packet::Mending { from, message } } => {
-                self.deliver(to, Incoming::Mending(mending::Input::Received { from, message }));
+                self.deliver(to, Incoming::Mending(repair::Input::Received { from, message }));
             }
             Event::Arrives { to, packet: Packet::Markers(copies) } => {
                 self.deliver(to, Incoming::Markers(copies));

@@ -3,7 +3,7 @@
 use papo_chat::replica::{
     ClientRequest, Input, Recovery, Replica, RequestLimits, RequestToken, Settings, Timing,
 };
-use papo_chat::{ViewUpdate, mending, views};
+use papo_chat::{ViewUpdate, repair, views};
 use papo_fuzz::MemoryRows;
 use papo_protocol::clock::Now;
 use papo_protocol::log::{Entry, Index};
@@ -50,8 +50,8 @@ pub enum Incoming {
         /// Its frames.
         body: Frames,
     },
-    /// An event for the mender.
-    Mending(mending::Input),
+    /// An event for the repairer.
+    Mending(repair::Input),
     /// The result of a job that a client's request waited for, such as a read from the disk.
     Done(JobDone),
 }

@@ -125,7 +125,7 @@ impl Cluster {
             Incoming::Dispatch { broker, frames } => return self.takes_request(node, broker, frames),
             Incoming::Direct { body } => return self.takes_direct(node, Vec::new(), &body),
             Incoming::Operator { body } => return self.takes_direct(node, vec![b"operator".to_vec()], &body),
-            Incoming::Mending(input) => return self.tell_mender(node, input),
+            Incoming::Mending(input) => return self.tell_repairer(node, input),
             Incoming::Markers(copies) => return self.holds_markers(node, copies),
             Incoming::Done(done) => return self.takes_done(node, done),
         };

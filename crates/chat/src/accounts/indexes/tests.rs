@@ -12,7 +12,7 @@ use serde_json::json;
 use crate::accounts::directory::is_same_address;
 use crate::descriptions::reads::accounts::{account_fits, fitting_accounts};
 use crate::matching::identify::Source;
-use crate::matching::{are_twins, candidate, direct_twins, identify_account, people};
+use crate::matching::{are_duplicates, candidate, direct_duplicates, identify_account, people};
 use crate::tests::support::{Chat, name};
 use crate::{ChatState, Claims, Identification, identify};
 
@@ -79,10 +79,10 @@ fn check_filters(chat: &ChatState, text: &str) {
     assert!(chat.accounts.accounts_with_address(text).eq(scanned));
 }
 
-fn check_twins(chat: &ChatState) {
+fn check_duplicates(chat: &ChatState) {
     for user in people(chat) {
-        let scanned: BTreeSet<_> = people(chat).filter(|other| are_twins(chat, user, *other)).collect();
-        assert_eq!(direct_twins(chat, user).collect::<BTreeSet<_>>(), scanned);
+        let scanned: BTreeSet<_> = people(chat).filter(|other| are_duplicates(chat, user, *other)).collect();
+        assert_eq!(direct_duplicates(chat, user).collect::<BTreeSet<_>>(), scanned);
     }
 }
 
@@ -113,7 +113,7 @@ fn the_indexes_agree_with_a_scan_after_any_change_of_accounts() {
             act(&mut chat, &mut random);
             check_against_a_rebuild(&chat.state);
             check_filters(&chat.state, any_text(&mut random).unwrap_or_default());
-            check_twins(&chat.state);
+            check_duplicates(&chat.state);
             identified += usize::from(check_identification(&chat.state, &mut random));
         }
     }

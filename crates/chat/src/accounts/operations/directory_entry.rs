@@ -3,7 +3,7 @@ use papo_protocol::consequences::AuditAction;
 use papo_protocol::log::Index;
 use papo_protocol::operation::{DirectoryStatus, SetDirectoryEntry};
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, accounts};
 
@@ -32,12 +32,13 @@ impl Rule for SetDirectoryEntry {
 }
 
 impl Consequences for SetDirectoryEntry {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        let had_one = scene.chat.accounts.directory.entries.contains_key(&scene.id(&self.user));
-        had_one.then(|| format!("the directory entry of {} was replaced or removed", scene.user(&self.user)))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        let had_one = context.chat.accounts.directory.entries.contains_key(&context.id(&self.user));
+        had_one
+            .then(|| format!("the directory entry of {} was replaced or removed", context.user(&self.user)))
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        scene.unless_personal(scene.act(AuditAction::EditAccount))
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        context.unless_personal(context.act(AuditAction::EditAccount))
     }
 }

@@ -3,7 +3,7 @@ use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::{SetDisplayName, SetProfile};
 
 use crate::ChatState;
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 
 impl Rule for SetDisplayName {
@@ -15,12 +15,12 @@ impl Rule for SetDisplayName {
 }
 
 impl Consequences for SetDisplayName {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        let had_one = scene.chat.accounts.display_name(scene.id(&self.user)).is_some();
-        had_one.then(|| format!("the display name of {} was replaced or removed", scene.user(&self.user)))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        let had_one = context.chat.accounts.display_name(context.id(&self.user)).is_some();
+        had_one.then(|| format!("the display name of {} was replaced or removed", context.user(&self.user)))
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        scene.unless_personal(scene.act(AuditAction::EditAccount))
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        context.unless_personal(context.act(AuditAction::EditAccount))
     }
 }

@@ -5,7 +5,7 @@ use papo_protocol::log::NameRef;
 use papo_protocol::operation::SetEmail;
 
 use crate::accounts::notices::NoticeKind;
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, accounts};
 
@@ -36,20 +36,20 @@ impl Rule for SetEmail {
 }
 
 impl Consequences for SetEmail {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        let user = self.user.as_ref().map_or(scene.context.author, |user| scene.id(user));
-        let had_one =
-            scene.chat.accounts.has_had_email(user) || !scene.chat.accounts.erased_traces(user).is_empty();
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        let user = self.user.as_ref().map_or(context.entry.author, |user| context.id(user));
+        let had_one = context.chat.accounts.has_had_email(user)
+            || !context.chat.accounts.erased_traces(user).is_empty();
         had_one.then(|| {
             format!(
                 "the e-mail address of {} was replaced or removed",
-                scene.user_or_author(self.user.as_ref())
+                context.user_or_author(self.user.as_ref())
             )
         })
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        let edit = scene.unless_personal(scene.own_act(AuditAction::EditAccount));
-        edit.or_else(|| scene.own_change(AuditAction::ChangeAddress))
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        let edit = context.unless_personal(context.own_act(AuditAction::EditAccount));
+        edit.or_else(|| context.own_change(AuditAction::ChangeAddress))
     }
 }

@@ -2,7 +2,7 @@ use papo_protocol::Refusal;
 use papo_protocol::log::NameRef;
 use papo_protocol::operation::SetProfile;
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Change;
 use crate::{ChatState, accounts};
@@ -29,12 +29,12 @@ impl Rule for SetProfile {
 }
 
 impl Consequences for SetProfile {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        let had_one = scene.chat.accounts.display_name(scene.context.author).is_some();
-        had_one.then(|| format!("the display name of {} was replaced or removed", scene.author()))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        let had_one = context.chat.accounts.display_name(context.entry.author).is_some();
+        had_one.then(|| format!("the display name of {} was replaced or removed", context.author()))
     }
 
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+    fn audited_act(&self, _: Context<'_>) -> Option<Act> {
         None
     }
 }

@@ -2,7 +2,7 @@ use papo_protocol::Refusal;
 use papo_protocol::operation::AuditNote;
 
 use crate::ChatState;
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 
 impl Rule for AuditNote {
@@ -12,11 +12,11 @@ impl Rule for AuditNote {
 }
 
 impl Consequences for AuditNote {
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+    fn withdrawal(&self, _: Context<'_>) -> Option<String> {
         None
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        Some(scene.act(self.action))
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        Some(context.act(self.action))
     }
 }

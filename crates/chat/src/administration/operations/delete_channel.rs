@@ -3,7 +3,7 @@ use papo_protocol::consequences::AuditAction;
 use papo_protocol::log::ErasableData;
 use papo_protocol::operation::DeleteChannel;
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::ending::Ending;
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, channels};
@@ -32,14 +32,14 @@ impl Rule for DeleteChannel {
 }
 
 impl Consequences for DeleteChannel {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        Some(format!("#{} was deleted", scene.channel(&self.channel)))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        Some(format!("#{} was deleted", context.channel(&self.channel)))
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        let mut act = scene.act(AuditAction::DeleteChannel);
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        let mut act = context.act(AuditAction::DeleteChannel);
         // All administrators have seen an abandoned channel listed.
-        act.is_private &= !channels::may_delete_abandoned(scene.chat, scene.context.author, act.channel);
+        act.is_private &= !channels::may_delete_abandoned(context.chat, context.entry.author, act.channel);
         Some(act)
     }
 }

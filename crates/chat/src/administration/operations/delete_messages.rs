@@ -3,7 +3,7 @@ use papo_protocol::accounts::roles::OPERATOR;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::DeleteMessages;
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, schedule};
 
@@ -26,11 +26,11 @@ impl Rule for DeleteMessages {
 }
 
 impl Consequences for DeleteMessages {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        Some(format!("all messages of {} were deleted", scene.user(&self.user)))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        Some(format!("all messages of {} were deleted", context.user(&self.user)))
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        Some(scene.act(AuditAction::DeleteMessages))
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        Some(context.act(AuditAction::DeleteMessages))
     }
 }

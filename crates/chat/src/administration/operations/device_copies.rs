@@ -3,7 +3,7 @@ use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::SetDeviceCopies;
 
 use crate::ChatState;
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Change;
 
@@ -17,12 +17,12 @@ impl Rule for SetDeviceCopies {
 }
 
 impl Consequences for SetDeviceCopies {
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+    fn withdrawal(&self, _: Context<'_>) -> Option<String> {
         self.off.then(|| "the copies on devices were turned off".to_owned())
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
         let action = if self.off { AuditAction::DeviceCopiesOff } else { AuditAction::DeviceCopiesOn };
-        Some(scene.act(action))
+        Some(context.act(action))
     }
 }

@@ -4,7 +4,7 @@ use papo_protocol::consequences::AuditAction;
 use papo_protocol::log::Index;
 use papo_protocol::operation::{Deactivate, DirectoryStatus, Reactivate, SetDirectoryStatus};
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, accounts, administration, matching};
 
@@ -69,18 +69,19 @@ impl Rule for SetDirectoryStatus {
 }
 
 impl Consequences for SetDirectoryStatus {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        (self.state != DirectoryStatus::Active).then(|| format!("{} was deactivated", scene.user(&self.user)))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        (self.state != DirectoryStatus::Active)
+            .then(|| format!("{} was deactivated", context.user(&self.user)))
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        let user = scene.id(&self.user);
-        if deactivates(self, scene.chat, user) {
-            Some(scene.act(AuditAction::Deactivate))
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        let user = context.id(&self.user);
+        if deactivates(self, context.chat, user) {
+            Some(context.act(AuditAction::Deactivate))
         } else if let Some(returning) = &self.reactivates {
-            Some(Act { user: scene.id(returning), ..scene.act(AuditAction::Reactivate) })
+            Some(Act { user: context.id(returning), ..context.act(AuditAction::Reactivate) })
         } else {
-            (self.state == DirectoryStatus::Deleted).then(|| scene.act(AuditAction::EditAccount))
+            (self.state == DirectoryStatus::Deleted).then(|| context.act(AuditAction::EditAccount))
         }
     }
 }

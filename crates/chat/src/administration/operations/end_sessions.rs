@@ -3,7 +3,7 @@ use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::EndSessions;
 
 use crate::accounts::notices::NoticeKind;
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::ending::Ending;
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, accounts, credentials, recovery};
@@ -21,7 +21,7 @@ impl Rule for EndSessions {
         credentials::end_sessions_of(chat, user, context.index);
         chat.end(Ending::Credentials(user));
         if self.suspends {
-            recovery::suspend_openings(chat, context, user);
+            recovery::suspend_access_grants(chat, context, user);
         }
         accounts::tell_owner(chat, context, user, NoticeKind::SessionsEnded);
         Ok(())
@@ -29,11 +29,11 @@ impl Rule for EndSessions {
 }
 
 impl Consequences for EndSessions {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        Some(format!("all sessions and tokens of {} were ended", scene.user(&self.user)))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        Some(format!("all sessions and tokens of {} were ended", context.user(&self.user)))
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        Some(scene.act(AuditAction::EndUserSessions))
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        Some(context.act(AuditAction::EndUserSessions))
     }
 }

@@ -2,7 +2,7 @@ use papo_protocol::operation::NoteExport;
 use papo_protocol::{AuditAction, Refusal};
 
 use crate::ChatState;
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 
 impl Rule for NoteExport {
@@ -12,11 +12,11 @@ impl Rule for NoteExport {
 }
 
 impl Consequences for NoteExport {
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+    fn withdrawal(&self, _: Context<'_>) -> Option<String> {
         None
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        Some(scene.act(AuditAction::Export))
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        Some(context.act(AuditAction::Export))
     }
 }

@@ -4,7 +4,7 @@ use papo_protocol::log::{ErasableData, Index, NameRef};
 use papo_protocol::operation::DeleteAccount;
 
 use crate::accounts::holders::Holder;
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::ending::Ending;
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, accounts, channels, invitations, matching, programs};
@@ -65,11 +65,11 @@ impl Rule for DeleteAccount {
 }
 
 impl Consequences for DeleteAccount {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        Some(format!("the account {} was deleted", scene.user_or_author(self.user.as_ref())))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        Some(format!("the account {} was deleted", context.user_or_author(self.user.as_ref())))
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        Some(scene.own_act(AuditAction::DeleteAccount))
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        Some(context.own_act(AuditAction::DeleteAccount))
     }
 }

@@ -2,7 +2,7 @@ use papo_protocol::Refusal;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::SetGuest;
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Change;
 use crate::{ChatState, channels, invitations, logins, programs};
@@ -34,13 +34,13 @@ impl Rule for SetGuest {
 }
 
 impl Consequences for SetGuest {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
         (!self.remove)
-            .then(|| format!("{} was made a guest, or got another end date", scene.user(&self.user)))
+            .then(|| format!("{} was made a guest, or got another end date", context.user(&self.user)))
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
         let action = if self.remove { AuditAction::MakeMember } else { AuditAction::MakeGuest };
-        Some(scene.act(action))
+        Some(context.act(action))
     }
 }

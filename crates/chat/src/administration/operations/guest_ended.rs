@@ -2,7 +2,7 @@ use papo_protocol::Refusal;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::EndGuest;
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, administration, timekeeping};
 
@@ -21,11 +21,11 @@ impl Rule for EndGuest {
 }
 
 impl Consequences for EndGuest {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        Some(format!("the guest {} was deactivated on their end date", scene.user(&self.user)))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        Some(format!("the guest {} was deactivated on their end date", context.user(&self.user)))
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        Some(scene.act(AuditAction::Deactivate))
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        Some(context.act(AuditAction::Deactivate))
     }
 }

@@ -3,7 +3,7 @@ use papo_protocol::clock::timestamp;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::{Deactivate, KeepAccount, SetGuest};
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, credentials, matching};
 
@@ -31,11 +31,11 @@ impl Rule for KeepAccount {
 }
 
 impl Consequences for KeepAccount {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        Some(format!("{} was deactivated", scene.user(&self.other)))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        Some(format!("{} was deactivated", context.user(&self.other)))
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        Some(scene.act(AuditAction::KeepAccount))
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        Some(context.act(AuditAction::KeepAccount))
     }
 }

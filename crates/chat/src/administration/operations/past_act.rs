@@ -3,7 +3,7 @@ use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::PastAct;
 
 use crate::ChatState;
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 
 impl Rule for PastAct {
@@ -17,16 +17,16 @@ impl Rule for PastAct {
 }
 
 impl Consequences for PastAct {
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+    fn withdrawal(&self, _: Context<'_>) -> Option<String> {
         None
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        let mut act = scene.act(AuditAction::parse(&self.0.action)?);
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        let mut act = context.act(AuditAction::parse(&self.0.action)?);
         act.is_private = self.0.was_private;
         if let Some(channel) = &self.0.deleted_channel {
-            let known = scene.chat.administration.past_channels.get(channel);
-            act.channel = known.copied().unwrap_or(scene.context.index);
+            let known = context.chat.administration.past_channels.get(channel);
+            act.channel = known.copied().unwrap_or(context.entry.index);
         }
         Some(act)
     }

@@ -4,7 +4,7 @@ use papo_protocol::consequences::AuditAction;
 use papo_protocol::log::Index;
 use papo_protocol::operation::Provision;
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, accounts, channels};
 
@@ -41,11 +41,11 @@ impl Rule for Provision {
 }
 
 impl Consequences for Provision {
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+    fn withdrawal(&self, _: Context<'_>) -> Option<String> {
         None
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        Some(scene.act(AuditAction::Provision))
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        Some(context.act(AuditAction::Provision))
     }
 }

@@ -3,7 +3,7 @@ use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::Reactivate;
 
 use crate::accounts::credentials::AccountState;
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Change;
 use crate::{ChatState, apps, logins, timekeeping};
@@ -22,11 +22,11 @@ impl Rule for Reactivate {
 }
 
 impl Consequences for Reactivate {
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+    fn withdrawal(&self, _: Context<'_>) -> Option<String> {
         None
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        scene.chat.accounts.is_removed(scene.id(&self.user)).then(|| scene.act(AuditAction::Reactivate))
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        context.chat.accounts.is_removed(context.id(&self.user)).then(|| context.act(AuditAction::Reactivate))
     }
 }

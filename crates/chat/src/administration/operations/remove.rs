@@ -2,7 +2,7 @@ use papo_protocol::Refusal;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::Ban;
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, administration, channels, invitations};
 
@@ -33,17 +33,17 @@ impl Rule for Ban {
 }
 
 impl Consequences for Ban {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
         Some(match &self.channel {
             Some(channel) => {
-                format!("{} was removed from #{}", scene.user(&self.user), scene.channel(channel))
+                format!("{} was removed from #{}", context.user(&self.user), context.channel(channel))
             }
-            None => format!("{} was deactivated", scene.user(&self.user)),
+            None => format!("{} was deactivated", context.user(&self.user)),
         })
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
         let action = if self.channel.is_some() { AuditAction::RemoveMember } else { AuditAction::Deactivate };
-        Some(scene.act(action))
+        Some(context.act(action))
     }
 }

@@ -4,7 +4,7 @@ use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::RetireArchive;
 
 use crate::ChatState;
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 
 impl Rule for RetireArchive {
@@ -18,11 +18,11 @@ impl Rule for RetireArchive {
 }
 
 impl Consequences for RetireArchive {
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+    fn withdrawal(&self, _: Context<'_>) -> Option<String> {
         None
     }
 
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+    fn audited_act(&self, _: Context<'_>) -> Option<Act> {
         Some(Act::new(AuditAction::RetireArchive))
     }
 }

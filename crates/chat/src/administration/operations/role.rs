@@ -4,7 +4,7 @@ use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::SetRole;
 
 use crate::accounts::credentials::Role;
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, accounts, logins};
 
@@ -46,12 +46,12 @@ impl Rule for SetRole {
 }
 
 impl Consequences for SetRole {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        (!self.admin).then(|| format!("{} was dismissed as an administrator", scene.user(&self.user)))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        (!self.admin).then(|| format!("{} was dismissed as an administrator", context.user(&self.user)))
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
         let action = if self.admin { AuditAction::Appoint } else { AuditAction::Dismiss };
-        Some(scene.act(action))
+        Some(context.act(action))
     }
 }

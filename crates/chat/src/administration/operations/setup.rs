@@ -3,7 +3,7 @@ use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::SetUp;
 
 use crate::accounts::credentials::Role;
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, channels, logins};
 
@@ -27,11 +27,11 @@ impl Rule for SetUp {
 }
 
 impl Consequences for SetUp {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        Some(format!("{} used up the setup link", scene.author()))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        Some(format!("{} used up the setup link", context.author()))
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        Some(scene.own_act(AuditAction::Appoint))
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        Some(context.own_act(AuditAction::Appoint))
     }
 }

@@ -2,7 +2,7 @@ use papo_protocol::Refusal;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::SetTeamName;
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::erasable_text::ErasableText;
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Change;
@@ -21,15 +21,15 @@ impl Rule for SetTeamName {
 }
 
 impl Consequences for SetTeamName {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        scene
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        context
             .chat
             .administration
             .team_name()
             .map(|_| "the name of the team was replaced or removed".to_owned())
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        Some(scene.act(AuditAction::TeamName))
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        Some(context.act(AuditAction::TeamName))
     }
 }

@@ -2,7 +2,7 @@ use papo_protocol::Refusal;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::SetTeamPicture;
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Change;
 use crate::{ChatState, files};
@@ -21,11 +21,15 @@ impl Rule for SetTeamPicture {
 }
 
 impl Consequences for SetTeamPicture {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        scene.chat.files.team_picture().map(|_| "the picture of the team was replaced or removed".to_owned())
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        context
+            .chat
+            .files
+            .team_picture()
+            .map(|_| "the picture of the team was replaced or removed".to_owned())
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        Some(scene.act(AuditAction::TeamPicture))
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        Some(context.act(AuditAction::TeamPicture))
     }
 }

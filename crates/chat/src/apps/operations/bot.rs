@@ -4,7 +4,7 @@ use papo_protocol::log::Index;
 use papo_protocol::operation::CreateBot;
 
 use crate::accounts::bots::Bot;
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, accounts, invitations, programs};
 
@@ -28,11 +28,11 @@ impl Rule for CreateBot {
 }
 
 impl Consequences for CreateBot {
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+    fn withdrawal(&self, _: Context<'_>) -> Option<String> {
         None
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        Some(scene.act(AuditAction::CreateBot))
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        Some(context.act(AuditAction::CreateBot))
     }
 }

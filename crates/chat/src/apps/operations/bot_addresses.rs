@@ -2,7 +2,7 @@ use papo_protocol::Refusal;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::SetBotAddresses;
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Change;
 use crate::{ChatState, apps};
@@ -25,11 +25,11 @@ impl Rule for SetBotAddresses {
 }
 
 impl Consequences for SetBotAddresses {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        self.remove.then(|| format!("e-mail addresses were hidden from the bot {}", scene.user(&self.bot)))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        self.remove.then(|| format!("e-mail addresses were hidden from the bot {}", context.user(&self.bot)))
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        Some(scene.act(if self.remove { AuditAction::HideAddresses } else { AuditAction::ShowAddresses }))
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        Some(context.act(if self.remove { AuditAction::HideAddresses } else { AuditAction::ShowAddresses }))
     }
 }

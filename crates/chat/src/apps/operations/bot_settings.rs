@@ -4,7 +4,7 @@ use papo_protocol::Refusal;
 use papo_protocol::operation::SetBotSettings;
 
 use crate::apps::settings::BotSettings;
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Change;
 use crate::{ChatState, apps, programs};
@@ -31,12 +31,12 @@ impl Rule for SetBotSettings {
 }
 
 impl Consequences for SetBotSettings {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        scene.chat.apps.bot_settings(scene.id(&self.0.bot))?;
-        Some(format!("the settings of the bot {} were replaced", scene.user(&self.0.bot)))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        context.chat.apps.bot_settings(context.id(&self.0.bot))?;
+        Some(format!("the settings of the bot {} were replaced", context.user(&self.0.bot)))
     }
 
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+    fn audited_act(&self, _: Context<'_>) -> Option<Act> {
         None
     }
 }

@@ -4,7 +4,7 @@ use papo_protocol::log::Index;
 use papo_protocol::operation::SetCommand;
 
 use crate::apps::commands::{Command, built_in};
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::erasable_text::ErasableText;
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, apps, programs};
@@ -43,12 +43,12 @@ impl Rule for SetCommand {
 }
 
 impl Consequences for SetCommand {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        scene.chat.apps.commands.get(&self.name)?;
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        context.chat.apps.commands.get(&self.name)?;
         Some(format!("the command /{} was {}", self.name, if self.remove { "removed" } else { "changed" }))
     }
 
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+    fn audited_act(&self, _: Context<'_>) -> Option<Act> {
         None
     }
 }

@@ -4,7 +4,7 @@ use papo_protocol::log::{Index, NameKind};
 use papo_protocol::operation::CreateHook;
 
 use crate::accounts::bots::Bot;
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::programs::tokens::{MAX_TOKENS, Purpose, Token};
 use crate::{ChatState, accounts, channels, invitations, programs};
@@ -47,11 +47,11 @@ impl Rule for CreateHook {
 }
 
 impl Consequences for CreateHook {
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+    fn withdrawal(&self, _: Context<'_>) -> Option<String> {
         None
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        Some(scene.act(AuditAction::CreateHook))
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        Some(context.act(AuditAction::CreateHook))
     }
 }

@@ -3,7 +3,7 @@ use papo_protocol::operation::{OperationHandler, SetThreadTitle};
 use papo_protocol::{Record, Refusal};
 
 use crate::apps::assistants::partner_in_chat;
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::messages::operations::target;
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Change;
@@ -31,12 +31,12 @@ impl Rule for SetThreadTitle {
 }
 
 impl Consequences for SetThreadTitle {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        scene.chat.apps.thread_title(self.target)?;
-        Some(format!("the title of {} was replaced", scene.message(self.target, None)))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        context.chat.apps.thread_title(self.target)?;
+        Some(format!("the title of {} was replaced", context.message(self.target, None)))
     }
 
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+    fn audited_act(&self, _: Context<'_>) -> Option<Act> {
         None
     }
 }

@@ -2,7 +2,7 @@ use papo_protocol::Refusal;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::SetAnnouncements;
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, channels};
 
@@ -22,12 +22,12 @@ impl Rule for SetAnnouncements {
 }
 
 impl Consequences for SetAnnouncements {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        (!self.remove).then(|| format!("posting in #{} was restricted", scene.channel(&self.channel)))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        (!self.remove).then(|| format!("posting in #{} was restricted", context.channel(&self.channel)))
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
         let action = if self.remove { AuditAction::OpenPosting } else { AuditAction::RestrictPosting };
-        Some(Act { user: 0, ..scene.act(action) })
+        Some(Act { user: 0, ..context.act(action) })
     }
 }

@@ -2,7 +2,7 @@ use papo_protocol::Refusal;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::ArchiveChannel;
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, channels};
 
@@ -15,11 +15,11 @@ impl Rule for ArchiveChannel {
 }
 
 impl Consequences for ArchiveChannel {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        Some(format!("#{} was archived", scene.channel(&self.channel)))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        Some(format!("#{} was archived", context.channel(&self.channel)))
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        Some(scene.act(AuditAction::Archive))
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        Some(context.act(AuditAction::Archive))
     }
 }

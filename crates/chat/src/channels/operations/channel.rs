@@ -4,7 +4,7 @@ use papo_protocol::operation::CreateChannel;
 use papo_protocol::{ConversationId, Refusal};
 
 use crate::channels::permissions::ChannelAccess;
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, channels};
 
@@ -39,12 +39,12 @@ impl Rule for CreateChannel {
 }
 
 impl Consequences for CreateChannel {
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+    fn withdrawal(&self, _: Context<'_>) -> Option<String> {
         None
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        let has_owner = scene.context.is_authenticated && scene.context.author != 0;
-        has_owner.then(|| Act { is_private: self.private, ..scene.act(AuditAction::CreateChannel) })
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        let has_owner = context.entry.is_authenticated && context.entry.author != 0;
+        has_owner.then(|| Act { is_private: self.private, ..context.act(AuditAction::CreateChannel) })
     }
 }

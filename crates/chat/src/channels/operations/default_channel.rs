@@ -2,7 +2,7 @@ use papo_protocol::Refusal;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::SetDefaultChannel;
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, channels};
 
@@ -24,12 +24,12 @@ impl Rule for SetDefaultChannel {
 }
 
 impl Consequences for SetDefaultChannel {
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+    fn withdrawal(&self, _: Context<'_>) -> Option<String> {
         None
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
         let action = if self.remove { AuditAction::RemoveDefault } else { AuditAction::AddDefault };
-        Some(scene.act(action))
+        Some(context.act(action))
     }
 }

@@ -3,7 +3,7 @@ use papo_protocol::log::{Name, NameRef};
 use papo_protocol::operation::{Leave, OperationReply};
 
 use crate::channels::reply::channel_reply;
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Change;
 use crate::{ChatState, channels};
@@ -35,22 +35,22 @@ impl Rule for Leave {
 }
 
 impl Consequences for Leave {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        if !scene.chat.channels.may_read(None, scene.id(&self.channel)) {
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        if !context.chat.channels.may_read(None, context.id(&self.channel)) {
             return Some(format!(
                 "{} left the private channel #{}",
-                scene.author(),
-                scene.channel(&self.channel)
+                context.author(),
+                context.channel(&self.channel)
             ));
         }
-        scene
+        context
             .chat
             .channels
-            .is_guest(scene.context.author)
-            .then(|| format!("the guest {} left #{}", scene.author(), scene.channel(&self.channel)))
+            .is_guest(context.entry.author)
+            .then(|| format!("the guest {} left #{}", context.author(), context.channel(&self.channel)))
     }
 
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+    fn audited_act(&self, _: Context<'_>) -> Option<Act> {
         None
     }
 }

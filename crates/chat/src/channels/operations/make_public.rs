@@ -5,7 +5,7 @@ use papo_protocol::log::Index;
 use papo_protocol::operation::{CreateGroup, MakePublic};
 
 use crate::ChatState;
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 
 impl Rule for MakePublic {
@@ -43,11 +43,11 @@ impl Rule for MakePublic {
 }
 
 impl Consequences for MakePublic {
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+    fn withdrawal(&self, _: Context<'_>) -> Option<String> {
         None
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        Some(Act { is_private: false, ..scene.act(AuditAction::MakePublic) })
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        Some(Act { is_private: false, ..context.act(AuditAction::MakePublic) })
     }
 }

@@ -4,7 +4,7 @@ use papo_protocol::log::{Name, NameRef};
 use papo_protocol::operation::{OperationReply, RenameChannel};
 
 use crate::channels::reply::channel_reply;
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::erasable_text::ErasableText;
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, channels};
@@ -35,11 +35,11 @@ impl Rule for RenameChannel {
 }
 
 impl Consequences for RenameChannel {
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+    fn withdrawal(&self, _: Context<'_>) -> Option<String> {
         None
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        Some(scene.act(AuditAction::Rename))
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        Some(context.act(AuditAction::Rename))
     }
 }

@@ -3,7 +3,7 @@ use papo_protocol::log::{ErasableData, Name};
 use papo_protocol::operation::{OperationReply, SetSubject};
 
 use crate::channels::reply::channel_reply;
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::erasable_text::ErasableText;
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, channels};
@@ -31,12 +31,12 @@ impl Rule for SetSubject {
 }
 
 impl Consequences for SetSubject {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        let had_one = scene.chat.channels.subjects.contains_key(&scene.id(&self.channel));
-        had_one.then(|| format!("the subject of #{} was replaced or removed", scene.channel(&self.channel)))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        let had_one = context.chat.channels.subjects.contains_key(&context.id(&self.channel));
+        had_one.then(|| format!("the subject of #{} was replaced or removed", context.channel(&self.channel)))
     }
 
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+    fn audited_act(&self, _: Context<'_>) -> Option<Act> {
         None
     }
 }

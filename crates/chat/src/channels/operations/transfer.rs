@@ -2,7 +2,7 @@ use papo_protocol::Refusal;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::TransferChannel;
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, channels};
 
@@ -21,11 +21,11 @@ impl Rule for TransferChannel {
 }
 
 impl Consequences for TransferChannel {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        Some(format!("#{} was handed over to {}", scene.channel(&self.channel), scene.user(&self.user)))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        Some(format!("#{} was handed over to {}", context.channel(&self.channel), context.user(&self.user)))
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        Some(scene.act(AuditAction::Transfer))
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        Some(context.act(AuditAction::Transfer))
     }
 }

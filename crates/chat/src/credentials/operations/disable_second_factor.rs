@@ -5,7 +5,7 @@ use papo_protocol::log::NameRef;
 use papo_protocol::operation::DisableSecondFactor;
 
 use crate::accounts::notices::NoticeKind;
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, accounts, credentials};
 
@@ -27,11 +27,11 @@ impl Rule for DisableSecondFactor {
 }
 
 impl Consequences for DisableSecondFactor {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        Some(format!("the second factor of {} was ended", scene.user_or_author(self.user.as_ref())))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        Some(format!("the second factor of {} was ended", context.user_or_author(self.user.as_ref())))
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        Some(scene.own_act(AuditAction::DisableSecondFactor))
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        Some(context.own_act(AuditAction::DisableSecondFactor))
     }
 }

@@ -3,7 +3,7 @@ use papo_protocol::log::ErasableData;
 use papo_protocol::operation::DropPassword;
 use papo_protocol::{Refusal, SessionKind};
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::ending::{EndedSessions, Ending};
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, accounts, credentials};
@@ -34,11 +34,11 @@ impl Rule for DropPassword {
 }
 
 impl Consequences for DropPassword {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        Some(format!("{} dropped their password", scene.author()))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        Some(format!("{} dropped their password", context.author()))
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        Some(scene.own_act(AuditAction::DropPassword))
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        Some(context.own_act(AuditAction::DropPassword))
     }
 }

@@ -3,7 +3,7 @@ use papo_protocol::consequences::AuditAction;
 use papo_protocol::log::Name;
 use papo_protocol::operation::{EnableSecondFactor, OperationReply};
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::ending::{EndedSessions, Ending};
 use crate::erasable_text::ErasableText;
 use crate::operation::{ApplyContext, Rule};
@@ -30,11 +30,11 @@ impl Rule for EnableSecondFactor {
 }
 
 impl Consequences for EnableSecondFactor {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        Some(format!("{} turned on a second factor", scene.author()))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        Some(format!("{} turned on a second factor", context.author()))
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        Some(scene.own_act(AuditAction::EnableSecondFactor))
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        Some(context.own_act(AuditAction::EnableSecondFactor))
     }
 }

@@ -1,7 +1,7 @@
 use papo_protocol::operation::EndDevice;
 use papo_protocol::{DeviceId, DeviceLabel, Refusal};
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::ending::{EndedSessions, Ending};
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, credentials, timekeeping};
@@ -59,12 +59,12 @@ impl Rule for EndDevice {
 }
 
 impl Consequences for EndDevice {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
         let ended = if self.id == DeviceId::Older { "their older sessions" } else { "a device" };
-        Some(format!("{} logged out {ended}", scene.author()))
+        Some(format!("{} logged out {ended}", context.author()))
     }
 
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+    fn audited_act(&self, _: Context<'_>) -> Option<Act> {
         None
     }
 }

@@ -2,7 +2,7 @@ use papo_protocol::log::{Index, NameRef, RequestId};
 use papo_protocol::operation::Logout;
 use papo_protocol::{Refusal, RequestKey};
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::ending::{EndedSessions, Ending};
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, channels, timekeeping};
@@ -48,12 +48,12 @@ impl Rule for Logout {
 }
 
 impl Consequences for Logout {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
         let ended = if self.all { "all their sessions" } else { "a session" };
-        Some(format!("{} ended {ended}", scene.author()))
+        Some(format!("{} ended {ended}", context.author()))
     }
 
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+    fn audited_act(&self, _: Context<'_>) -> Option<Act> {
         None
     }
 }

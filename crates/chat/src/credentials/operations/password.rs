@@ -3,7 +3,7 @@ use papo_protocol::consequences::AuditAction;
 use papo_protocol::log::{ErasableData, Name, NameRef};
 use papo_protocol::operation::{OperationReply, SetPassword};
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::credentials::welcome::welcome_reply;
 use crate::ending::{EndedSessions, Ending};
 use crate::operation::{ApplyContext, Rule};
@@ -39,11 +39,11 @@ impl Rule for SetPassword {
 }
 
 impl Consequences for SetPassword {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        Some(format!("{} changed their password", scene.author()))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        Some(format!("{} changed their password", context.author()))
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        scene.own_change(AuditAction::ChangePassword)
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        context.own_change(AuditAction::ChangePassword)
     }
 }

@@ -3,7 +3,7 @@ use papo_protocol::accounts::roles::OPERATOR;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::SetPasswordRules;
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, credentials};
 
@@ -37,20 +37,20 @@ impl Rule for SetPasswordRules {
 }
 
 impl Consequences for SetPasswordRules {
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+    fn withdrawal(&self, _: Context<'_>) -> Option<String> {
         [self.guarded, self.off]
             .contains(&Some(true))
             .then(|| "the rules for passwords became stricter".to_owned())
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        let is_off = !scene.chat.credentials.allows_password(None);
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        let is_off = !context.chat.credentials.allows_password(None);
         let action = match self.off.filter(|off| *off != is_off) {
             Some(true) => AuditAction::PasswordsOff,
             Some(false) => AuditAction::PasswordsOn,
             None if self.guarded? => AuditAction::GuardPasswords,
             None => AuditAction::RelaxPasswords,
         };
-        Some(scene.act(action))
+        Some(context.act(action))
     }
 }

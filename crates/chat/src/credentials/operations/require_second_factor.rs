@@ -2,7 +2,7 @@ use papo_protocol::Refusal;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::RequireSecondFactor;
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, credentials};
 
@@ -21,13 +21,13 @@ impl Rule for RequireSecondFactor {
 }
 
 impl Consequences for RequireSecondFactor {
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+    fn withdrawal(&self, _: Context<'_>) -> Option<String> {
         (!self.remove).then(|| "a second factor became required".to_owned())
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
         let action =
             if self.remove { AuditAction::WaiveSecondFactor } else { AuditAction::RequireSecondFactor };
-        Some(scene.act(action))
+        Some(context.act(action))
     }
 }

@@ -4,7 +4,7 @@ use papo_protocol::log::{NameRef, Text};
 use papo_protocol::operation::Subscribe;
 use papo_protocol::{Refusal, SESSION_LIFETIME, SessionClaims, SessionKind};
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::credentials::subscriptions::StoredSubscription;
 use crate::erasable_text::ErasableText;
 use crate::operation::{ApplyContext, Rule};
@@ -66,17 +66,17 @@ impl Rule for Subscribe {
 }
 
 impl Consequences for Subscribe {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        let owner = scene.chat.credentials.subscriptions.by_id.get(&self.0.id)?.user;
-        (owner != scene.context.author).then(|| {
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        let owner = context.chat.credentials.subscriptions.by_id.get(&self.0.id)?.user;
+        (owner != context.entry.author).then(|| {
             format!(
                 "a browser stopped getting the push notifications of {}",
-                scene.user(&NameRef::ById(owner))
+                context.user(&NameRef::ById(owner))
             )
         })
     }
 
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+    fn audited_act(&self, _: Context<'_>) -> Option<Act> {
         None
     }
 }

@@ -1,7 +1,7 @@
 use papo_protocol::Refusal;
 use papo_protocol::operation::Unsubscribe;
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, credentials};
 
@@ -25,11 +25,11 @@ impl Rule for Unsubscribe {
 }
 
 impl Consequences for Unsubscribe {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        Some(format!("{} turned off push notifications in a browser", scene.author()))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        Some(format!("{} turned off push notifications in a browser", context.author()))
     }
 
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+    fn audited_act(&self, _: Context<'_>) -> Option<Act> {
         None
     }
 }

@@ -1,7 +1,7 @@
 use papo_protocol::Refusal;
 use papo_protocol::operation::UseCode;
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, credentials};
 
@@ -14,11 +14,11 @@ impl Rule for UseCode {
 }
 
 impl Consequences for UseCode {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        self.recovery.map(|_| format!("{} used up a recovery code", scene.author()))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        self.recovery.map(|_| format!("{} used up a recovery code", context.author()))
     }
 
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+    fn audited_act(&self, _: Context<'_>) -> Option<Act> {
         None
     }
 }

@@ -32,7 +32,7 @@ impl QueryRule for MatchDirectory {
             || chat.accounts.is_removed(user) && !chat.accounts.is_suspended_by_directory(user);
         let twin = claims
             .connected
-            .filter(|other| *other != user && matching::decision_on_twins(chat, user, *other).is_none());
+            .filter(|other| *other != user && matching::decision_on_duplicates(chat, user, *other).is_none());
         Ok(Plan::Reply(QueryReply::MatchDirectory(Box::new(DirectoryMatch {
             account: chat.accounts.person_id(user).map(|id| describe(chat, id, user)),
             doubt,

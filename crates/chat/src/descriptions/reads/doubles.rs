@@ -11,12 +11,12 @@ impl QueryRule for Doubles {
     fn plan(&self, asker: Asker<'_>) -> Result<Plan, Refusal> {
         asker.administrator()?;
         let chat = asker.chat;
-        let mut pairs = matching::possible_twins(chat);
+        let mut pairs = matching::possible_duplicates(chat);
         let mut reached = BTreeSet::new();
         if let Some(name) = &self.person {
             let person = chat.accounts.named_user(name)?;
             pairs.retain(|(one, other), _| *one == person || *other == person);
-            reached.extend(matching::active_twins(chat, person).map(|twin| pair(person, twin)));
+            reached.extend(matching::active_duplicates(chat, person).map(|twin| pair(person, twin)));
         }
         for twins in &reached {
             pairs.entry(*twins).or_default();
@@ -28,7 +28,7 @@ impl QueryRule for Doubles {
             user: name(one),
             other: name(other),
             reason,
-            confirmed: reached.contains(&(one, other)) || matching::are_twins(chat, one, other),
+            confirmed: reached.contains(&(one, other)) || matching::are_duplicates(chat, one, other),
         });
         Ok(Plan::Reply(QueryReply::Doubles(Box::new(DoubleList {
             doubles: doubles.collect(),

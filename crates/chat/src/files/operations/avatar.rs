@@ -2,7 +2,7 @@ use papo_protocol::Refusal;
 use papo_protocol::log::NameRef;
 use papo_protocol::operation::SetAvatar;
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Change;
 use crate::{ChatState, files};
@@ -22,12 +22,12 @@ impl Rule for SetAvatar {
 }
 
 impl Consequences for SetAvatar {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        let had_one = scene.chat.files.avatar(scene.context.author).is_some();
-        had_one.then(|| format!("the picture of {} was replaced or removed", scene.author()))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        let had_one = context.chat.files.avatar(context.entry.author).is_some();
+        had_one.then(|| format!("the picture of {} was replaced or removed", context.author()))
     }
 
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+    fn audited_act(&self, _: Context<'_>) -> Option<Act> {
         None
     }
 }

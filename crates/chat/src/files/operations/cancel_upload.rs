@@ -1,7 +1,7 @@
 use papo_protocol::Refusal;
 use papo_protocol::operation::CancelUpload;
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, files};
 
@@ -12,12 +12,12 @@ impl Rule for CancelUpload {
 }
 
 impl Consequences for CancelUpload {
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+    fn withdrawal(&self, _: Context<'_>) -> Option<String> {
         // Only its uploader could read the file, and it expires by itself.
         None
     }
 
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+    fn audited_act(&self, _: Context<'_>) -> Option<Act> {
         None
     }
 }

@@ -2,7 +2,7 @@ use papo_protocol::Refusal;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::RemoveEmoji;
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Change;
 use crate::{ChatState, files};
@@ -20,12 +20,12 @@ impl Rule for RemoveEmoji {
 }
 
 impl Consequences for RemoveEmoji {
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+    fn withdrawal(&self, _: Context<'_>) -> Option<String> {
         Some(format!("the custom emoji with the picture {} was removed", self.file))
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        let user = scene.chat.files.emoji_maker(self.file)?;
-        scene.unless_personal(Act { user, ..scene.act(AuditAction::RemoveEmoji) })
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        let user = context.chat.files.emoji_maker(self.file)?;
+        context.unless_personal(Act { user, ..context.act(AuditAction::RemoveEmoji) })
     }
 }

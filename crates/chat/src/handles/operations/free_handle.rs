@@ -3,7 +3,7 @@ use papo_protocol::consequences::AuditAction;
 use papo_protocol::log::NameRef;
 use papo_protocol::operation::{FreeHandle, SetHandle};
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, handles};
 
@@ -25,14 +25,14 @@ impl Rule for FreeHandle {
 }
 
 impl Consequences for FreeHandle {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        let channel = scene.chat.handles.channel_of_handle(scene.id(&self.handle))?;
-        SetHandle::new(NameRef::ById(channel), None).withdrawal(scene)
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        let channel = context.chat.handles.channel_of_handle(context.id(&self.handle))?;
+        SetHandle::new(NameRef::ById(channel), None).withdrawal(context)
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        let channel = scene.chat.handles.channel_of_handle(scene.id(&self.handle))?;
-        let is_private = !scene.chat.channels.may_read(None, channel);
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        let channel = context.chat.handles.channel_of_handle(context.id(&self.handle))?;
+        let is_private = !context.chat.channels.may_read(None, channel);
         Some(Act { channel, is_private, ..Act::new(AuditAction::RemoveHandle) })
     }
 }

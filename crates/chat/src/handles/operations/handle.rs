@@ -3,7 +3,7 @@ use papo_protocol::consequences::AuditAction;
 use papo_protocol::log::{Index, NameKind, NameRef};
 use papo_protocol::operation::SetHandle;
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::handles::{self, MAX_HANDLES};
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Change;
@@ -60,12 +60,12 @@ impl Rule for SetHandle {
 }
 
 impl Consequences for SetHandle {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        scene.chat.handles.handle_of(scene.id(&self.channel))?;
-        Some(format!("the handle of #{} was replaced or removed", scene.channel(&self.channel)))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        context.chat.handles.handle_of(context.id(&self.channel))?;
+        Some(format!("the handle of #{} was replaced or removed", context.channel(&self.channel)))
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        Some(scene.act(if self.remove { AuditAction::RemoveHandle } else { AuditAction::SetHandle }))
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        Some(context.act(if self.remove { AuditAction::RemoveHandle } else { AuditAction::SetHandle }))
     }
 }

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use super::MailedInvitation;
 use crate::invitations::{self, Invitations};
-use crate::outbox::LetterId;
+use crate::outbox::MailId;
 use crate::{ChatState, Claims, Identification, Invitation, accounts, matching, timekeeping};
 
 /// What the code in such a mail has where other invitations have `user` or `admin`.
@@ -25,7 +25,7 @@ pub(super) struct Acceptance {
 }
 
 /// The code for a newcomer's mail, and when it expires.
-pub(crate) fn sign_mail(chat: &ChatState, id: LetterId, now: WallTime) -> Option<(String, WallTime)> {
+pub(crate) fn sign_mail(chat: &ChatState, id: MailId, now: WallTime) -> Option<(String, WallTime)> {
     let mail = chat.invitations.mailed.get(id)?;
     let until = chat.invitations.end_of_mail(mail, now);
     let invitation = Invitation { id: id.entry, until, is_admin: false, user: None };
@@ -39,14 +39,14 @@ pub(crate) fn sign_mail(chat: &ChatState, id: LetterId, now: WallTime) -> Option
 /// The entry that has mailed this code to a newcomer, if it is such a code. The invitation may have ended.
 pub(crate) fn mail_of_code(chat: &ChatState, code: &str) -> Option<Index> {
     let (signed, ..) = chat.accounts.session_key()?.read_invitation(code)?;
-    let mail = chat.invitations.mailed.get(LetterId::of_newcomer(signed.id));
+    let mail = chat.invitations.mailed.get(MailId::of_newcomer(signed.id));
     // Mails of 0.4.0 hold a plain invitation.
     let is_earlier = signed.user.is_none() && mail.is_some_and(|mail| mail.until == signed.until);
     (is_earlier || code.split('.').nth(3) == Some(ROLE)).then_some(signed.id)
 }
 
 fn open_mail(chat: &ChatState, entry: Index, now: WallTime) -> Result<&MailedInvitation, Refusal> {
-    let id = LetterId::of_newcomer(entry);
+    let id = MailId::of_newcomer(entry);
     chat.invitations
         .mailed
         .get(id)
@@ -97,7 +97,7 @@ fn guest_for_mail(chat: &ChatState, entry: Index, mail: &MailedInvitation) -> Op
 /// Whether the reader of a mail has any use for it.
 pub(in crate::invitations) fn awaits_addressee(
     chat: &ChatState,
-    id: LetterId,
+    id: MailId,
     mail: &MailedInvitation,
 ) -> bool {
     account_for_mail(chat, id.entry, mail).is_ok() || guest_for_mail(chat, id.entry, mail).is_some()
@@ -161,15 +161,15 @@ pub(in crate::invitations) fn may_accept_mail(chat: &ChatState, entry: Index, us
 
 /// Uses up a newcomer's invitations.
 pub(crate) fn accept_mail(chat: &mut ChatState, entry: Index, user: Index, gets_address: bool) {
-    let used = LetterId::of_newcomer(entry);
+    let used = MailId::of_newcomer(entry);
     let Some(mail) = chat.invitations.mailed.get(used).cloned() else { return };
     if !chat.cluster.rules().tracks_invitations() {
         return invitations::end_mailed_invitation(chat, used);
     }
     if let Some(address) = mail.address.filter(|_| gets_address) {
-        // The text now belongs to the account, and must not be erased with the letter or the invitation.
-        invitations::remove_letter(chat, used);
-        chat.invitations.mailed.by_letter.entry(used).and_modify(|mail| mail.address = None);
+        // The text now belongs to the account, and must not be erased with the mail or the invitation.
+        invitations::remove_mail(chat, used);
+        chat.invitations.mailed.by_mail.entry(used).and_modify(|mail| mail.address = None);
         accounts::set_confirmed_email(chat, user, entry, Some(&Text::from(&*address.text)));
     }
     let all: Vec<_> =
@@ -200,7 +200,7 @@ pub fn invitation_to_revoke(chat: &ChatState, author: Index, user: Index) -> Opt
     if author != user && !chat.accounts.may_give_away(author, user) {
         return None;
     }
-    let mut mails = chat.invitations.mailed.by_letter.iter();
+    let mut mails = chat.invitations.mailed.by_mail.iter();
     let (id, _) = mails.find(|(id, mail)| match addressee(chat, id.entry, mail) {
         Identification::Proven(account) | Identification::Doubtful(account, _) => account == user,
         Identification::Known(_) | Identification::Stranger => false,
@@ -211,14 +211,14 @@ pub fn invitation_to_revoke(chat: &ChatState, author: Index, user: Index) -> Opt
 pub(crate) fn forget_accepted_mails(chat: &mut ChatState, user: Index) {
     let accepted = chat.invitations.mailed.accepted.extract_if(.., |_, acceptance| acceptance.user == user);
     for (entry, _) in accepted.collect::<Vec<_>>() {
-        invitations::end_mailed_invitation(chat, LetterId::of_newcomer(entry));
+        invitations::end_mailed_invitation(chat, MailId::of_newcomer(entry));
     }
 }
 
 /// The address that an event of the audit trail has invited, until it is erased. `user` is whom the event concerns, or 0.
 pub(crate) fn invited_address(chat: &ChatState, event: Index, user: Index) -> Option<&str> {
     let all = chat.cluster.rules().tracks_invitations().then_some(&chat.invitations.mailed)?;
-    if let Some(mail) = all.get(LetterId::of_newcomer(event)) {
+    if let Some(mail) = all.get(MailId::of_newcomer(event)) {
         Some(&mail.address.as_ref()?.text)
     } else if let Some(&Acceptance { user, used, .. }) = all.accepted.get(&event) {
         let address = all.accepted.get(&used)?.address;

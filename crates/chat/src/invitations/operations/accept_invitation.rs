@@ -1,7 +1,7 @@
 use papo_protocol::Refusal;
 use papo_protocol::operation::AcceptInvitation;
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, channels, invitations, timekeeping};
 
@@ -42,12 +42,12 @@ impl Rule for AcceptInvitation {
 }
 
 impl Consequences for AcceptInvitation {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        let link = scene.chat.invitations.links.get(&self.id)?;
-        link.uses.map(|_| format!("{} used up a place of the invitation link {}", scene.author(), self.id))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        let link = context.chat.invitations.links.get(&self.id)?;
+        link.uses.map(|_| format!("{} used up a place of the invitation link {}", context.author(), self.id))
     }
 
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+    fn audited_act(&self, _: Context<'_>) -> Option<Act> {
         None
     }
 }

@@ -6,7 +6,7 @@ use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::CreateInvitationLink;
 use papo_protocol::{INVITATION_LIFETIME, Refusal};
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::erasable_text::ErasableText;
 use crate::invitations::links::InvitationLink;
 use crate::operation::{ApplyContext, Rule};
@@ -55,13 +55,13 @@ impl Rule for CreateInvitationLink {
 }
 
 impl Consequences for CreateInvitationLink {
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+    fn withdrawal(&self, _: Context<'_>) -> Option<String> {
         None
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
         let action =
             if self.guest_of.is_some() { AuditAction::GuestLink } else { AuditAction::InvitationLink };
-        Some(scene.act(action))
+        Some(context.act(action))
     }
 }

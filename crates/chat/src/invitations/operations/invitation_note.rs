@@ -2,7 +2,7 @@ use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::NoteInvitation;
 use papo_protocol::{INVITATION_LIFETIME, Refusal};
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::erasable_text::ErasableText;
 use crate::invitations::named::InvitationNote;
 use crate::operation::{ApplyContext, Rule};
@@ -13,7 +13,7 @@ impl Rule for NoteInvitation {
         context.require(true)?;
         let user = self.user.as_ref().map(|user| user.id(context.index));
         let until = timekeeping::wall_time(chat).plus(INVITATION_LIFETIME);
-        let letter = match user {
+        let outgoing = match user {
             Some(user) => invitations::attach_note(chat, user, self.letter, context.index, until)?,
             None => None,
         };
@@ -28,7 +28,7 @@ impl Rule for NoteInvitation {
             until,
             is_admin: self.admin,
             has_ended: false,
-            letter,
+            outgoing,
         };
         chat.invitations.notes.insert(context.index, note);
         Ok(())
@@ -36,11 +36,11 @@ impl Rule for NoteInvitation {
 }
 
 impl Consequences for NoteInvitation {
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+    fn withdrawal(&self, _: Context<'_>) -> Option<String> {
         self.replaces.map(|id| format!("the invitation {id} was replaced"))
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        Some(scene.act(if self.admin { AuditAction::AdminInvitation } else { AuditAction::Invitation }))
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        Some(context.act(if self.admin { AuditAction::AdminInvitation } else { AuditAction::Invitation }))
     }
 }

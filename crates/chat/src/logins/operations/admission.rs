@@ -3,7 +3,7 @@ use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::SetAdmission;
 use papo_protocol::{Refusal, RegistrationRule};
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Change;
 use crate::{ChatState, accounts, channels};
@@ -73,12 +73,12 @@ impl Rule for SetAdmission {
 }
 
 impl Consequences for SetAdmission {
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+    fn withdrawal(&self, _: Context<'_>) -> Option<String> {
         let opens = self.keyless == Some(true) || self.registration == Some(RegistrationRule::Open);
         (!opens).then(|| "the rules for getting into the chat were changed".to_owned())
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
         let action = match self.registration {
             Some(RegistrationRule::Auto) => AuditAction::RegistrationAuto,
             Some(RegistrationRule::Open) => AuditAction::RegistrationOpen,
@@ -87,6 +87,6 @@ impl Consequences for SetAdmission {
             None if self.keyless? => AuditAction::AdmitKeyless,
             None => AuditAction::RefuseKeyless,
         };
-        (!is_overruled(self, scene.chat, scene.context)).then(|| scene.act(action))
+        (!is_overruled(self, context.chat, context.entry)).then(|| context.act(action))
     }
 }

@@ -2,7 +2,7 @@ use papo_protocol::Refusal;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::ConnectLogin;
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, credentials};
 
@@ -17,11 +17,11 @@ impl Rule for ConnectLogin {
 }
 
 impl Consequences for ConnectLogin {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        Some(format!("a single sign-on was connected to {}", scene.user(&self.user)))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        Some(format!("a single sign-on was connected to {}", context.user(&self.user)))
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        Some(scene.act(AuditAction::ConnectLogin))
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        Some(context.act(AuditAction::ConnectLogin))
     }
 }

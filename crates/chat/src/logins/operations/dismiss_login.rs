@@ -2,7 +2,7 @@ use papo_protocol::Refusal;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::DismissLogin;
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, credentials};
 
@@ -28,11 +28,11 @@ impl Rule for DismissLogin {
 }
 
 impl Consequences for DismissLogin {
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+    fn withdrawal(&self, _: Context<'_>) -> Option<String> {
         Some("a refused login was erased".to_owned())
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        self.admit.then(|| scene.act(AuditAction::AdmitLogin))
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        self.admit.then(|| context.act(AuditAction::AdmitLogin))
     }
 }

@@ -4,7 +4,7 @@ use papo_protocol::log::{ErasableData, Name};
 use papo_protocol::operation::{Login, OperationReply};
 
 use crate::accounts::credentials::Role;
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::credentials::welcome::welcome_reply;
 use crate::ending::{EndedSessions, Ending};
 use crate::operation::{ApplyContext, Rule};
@@ -108,17 +108,17 @@ impl Rule for Login {
 }
 
 impl Consequences for Login {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        let author = scene.author();
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        let author = context.author();
         let Some(grant) = self.grant else {
             // Anybody could register that name again, and read what it has.
-            let was_imported = scene.chat.accounts.user_names().is_listed(scene.context.author);
+            let was_imported = context.chat.accounts.user_names().is_listed(context.entry.author);
             return was_imported.then(|| format!("{author} claimed an imported name"));
         };
-        if scene.chat.accounts.has(scene.context.author) {
+        if context.chat.accounts.has(context.entry.author) {
             return Some(format!("the password of {author} was reset"));
         }
-        match scene.chat.invitations.links.get(&grant.id).filter(|_| !grant.is_mailed()) {
+        match context.chat.invitations.links.get(&grant.id).filter(|_| !grant.is_mailed()) {
             Some(link) => {
                 link.uses.map(|_| format!("{author} used up a place of the invitation link {}", grant.id))
             }
@@ -128,20 +128,21 @@ impl Consequences for Login {
         }
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        let user = scene.context.author;
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        let user = context.entry.author;
         // A restore locks each name before its first login.
-        let is_only_reserved = scene.context.is_restored && !scene.chat.accounts.user_names().is_listed(user);
+        let is_only_reserved =
+            context.entry.is_restored && !context.chat.accounts.user_names().is_listed(user);
         let action = match self.grant? {
             grant if grant.is_admin => AuditAction::Appoint,
             grant if !grant.is_named => return None,
-            _ if scene.chat.accounts.is_removed(user) => AuditAction::Reactivate,
+            _ if context.chat.accounts.is_removed(user) => AuditAction::Reactivate,
             _ if is_only_reserved => AuditAction::Claim,
-            _ if scene.chat.accounts.has(user) && !scene.chat.accounts.is_unused(user) => {
+            _ if context.chat.accounts.has(user) && !context.chat.accounts.is_unused(user) => {
                 AuditAction::ResetPassword
             }
             _ => AuditAction::Claim,
         };
-        Some(scene.own_act(action))
+        Some(context.own_act(action))
     }
 }

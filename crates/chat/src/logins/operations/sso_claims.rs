@@ -2,7 +2,7 @@ use papo_protocol::Refusal;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::SsoClaims;
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, accounts, logins};
 
@@ -15,13 +15,13 @@ impl Rule for SsoClaims {
 }
 
 impl Consequences for SsoClaims {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        let is_new = !scene.chat.credentials.is_known_identity(&self.0.identity);
-        is_new.then(|| format!("{} claimed their account by single sign-on", scene.author()))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        let is_new = !context.chat.credentials.is_known_identity(&self.0.identity);
+        is_new.then(|| format!("{} claimed their account by single sign-on", context.author()))
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        (!scene.chat.credentials.is_known_identity(&self.0.identity))
-            .then(|| scene.own_act(AuditAction::Claim))
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        (!context.chat.credentials.is_known_identity(&self.0.identity))
+            .then(|| context.own_act(AuditAction::Claim))
     }
 }

@@ -4,7 +4,7 @@ use papo_protocol::operation::SsoDismiss;
 use papo_protocol::{Operation, Refusal};
 
 use crate::accounts::credentials::Role;
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, accounts, logins};
 
@@ -30,12 +30,12 @@ impl Rule for SsoDismiss {
 }
 
 impl Consequences for SsoDismiss {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        may_dismiss(scene.chat, scene.context.author)
-            .then(|| format!("{} was dismissed as an administrator", scene.author()))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        may_dismiss(context.chat, context.entry.author)
+            .then(|| format!("{} was dismissed as an administrator", context.author()))
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        may_dismiss(scene.chat, scene.context.author).then(|| scene.own_act(AuditAction::Dismiss))
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        may_dismiss(context.chat, context.entry.author).then(|| context.own_act(AuditAction::Dismiss))
     }
 }

@@ -2,7 +2,7 @@ use papo_protocol::Refusal;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::SsoEmail;
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, accounts, logins, matching};
 
@@ -18,24 +18,24 @@ impl Rule for SsoEmail {
 }
 
 impl Consequences for SsoEmail {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        if !scene.chat.credentials.is_known_identity(&self.identity) {
-            return Some(format!("{} claimed their account by single sign-on", scene.author()));
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        if !context.chat.credentials.is_known_identity(&self.identity) {
+            return Some(format!("{} claimed their account by single sign-on", context.author()));
         }
-        let user = scene.context.author;
-        let had_one =
-            scene.chat.accounts.has_had_email(user) || !scene.chat.accounts.erased_traces(user).is_empty();
-        had_one.then(|| format!("the e-mail address of {} was replaced", scene.author()))
+        let user = context.entry.author;
+        let had_one = context.chat.accounts.has_had_email(user)
+            || !context.chat.accounts.erased_traces(user).is_empty();
+        had_one.then(|| format!("the e-mail address of {} was replaced", context.author()))
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        let (chat, user) = (scene.chat, scene.context.author);
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        let (chat, user) = (context.chat, context.entry.author);
         if !chat.credentials.is_known_identity(&self.identity) {
-            return Some(scene.own_act(AuditAction::Claim));
+            return Some(context.own_act(AuditAction::Claim));
         }
         // A first sign-on only verifies the address that the account has, or gives it one.
         let is_first =
             !matching::has_verified_address(chat, user) && chat.accounts.claimed_traces(user).is_none();
-        scene.own_change(AuditAction::ChangeAddress).filter(|_| !is_first)
+        context.own_change(AuditAction::ChangeAddress).filter(|_| !is_first)
     }
 }

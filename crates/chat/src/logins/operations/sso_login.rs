@@ -4,7 +4,7 @@ use papo_protocol::log::Name;
 use papo_protocol::operation::{OperationReply, SingleSignOn};
 
 use crate::accounts::credentials::{AccountState, Role};
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::credentials::welcome::welcome_reply;
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, accounts, channels, credentials, logins, matching, programs};
@@ -63,11 +63,11 @@ impl Rule for SingleSignOn {
             accounts::list_user(chat, user);
         }
         if let Some(other) = admitted_beside {
-            matching::decide_twins(chat, user, other, false);
+            matching::decide_duplicates(chat, user, other, false);
         }
         // A backup may have another account for the same login.
         if let Some(other) = earlier {
-            matching::decide_twins(chat, user, other, true);
+            matching::decide_duplicates(chat, user, other, true);
         }
         Ok(())
     }
@@ -78,26 +78,26 @@ impl Rule for SingleSignOn {
 }
 
 impl Consequences for SingleSignOn {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        let user = scene.context.author;
-        if self.admin == Some(false) && scene.chat.accounts.role(user) == Role::Admin {
-            return Some(format!("{} was dismissed as an administrator", scene.author()));
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        let user = context.entry.author;
+        if self.admin == Some(false) && context.chat.accounts.role(user) == Role::Admin {
+            return Some(format!("{} was dismissed as an administrator", context.author()));
         }
-        let replaces = scene.chat.credentials.has_identity(user)
-            && !scene.chat.credentials.is_known_identity(&self.identity);
-        replaces.then(|| format!("{} replaced their identity of single sign-on", scene.author()))
+        let replaces = context.chat.credentials.has_identity(user)
+            && !context.chat.credentials.is_known_identity(&self.identity);
+        replaces.then(|| format!("{} replaced their identity of single sign-on", context.author()))
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        let user = scene.context.author;
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        let user = context.entry.author;
         let connects =
-            scene.context.is_authenticated && !scene.chat.credentials.is_known_identity(&self.identity);
-        match (self.admin, scene.chat.accounts.role(user)) {
-            (Some(true), Role::Member) if !scene.chat.channels.is_guest(user) => {
-                Some(scene.own_act(AuditAction::Appoint))
+            context.entry.is_authenticated && !context.chat.credentials.is_known_identity(&self.identity);
+        match (self.admin, context.chat.accounts.role(user)) {
+            (Some(true), Role::Member) if !context.chat.channels.is_guest(user) => {
+                Some(context.own_act(AuditAction::Appoint))
             }
-            (Some(false), Role::Admin) => Some(scene.own_act(AuditAction::Dismiss)),
-            _ => scene.own_change(AuditAction::ConnectLogin).filter(|_| connects),
+            (Some(false), Role::Admin) => Some(context.own_act(AuditAction::Dismiss)),
+            _ => context.own_change(AuditAction::ConnectLogin).filter(|_| connects),
         }
     }
 }

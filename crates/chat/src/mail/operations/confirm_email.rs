@@ -2,7 +2,7 @@ use papo_protocol::Refusal;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::ConfirmEmail;
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, accounts, mail};
 
@@ -15,11 +15,11 @@ impl Rule for ConfirmEmail {
 }
 
 impl Consequences for ConfirmEmail {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        self.as_change().withdrawal(scene)
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        self.as_change().withdrawal(context)
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        scene.own_change(AuditAction::ChangeAddress)
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        context.own_change(AuditAction::ChangeAddress)
     }
 }

@@ -2,7 +2,7 @@ use papo_protocol::Refusal;
 use papo_protocol::operation::SetMailChoices;
 
 use crate::ChatState;
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Change;
 
@@ -20,12 +20,12 @@ impl Rule for SetMailChoices {
 }
 
 impl Consequences for SetMailChoices {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
         (self.unread == Some(false))
-            .then(|| format!("{} stopped the mails about unread messages", scene.author()))
+            .then(|| format!("{} stopped the mails about unread messages", context.author()))
     }
 
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+    fn audited_act(&self, _: Context<'_>) -> Option<Act> {
         None
     }
 }

@@ -3,9 +3,9 @@ use papo_protocol::log::{Index, NameRef};
 use papo_protocol::operation::MailInvitation;
 use papo_protocol::{Doubt, Refusal};
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
-use crate::outbox::{Letter, LetterId, LetterKind};
+use crate::outbox::{MailId, MailKind, OutgoingMail};
 use crate::{ChatState, Claims, Identification, invitations, mail, matching, timekeeping};
 
 /// A second account would split a person's messages, or let them escape a deactivation.
@@ -51,8 +51,8 @@ impl Rule for MailInvitation {
         context.require_native()?;
         context.require(chat.accounts.administers(author))?;
         chat.outbox.require_room()?;
-        let letter = |kind| Letter::new(kind, context, time, self.language, self.email.as_ref());
-        let id = |user| LetterId { entry: index, user };
+        let outgoing = |kind| OutgoingMail::new(kind, context, time, self.language, self.email.as_ref());
+        let id = |user| MailId { entry: index, user };
         if self.email.is_some() {
             if self.link_id.is_some_and(|link| !invitations::may_pass_on_link(chat, author, link)) {
                 return Err(Refusal::NoSuchInvitation);
@@ -61,8 +61,8 @@ impl Rule for MailInvitation {
             if self.link_id.is_some() && !chat.credentials.allows_password(None) {
                 return Err(Refusal::PasswordsOff);
             }
-            let letter = letter(LetterKind::Invitation { link: self.link_id });
-            invitations::add_mailed_invitation(chat, id(0), self.repeats.unwrap_or(index), letter);
+            let outgoing = outgoing(MailKind::Invitation { link: self.link_id });
+            invitations::add_mailed_invitation(chat, id(0), self.repeats.unwrap_or(index), outgoing);
         } else if let Some(user) = &self.user {
             let user = chat.accounts.require_managed_person(context, user)?;
             if chat.accounts.is_removed(user) {
@@ -75,13 +75,13 @@ impl Rule for MailInvitation {
             if chat.cluster.rules().tracks_invitations() && chat.accounts.has_unconfirmed_address(user) {
                 return Err(Refusal::NoAddress);
             }
-            invitations::add_mailed_invitation(chat, id(user), user, letter(LetterKind::Claim));
+            invitations::add_mailed_invitation(chat, id(user), user, outgoing(MailKind::Claim));
         } else if self.everybody {
             let users: Vec<_> = mail::uninvited(chat, author, time)
                 .filter(|user| chat.accounts.has_had_email(*user))
                 .collect();
             for user in users {
-                invitations::add_mailed_invitation(chat, id(user), user, letter(LetterKind::Claim));
+                invitations::add_mailed_invitation(chat, id(user), user, outgoing(MailKind::Claim));
             }
         }
         Ok(())
@@ -89,12 +89,12 @@ impl Rule for MailInvitation {
 }
 
 impl Consequences for MailInvitation {
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+    fn withdrawal(&self, _: Context<'_>) -> Option<String> {
         None
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
         // The invitation for an account gets a note of its own.
-        self.email.as_ref().map(|_| scene.act(AuditAction::Invitation))
+        self.email.as_ref().map(|_| context.act(AuditAction::Invitation))
     }
 }

@@ -6,7 +6,7 @@ use papo_protocol::query::MailDelivery;
 
 use crate::consequences::NoConsequences;
 use crate::operation::{ApplyContext, Rule};
-use crate::outbox::{Letter, LetterId, LetterKind};
+use crate::outbox::{MailId, MailKind, OutgoingMail};
 use crate::{ChatState, credentials, invitations, mail, timekeeping};
 
 /// What to write when the user reads something, if anything. Their read marker would reach the log only minutes later.
@@ -19,27 +19,27 @@ impl Rule for NoteMail {
         context.require_native()?;
         let ApplyContext { index, .. } = context;
         let time = timekeeping::wall_time(chat);
-        let letter = |kind| Letter::new(kind, context, time, self.language, None);
+        let outgoing = |kind| OutgoingMail::new(kind, context, time, self.language, None);
         if matches!(self.happening, MailEvent::TurnedOn | MailEvent::TurnedOff) {
             mail::switch_alerts(chat, self.happening == MailEvent::TurnedOn);
         }
         for &user in &self.people {
-            let id = LetterId { entry: self.entry, user };
+            let id = MailId { entry: self.entry, user };
             match self.happening {
                 MailEvent::Forgot
                     if credentials::may_reset(chat, user, index, time)
                         && chat.outbox.may_request(user, time) =>
                 {
-                    chat.outbox.add(index, user, letter(LetterKind::Reset));
+                    chat.outbox.add(index, user, outgoing(MailKind::Reset));
                 }
                 MailEvent::Unread if mail::wants_unread_mail(chat, user) && !mail::is_awaited(chat, user) => {
-                    chat.outbox.add(index, user, letter(LetterKind::Unread));
+                    chat.outbox.add(index, user, outgoing(MailKind::Unread));
                 }
                 MailEvent::Forgot | MailEvent::Unread | MailEvent::TurnedOn | MailEvent::TurnedOff => {}
                 MailEvent::Back => mail::note_return(chat, user, index),
-                MailEvent::Sent => invitations::finish_letter(chat, id, MailDelivery::Sent),
-                MailEvent::Refused => invitations::finish_letter(chat, id, MailDelivery::Refused),
-                MailEvent::Discarded => mail::discard_letter(chat, id),
+                MailEvent::Sent => invitations::finish_mail(chat, id, MailDelivery::Sent),
+                MailEvent::Refused => invitations::finish_mail(chat, id, MailDelivery::Refused),
+                MailEvent::Discarded => mail::discard_mail(chat, id),
             }
         }
         Ok(())

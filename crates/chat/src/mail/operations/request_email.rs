@@ -4,7 +4,7 @@ use papo_protocol::operation::RequestEmail;
 
 use crate::consequences::NoConsequences;
 use crate::operation::{ApplyContext, Rule};
-use crate::outbox::{Letter, LetterKind};
+use crate::outbox::{MailKind, OutgoingMail};
 use crate::{ChatState, mail, timekeeping};
 
 impl Rule for RequestEmail {
@@ -18,14 +18,14 @@ impl Rule for RequestEmail {
         if !chat.outbox.may_request(context.author, timekeeping::wall_time_of(chat, context)) {
             return Err(Refusal::TooManyMails);
         }
-        let letter = Letter::new(
-            LetterKind::Confirmation,
+        let outgoing = OutgoingMail::new(
+            MailKind::Confirmation,
             context,
             timekeeping::wall_time(chat),
             self.language,
             self.email.as_ref(),
         );
-        chat.outbox.add(context.index, context.author, letter);
+        chat.outbox.add(context.index, context.author, outgoing);
         Ok(())
     }
 }

@@ -4,7 +4,7 @@ use papo_protocol::operation::TestMail;
 
 use crate::consequences::NoConsequences;
 use crate::operation::{ApplyContext, Rule};
-use crate::outbox::{Letter, LetterKind};
+use crate::outbox::{MailKind, OutgoingMail};
 use crate::{ChatState, timekeeping};
 
 impl Rule for TestMail {
@@ -18,14 +18,14 @@ impl Rule for TestMail {
         context.require_native()?;
         context.require(chat.accounts.administers(context.author))?;
         chat.outbox.require_room()?;
-        let letter = Letter::new(
-            LetterKind::Test,
+        let outgoing = OutgoingMail::new(
+            MailKind::Test,
             context,
             timekeeping::wall_time(chat),
             self.language,
             self.email.as_ref(),
         );
-        chat.outbox.add(context.index, context.author, letter);
+        chat.outbox.add(context.index, context.author, outgoing);
         Ok(())
     }
 }

@@ -2,7 +2,7 @@ use papo_protocol::Refusal;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::{Deactivate, SetTwin};
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, matching};
 
@@ -27,17 +27,17 @@ impl Rule for SetTwin {
         let user = chat.accounts.require_managed_person(context, &self.user)?;
         let other = chat.accounts.require_managed_person(context, &self.other)?;
         context.require(user != other)?;
-        matching::decide_twins(chat, user, other, self.same);
+        matching::decide_duplicates(chat, user, other, self.same);
         Ok(())
     }
 }
 
 impl Consequences for SetTwin {
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+    fn withdrawal(&self, _: Context<'_>) -> Option<String> {
         None
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        Some(scene.act(if self.same { AuditAction::ConfirmTwin } else { AuditAction::DenyTwin }))
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        Some(context.act(if self.same { AuditAction::ConfirmTwin } else { AuditAction::DenyTwin }))
     }
 }

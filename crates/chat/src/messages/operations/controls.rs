@@ -3,7 +3,7 @@ use papo_protocol::operation::{OperationHandler, SetControls};
 use papo_protocol::{Record, Refusal};
 
 use super::target;
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Change;
 use crate::{ChatState, messages};
@@ -40,12 +40,12 @@ impl Rule for SetControls {
 }
 
 impl Consequences for SetControls {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        scene.chat.messages.controls_of(self.target)?;
-        Some(format!("the buttons of {} were replaced", scene.message(self.target, self.channel.as_ref())))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        context.chat.messages.controls_of(self.target)?;
+        Some(format!("the buttons of {} were replaced", context.message(self.target, self.channel.as_ref())))
     }
 
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+    fn audited_act(&self, _: Context<'_>) -> Option<Act> {
         None
     }
 }

@@ -4,7 +4,7 @@ use papo_protocol::operation::{ConversationRef, DeleteMessage};
 use papo_protocol::{ConversationId, Record, Refusal};
 
 use super::target;
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Change;
 use crate::{ChatState, channels, files, messages};
@@ -55,11 +55,11 @@ impl Rule for DeleteMessage {
 }
 
 impl Consequences for DeleteMessage {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        Some(format!("{} was deleted", scene.message(self.target, self.channel.as_ref())))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        Some(format!("{} was deleted", context.message(self.target, self.channel.as_ref())))
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        scene.removal(AuditAction::DeleteMessage, self.target, self.thread)
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        context.removal(AuditAction::DeleteMessage, self.target, self.thread)
     }
 }

@@ -4,7 +4,7 @@ use papo_protocol::operation::{DeleteMessage, DetachFile};
 use papo_protocol::{Record, Refusal};
 
 use super::target;
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Change;
 use crate::{ChatState, files};
@@ -31,15 +31,15 @@ impl Rule for DetachFile {
 }
 
 impl Consequences for DetachFile {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
         Some(format!(
             "the file {} was removed from {}",
             self.file,
-            scene.message(self.target, self.channel.as_ref())
+            context.message(self.target, self.channel.as_ref())
         ))
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        scene.removal(AuditAction::DeleteFile, self.target, self.thread)
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        context.removal(AuditAction::DeleteFile, self.target, self.thread)
     }
 }

@@ -3,7 +3,7 @@ use papo_protocol::operation::{ColorChange, EditMessage, OperationHandler};
 use papo_protocol::{KeywordMatches, Record, Refusal, Writing};
 
 use super::target;
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Change;
 use crate::{ChatState, handles, messages};
@@ -73,11 +73,11 @@ impl Rule for EditMessage {
 }
 
 impl Consequences for EditMessage {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        Some(format!("the text of {} was replaced", scene.message(self.target, self.channel.as_ref())))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        Some(format!("the text of {} was replaced", context.message(self.target, self.channel.as_ref())))
     }
 
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+    fn audited_act(&self, _: Context<'_>) -> Option<Act> {
         None
     }
 }

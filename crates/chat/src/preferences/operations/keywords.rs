@@ -1,7 +1,7 @@
 use papo_protocol::Refusal;
 use papo_protocol::operation::SetKeywords;
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::erasable_text::ErasableText;
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Change;
@@ -18,12 +18,12 @@ impl Rule for SetKeywords {
 }
 
 impl Consequences for SetKeywords {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        let had_some = scene.chat.preferences.keywords.has_any(scene.context.author);
-        had_some.then(|| format!("the keywords of {} were replaced or removed", scene.author()))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        let had_some = context.chat.preferences.keywords.has_any(context.entry.author);
+        had_some.then(|| format!("the keywords of {} were replaced or removed", context.author()))
     }
 
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+    fn audited_act(&self, _: Context<'_>) -> Option<Act> {
         None
     }
 }

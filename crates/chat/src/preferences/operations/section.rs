@@ -3,7 +3,7 @@ use papo_protocol::log::ErasableData;
 use papo_protocol::operation::SetSection;
 
 use crate::ChatState;
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::erasable_text::ErasableText;
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Change;
@@ -42,12 +42,12 @@ impl Rule for SetSection {
 }
 
 impl Consequences for SetSection {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
         let erases_name = self.section.is_some() && (self.remove || self.name.is_some());
-        erases_name.then(|| format!("{} renamed or removed a section of their sidebar", scene.author()))
+        erases_name.then(|| format!("{} renamed or removed a section of their sidebar", context.author()))
     }
 
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+    fn audited_act(&self, _: Context<'_>) -> Option<Act> {
         None
     }
 }

@@ -2,7 +2,7 @@ use papo_protocol::Refusal;
 use papo_protocol::clock::timestamp;
 use papo_protocol::operation::SetStatus;
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::erasable_text::ErasableText;
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, preferences};
@@ -17,12 +17,12 @@ impl Rule for SetStatus {
 }
 
 impl Consequences for SetStatus {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        let had_one = scene.chat.preferences.personal(scene.context.author).status.is_some();
-        had_one.then(|| format!("the status of {} was replaced or removed", scene.author()))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        let had_one = context.chat.preferences.personal(context.entry.author).status.is_some();
+        had_one.then(|| format!("the status of {} was replaced or removed", context.author()))
     }
 
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+    fn audited_act(&self, _: Context<'_>) -> Option<Act> {
         None
     }
 }

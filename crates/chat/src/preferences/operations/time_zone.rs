@@ -3,7 +3,7 @@ use papo_protocol::log::ErasableData;
 use papo_protocol::operation::SetTimeZone;
 
 use crate::ChatState;
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::erasable_text::ErasableText;
 use crate::operation::{ApplyContext, Rule};
 
@@ -18,12 +18,12 @@ impl Rule for SetTimeZone {
 }
 
 impl Consequences for SetTimeZone {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        let had_one = scene.chat.preferences.personal(scene.context.author).time_zone.is_some();
-        had_one.then(|| format!("the time zone of {} was replaced or removed", scene.author()))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        let had_one = context.chat.preferences.personal(context.entry.author).time_zone.is_some();
+        had_one.then(|| format!("the time zone of {} was replaced or removed", context.author()))
     }
 
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+    fn audited_act(&self, _: Context<'_>) -> Option<Act> {
         None
     }
 }

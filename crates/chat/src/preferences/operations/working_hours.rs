@@ -3,7 +3,7 @@ use papo_protocol::log::ErasableData;
 use papo_protocol::operation::SetWorkingHours;
 
 use crate::ChatState;
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::erasable_text::ErasableText;
 use crate::operation::{ApplyContext, Rule};
 use crate::preferences::working_hours::Schedule;
@@ -29,12 +29,12 @@ impl Rule for SetWorkingHours {
 }
 
 impl Consequences for SetWorkingHours {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        let had_one = scene.chat.preferences.personal(scene.context.author).working_hours.is_some();
-        had_one.then(|| format!("the schedule of {} was replaced or removed", scene.author()))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        let had_one = context.chat.preferences.personal(context.entry.author).working_hours.is_some();
+        had_one.then(|| format!("the schedule of {} was replaced or removed", context.author()))
     }
 
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+    fn audited_act(&self, _: Context<'_>) -> Option<Act> {
         None
     }
 }

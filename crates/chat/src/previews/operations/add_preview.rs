@@ -2,7 +2,7 @@ use papo_protocol::log::Name;
 use papo_protocol::operation::{AddPreview, OperationHandler};
 use papo_protocol::{Record, Refusal};
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::messages::operations::target;
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Change;
@@ -28,12 +28,15 @@ impl Rule for AddPreview {
 }
 
 impl Consequences for AddPreview {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        scene.chat.previews.preview_of(self.0.target)?;
-        Some(format!("the preview of {} was replaced", scene.message(self.0.target, self.0.channel.as_ref())))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        context.chat.previews.preview_of(self.0.target)?;
+        Some(format!(
+            "the preview of {} was replaced",
+            context.message(self.0.target, self.0.channel.as_ref())
+        ))
     }
 
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+    fn audited_act(&self, _: Context<'_>) -> Option<Act> {
         None
     }
 }

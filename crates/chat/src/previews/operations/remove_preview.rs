@@ -2,7 +2,7 @@ use papo_protocol::log::Name;
 use papo_protocol::operation::{DeleteMessage, RemovePreview};
 use papo_protocol::{Record, Refusal};
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::messages::operations::target;
 use crate::operation::{ApplyContext, Rule};
 use crate::views::Change;
@@ -27,12 +27,12 @@ impl Rule for RemovePreview {
 }
 
 impl Consequences for RemovePreview {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        scene.chat.previews.preview_of(self.target)?;
-        Some(format!("the preview of {} was removed", scene.message(self.target, self.channel.as_ref())))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        context.chat.previews.preview_of(self.target)?;
+        Some(format!("the preview of {} was removed", context.message(self.target, self.channel.as_ref())))
     }
 
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+    fn audited_act(&self, _: Context<'_>) -> Option<Act> {
         None
     }
 }

@@ -2,7 +2,7 @@ use papo_protocol::Refusal;
 use papo_protocol::operation::CreateReadToken;
 
 use crate::ChatState;
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 
 impl Rule for CreateReadToken {
@@ -17,11 +17,11 @@ impl Rule for CreateReadToken {
 }
 
 impl Consequences for CreateReadToken {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        self.keys.withdrawal(scene)
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        self.keys.withdrawal(context)
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        self.keys.audited_act(scene)
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        self.keys.audited_act(context)
     }
 }

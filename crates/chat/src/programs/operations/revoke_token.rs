@@ -3,7 +3,7 @@ use papo_protocol::consequences::AuditAction;
 use papo_protocol::log::NameRef;
 use papo_protocol::operation::RevokeToken;
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, accounts, programs};
 
@@ -25,17 +25,17 @@ impl Rule for RevokeToken {
 }
 
 impl Consequences for RevokeToken {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        let token = scene.chat.programs.token(self.id)?;
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        let token = context.chat.programs.token(self.id)?;
         let kind = if token.channel().is_some() { "hook" } else { "token" };
-        Some(format!("the {kind} {} of {} was revoked", self.id, scene.user(&NameRef::ById(token.user()))))
+        Some(format!("the {kind} {} of {} was revoked", self.id, context.user(&NameRef::ById(token.user()))))
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        let token = scene.chat.programs.token(self.id)?;
-        let act = Act { user: token.user(), ..scene.act(AuditAction::RevokeToken) };
-        let Some(channel) = token.channel() else { return scene.unless_personal(act) };
-        let is_private = !scene.chat.channels.may_read(None, channel);
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        let token = context.chat.programs.token(self.id)?;
+        let act = Act { user: token.user(), ..context.act(AuditAction::RevokeToken) };
+        let Some(channel) = token.channel() else { return context.unless_personal(act) };
+        let is_private = !context.chat.channels.may_read(None, channel);
         Some(Act { action: AuditAction::RevokeHook.into(), channel, is_private, ..act })
     }
 }

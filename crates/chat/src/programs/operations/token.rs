@@ -3,7 +3,7 @@ use papo_protocol::consequences::AuditAction;
 use papo_protocol::log::{NameRef, Text};
 use papo_protocol::operation::CreateToken;
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::erasable_text::ErasableText;
 use crate::operation::{ApplyContext, Rule};
 use crate::programs::tokens::{MAX_TOKENS, Purpose, Token};
@@ -44,11 +44,11 @@ impl Rule for CreateToken {
 }
 
 impl Consequences for CreateToken {
-    fn withdrawal(&self, _: Scene<'_>) -> Option<String> {
+    fn withdrawal(&self, _: Context<'_>) -> Option<String> {
         None
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        scene.unless_personal(scene.own_act(AuditAction::CreateToken))
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        context.unless_personal(context.own_act(AuditAction::CreateToken))
     }
 }

@@ -2,7 +2,7 @@ use papo_protocol::Refusal;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::Reinstate;
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, accounts, credentials};
 
@@ -19,16 +19,20 @@ impl Rule for Reinstate {
 }
 
 impl Consequences for Reinstate {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        self.login.then(|| format!("a single sign-on was connected to {}", scene.user(&self.user)))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        self.login.then(|| format!("a single sign-on was connected to {}", context.user(&self.user)))
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        let user = scene.id(&self.user);
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        let user = context.id(&self.user);
         if self.login {
-            scene.chat.credentials.suspended_login(user).map(|_| scene.act(AuditAction::ReinstateLogin))
+            context.chat.credentials.suspended_login(user).map(|_| context.act(AuditAction::ReinstateLogin))
         } else {
-            scene.chat.accounts.has_suspended_address(user).then(|| scene.act(AuditAction::ReinstateAddress))
+            context
+                .chat
+                .accounts
+                .has_suspended_address(user)
+                .then(|| context.act(AuditAction::ReinstateAddress))
         }
     }
 }

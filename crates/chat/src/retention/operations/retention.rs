@@ -3,7 +3,7 @@ use papo_protocol::accounts::roles::OPERATOR;
 use papo_protocol::consequences::AuditAction;
 use papo_protocol::operation::SetRetention;
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, channels, retention};
 
@@ -29,11 +29,11 @@ impl Rule for SetRetention {
 }
 
 impl Consequences for SetRetention {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
         let place = self
             .channel
             .as_ref()
-            .map_or_else(|| "the chat".to_owned(), |it| format!("#{}", scene.channel(it)));
+            .map_or_else(|| "the chat".to_owned(), |it| format!("#{}", context.channel(it)));
         Some(match self.days {
             // The earlier age would erase what somebody has decided to keep.
             0 => format!("{place} stopped erasing old messages"),
@@ -41,7 +41,7 @@ impl Consequences for SetRetention {
         })
     }
 
-    fn audited_act(&self, scene: Scene<'_>) -> Option<Act> {
-        Some(scene.act(AuditAction::Retention))
+    fn audited_act(&self, context: Context<'_>) -> Option<Act> {
+        Some(context.act(AuditAction::Retention))
     }
 }

@@ -5,7 +5,7 @@ use papo_protocol::log::Name;
 use papo_protocol::operation::ScheduleMessage;
 use papo_protocol::{Record, Refusal};
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::messages::operations::extensions::{authorize_reply, require_message_sender};
 use crate::operation::{ApplyContext, Rule};
 use crate::schedule::{self, MAX_SCHEDULED, Scheduled};
@@ -86,11 +86,11 @@ impl Rule for ScheduleMessage {
 }
 
 impl Consequences for ScheduleMessage {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        self.0.target.map(|_| format!("a scheduled message of {} was changed", scene.author()))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        self.0.target.map(|_| format!("a scheduled message of {} was changed", context.author()))
     }
 
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+    fn audited_act(&self, _: Context<'_>) -> Option<Act> {
         None
     }
 }

@@ -1,7 +1,7 @@
 use papo_protocol::Refusal;
 use papo_protocol::operation::Unschedule;
 
-use crate::consequences::{Act, Consequences, Scene};
+use crate::consequences::{Act, Consequences, Context};
 use crate::operation::{ApplyContext, Rule};
 use crate::{ChatState, schedule};
 
@@ -19,11 +19,11 @@ impl Rule for Unschedule {
 }
 
 impl Consequences for Unschedule {
-    fn withdrawal(&self, scene: Scene<'_>) -> Option<String> {
-        Some(format!("a scheduled message of {} was withdrawn", scene.author()))
+    fn withdrawal(&self, context: Context<'_>) -> Option<String> {
+        Some(format!("a scheduled message of {} was withdrawn", context.author()))
     }
 
-    fn audited_act(&self, _: Scene<'_>) -> Option<Act> {
+    fn audited_act(&self, _: Context<'_>) -> Option<Act> {
         None
     }
 }

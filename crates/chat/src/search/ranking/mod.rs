@@ -10,7 +10,7 @@ mod corpus;
 mod lookup;
 mod score;
 mod shortlist;
-mod slips;
+mod typos;
 mod wanted;
 
 use papo_protocol::search::Phrase;
@@ -81,7 +81,7 @@ fn try_rank(
     mut wanted: Vec<Wanted>,
 ) -> Result<Ranking, Damaged> {
     let mut corpus = Corpus::read(tables, index, strict, &wanted)?;
-    slips::correct(&mut corpus, index, &mut wanted)?;
+    typos::correct(&mut corpus, index, &mut wanted)?;
     let weights: Vec<_> =
         wanted.iter().enumerate().map(|(number, word)| Weight::new(word, corpus.counts(number))).collect();
     let mut ranking = Ranking { hits: Vec::new(), is_cut_short: corpus.is_cut_short };

@@ -20,7 +20,7 @@ pub(super) enum Likeness {
     Longer,
     /// It begins with what may be the word's stem.
     Stem,
-    /// It differs by a slip, although the word finds something as it is.
+    /// It differs by a typo, although the word finds something as it is.
     Corrected,
 }
 

@@ -46,7 +46,7 @@ fn a_long_file_with_both_words_comes_between_messages_with_both_and_with_one() {
 }
 
 #[test]
-fn slips_forms_and_spellings_are_found_and_highlighted_as_written() {
+fn typos_forms_and_spellings_are_found_and_highlighted_as_written() {
     for (query, written) in [
         ("budgte", "Budget"),
         ("bugdet", "budget"),

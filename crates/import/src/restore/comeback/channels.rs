@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, HashSet};
 
 use papo_protocol::Operation;
-use papo_protocol::consequences::{Matter, Origin, Ruling, Thing};
+use papo_protocol::consequences::{ConflictKey, MergeRule, Origin, Thing};
 use papo_protocol::log::{Index, NameKind};
 use papo_protocol::wire::names;
 use papo_service::Failure;
@@ -82,10 +82,10 @@ impl Channels {
 
     fn add(&mut self, saved: Saved, has_ids: bool) {
         let meaning = saved.meaning(has_ids);
-        if let Some(decision) = meaning.decision(Matter::FullMembership)
+        if let Some(decision) = meaning.decision(ConflictKey::FullMembership)
             && let Some(user) = decision.thing.user
         {
-            if decision.ruling == Ruling::Revoke {
+            if decision.merge_rule == MergeRule::Revoke {
                 if self.guests.insert(user) && meaning.origin().is_none() {
                     self.demoted.insert(user);
                 }
@@ -94,8 +94,8 @@ impl Channels {
                 self.demoted.remove(&user);
             }
         }
-        self.revoked.extend(meaning.ended(Matter::Token).cloned());
-        if meaning.decision(Matter::InvitationLink).is_some() {
+        self.revoked.extend(meaning.ended(ConflictKey::Token).cloned());
+        if meaning.decision(ConflictKey::InvitationLink).is_some() {
             for named in meaning.named.iter().filter(|it| it.kind == NameKind::Channel) {
                 self.by_id.entry(named.id).and_modify(|channel| channel.has_guest_link = true);
             }
@@ -113,12 +113,12 @@ impl Channels {
         if let Operation::SetRetention(age) = &saved.old.operation {
             channel.has_retention = age.days > 0;
         }
-        match meaning.decision(Matter::Membership).map(|decision| decision.ruling) {
-            Some(Ruling::Grant) => _ = channel.members.insert(meaning.last_user().id),
+        match meaning.decision(ConflictKey::Membership).map(|decision| decision.merge_rule) {
+            Some(MergeRule::Grant) => _ = channel.members.insert(meaning.last_user().id),
             Some(_) => _ = channel.members.remove(&meaning.last_user().id),
             None => {}
         }
-        channel.has_been_default |= meaning.decision(Matter::DefaultChannel).is_some();
+        channel.has_been_default |= meaning.decision(ConflictKey::DefaultChannel).is_some();
         if meaning.makes_a_channel() {
             channel.creation.get_or_insert(saved);
         } else if meaning.deletes_a_channel() {

@@ -12,7 +12,7 @@ use std::collections::HashSet;
 use std::time::{Duration, Instant};
 
 use papo_protocol::Operation;
-use papo_protocol::consequences::{Matter, Origin};
+use papo_protocol::consequences::{ConflictKey, Origin};
 use papo_protocol::log::{Index, Text};
 use papo_service::Failure;
 
@@ -129,7 +129,7 @@ impl Comeback {
             || operation.handler().target_entry().is_some()
             || matches!(operation, Operation::EndCall(_));
         if self.merged.contains(&channel) && !is_about_a_message
-            || meaning.decision(Matter::Reading).is_some()
+            || meaning.decision(ConflictKey::Reading).is_some()
             || matches!(operation, Operation::PastCalls(_))
         {
             return Ok(false);
@@ -146,16 +146,19 @@ impl Comeback {
         }
         leave_section(operation);
         if let Some(extensions) = operation.extensions_mut() {
-            extensions.files.retain(|file| !self.sequel.detached.contains(&Matter::File.of_key(&file.id)));
+            extensions
+                .files
+                .retain(|file| !self.sequel.detached.contains(&ConflictKey::File.of_key(&file.id)));
         }
         // The controls and the preview of a message repeat parts of its text.
-        let extra = meaning.decision(Matter::Controls).or_else(|| meaning.decision(Matter::Preview));
+        let extra =
+            meaning.decision(ConflictKey::Controls).or_else(|| meaning.decision(ConflictKey::Preview));
         if let Some(message) = extra.and_then(|it| it.thing.entry)
             && self.sequel.withdrawn(message)?.is_some()
         {
             replace_texts(operation, &Text::Erased([0; 16]));
         }
-        let edited = meaning.decision(Matter::Text).and_then(|it| it.thing.entry);
+        let edited = meaning.decision(ConflictKey::Text).and_then(|it| it.thing.entry);
         match self.sequel.withdrawn(edited.unwrap_or(saved.index))? {
             Some(Withdrawn::Caption) => replace_texts(operation, &"".into()),
             Some(how) => erase_message(operation, how == Withdrawn::Expired),

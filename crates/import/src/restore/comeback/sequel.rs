@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, HashMap, HashSet};
 
 use papo_protocol::clock::{Lamport, WallTime};
-use papo_protocol::consequences::{Matter, Origin, Ruling, Thing};
+use papo_protocol::consequences::{ConflictKey, MergeRule, Origin, Thing};
 use papo_protocol::log::{Index, NameKind};
 use papo_protocol::operation::{DeleteMessage, EditMessage, Field, Join, SetHandle, TransferChannel};
 use papo_protocol::{FileId, Operation, Provenance};
@@ -88,7 +88,11 @@ impl Sequel {
             if meaning.origin() == Some(Origin::Hook)
                 && let Some((_, digest)) = saved.old.operation.handler_mut().token_mut()
             {
-                hooks.push((saved.index, Matter::Token.of_key(&digest.id()), meaning.last_user().clone()));
+                hooks.push((
+                    saved.index,
+                    ConflictKey::Token.of_key(&digest.id()),
+                    meaning.last_user().clone(),
+                ));
             }
         }
         source.require_read()?;
@@ -179,12 +183,13 @@ struct Reader {
 impl Reader {
     fn note_saved(&mut self, saved: &Saved, channel: &Named, meaning: &Meaning) -> Result<(), Failure> {
         let named = &meaning.named;
-        if let Some(decision) = meaning.decision(Matter::Membership) {
+        if let Some(decision) = meaning.decision(ConflictKey::Membership) {
             let member = (channel.id, meaning.last_user().id);
             self.departures.remove(&member);
-            self.departures.extend((decision.ruling == Ruling::Revoke).then_some((member, saved.old.time)));
+            self.departures
+                .extend((decision.merge_rule == MergeRule::Revoke).then_some((member, saved.old.time)));
         }
-        if let Some(message) = meaning.ended(Matter::Existence).and_then(|thing| thing.entry) {
+        if let Some(message) = meaning.ended(ConflictKey::Existence).and_then(|thing| thing.entry) {
             self.sequel.withdraw(message, Withdrawn::Deleted)?;
         }
         for key in saved.keys_of_copies() {
@@ -272,7 +277,7 @@ impl Reader {
         if operation.text().is_some()
             || matches!(operation, Operation::ScheduleMessage(_))
             || meaning.origin().is_some()
-            || meaning.decision(Matter::Title).is_some()
+            || meaning.decision(ConflictKey::Title).is_some()
         {
             return Ok(false);
         }
@@ -301,11 +306,11 @@ impl Reader {
         if self.sequel.withdrawn(target)?.is_some_and(|how| how != Withdrawn::Caption) {
             return Ok(false);
         }
-        if meaning.decision(Matter::Preview).is_some() {
-            self.sequel.replaced.insert(Matter::Preview.of_entry(target), self.next_index());
+        if meaning.decision(ConflictKey::Preview).is_some() {
+            self.sequel.replaced.insert(ConflictKey::Preview.of_entry(target), self.next_index());
         }
-        self.sequel.detached.extend(meaning.ended(Matter::File).cloned());
-        if meaning.ended(Matter::Existence).is_some() {
+        self.sequel.detached.extend(meaning.ended(ConflictKey::File).cloned());
+        if meaning.ended(ConflictKey::Existence).is_some() {
             self.sequel.withdraw(target, Withdrawn::Deleted)?;
         }
         // The author took back the earlier text, and the later one was erased with the channel.
@@ -334,7 +339,7 @@ impl Reader {
             let after = if is_returning { Index::MAX } else { reached };
             self.add(implied(cause, id, user, join), &in_backup, after)?;
         }
-        if let Some(channel) = meaning.ended(Matter::Existence).and_then(|thing| thing.channel)
+        if let Some(channel) = meaning.ended(ConflictKey::Existence).and_then(|thing| thing.channel)
             && let Some(Course { in_backup, .. }) = self.courses.remove(&channel)
         {
             self.sequel.deletions.insert(in_backup.id, cause.index);
@@ -387,13 +392,13 @@ impl Reader {
         let meaning = later.meaning(true);
         let member = (channel, meaning.last_user().id);
         let Some((decision, departed)) =
-            meaning.decision(Matter::Membership).zip(self.departures.get(&member))
+            meaning.decision(ConflictKey::Membership).zip(self.departures.get(&member))
         else {
             return true;
         };
-        if decision.ruling == Ruling::Revoke {
+        if decision.merge_rule == MergeRule::Revoke {
             // A ban still has an effect.
-            return meaning.decision(Matter::Admission).is_some();
+            return meaning.decision(ConflictKey::Admission).is_some();
         }
         let is_newer = later.old.time >= *departed;
         if is_newer {

@@ -4,7 +4,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::accounts::directory::KEYS;
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{NameKind, NameRef, Text};
 use crate::operation::invalid::{InvalidKey, require};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
@@ -53,7 +53,7 @@ impl OperationHandler for SetDirectoryEntry {
     }
 
     fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().sets(Matter::DirectoryEntry.of_user(&self.user))
+        Effects::new().sets(ConflictKey::DirectoryEntry.of_user(&self.user))
     }
 }
 

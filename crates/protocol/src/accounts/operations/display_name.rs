@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{NameKind, NameRef, Text};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 
@@ -39,6 +39,6 @@ impl OperationHandler for SetDisplayName {
     }
 
     fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().sets(Matter::DisplayName.of_user(&self.user)).confidential()
+        Effects::new().sets(ConflictKey::DisplayName.of_user(&self.user)).confidential()
     }
 }

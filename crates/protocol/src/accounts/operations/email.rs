@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{NameKind, NameRef, Text};
 use crate::operation::invalid::{InvalidKey, normalize_line, require};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
@@ -43,9 +43,9 @@ impl OperationHandler for SetEmail {
     fn effects(&self, author: &NameRef) -> Effects {
         let user = self.user.as_ref().unwrap_or(author);
         let address = self.email.as_ref().and_then(Text::as_str).unwrap_or_default();
-        let effects = Effects::new().sets(Matter::Email.of_user(user)).to(address);
+        let effects = Effects::new().sets(ConflictKey::Email.of_user(user)).to(address);
         // An address decides who gets an account.
-        if user == author { effects } else { effects.allowed_by(Matter::Role.of_user(author)) }
+        if user == author { effects } else { effects.allowed_by(ConflictKey::Role.of_user(author)) }
     }
 }
 

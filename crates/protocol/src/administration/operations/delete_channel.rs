@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{NameKind, NameRef};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 
@@ -33,6 +33,6 @@ impl OperationHandler for DeleteChannel {
     }
 
     fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().ends(Matter::Existence.of_channel(&self.channel))
+        Effects::new().ends(ConflictKey::Existence.of_channel(&self.channel))
     }
 }

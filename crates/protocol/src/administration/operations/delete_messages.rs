@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter, Ruling};
+use crate::consequences::{ConflictKey, Effects, MergeRule};
 use crate::log::{NameKind, NameRef};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 
@@ -34,6 +34,8 @@ impl OperationHandler for DeleteMessages {
 
     fn effects(&self, _: &NameRef) -> Effects {
         // A spammer's name need not be that of an account.
-        Effects::new().also(Ruling::Revoke, Matter::BulkDeletion.of_user(&self.user)).with_loose_names()
+        Effects::new()
+            .also(MergeRule::Revoke, ConflictKey::BulkDeletion.of_user(&self.user))
+            .with_loose_names()
     }
 }

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::NameRef;
 use crate::operation::{OperationFacts, OperationHandler, Requester};
 
@@ -35,6 +35,6 @@ impl OperationHandler for SetDeviceCopies {
     }
 
     fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().switches(Matter::DeviceCopies.of_chat(), !self.off)
+        Effects::new().switches(ConflictKey::DeviceCopies.of_chat(), !self.off)
     }
 }

@@ -4,7 +4,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::accounts::listings::DirectoryStatus;
-use crate::consequences::{Effects, Matter, Ruling};
+use crate::consequences::{ConflictKey, Effects, MergeRule};
 use crate::log::{NameKind, NameRef, Text};
 use crate::operation::{Field, OperationFacts, OperationHandler, Reactivate, Requester};
 
@@ -66,19 +66,19 @@ impl OperationHandler for SetDirectoryStatus {
     }
 
     fn effects(&self, author: &NameRef) -> Effects {
-        let status = Matter::DirectoryStatus.of_user(&self.user);
-        let deactivation = Effects::new().with_deactivation(&self.user).also(Ruling::Set, status.clone());
+        let status = ConflictKey::DirectoryStatus.of_user(&self.user);
+        let deactivation = Effects::new().with_deactivation(&self.user).also(MergeRule::Set, status.clone());
         match self.state {
             DirectoryStatus::Active => match self.reactivates.clone() {
-                Some(user) => Reactivate { user }.effects(author).also(Ruling::Set, status),
+                Some(user) => Reactivate { user }.effects(author).also(MergeRule::Set, status),
                 None => Effects::new().sets(status),
             },
             DirectoryStatus::Inactive => deactivation,
             DirectoryStatus::Deleted => deactivation
-                .also(Ruling::Set, Matter::DirectoryEntry.of_user(&self.user))
-                .also(Ruling::Set, Matter::Email.of_user(&self.user))
+                .also(MergeRule::Set, ConflictKey::DirectoryEntry.of_user(&self.user))
+                .also(MergeRule::Set, ConflictKey::Email.of_user(&self.user))
                 .to("")
-                .also(Ruling::Set, Matter::Traces.of_user(&self.user))
+                .also(MergeRule::Set, ConflictKey::Traces.of_user(&self.user))
                 .to(self.traces.as_ref().and_then(Text::as_str).unwrap_or_default()),
         }
     }

@@ -3,7 +3,7 @@ use std::hash::{Hash, Hasher};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter, Ruling};
+use crate::consequences::{ConflictKey, Effects, MergeRule};
 use crate::log::{NameKind, NameRef};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 
@@ -55,7 +55,7 @@ impl OperationHandler for EndSessions {
 
     fn effects(&self, _: &NameRef) -> Effects {
         Effects::new()
-            .revokes(Matter::Devices.of_user(&self.user))
-            .also(Ruling::Revoke, Matter::Sessions.of_user(&self.user))
+            .revokes(ConflictKey::Devices.of_user(&self.user))
+            .also(MergeRule::Revoke, ConflictKey::Sessions.of_user(&self.user))
     }
 }

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{NameKind, NameRef};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 
@@ -38,6 +38,6 @@ impl OperationHandler for DeleteAccount {
 
     fn effects(&self, author: &NameRef) -> Effects {
         let user = self.user.as_ref().unwrap_or(author);
-        Effects::new().ends(Matter::Existence.of_user(user)).confidential()
+        Effects::new().ends(ConflictKey::Existence.of_user(user)).confidential()
     }
 }

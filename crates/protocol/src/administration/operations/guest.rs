@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{AuditDetails, Effects, Matter, Ruling};
+use crate::consequences::{AuditDetails, ConflictKey, Effects, MergeRule};
 use crate::log::{NameKind, NameRef};
 use crate::operation::invalid::{InvalidKey, normalize_time};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
@@ -43,14 +43,14 @@ impl OperationHandler for SetGuest {
     }
 
     fn effects(&self, author: &NameRef) -> Effects {
-        let membership = Matter::FullMembership.of_user(&self.user);
+        let membership = ConflictKey::FullMembership.of_user(&self.user);
         let effects = Effects::new()
             .switches(membership.clone(), self.remove)
-            .also(Ruling::Revoke, Matter::GuestDate.of_user(&self.user));
+            .also(MergeRule::Revoke, ConflictKey::GuestDate.of_user(&self.user));
         if self.remove {
-            effects.requires(membership).allowed_by(Matter::Role.of_user(author))
+            effects.requires(membership).allowed_by(ConflictKey::Role.of_user(author))
         } else {
-            effects.revokes(Matter::Role.of_user(&self.user))
+            effects.revokes(ConflictKey::Role.of_user(&self.user))
         }
     }
 

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{AuditDetails, AuditSource, Effects, Matter};
+use crate::consequences::{AuditDetails, AuditSource, ConflictKey, Effects};
 use crate::log::{NameKind, NameRef};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 
@@ -37,7 +37,7 @@ impl OperationHandler for EndGuest {
     }
 
     fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().with_deactivation(&self.user).requires(Matter::GuestDate.of_user(&self.user))
+        Effects::new().with_deactivation(&self.user).requires(ConflictKey::GuestDate.of_user(&self.user))
     }
 
     fn audit_details(&self) -> AuditDetails {

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{AuditDetails, Effects, Matter};
+use crate::consequences::{AuditDetails, ConflictKey, Effects};
 use crate::log::{NameKind, NameRef};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 
@@ -46,9 +46,9 @@ impl OperationHandler for KeepAccount {
     fn effects(&self, author: &NameRef) -> Effects {
         Effects::new()
             .with_deactivation(&self.other)
-            .revokes(Matter::Identity.of_user(&self.other))
-            .grants(Matter::Identity.of_user(&self.user))
-            .allowed_by(Matter::Role.of_user(author))
+            .revokes(ConflictKey::Identity.of_user(&self.other))
+            .grants(ConflictKey::Identity.of_user(&self.user))
+            .allowed_by(ConflictKey::Role.of_user(author))
     }
 
     fn audit_details(&self) -> AuditDetails {

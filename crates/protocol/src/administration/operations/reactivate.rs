@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{NameKind, NameRef};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 
@@ -34,8 +34,8 @@ impl OperationHandler for Reactivate {
 
     fn effects(&self, author: &NameRef) -> Effects {
         Effects::new()
-            .grants(Matter::Activation.of_user(&self.user))
-            .requires(Matter::Activation.of_user(&self.user))
-            .allowed_by(Matter::Role.of_user(author))
+            .grants(ConflictKey::Activation.of_user(&self.user))
+            .requires(ConflictKey::Activation.of_user(&self.user))
+            .allowed_by(ConflictKey::Role.of_user(author))
     }
 }

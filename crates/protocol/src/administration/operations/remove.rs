@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter, Ruling};
+use crate::consequences::{ConflictKey, Effects, MergeRule};
 use crate::log::{NameKind, NameRef};
 use crate::operation::{ConversationRef, Field, OperationFacts, OperationHandler, Requester};
 
@@ -47,8 +47,8 @@ impl OperationHandler for Ban {
     fn effects(&self, author: &NameRef) -> Effects {
         let Some(channel) = &self.channel else { return Effects::new().with_deactivation(&self.user) };
         Effects::new()
-            .revokes(Matter::Membership.of_user(&self.user).in_channel(channel))
-            .revokes(Matter::Admission.of_user(&self.user).in_channel(channel))
-            .also(Ruling::Set, Matter::Moderation.of_user(author).in_channel(channel))
+            .revokes(ConflictKey::Membership.of_user(&self.user).in_channel(channel))
+            .revokes(ConflictKey::Admission.of_user(&self.user).in_channel(channel))
+            .also(MergeRule::Set, ConflictKey::Moderation.of_user(author).in_channel(channel))
     }
 }

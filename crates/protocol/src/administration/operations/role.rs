@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{AuditDetails, Effects, Matter};
+use crate::consequences::{AuditDetails, ConflictKey, Effects};
 use crate::log::{NameKind, NameRef};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 
@@ -35,9 +35,9 @@ impl OperationHandler for SetRole {
 
     fn effects(&self, author: &NameRef) -> Effects {
         if self.admin {
-            Effects::new().with_appointment(&self.user).allowed_by(Matter::Role.of_user(author))
+            Effects::new().with_appointment(&self.user).allowed_by(ConflictKey::Role.of_user(author))
         } else {
-            Effects::new().revokes(Matter::Role.of_user(&self.user))
+            Effects::new().revokes(ConflictKey::Role.of_user(&self.user))
         }
     }
 

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{NameRef, Text};
 use crate::operation::invalid::{normalize_line, require};
 use crate::operation::{Field, InvalidKey, OperationFacts, OperationHandler, Requester};
@@ -57,6 +57,6 @@ impl OperationHandler for SetTeamName {
     }
 
     fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().sets(Matter::TeamName.of_chat())
+        Effects::new().sets(ConflictKey::TeamName.of_chat())
     }
 }

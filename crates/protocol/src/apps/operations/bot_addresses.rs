@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{NameKind, NameRef};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 
@@ -42,7 +42,7 @@ impl OperationHandler for SetBotAddresses {
     }
 
     fn effects(&self, author: &NameRef) -> Effects {
-        let effects = Effects::new().switches(Matter::BotAddresses.of_user(&self.bot), !self.remove);
-        if self.remove { effects } else { effects.allowed_by(Matter::Role.of_user(author)) }
+        let effects = Effects::new().switches(ConflictKey::BotAddresses.of_user(&self.bot), !self.remove);
+        if self.remove { effects } else { effects.allowed_by(ConflictKey::Role.of_user(author)) }
     }
 }

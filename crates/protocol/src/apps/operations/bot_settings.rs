@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use crate::apps::assistants::{Prompt, has_length};
 use crate::apps::commands::{MAX_COMMANDS, normalize_name};
 use crate::apps::settings::SUBSCRIPTIONS;
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{NameKind, NameRef, Text};
 use crate::operation::invalid::{normalize_line, require};
 use crate::operation::{Field, InvalidKey, OperationFacts, OperationHandler, Requester};
@@ -198,6 +198,6 @@ impl OperationHandler for SetBotSettings {
     }
 
     fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().sets(Matter::BotSettings.of_user(&self.0.bot))
+        Effects::new().sets(ConflictKey::BotSettings.of_user(&self.0.bot))
     }
 }

@@ -2,7 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::apps::commands::normalize_name;
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{NameKind, NameRef, Text};
 use crate::operation::invalid::{normalize_line, require};
 use crate::operation::{Field, InvalidKey, OperationFacts, OperationHandler, Requester};
@@ -67,7 +67,7 @@ impl OperationHandler for SetCommand {
     }
 
     fn effects(&self, _: &NameRef) -> Effects {
-        let command = Matter::Command.of_user(&self.bot).keyed(&self.name);
+        let command = ConflictKey::Command.of_user(&self.bot).keyed(&self.name);
         Effects::new().switches(command, !self.remove)
     }
 }

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::NameRef;
 use crate::operation::{OperationFacts, OperationHandler, Requester};
 
@@ -36,6 +36,6 @@ impl OperationHandler for Listen {
     }
 
     fn effects(&self, author: &NameRef) -> Effects {
-        Effects::new().requires(Matter::Activation.of_user(author))
+        Effects::new().requires(ConflictKey::Activation.of_user(author))
     }
 }

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{Index, NameKind, NameRef, Text};
 use crate::operation::invalid::{normalize_line, require};
 use crate::operation::{ConversationRef, Field, InvalidKey, OperationFacts, OperationHandler, Requester};
@@ -68,7 +68,7 @@ impl OperationHandler for SetThreadTitle {
 
     fn effects(&self, _: &NameRef) -> Effects {
         Effects::new()
-            .sets(Matter::ThreadTitle.of_entry(self.target))
-            .yields_to(Matter::Text.of_entry(self.target))
+            .sets(ConflictKey::ThreadTitle.of_entry(self.target))
+            .yields_to(ConflictKey::Text.of_entry(self.target))
     }
 }

@@ -1,5 +1,5 @@
 use super::mark::{mark_handler, mark_operation};
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::NameRef;
 use crate::operation::{OperationFacts, OperationHandler, Requester};
 
@@ -29,7 +29,9 @@ impl OperationHandler for Follow {
     }
 
     fn effects(&self, author: &NameRef) -> Effects {
-        Effects::new()
-            .switches(Matter::Following.of_user(author).at(self.thread.unwrap_or(self.target)), !self.remove)
+        Effects::new().switches(
+            ConflictKey::Following.of_user(author).at(self.thread.unwrap_or(self.target)),
+            !self.remove,
+        )
     }
 }

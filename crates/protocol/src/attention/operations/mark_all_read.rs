@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::NameRef;
 use crate::operation::{OperationFacts, OperationHandler, Requester};
 
@@ -26,6 +26,8 @@ impl OperationHandler for MarkAllRead {
 
     fn effects(&self, author: &NameRef) -> Effects {
         // Somebody who has used the chat since must not lose what is unread there.
-        Effects::new().sets(Matter::AllRead.of_user(author)).yields_to(Matter::Existence.of_user(author))
+        Effects::new()
+            .sets(ConflictKey::AllRead.of_user(author))
+            .yields_to(ConflictKey::Existence.of_user(author))
     }
 }

@@ -1,5 +1,5 @@
 use super::mark::{mark_handler, mark_operation};
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::NameRef;
 use crate::operation::{OperationFacts, OperationHandler, Requester};
 
@@ -30,7 +30,7 @@ impl OperationHandler for MarkAsRead {
 
     fn effects(&self, author: &NameRef) -> Effects {
         let reading =
-            Matter::Reading.of_user(author).in_conversation(self.channel.as_ref(), self.dst.as_ref());
-        Effects::new().sets(reading).yields_to(Matter::AllRead.of_user(author))
+            ConflictKey::Reading.of_user(author).in_conversation(self.channel.as_ref(), self.dst.as_ref());
+        Effects::new().sets(reading).yields_to(ConflictKey::AllRead.of_user(author))
     }
 }

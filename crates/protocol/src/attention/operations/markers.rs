@@ -2,7 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::ConversationId;
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{Index, NameKind, NameRef};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 
@@ -76,8 +76,9 @@ impl OperationHandler for SaveMarkers {
         let mut effects = Effects::new().with_loose_names();
         for Marker { channel, with, users, .. } in &self.markers {
             for user in users {
-                effects = effects
-                    .sets(Matter::Reading.of_user(user).in_conversation(channel.as_ref(), with.as_ref()));
+                effects = effects.sets(
+                    ConflictKey::Reading.of_user(user).in_conversation(channel.as_ref(), with.as_ref()),
+                );
             }
         }
         effects

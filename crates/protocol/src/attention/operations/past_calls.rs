@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{Index, NameKind, NameRef};
 use crate::messages::operations::target;
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
@@ -63,6 +63,6 @@ impl OperationHandler for PastCalls {
     }
 
     fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().yields_to(Matter::Text.of_entry(self.target))
+        Effects::new().yields_to(ConflictKey::Text.of_entry(self.target))
     }
 }

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{Index, NameKind, NameRef};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 
@@ -44,7 +44,7 @@ impl OperationHandler for Remind {
 
     fn effects(&self, author: &NameRef) -> Effects {
         Effects::new()
-            .requires(Matter::Saved.of_user(author).at(self.target))
-            .yields_to(Matter::Saved.of_user(author).at(self.target))
+            .requires(ConflictKey::Saved.of_user(author).at(self.target))
+            .yields_to(ConflictKey::Saved.of_user(author).at(self.target))
     }
 }

@@ -1,5 +1,5 @@
 use super::mark::{mark_handler, mark_operation};
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::NameRef;
 use crate::operation::invalid::{InvalidKey, normalize_time};
 use crate::operation::{OperationFacts, OperationHandler, Requester};
@@ -36,6 +36,6 @@ impl OperationHandler for SaveMessage {
     }
 
     fn effects(&self, author: &NameRef) -> Effects {
-        Effects::new().switches(Matter::Saved.of_user(author).at(self.target), !self.remove)
+        Effects::new().switches(ConflictKey::Saved.of_user(author).at(self.target), !self.remove)
     }
 }

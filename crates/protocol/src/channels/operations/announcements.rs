@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{AuditDetails, Effects, Matter};
+use crate::consequences::{AuditDetails, ConflictKey, Effects};
 use crate::log::{NameKind, NameRef};
 use crate::operation::invalid::{InvalidKey, require};
 use crate::operation::{ConversationRef, Field, OperationFacts, OperationHandler, Requester};
@@ -51,7 +51,7 @@ impl OperationHandler for SetAnnouncements {
     }
 
     fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().sets(Matter::Posters.of_channel(&self.channel))
+        Effects::new().sets(ConflictKey::Posters.of_channel(&self.channel))
     }
 
     fn audit_details(&self) -> AuditDetails {

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{NameKind, NameRef};
 use crate::operation::{ConversationRef, Field, OperationFacts, OperationHandler, Requester};
 
@@ -36,6 +36,6 @@ impl OperationHandler for ArchiveChannel {
     }
 
     fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().grants(Matter::Archiving.of_channel(&self.channel))
+        Effects::new().grants(ConflictKey::Archiving.of_channel(&self.channel))
     }
 }

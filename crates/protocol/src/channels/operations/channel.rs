@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter, Origin};
+use crate::consequences::{ConflictKey, Effects, Origin};
 use crate::log::{NameKind, NameRef};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 
@@ -41,6 +41,8 @@ impl OperationHandler for CreateChannel {
     fn effects(&self, _: &NameRef) -> Effects {
         let origin = if self.private { Origin::PrivateChannel } else { Origin::PublicChannel };
         // Restoring a public channel gives a namesake in the chat the backup's owner.
-        Effects::new().introduces(origin, &self.channel).yields_to(Matter::Owner.of_channel(&self.channel))
+        Effects::new()
+            .introduces(origin, &self.channel)
+            .yields_to(ConflictKey::Owner.of_channel(&self.channel))
     }
 }

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{AuditDetails, Effects, Matter};
+use crate::consequences::{AuditDetails, ConflictKey, Effects};
 use crate::log::{NameKind, NameRef};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 
@@ -35,7 +35,7 @@ impl OperationHandler for SetDefaultChannel {
     }
 
     fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().switches(Matter::DefaultChannel.of_channel(&self.channel), !self.remove)
+        Effects::new().switches(ConflictKey::DefaultChannel.of_channel(&self.channel), !self.remove)
     }
 
     fn audit_details(&self) -> AuditDetails {

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{NameKind, NameRef};
 use crate::operation::{ConversationRef, Field, OperationFacts, OperationHandler, Requester};
 
@@ -42,8 +42,8 @@ impl OperationHandler for InviteToChannel {
 
     fn effects(&self, author: &NameRef) -> Effects {
         Effects::new()
-            .grants(Matter::Membership.of_user(&self.user).in_channel(&self.channel))
-            .grants(Matter::Admission.of_user(&self.user).in_channel(&self.channel))
+            .grants(ConflictKey::Membership.of_user(&self.user).in_channel(&self.channel))
+            .grants(ConflictKey::Admission.of_user(&self.user).in_channel(&self.channel))
             .allowed_in(&self.channel, author)
     }
 }

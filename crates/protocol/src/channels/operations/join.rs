@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{NameKind, NameRef};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 
@@ -33,13 +33,13 @@ impl OperationHandler for Join {
     }
 
     fn effects(&self, author: &NameRef) -> Effects {
-        let membership = Matter::Membership.of_user(author).in_channel(&self.channel);
+        let membership = ConflictKey::Membership.of_user(author).in_channel(&self.channel);
         // Nobody enters a private channel by themselves, but the client of a member may join again.
         let as_member = Effects::new().requires(membership.clone());
         Effects::new()
             .grants(membership)
-            .requires(Matter::Admission.of_user(author).in_channel(&self.channel))
-            .requires(Matter::FullMembership.of_user(author))
+            .requires(ConflictKey::Admission.of_user(author).in_channel(&self.channel))
+            .requires(ConflictKey::FullMembership.of_user(author))
             .or_if_private(as_member)
     }
 }

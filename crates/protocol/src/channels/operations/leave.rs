@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{NameKind, NameRef};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 
@@ -33,10 +33,10 @@ impl OperationHandler for Leave {
     }
 
     fn effects(&self, author: &NameRef) -> Effects {
-        let membership = Matter::Membership.of_user(author).in_channel(&self.channel);
+        let membership = ConflictKey::Membership.of_user(author).in_channel(&self.channel);
         let effects = Effects::new().revokes(membership.clone());
         // Somebody who has removed others since may be the last who can read the channel.
-        let moderation = Matter::Moderation.of_user(author).in_channel(&self.channel);
+        let moderation = ConflictKey::Moderation.of_user(author).in_channel(&self.channel);
         effects.clone().or_if_private(effects.requires(membership).yields_to(moderation))
     }
 }

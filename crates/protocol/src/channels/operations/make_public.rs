@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{NameKind, NameRef};
 use crate::operation::{ConversationRef, Field, OperationFacts, OperationHandler, Requester};
 
@@ -46,6 +46,6 @@ impl OperationHandler for MakePublic {
     }
 
     fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().grants(Matter::Visibility.of_channel(&self.channel))
+        Effects::new().grants(ConflictKey::Visibility.of_channel(&self.channel))
     }
 }

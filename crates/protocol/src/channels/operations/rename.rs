@@ -3,7 +3,7 @@ use std::hash::{Hash, Hasher};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter, Origin};
+use crate::consequences::{ConflictKey, Effects, Origin};
 use crate::log::{NameKind, NameRef, Text};
 use crate::operation::{ConversationRef, Field, OperationFacts, OperationHandler, Requester};
 
@@ -65,7 +65,7 @@ impl OperationHandler for RenameChannel {
     }
 
     fn effects(&self, _: &NameRef) -> Effects {
-        let effects = Effects::new().sets(Matter::Title.of_channel(&self.channel));
+        let effects = Effects::new().sets(ConflictKey::Title.of_channel(&self.channel));
         match self.name.as_ref().filter(|name| **name != self.channel) {
             Some(name) => effects.introduces(Origin::Alias, name),
             None => effects,

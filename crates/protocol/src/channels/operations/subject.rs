@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{NameKind, NameRef, Text};
 use crate::operation::{ConversationRef, Field, OperationFacts, OperationHandler, Requester};
 
@@ -42,6 +42,6 @@ impl OperationHandler for SetSubject {
     }
 
     fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().sets(Matter::Subject.of_channel(&self.channel))
+        Effects::new().sets(ConflictKey::Subject.of_channel(&self.channel))
     }
 }

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{NameKind, NameRef};
 use crate::operation::{ConversationRef, Field, OperationFacts, OperationHandler, Requester};
 
@@ -42,11 +42,11 @@ impl OperationHandler for TransferChannel {
 
     fn effects(&self, author: &NameRef) -> Effects {
         Effects::new()
-            .sets(Matter::Owner.of_channel(&self.channel))
-            .grants(Matter::Membership.of_user(&self.user).in_channel(&self.channel))
-            .grants(Matter::Admission.of_user(&self.user).in_channel(&self.channel))
-            .requires(Matter::Activation.of_user(&self.user))
-            .requires(Matter::FullMembership.of_user(&self.user))
+            .sets(ConflictKey::Owner.of_channel(&self.channel))
+            .grants(ConflictKey::Membership.of_user(&self.user).in_channel(&self.channel))
+            .grants(ConflictKey::Admission.of_user(&self.user).in_channel(&self.channel))
+            .requires(ConflictKey::Activation.of_user(&self.user))
+            .requires(ConflictKey::FullMembership.of_user(&self.user))
             .allowed_in(&self.channel, author)
     }
 }

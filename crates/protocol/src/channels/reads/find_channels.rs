@@ -11,7 +11,7 @@ pub struct FindChannels {
     /// A part of a name or a subject, in which case and accents do not count. An empty one finds every channel.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub query: String,
-    /// Whether to forgive a slip or two in the query if it finds no channel otherwise.
+    /// Whether to forgive a typo or two in the query if it finds no channel otherwise.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub similar: bool,
     /// Whether equal results are in the order of their sizes, and not of their names.

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{NameKind, NameRef};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 
@@ -33,6 +33,6 @@ impl OperationHandler for DisableSecondFactor {
 
     fn effects(&self, author: &NameRef) -> Effects {
         let user = self.user.as_ref().unwrap_or(author);
-        Effects::new().revokes(Matter::SecondFactor.of_user(user))
+        Effects::new().revokes(ConflictKey::SecondFactor.of_user(user))
     }
 }

@@ -2,7 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::SessionClaims;
-use crate::consequences::{Effects, Matter, Ruling};
+use crate::consequences::{ConflictKey, Effects, MergeRule};
 use crate::log::NameRef;
 use crate::operation::{OperationFacts, OperationHandler, Requester};
 
@@ -37,7 +37,7 @@ impl OperationHandler for DropPassword {
 
     fn effects(&self, author: &NameRef) -> Effects {
         Effects::new()
-            .revokes(Matter::Password.of_user(author))
-            .also(Ruling::Revoke, Matter::SecondFactor.of_user(author))
+            .revokes(ConflictKey::Password.of_user(author))
+            .also(MergeRule::Revoke, ConflictKey::SecondFactor.of_user(author))
     }
 }

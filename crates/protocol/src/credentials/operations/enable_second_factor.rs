@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{NameRef, Text};
 use crate::operation::invalid::{InvalidKey, require};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
@@ -57,10 +57,14 @@ impl OperationHandler for EnableSecondFactor {
 
     fn effects(&self, author: &NameRef) -> Effects {
         let effects = Effects::new()
-            .sets(Matter::SecondFactor.of_user(author))
-            .requires(Matter::Activation.of_user(author));
+            .sets(ConflictKey::SecondFactor.of_user(author))
+            .requires(ConflictKey::Activation.of_user(author));
         // The deactivation or deletion that erased the secret may be overruled, and then no code would fit.
-        if self.totp().is_none() { effects.yields_to(Matter::Existence.of_user(author)) } else { effects }
+        if self.totp().is_none() {
+            effects.yields_to(ConflictKey::Existence.of_user(author))
+        } else {
+            effects
+        }
     }
 }
 

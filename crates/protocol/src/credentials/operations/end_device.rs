@@ -4,7 +4,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::SessionClaims;
-use crate::consequences::{Effects, Matter, Ruling};
+use crate::consequences::{ConflictKey, Effects, MergeRule};
 use crate::log::NameRef;
 use crate::operation::{OperationFacts, OperationHandler, Requester};
 
@@ -77,12 +77,12 @@ impl OperationHandler for EndDevice {
     }
 
     fn effects(&self, author: &NameRef) -> Effects {
-        let sessions = Matter::Sessions.of_user(author);
+        let sessions = ConflictKey::Sessions.of_user(author);
         let ended = match self.id {
             DeviceId::Session(session) => sessions.keyed(&session),
             DeviceId::Older => sessions,
         };
-        Effects::new().also(Ruling::Revoke, ended)
+        Effects::new().also(MergeRule::Revoke, ended)
     }
 }
 

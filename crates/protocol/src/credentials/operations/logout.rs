@@ -2,7 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::SessionClaims;
-use crate::consequences::{Effects, Matter, Ruling};
+use crate::consequences::{ConflictKey, Effects, MergeRule};
 use crate::log::NameRef;
 use crate::operation::{OperationFacts, OperationHandler, Requester};
 
@@ -37,8 +37,8 @@ impl OperationHandler for Logout {
     }
 
     fn effects(&self, author: &NameRef) -> Effects {
-        let sessions = Matter::Sessions.of_user(author);
+        let sessions = ConflictKey::Sessions.of_user(author);
         Effects::new()
-            .also(Ruling::Revoke, if self.all { sessions } else { sessions.keyed(&self.session_id) })
+            .also(MergeRule::Revoke, if self.all { sessions } else { sessions.keyed(&self.session_id) })
     }
 }

@@ -2,7 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::PasswordHash;
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::NameRef;
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 
@@ -37,8 +37,8 @@ impl OperationHandler for SetPassword {
 
     fn effects(&self, author: &NameRef) -> Effects {
         let mut effects = Effects::new()
-            .sets(Matter::Password.of_user(author))
-            .requires(Matter::Activation.of_user(author));
+            .sets(ConflictKey::Password.of_user(author))
+            .requires(ConflictKey::Activation.of_user(author));
         effects.has_password = self.hash.is_some();
         // A password that was replaced is erased.
         if effects.has_password { effects } else { effects.obsolete() }

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::NameRef;
 use crate::operation::invalid::require;
 use crate::operation::{InvalidKey, OperationFacts, OperationHandler, Requester};
@@ -49,9 +49,11 @@ impl OperationHandler for SetPasswordRules {
 
     fn effects(&self, _: &NameRef) -> Effects {
         let mut effects = Effects::new();
-        for (matter, is_on) in [(Matter::PasswordBan, self.off), (Matter::PasswordGuard, self.guarded)] {
+        for (conflict_key, is_on) in
+            [(ConflictKey::PasswordBan, self.off), (ConflictKey::PasswordGuard, self.guarded)]
+        {
             if let Some(is_on) = is_on {
-                effects = effects.switches(matter.of_chat(), is_on);
+                effects = effects.switches(conflict_key.of_chat(), is_on);
             }
         }
         effects

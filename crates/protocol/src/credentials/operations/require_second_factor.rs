@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{AuditDetails, Effects, Matter};
+use crate::consequences::{AuditDetails, ConflictKey, Effects};
 use crate::log::NameRef;
 use crate::operation::{OperationFacts, OperationHandler, Requester};
 
@@ -29,7 +29,7 @@ impl OperationHandler for RequireSecondFactor {
     }
 
     fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().switches(Matter::SecondFactorRule.of_chat(), !self.remove)
+        Effects::new().switches(ConflictKey::SecondFactorRule.of_chat(), !self.remove)
     }
 
     fn audit_details(&self) -> AuditDetails {

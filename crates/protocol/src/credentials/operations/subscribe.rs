@@ -3,7 +3,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::SessionClaims;
 use crate::clock::WallTime;
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{Index, NameRef, Text};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 
@@ -82,13 +82,13 @@ impl OperationHandler for Subscribe {
 
     fn effects(&self, author: &NameRef) -> Effects {
         // A browser belongs to the account that has subscribed it last.
-        let browser = Matter::Subscription.of_key(&self.0.id);
+        let browser = ConflictKey::Subscription.of_key(&self.0.id);
         Effects::new()
-            .grants(Matter::Subscription.of_user(author).keyed(&self.0.id))
+            .grants(ConflictKey::Subscription.of_user(author).keyed(&self.0.id))
             .sets(browser)
-            .requires(Matter::Activation.of_user(author))
-            .requires(Matter::Sessions.of_user(author).keyed(&self.0.session_id))
-            .yields_to(Matter::Sessions.of_user(author))
-            .yields_to(Matter::Password.of_user(author))
+            .requires(ConflictKey::Activation.of_user(author))
+            .requires(ConflictKey::Sessions.of_user(author).keyed(&self.0.session_id))
+            .yields_to(ConflictKey::Sessions.of_user(author))
+            .yields_to(ConflictKey::Password.of_user(author))
     }
 }

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{NameRef, Text};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 
@@ -44,6 +44,6 @@ impl OperationHandler for Unsubscribe {
     }
 
     fn effects(&self, author: &NameRef) -> Effects {
-        Effects::new().revokes(Matter::Subscription.of_user(author).keyed(&self.id))
+        Effects::new().revokes(ConflictKey::Subscription.of_user(author).keyed(&self.id))
     }
 }

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::NameRef;
 use crate::operation::{OperationFacts, OperationHandler, Requester};
 
@@ -38,8 +38,8 @@ impl OperationHandler for UseCode {
     fn effects(&self, author: &NameRef) -> Effects {
         // The code may be of another secret.
         Effects::new()
-            .requires(Matter::Activation.of_user(author))
-            .yields_to(Matter::SecondFactor.of_user(author))
+            .requires(ConflictKey::Activation.of_user(author))
+            .yields_to(ConflictKey::SecondFactor.of_user(author))
             .confidential()
     }
 }

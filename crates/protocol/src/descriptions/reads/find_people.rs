@@ -17,7 +17,7 @@ pub struct FindPeople {
     /// A part of a name or a display name, in which case and accents do not count. An empty one finds every active account.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub query: String,
-    /// Whether to forgive a slip or two in the query if it finds nobody otherwise.
+    /// Whether to forgive a typo or two in the query if it finds nobody otherwise.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub similar: bool,
     /// Searches only the members of this channel, including the deactivated ones.

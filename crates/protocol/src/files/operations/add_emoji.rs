@@ -4,7 +4,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::FileId;
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{NameRef, Text};
 use crate::operation::invalid::{InvalidKey, require};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
@@ -63,7 +63,7 @@ impl OperationHandler for AddEmoji {
     fn effects(&self, _: &NameRef) -> Effects {
         // The name of a removed emoji is erased.
         match self.name.as_str() {
-            Some(name) => Effects::new().sets(Matter::Emoji.of_key(&name)),
+            Some(name) => Effects::new().sets(ConflictKey::Emoji.of_key(&name)),
             None => Effects::new(),
         }
     }

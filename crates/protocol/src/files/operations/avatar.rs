@@ -2,7 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::FileId;
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::NameRef;
 use crate::operation::{OperationFacts, OperationHandler, Requester};
 
@@ -29,6 +29,6 @@ impl OperationHandler for SetAvatar {
     }
 
     fn effects(&self, author: &NameRef) -> Effects {
-        Effects::new().sets(Matter::Picture.of_user(author))
+        Effects::new().sets(ConflictKey::Picture.of_user(author))
     }
 }

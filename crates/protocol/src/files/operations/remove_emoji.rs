@@ -2,7 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::FileId;
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::NameRef;
 use crate::operation::{OperationFacts, OperationHandler, Requester};
 
@@ -29,6 +29,6 @@ impl OperationHandler for RemoveEmoji {
     }
 
     fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().ends(Matter::File.of_key(&self.file))
+        Effects::new().ends(ConflictKey::File.of_key(&self.file))
     }
 }

@@ -2,7 +2,7 @@ use papo_markup::{AT_SIGNS, Crowd};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter, Origin};
+use crate::consequences::{ConflictKey, Effects, Origin};
 use crate::log::{NameKind, NameRef};
 use crate::operation::invalid::require;
 use crate::operation::{Field, InvalidKey, OperationFacts, OperationHandler, Requester};
@@ -68,7 +68,7 @@ impl OperationHandler for SetHandle {
     }
 
     fn effects(&self, _: &NameRef) -> Effects {
-        let effects = Effects::new().sets(Matter::Handle.of_channel(&self.channel));
+        let effects = Effects::new().sets(ConflictKey::Handle.of_channel(&self.channel));
         match &self.handle {
             Some(handle) => effects.introduces(Origin::Handle, handle),
             None => effects,

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter, Ruling};
+use crate::consequences::{ConflictKey, Effects, MergeRule};
 use crate::log::{Index, NameRef};
 use crate::operation::{OperationFacts, OperationHandler, Requester};
 
@@ -35,9 +35,9 @@ impl OperationHandler for AcceptInvitation {
 
     fn effects(&self, author: &NameRef) -> Effects {
         Effects::new()
-            .also(Ruling::Set, Matter::GuestLinkUse.of_key(&self.id))
-            .requires(Matter::Activation.of_user(author))
-            .allowed_by(Matter::InvitationLink.of_key(&self.id))
+            .also(MergeRule::Set, ConflictKey::GuestLinkUse.of_key(&self.id))
+            .requires(ConflictKey::Activation.of_user(author))
+            .allowed_by(ConflictKey::InvitationLink.of_key(&self.id))
             .confidential()
     }
 }

@@ -4,7 +4,7 @@ use data_encoding::HEXLOWER;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{AuditDetails, Effects, Matter, Ruling};
+use crate::consequences::{AuditDetails, ConflictKey, Effects, MergeRule};
 use crate::log::{NameKind, NameRef, Salt, Text};
 use crate::operation::invalid::{InvalidKey, normalize_time, require};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
@@ -93,8 +93,8 @@ impl OperationHandler for CreateInvitationLink {
 
     fn effects(&self, author: &NameRef) -> Effects {
         Effects::new()
-            .decides(Ruling::Create, Matter::InvitationLink.of_key(&self.id))
-            .requires(Matter::Role.of_user(author))
+            .decides(MergeRule::Create, ConflictKey::InvitationLink.of_key(&self.id))
+            .requires(ConflictKey::Role.of_user(author))
             .with_loose_names()
     }
 

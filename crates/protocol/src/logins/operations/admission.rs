@@ -2,7 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::RegistrationRule;
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::NameRef;
 use crate::operation::invalid::require;
 use crate::operation::{InvalidKey, OperationFacts, OperationHandler, Requester};
@@ -47,8 +47,8 @@ impl OperationHandler for SetAdmission {
 
     fn effects(&self, _: &NameRef) -> Effects {
         match self.keyless {
-            Some(is_on) => Effects::new().switches(Matter::KeylessClients.of_chat(), is_on),
-            None => Effects::new().sets(Matter::Registration.of_chat()),
+            Some(is_on) => Effects::new().switches(ConflictKey::KeylessClients.of_chat(), is_on),
+            None => Effects::new().sets(ConflictKey::Registration.of_chat()),
         }
     }
 }

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter, Ruling};
+use crate::consequences::{ConflictKey, Effects, MergeRule};
 use crate::credentials::identities::check_identity;
 use crate::log::{NameKind, NameRef};
 use crate::operation::{Field, InvalidKey, OperationFacts, OperationHandler, Requester};
@@ -47,8 +47,8 @@ impl OperationHandler for ConnectLogin {
 
     fn effects(&self, author: &NameRef) -> Effects {
         Effects::new()
-            .grants(Matter::Identity.of_user(&self.user))
-            .also(Ruling::Revoke, Matter::RefusedLogin.of_key(&self.identity))
-            .allowed_by(Matter::Role.of_user(author))
+            .grants(ConflictKey::Identity.of_user(&self.user))
+            .also(MergeRule::Revoke, ConflictKey::RefusedLogin.of_key(&self.identity))
+            .allowed_by(ConflictKey::Role.of_user(author))
     }
 }

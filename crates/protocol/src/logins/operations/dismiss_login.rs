@@ -3,7 +3,7 @@ use std::hash::{Hash, Hasher};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::credentials::identities::check_identity;
 use crate::log::{NameKind, NameRef};
 use crate::operation::{Field, InvalidKey, OperationFacts, OperationHandler, Requester};
@@ -60,7 +60,7 @@ impl OperationHandler for DismissLogin {
 
     fn effects(&self, author: &NameRef) -> Effects {
         Effects::new()
-            .revokes(Matter::RefusedLogin.of_key(&self.identity))
-            .allowed_by(Matter::Role.of_user(author))
+            .revokes(ConflictKey::RefusedLogin.of_key(&self.identity))
+            .allowed_by(ConflictKey::Role.of_user(author))
     }
 }

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{AuditDetails, AuditSource, Effects, Matter, Origin, Ruling};
+use crate::consequences::{AuditDetails, AuditSource, ConflictKey, Effects, MergeRule, Origin};
 use crate::log::NameRef;
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 use crate::{InvitationGrant, PasswordHash};
@@ -48,24 +48,25 @@ impl OperationHandler for Login {
         effects.has_password = self.hash.is_some();
         // An invitation replaces the password, even if its own hash is erased by now.
         if self.hash.is_some() || is_named {
-            effects =
-                effects.sets(Matter::Password.of_user(author)).requires(Matter::Activation.of_user(author));
+            effects = effects
+                .sets(ConflictKey::Password.of_user(author))
+                .requires(ConflictKey::Activation.of_user(author));
         }
         if is_named {
             effects = effects
-                .revokes(Matter::Identity.of_user(author))
-                .also(Ruling::Grant, Matter::Activation.of_user(author));
+                .revokes(ConflictKey::Identity.of_user(author))
+                .also(MergeRule::Grant, ConflictKey::Activation.of_user(author));
         }
         if self.grant.is_some_and(|grant| grant.is_admin()) {
             effects = effects.with_appointment(author);
         }
         if let Some(grant) = self.grant.filter(|grant| !grant.is_named()) {
-            effects = effects.allowed_by(Matter::InvitationLink.of_key(&grant.id));
+            effects = effects.allowed_by(ConflictKey::InvitationLink.of_key(&grant.id));
         }
         if let Some(link) = self.grant.and_then(|grant| grant.guest_link()) {
             effects = effects
-                .revokes(Matter::FullMembership.of_user(author))
-                .also(Ruling::Set, Matter::GuestLinkUse.of_key(&link));
+                .revokes(ConflictKey::FullMembership.of_user(author))
+                .also(MergeRule::Set, ConflictKey::GuestLinkUse.of_key(&link));
         }
         effects
     }

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::credentials::identities::check_identity;
 use crate::credentials::refusals::KEYS;
 use crate::log::{NameKind, NameRef, Text};
@@ -65,6 +65,6 @@ impl OperationHandler for RefuseLogin {
     }
 
     fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().sets(Matter::RefusedLogin.of_key(&self.0.identity))
+        Effects::new().sets(ConflictKey::RefusedLogin.of_key(&self.0.identity))
     }
 }

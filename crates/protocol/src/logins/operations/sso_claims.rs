@@ -2,7 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::accounts::operations::email::check_address;
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::credentials::identities::check_identity;
 use crate::log::{NameRef, Text};
 use crate::operation::{Field, InvalidKey, OperationFacts, OperationHandler, Requester};
@@ -89,11 +89,9 @@ impl OperationHandler for SsoClaims {
     }
 
     fn effects(&self, author: &NameRef) -> Effects {
-        Effects::new().grants(Matter::Identity.of_user(author)).sets(Matter::Claims.of_user(author)).to(self
-            .0
-            .traces
-            .as_ref()
-            .and_then(Text::as_str)
-            .unwrap_or_default())
+        Effects::new()
+            .grants(ConflictKey::Identity.of_user(author))
+            .sets(ConflictKey::Claims.of_user(author))
+            .to(self.0.traces.as_ref().and_then(Text::as_str).unwrap_or_default())
     }
 }

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{AuditDetails, AuditSource, Effects, Matter};
+use crate::consequences::{AuditDetails, AuditSource, ConflictKey, Effects};
 use crate::credentials::identities::check_identity;
 use crate::log::NameRef;
 use crate::operation::{Field, InvalidKey, OperationFacts, OperationHandler, Requester};
@@ -46,7 +46,7 @@ impl OperationHandler for SsoDismiss {
     }
 
     fn effects(&self, author: &NameRef) -> Effects {
-        Effects::new().revokes(Matter::Role.of_user(author))
+        Effects::new().revokes(ConflictKey::Role.of_user(author))
     }
 
     fn audit_details(&self) -> AuditDetails {

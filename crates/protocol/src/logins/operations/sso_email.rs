@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{NameRef, Text};
 use crate::operation::invalid::InvalidKey;
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
@@ -47,8 +47,8 @@ impl OperationHandler for SsoEmail {
     fn effects(&self, author: &NameRef) -> Effects {
         let address = self.email.as_ref().and_then(Text::as_str).unwrap_or_default();
         Effects::new()
-            .sets(Matter::Email.of_user(author))
+            .sets(ConflictKey::Email.of_user(author))
             .to(address)
-            .grants(Matter::Identity.of_user(author))
+            .grants(ConflictKey::Identity.of_user(author))
     }
 }

@@ -3,7 +3,7 @@ use std::hash::{Hash, Hasher};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{AuditDetails, AuditSource, Effects, Matter, Origin};
+use crate::consequences::{AuditDetails, AuditSource, ConflictKey, Effects, Origin};
 use crate::log::{NameRef, Text};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 
@@ -75,9 +75,9 @@ impl OperationHandler for SingleSignOn {
 
     fn effects(&self, author: &NameRef) -> Effects {
         let effects =
-            Effects::new().introduces(Origin::SignOn, author).grants(Matter::Identity.of_user(author));
+            Effects::new().introduces(Origin::SignOn, author).grants(ConflictKey::Identity.of_user(author));
         match self.admin {
-            Some(is_admin) => effects.switches(Matter::Role.of_user(author), is_admin),
+            Some(is_admin) => effects.switches(ConflictKey::Role.of_user(author), is_admin),
             None => effects,
         }
     }

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::NameRef;
 use crate::mail::MailLanguage;
 use crate::operation::{OperationFacts, OperationHandler, Requester};
@@ -33,8 +33,8 @@ impl OperationHandler for SetMailChoices {
 
     fn effects(&self, author: &NameRef) -> Effects {
         let keys = [self.unread.map(|_| "unread"), self.language.map(|_| "language")];
-        keys.iter()
-            .flatten()
-            .fold(Effects::new(), |effects, key| effects.sets(Matter::MailChoice.of_user(author).keyed(key)))
+        keys.iter().flatten().fold(Effects::new(), |effects, key| {
+            effects.sets(ConflictKey::MailChoice.of_user(author).keyed(key))
+        })
     }
 }

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{NameRef, Text};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 
@@ -39,8 +39,8 @@ impl OperationHandler for KeepTraces {
 
     fn effects(&self, author: &NameRef) -> Effects {
         Effects::new()
-            .sets(Matter::Traces.of_user(author))
+            .sets(ConflictKey::Traces.of_user(author))
             .to(self.traces.as_ref().and_then(Text::as_str).unwrap_or_default())
-            .yields_to(Matter::Email.of_user(author))
+            .yields_to(ConflictKey::Email.of_user(author))
     }
 }

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{AuditDetails, Effects, Matter};
+use crate::consequences::{AuditDetails, ConflictKey, Effects};
 use crate::log::{NameKind, NameRef};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 
@@ -47,7 +47,7 @@ impl OperationHandler for SetTwin {
     }
 
     fn effects(&self, _: &NameRef) -> Effects {
-        let pair = |one, other| Matter::Twin.of_user(one).in_conversation(None, Some(other));
+        let pair = |one, other| ConflictKey::Twin.of_user(one).in_conversation(None, Some(other));
         Effects::new()
             .switches(pair(&self.user, &self.other), self.same)
             .switches(pair(&self.other, &self.user), self.same)

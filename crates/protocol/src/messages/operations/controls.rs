@@ -5,7 +5,7 @@ use serde::ser::SerializeStruct;
 use serde::{Deserialize, Serialize, Serializer};
 
 use super::target;
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{Index, NameRef, Text};
 use crate::operation::invalid::require;
 use crate::operation::{ConversationRef, Field, InvalidKey, OperationFacts, OperationHandler, Requester};
@@ -211,7 +211,7 @@ impl OperationHandler for SetControls {
 
     fn effects(&self, _: &NameRef) -> Effects {
         Effects::new()
-            .sets(Matter::Controls.of_entry(self.target))
-            .yields_to(Matter::Text.of_entry(self.target))
+            .sets(ConflictKey::Controls.of_entry(self.target))
+            .yields_to(ConflictKey::Text.of_entry(self.target))
     }
 }

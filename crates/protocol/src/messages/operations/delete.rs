@@ -2,7 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::target;
-use crate::consequences::{AuditDetails, Effects, Matter};
+use crate::consequences::{AuditDetails, ConflictKey, Effects};
 use crate::log::{Index, NameRef};
 use crate::operation::{ConversationRef, Field, OperationFacts, OperationHandler, Requester};
 
@@ -71,8 +71,8 @@ impl OperationHandler for DeleteMessage {
 
     fn effects(&self, _: &NameRef) -> Effects {
         Effects::new()
-            .ends(Matter::Existence.of_entry(self.target))
-            .yields_to(Matter::Text.of_entry(self.target))
+            .ends(ConflictKey::Existence.of_entry(self.target))
+            .yields_to(ConflictKey::Text.of_entry(self.target))
     }
 
     fn audit_details(&self) -> AuditDetails {

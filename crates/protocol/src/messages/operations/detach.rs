@@ -3,7 +3,7 @@ use serde::{Deserialize, Serialize};
 
 use super::target;
 use crate::FileId;
-use crate::consequences::{AuditDetails, Effects, Matter};
+use crate::consequences::{AuditDetails, ConflictKey, Effects};
 use crate::log::{Index, NameRef};
 use crate::operation::{ConversationRef, Field, OperationFacts, OperationHandler, Requester};
 
@@ -72,7 +72,7 @@ impl OperationHandler for DetachFile {
     }
 
     fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().ends(Matter::File.of_key(&self.file))
+        Effects::new().ends(ConflictKey::File.of_key(&self.file))
     }
 
     fn audit_details(&self) -> AuditDetails {

@@ -3,7 +3,7 @@ use serde::ser::SerializeStruct;
 use serde::{Deserialize, Serialize, Serializer};
 
 use super::target;
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{Index, NameRef, Text};
 use crate::operation::{
     ColorChange, ConversationRef, Field, Mentions, MentionsAll, OperationFacts, OperationHandler, Requester,
@@ -109,6 +109,6 @@ impl OperationHandler for EditMessage {
     }
 
     fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().sets(Matter::Text.of_entry(self.target))
+        Effects::new().sets(ConflictKey::Text.of_entry(self.target))
     }
 }

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 
 use super::extensions::message_encoding;
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{Index, NameKind, NameRef, Text};
 use crate::operation::{
     ConversationRef, Extensions, Field, Mentions, MentionsAll, OperationFacts, OperationHandler, Requester,
@@ -70,6 +70,6 @@ impl OperationHandler for SendMessage {
     }
 
     fn effects(&self, author: &NameRef) -> Effects {
-        Effects::new().yields_to(Matter::BulkDeletion.of_user(author)).confidential()
+        Effects::new().yields_to(ConflictKey::BulkDeletion.of_user(author)).confidential()
     }
 }

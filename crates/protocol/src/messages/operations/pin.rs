@@ -2,7 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::target;
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{Index, NameRef};
 use crate::operation::{ConversationRef, Field, OperationFacts, OperationHandler, Requester};
 
@@ -61,6 +61,6 @@ impl OperationHandler for Pin {
     }
 
     fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().switches(Matter::Pin.of_entry(self.target), !self.remove)
+        Effects::new().switches(ConflictKey::Pin.of_entry(self.target), !self.remove)
     }
 }

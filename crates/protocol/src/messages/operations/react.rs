@@ -2,7 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::target;
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{Index, NameRef};
 use crate::operation::{ConversationRef, Field, OperationFacts, OperationHandler, Requester};
 
@@ -70,6 +70,6 @@ impl OperationHandler for React {
 
     fn effects(&self, author: &NameRef) -> Effects {
         Effects::new()
-            .switches(Matter::Reaction.of_user(author).at(self.target).keyed(&self.emoji), !self.remove)
+            .switches(ConflictKey::Reaction.of_user(author).at(self.target).keyed(&self.emoji), !self.remove)
     }
 }

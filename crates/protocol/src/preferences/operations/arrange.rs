@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter, Ruling};
+use crate::consequences::{ConflictKey, Effects, MergeRule};
 use crate::log::{Index, NameKind, NameRef};
 use crate::operation::invalid::{InvalidKey, require};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
@@ -56,7 +56,7 @@ impl OperationHandler for Arrange {
 
     fn effects(&self, author: &NameRef) -> Effects {
         let placement =
-            Matter::Placement.of_user(author).in_conversation(self.channel.as_ref(), self.with.as_ref());
+            ConflictKey::Placement.of_user(author).in_conversation(self.channel.as_ref(), self.with.as_ref());
         let properties = [
             self.favourite.map(|_| "favourite"),
             self.section.map(|_| "section"),
@@ -67,7 +67,7 @@ impl OperationHandler for Arrange {
             effects = effects.sets(placement.clone().keyed(property));
         }
         match self.section.filter(|section| *section != 0) {
-            Some(section) => effects.also(Ruling::Grant, Matter::Existence.of_entry(section)),
+            Some(section) => effects.also(MergeRule::Grant, ConflictKey::Existence.of_entry(section)),
             None => effects,
         }
     }

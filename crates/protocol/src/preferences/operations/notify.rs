@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{NameKind, NameRef};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 
@@ -52,7 +52,9 @@ impl OperationHandler for SetNotifyLevel {
 
     fn effects(&self, author: &NameRef) -> Effects {
         Effects::new().sets(
-            Matter::NotifyLevel.of_user(author).in_conversation(self.channel.as_ref(), self.with.as_ref()),
+            ConflictKey::NotifyLevel
+                .of_user(author)
+                .in_conversation(self.channel.as_ref(), self.with.as_ref()),
         )
     }
 }

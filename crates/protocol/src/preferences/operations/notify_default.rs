@@ -2,7 +2,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::NotifyLevel;
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::NameRef;
 use crate::operation::{OperationFacts, OperationHandler, Requester};
 
@@ -36,6 +36,6 @@ impl OperationHandler for SetDefaultLevel {
     }
 
     fn effects(&self, author: &NameRef) -> Effects {
-        Effects::new().sets(Matter::DefaultLevel.of_user(author))
+        Effects::new().sets(ConflictKey::DefaultLevel.of_user(author))
     }
 }

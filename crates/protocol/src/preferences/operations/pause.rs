@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::NameRef;
 use crate::operation::{OperationFacts, OperationHandler, Requester};
 
@@ -29,6 +29,6 @@ impl OperationHandler for PauseNotifications {
     }
 
     fn effects(&self, author: &NameRef) -> Effects {
-        Effects::new().sets(Matter::Pause.of_user(author))
+        Effects::new().sets(ConflictKey::Pause.of_user(author))
     }
 }

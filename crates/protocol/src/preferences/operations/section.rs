@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter, Ruling};
+use crate::consequences::{ConflictKey, Effects, MergeRule};
 use crate::log::{Index, NameRef, Text};
 use crate::operation::invalid::{InvalidKey, normalize_line, require};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
@@ -60,18 +60,18 @@ impl OperationHandler for SetSection {
     }
 
     fn effects(&self, author: &NameRef) -> Effects {
-        let order = Matter::SectionOrder.of_user(author);
+        let order = ConflictKey::SectionOrder.of_user(author);
         let mut effects = Effects::new().confidential();
-        let Some(section) = self.section else { return effects.also(Ruling::Set, order) };
+        let Some(section) = self.section else { return effects.also(MergeRule::Set, order) };
         if self.remove {
-            return effects.ends(Matter::Existence.of_entry(section)).also(Ruling::Set, order);
+            return effects.ends(ConflictKey::Existence.of_entry(section)).also(MergeRule::Set, order);
         }
         if self.name.is_some() || self.position.is_none() {
-            effects = effects.sets(Matter::SectionName.of_user(author).at(section));
+            effects = effects.sets(ConflictKey::SectionName.of_user(author).at(section));
         }
         if self.position.is_some() {
             effects = effects.sets(order);
         }
-        effects.also(Ruling::Grant, Matter::Existence.of_entry(section))
+        effects.also(MergeRule::Grant, ConflictKey::Existence.of_entry(section))
     }
 }

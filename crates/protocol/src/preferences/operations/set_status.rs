@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{NameRef, Text};
 use crate::operation::invalid::{InvalidKey, normalize_line, normalize_time, require};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
@@ -54,6 +54,6 @@ impl OperationHandler for SetStatus {
     }
 
     fn effects(&self, author: &NameRef) -> Effects {
-        Effects::new().sets(Matter::Status.of_user(author))
+        Effects::new().sets(ConflictKey::Status.of_user(author))
     }
 }

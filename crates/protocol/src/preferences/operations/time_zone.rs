@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{NameRef, Text};
 use crate::operation::invalid::{InvalidKey, require};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
@@ -53,6 +53,6 @@ impl OperationHandler for SetTimeZone {
     }
 
     fn effects(&self, author: &NameRef) -> Effects {
-        Effects::new().sets(Matter::TimeZone.of_user(author))
+        Effects::new().sets(ConflictKey::TimeZone.of_user(author))
     }
 }

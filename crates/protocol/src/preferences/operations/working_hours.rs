@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{NameRef, Text};
 use crate::operation::invalid::{InvalidKey, require};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
@@ -73,6 +73,6 @@ impl OperationHandler for SetWorkingHours {
     }
 
     fn effects(&self, author: &NameRef) -> Effects {
-        Effects::new().sets(Matter::WorkingHours.of_user(author))
+        Effects::new().sets(ConflictKey::WorkingHours.of_user(author))
     }
 }

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{Index, NameRef, Text};
 use crate::messages::operations::target;
 use crate::operation::invalid::{normalize_line, require};
@@ -119,7 +119,7 @@ impl OperationHandler for AddPreview {
 
     fn effects(&self, _: &NameRef) -> Effects {
         Effects::new()
-            .sets(Matter::Preview.of_entry(self.0.target))
-            .yields_to(Matter::Text.of_entry(self.0.target))
+            .sets(ConflictKey::Preview.of_entry(self.0.target))
+            .yields_to(ConflictKey::Text.of_entry(self.0.target))
     }
 }

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{Index, NameRef};
 use crate::messages::operations::target;
 use crate::operation::{ConversationRef, Field, OperationFacts, OperationHandler, Requester};
@@ -58,6 +58,6 @@ impl OperationHandler for RemovePreview {
     }
 
     fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().sets(Matter::Preview.of_entry(self.target))
+        Effects::new().sets(ConflictKey::Preview.of_entry(self.target))
     }
 }

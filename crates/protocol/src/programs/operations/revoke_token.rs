@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{AuditDetails, Effects, Matter};
+use crate::consequences::{AuditDetails, ConflictKey, Effects};
 use crate::log::NameRef;
 use crate::operation::{OperationFacts, OperationHandler, Requester};
 
@@ -28,7 +28,7 @@ impl OperationHandler for RevokeToken {
     }
 
     fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().ends(Matter::Token.of_key(&self.id))
+        Effects::new().ends(ConflictKey::Token.of_key(&self.id))
     }
 
     fn audit_details(&self) -> AuditDetails {

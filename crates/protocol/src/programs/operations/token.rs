@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{AuditDetails, Effects, Matter, Ruling};
+use crate::consequences::{AuditDetails, ConflictKey, Effects, MergeRule};
 use crate::log::{NameKind, NameRef, Text};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 use crate::{TOKEN_PREFIX, TokenDigest};
@@ -57,17 +57,17 @@ impl OperationHandler for CreateToken {
     fn effects(&self, author: &NameRef) -> Effects {
         let user = self.bot.as_ref().unwrap_or(author);
         let effects = Effects::new()
-            .also(Ruling::Grant, Matter::Token.of_user(user))
-            .requires(Matter::Activation.of_user(author))
-            .yields_to(Matter::Devices.of_user(author));
+            .also(MergeRule::Grant, ConflictKey::Token.of_user(user))
+            .requires(ConflictKey::Activation.of_user(author))
+            .yields_to(ConflictKey::Devices.of_user(author));
         match &self.bot {
             Some(bot) => effects
-                .requires(Matter::Activation.of_user(bot))
-                .requires(Matter::FullMembership.of_user(author))
-                .allowed_by(Matter::Role.of_user(author)),
+                .requires(ConflictKey::Activation.of_user(bot))
+                .requires(ConflictKey::FullMembership.of_user(author))
+                .allowed_by(ConflictKey::Role.of_user(author)),
             None => effects
-                .yields_to(Matter::Sessions.of_user(author))
-                .yields_to(Matter::Password.of_user(author)),
+                .yields_to(ConflictKey::Sessions.of_user(author))
+                .yields_to(ConflictKey::Password.of_user(author)),
         }
     }
 

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{NameKind, NameRef};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 
@@ -44,10 +44,10 @@ impl OperationHandler for Reinstate {
 
     fn effects(&self, author: &NameRef) -> Effects {
         let effects = if self.login {
-            Effects::new().grants(Matter::Identity.of_user(&self.user))
+            Effects::new().grants(ConflictKey::Identity.of_user(&self.user))
         } else {
-            Effects::new().yields_to(Matter::Email.of_user(&self.user))
+            Effects::new().yields_to(ConflictKey::Email.of_user(&self.user))
         };
-        effects.yields_to(Matter::Devices.of_user(author)).allowed_by(Matter::Role.of_user(author))
+        effects.yields_to(ConflictKey::Devices.of_user(author)).allowed_by(ConflictKey::Role.of_user(author))
     }
 }

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{AuditDetails, Effects, Matter};
+use crate::consequences::{AuditDetails, ConflictKey, Effects};
 use crate::log::{NameKind, NameRef};
 use crate::operation::{ConversationRef, Field, OperationFacts, OperationHandler, Requester};
 
@@ -71,7 +71,7 @@ impl OperationHandler for SetRetention {
     fn effects(&self, _: &NameRef) -> Effects {
         let days = if self.replaced { 0 } else { self.days };
         Effects::new()
-            .sets(Matter::Retention.of_chat().in_conversation(self.channel.as_ref(), None))
+            .sets(ConflictKey::Retention.of_chat().in_conversation(self.channel.as_ref(), None))
             .to(days.to_string())
     }
 

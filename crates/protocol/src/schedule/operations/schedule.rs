@@ -4,7 +4,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::clock::{WallTime, timestamp};
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{Index, NameRef, Text};
 use crate::messages::operations::target;
 use crate::operation::invalid::{normalize_time, require};
@@ -151,9 +151,9 @@ impl OperationHandler for ScheduleMessage {
     }
 
     fn effects(&self, author: &NameRef) -> Effects {
-        let effects = Effects::new().yields_to(Matter::BulkDeletion.of_user(author)).confidential();
+        let effects = Effects::new().yields_to(ConflictKey::BulkDeletion.of_user(author)).confidential();
         match self.0.target {
-            Some(replaced) => effects.ends(Matter::Existence.of_entry(replaced)),
+            Some(replaced) => effects.ends(ConflictKey::Existence.of_entry(replaced)),
             None => effects,
         }
     }

@@ -1,7 +1,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::consequences::{Effects, Matter};
+use crate::consequences::{ConflictKey, Effects};
 use crate::log::{Index, NameRef};
 use crate::operation::{OperationFacts, OperationHandler, Requester};
 
@@ -39,6 +39,6 @@ impl OperationHandler for Unschedule {
     }
 
     fn effects(&self, _: &NameRef) -> Effects {
-        Effects::new().ends(Matter::Existence.of_entry(self.target))
+        Effects::new().ends(ConflictKey::Existence.of_entry(self.target))
     }
 }

@@ -5,7 +5,7 @@ use super::search::{Search, SearchPage};
 use crate::log::Index;
 use crate::query::{Audience, BadKey, QueryFacts, QueryHandler};
 
-/// Finds the messages that fit a query best. They need not have every word, and a slip is corrected. Filters, quotes and
+/// Finds the messages that fit a query best. They need not have every word, and a typo is corrected. Filters, quotes and
 /// exclusions stay strict. There is one page, so `before` is refused.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(transparent)]

@@ -51,7 +51,7 @@ pub struct Request {
     /// A code of the second factor. Not checked here.
     pub code: Option<Secret>,
     /// Whether that code is used up, or the request noted in the audit trail. Only a servidor sets it.
-    pub has_had_prelude: bool,
+    pub has_had_preliminary_write: bool,
     /// Whether a login may register a new name. If not, people who mistype their name get an error instead of a second account.
     pub register: bool,
     /// What the servidor allows the sender to do.
@@ -81,7 +81,7 @@ impl Request {
             new: None,
             invitation: None,
             code: None,
-            has_had_prelude: false,
+            has_had_preliminary_write: false,
             register: true,
             access: Access { sender: Sender::Trusted, registration: Registration::Open, is_gateway: false },
             authenticated_user: None,

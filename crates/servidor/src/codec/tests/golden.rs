@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use papo_chat::ChunkId;
-use papo_chat::mending::{Answer, Message};
+use papo_chat::repair::{Answer, Message};
 use papo_protocol::FileId;
 use papo_protocol::log::Blob;
 

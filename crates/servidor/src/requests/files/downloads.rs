@@ -26,7 +26,7 @@ impl<B> ClientRequests<B> {
         let ChunkAddress { file, entry, skip } = at;
         // A backup takes what is left of a lost file. Others should learn of the loss before they have a part.
         let is_backup = matches!(&self.pending.get(&token)?.request.body, Body::Read(Query::Download(asked)) if asked.backup);
-        if let Some(lost) = self.workers.repair.mender().lost_chunk(file).filter(|_| !is_backup) {
+        if let Some(lost) = self.workers.repair.repairer().lost_chunk(file).filter(|_| !is_backup) {
             self.hold_download(now, replica, token, lost, None);
             return None;
         }

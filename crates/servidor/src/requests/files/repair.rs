@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use papo_chat::mending::{Input, Outcome};
+use papo_chat::repair::{Input, Outcome};
 use papo_chat::replica::{Replica, RequestToken};
 use papo_chat::{ChatState, ChunkId, channels};
 use papo_protocol::clock::{Instant, Now};
@@ -12,10 +12,10 @@ use papo_protocol::{FileId, Operation, Refusal};
 
 use crate::requests::{ClientRequests, Outgoing, Pending};
 
-/// How long a download waits for the mender. Another servidor can then still answer in time.
+/// How long a download waits for the repairer. Another servidor can then still answer in time.
 const PATIENCE: Duration = Duration::from_millis(1500);
 
-/// A download that waits for what the mender finds out about a chunk.
+/// A download that waits for what the repairer finds out about a chunk.
 #[derive(Debug)]
 pub(super) struct HeldDownload {
     token: RequestToken,
@@ -64,7 +64,7 @@ impl<B> ClientRequests<B> {
         let overdue: Vec<_> =
             self.transfers.held_downloads.extract_if(.., |held| held.until <= now.instant).collect();
         let answers = overdue.iter().filter_map(|held| {
-            let outcome = if self.workers.repair.mender().is_lost(held.chunk) {
+            let outcome = if self.workers.repair.repairer().is_lost(held.chunk) {
                 Outcome::Lost
             } else {
                 Outcome::Elsewhere
@@ -107,7 +107,7 @@ impl<B> ClientRequests<B> {
     pub(in crate::requests) fn has_files_of(&self, chat: &ChatState, request: &Request) -> bool {
         sent_files(request).into_iter().all(|file| {
             chat.files.file_progress(file).is_some_and(|(_, is_complete)| is_complete)
-                && !self.workers.repair.mender().is_in_doubt(file)
+                && !self.workers.repair.repairer().is_in_doubt(file)
         })
     }
 
@@ -125,9 +125,9 @@ impl<B> ClientRequests<B> {
         let mut files = sent_files(request);
         // A retry finds its files sent, and gets its first answer from the log.
         files.retain(|file| author.is_some_and(|author| chat.files.is_ready_upload(author, *file)));
-        if files.iter().any(|file| self.workers.repair.mender().lost_chunk(*file).is_some()) {
+        if files.iter().any(|file| self.workers.repair.repairer().lost_chunk(*file).is_some()) {
             self.answer(now, replica, token, Err(Refusal::FileLost.into()))
-        } else if files.iter().any(|file| self.workers.repair.mender().is_in_doubt(*file)) {
+        } else if files.iter().any(|file| self.workers.repair.repairer().is_in_doubt(*file)) {
             self.leave_to_others(now, replica, token)
         } else {
             self.order(now, replica, token)

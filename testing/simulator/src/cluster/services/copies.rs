@@ -1,7 +1,7 @@
 //! The copies of files as an operator sees them: whether they are good, and what a download gives.
 
 use papo_chat::ChunkId;
-use papo_chat::mending::Input;
+use papo_chat::repair::Input;
 use papo_protocol::Refusal;
 use papo_protocol::query::{Download, QueryReply};
 use papo_protocol::wire::reply::{Answer, Reason};
@@ -29,7 +29,7 @@ impl Cluster {
     pub fn copies(&mut self, chunk: ChunkId) -> Vec<CopyState> {
         let running: Vec<usize> = self.running().collect();
         let state = |node: usize| {
-            Some(if self.process(node).1.workers.repair.mender().is_lost(chunk) {
+            Some(if self.process(node).1.workers.repair.repairer().is_lost(chunk) {
                 CopyState::NamedLost
             } else if self.nodes[node].disk.content.log.get(at(chunk.entry))?.bytes().is_some() {
                 CopyState::Good

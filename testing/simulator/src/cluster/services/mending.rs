@@ -1,9 +1,9 @@
-//! Drives the real mender of each servidor as the servidor's loop does. It runs only on [one machine](Cluster::on_one_machine).
+//! Drives the real repairer of each servidor as the servidor's loop does. It runs only on [one machine](Cluster::on_one_machine).
 
 use std::sync::Arc;
 
 use papo_chat::ChunkId;
-use papo_chat::mending::{Answer, Input, Job, Message, Notice, Output, Task};
+use papo_chat::repair::{Answer, Input, Job, Message, Notice, Output, Task};
 use papo_protocol::log::Entry;
 use papo_protocol::voters::ServerName;
 
@@ -32,30 +32,31 @@ impl Cluster {
 
     pub(super) fn mender_ticks(&mut self, node: usize, generation: u64) {
         if self.is_current(node, generation) {
-            self.nodes[node].disk.content.bookmark = self.process(node).1.workers.repair.mender().bookmark();
+            self.nodes[node].disk.content.bookmark =
+                self.process(node).1.workers.repair.repairer().bookmark();
             self.deliver(node, Incoming::Mending(Input::Tick));
             self.at(TICK, ServiceEvent::MenderTicks { node, generation });
         }
     }
 
-    /// Tells the mender of those entries that lack their bytes.
+    /// Tells the repairer of those entries that lack their bytes.
     pub(in crate::cluster) fn suspect(&mut self, node: usize, entries: &[Arc<Entry>]) {
         for chunk in entries.iter().filter(|entry| entry.lacks_bytes()).filter_map(|entry| ChunkId::of(entry))
         {
             let bad_copies = &mut self.reference_log.bad_copies;
             assert!(bad_copies.has(chunk), "{chunk:?} lacks its bytes, and no fault has taken them");
             bad_copies.add(chunk, &self.nodes[node].name);
-            self.tell_mender(node, Input::Suspect(chunk));
+            self.tell_repairer(node, Input::Suspect(chunk));
         }
     }
 
-    pub(in crate::cluster) fn tell_mender(&mut self, node: usize, input: Input) {
+    pub(in crate::cluster) fn tell_repairer(&mut self, node: usize, input: Input) {
         let (now, requests, replica) = self.process(node);
         requests.workers.repair.handle(now, replica, input);
         self.mender_acts(node);
     }
 
-    /// Carries out the mender's outputs.
+    /// Carries out the repairer's outputs.
     pub(in crate::cluster) fn mender_acts(&mut self, node: usize) {
         while let Some(output) = self.process(node).1.workers.repair.poll_output() {
             self.tell(|| format!("{}: {output:?}", self.nodes[node].name));
@@ -87,7 +88,7 @@ impl Cluster {
             && !self.status(node).peers.iter().any(|peer| peer.alive && peer.id.name == to)
         {
             let message = Message::Answer { chunk, attempt, answer: Answer::Unknown };
-            return self.tell_mender(node, Input::Received { from: to, message });
+            return self.tell_repairer(node, Input::Received { from: to, message });
         }
         let packet = Packet::Mending { from: self.nodes[node].name.clone(), message };
         self.transmit((node, self.number(&to)), packet);

@@ -83,11 +83,11 @@ pub(super) enum ServiceEvent {
         node: usize,
         generation: u64,
     },
-    /// A servidor's disk runs a job of its mender.
+    /// A servidor's disk runs a job of its repairer.
     ExaminesChunk {
         node: usize,
         generation: u64,
-        job: papo_chat::mending::Job,
+        job: papo_chat::repair::Job,
     },
     /// A servidor sends its heartbeat to the brokers.
     Heartbeat {

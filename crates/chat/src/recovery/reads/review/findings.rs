@@ -1,4 +1,4 @@
-//! Follows the openings of an account, and those of the accounts that it has opened in turn.
+//! Follows the access grants of an account, and those of the accounts that it has opened in turn.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,7 +8,7 @@ use papo_protocol::log::Index;
 
 use crate::ChatState;
 use crate::query::Asker;
-use crate::recovery::{self, Opening, Stamp};
+use crate::recovery::{self, AccessGrant, Stamp};
 
 /// An item of a review, with ids. An id is 0 where it does not apply.
 pub(super) struct Finding {
@@ -47,8 +47,8 @@ impl Finding {
     }
 }
 
-/// The openings that a thief may have made, by their account, themselves and their author.
-type Trail<'a> = BTreeMap<(Index, &'a Opening, Index), Stamp>;
+/// The access grants that a thief may have made, by their account, themselves and their author.
+type Trail<'a> = BTreeMap<(Index, &'a AccessGrant, Index), Stamp>;
 
 pub(super) fn find(asker: &Asker<'_>, account: Index, since: WallTime) -> Vec<Finding> {
     let chat = asker.chat;
@@ -59,19 +59,20 @@ pub(super) fn find(asker: &Asker<'_>, account: Index, since: WallTime) -> Vec<Fi
     trail.retain(|(.., by), _| is_for_admin || *by == account);
     // An account is listed once, however many have had a hand in it.
     let mut newcomers = BTreeSet::new();
-    trail.retain(|&(user, opening, _), stamp| {
-        *opening != Opening::Account || user != account && stamp.time >= since && newcomers.insert(user)
+    trail.retain(|&(user, access_grant, _), stamp| {
+        *access_grant != AccessGrant::Account
+            || user != account && stamp.time >= since && newcomers.insert(user)
     });
     let mut found = Vec::new();
-    for (&(user, opening, by), &stamp) in &trail {
-        let is_own_role = user == account && *opening == Opening::Role;
+    for (&(user, access_grant, by), &stamp) in &trail {
+        let is_own_role = user == account && *access_grant == AccessGrant::Role;
         let is_listed =
-            stamp.time >= since && !is_own_role && !is_listed_as_reset(&trail, user, opening, stamp);
+            stamp.time >= since && !is_own_role && !is_listed_as_reset(&trail, user, access_grant, stamp);
         let finding =
-            weigh(chat, user, opening, by, stamp).filter(|finding| is_listed || finding.is_suspended);
+            weigh(chat, user, access_grant, by, stamp).filter(|finding| is_listed || finding.is_suspended);
         found.extend(finding.map(|finding| Finding {
-            is_through_address: matches!(*opening, Opening::Reset { address } if has_address(&trail, user, address)),
-            link_by: if by == 0 { author_of_link(chat, user, opening).unwrap_or(0) } else { 0 },
+            is_through_address: matches!(*access_grant, AccessGrant::Reset { address } if has_address(&trail, user, address)),
+            link_by: if by == 0 { author_of_link(chat, user, access_grant).unwrap_or(0) } else { 0 },
             ..finding
         }));
     }
@@ -84,22 +85,23 @@ pub(super) fn find(asker: &Asker<'_>, account: Index, since: WallTime) -> Vec<Fi
     found
 }
 
-fn is_listed_as_reset(trail: &Trail<'_>, user: Index, opening: &Opening, stamp: Stamp) -> bool {
-    const FIRST: &Opening = &Opening::Reset { address: 0 };
-    const LAST: &Opening = &Opening::Reset { address: Index::MAX };
+fn is_listed_as_reset(trail: &Trail<'_>, user: Index, access_grant: &AccessGrant, stamp: Stamp) -> bool {
+    const FIRST: &AccessGrant = &AccessGrant::Reset { address: 0 };
+    const LAST: &AccessGrant = &AccessGrant::Reset { address: Index::MAX };
     let mut resets = trail.range((user, FIRST, 0)..=(user, LAST, Index::MAX));
-    *opening == Opening::Password && resets.any(|(_, reset)| reset.last == stamp.last)
+    *access_grant == AccessGrant::Password && resets.any(|(_, reset)| reset.last == stamp.last)
 }
 
 /// Whether the trail has the address that this entry has given to the user.
 fn has_address(trail: &Trail<'_>, user: Index, entry: Index) -> bool {
-    let mut addresses = trail.range((user, &Opening::Address, 0)..=(user, &Opening::Address, Index::MAX));
+    let mut addresses =
+        trail.range((user, &AccessGrant::Address, 0)..=(user, &AccessGrant::Address, Index::MAX));
     addresses.any(|(_, stamp)| (stamp.first..=stamp.last).contains(&entry))
 }
 
 /// Who has made the link that the user has used last.
-fn author_of_link(chat: &ChatState, user: Index, opening: &Opening) -> Option<Index> {
-    let key = (user, opening.clone());
+fn author_of_link(chat: &ChatState, user: Index, access_grant: &AccessGrant) -> Option<Index> {
+    let key = (user, access_grant.clone());
     let uses =
         chat.recovery.by_any_admin.iter().filter_map(|(link, uses)| Some((uses.get(&key)?.last, *link)));
     chat.invitations.issuer_of_link(uses.max()?.1?)
@@ -110,9 +112,9 @@ fn follow(chat: &ChatState, account: Index, since: WallTime, appointed: Option<I
     let mut trail = Trail::new();
     // Each account that the thief may have used, with the entry after which that was possible.
     let mut entered = vec![(account, 0)];
-    for ((user, opening), stamp) in chat.recovery.by_any_admin.values().flatten() {
+    for ((user, access_grant), stamp) in chat.recovery.by_any_admin.values().flatten() {
         if appointed.is_some_and(|appointed| stamp.last > appointed) && stamp.time >= since {
-            trail.insert((*user, opening, 0), *stamp);
+            trail.insert((*user, access_grant, 0), *stamp);
             entered.push((*user, stamp.first));
         }
     }
@@ -122,12 +124,12 @@ fn follow(chat: &ChatState, account: Index, since: WallTime, appointed: Option<I
             continue;
         }
         followed.insert(author, after);
-        for ((user, opening), stamp) in chat.recovery.openings.get(&author).into_iter().flatten() {
-            // A suspension does not end by itself, however old its opening is.
+        for ((user, access_grant), stamp) in chat.recovery.access_grants.get(&author).into_iter().flatten() {
+            // A suspension does not end by itself, however old its access grant is.
             if stamp.last > after && (stamp.time >= since || stamp.is_handled) {
-                trail.insert((*user, opening, author), *stamp);
+                trail.insert((*user, access_grant, author), *stamp);
                 if (stamp.time >= since || chat.accounts.user_names().is_deleted(*user))
-                    && opening.gives_control()
+                    && access_grant.gives_control()
                 {
                     entered.push((*user, stamp.first));
                 }
@@ -137,14 +139,20 @@ fn follow(chat: &ChatState, account: Index, since: WallTime, appointed: Option<I
     trail
 }
 
-/// Returns `None` for an opening that was undone.
-fn weigh(chat: &ChatState, user: Index, opening: &Opening, by: Index, stamp: Stamp) -> Option<Finding> {
+/// Returns `None` for an access grant that was undone.
+fn weigh(
+    chat: &ChatState,
+    user: Index,
+    access_grant: &AccessGrant,
+    by: Index,
+    stamp: Stamp,
+) -> Option<Finding> {
     if user != 0 && (chat.accounts.user_names().is_deleted(user) || chat.accounts.is_removed(user)) {
         return None;
     }
     let plain = |kind| Finding::new(kind, stamp.time, by, user);
-    match *opening {
-        Opening::Address => {
+    match *access_grant {
+        AccessGrant::Address => {
             let is_present =
                 recovery::is_present_address(chat, user, stamp) && chat.accounts.email(user).is_some();
             let is_suspended = is_present && chat.accounts.has_suspended_address(user);
@@ -155,31 +163,31 @@ fn weigh(chat: &ChatState, user: Index, opening: &Opening, by: Index, stamp: Sta
                 ..plain("address")
             })
         }
-        Opening::Login { ref identity } => {
+        AccessGrant::Login { ref identity } => {
             let is_suspended = chat.credentials.suspended_login(user) == Some(identity);
             let is_replaced = !is_suspended && chat.credentials.login_of(user) != Some(identity);
             Some(Finding { is_suspended, is_replaced, ..plain("login") })
         }
-        Opening::Password => Some(plain("password")),
-        Opening::Reset { .. } => {
+        AccessGrant::Password => Some(plain("password")),
+        AccessGrant::Reset { .. } => {
             let is_replaced = chat.accounts.password(user).is_none_or(|password| password.set != stamp.last);
             Some(Finding { is_replaced, ..plain("password") })
         }
-        Opening::SecondFactor => Some(plain("second_factor")),
-        Opening::Account => {
+        AccessGrant::SecondFactor => Some(plain("second_factor")),
+        AccessGrant::Account => {
             Some(Finding { shows_address: !chat.accounts.has_suspended_address(user), ..plain("account") })
         }
-        Opening::Role => chat.accounts.is_admin(user).then(|| plain("role")),
-        Opening::Bot => Some(plain("bot")),
-        Opening::Hook { id } => {
+        AccessGrant::Role => chat.accounts.is_admin(user).then(|| plain("role")),
+        AccessGrant::Bot => Some(plain("bot")),
+        AccessGrant::Hook { id } => {
             Some(Finding { id: Some(id), channel: chat.programs.token(id)?.channel()?, ..plain("hook") })
         }
-        Opening::Member { channel } => {
+        AccessGrant::Member { channel } => {
             let is_member =
                 !chat.channels.is_deleted_channel(channel) && chat.channels.is_member(user, channel);
             is_member.then(|| Finding { channel, ..plain("member") })
         }
-        Opening::Setting { action, channel } => {
+        AccessGrant::Setting { action, channel } => {
             let setting = Finding { channel, action: AuditAction::from_code(action), ..plain("setting") };
             (channel == 0 || !chat.channels.is_deleted_channel(channel)).then_some(setting)
         }

@@ -7,10 +7,10 @@ use papo_protocol::clock::Instant;
 use papo_protocol::log::Blob;
 use papo_protocol::voters::ServerName;
 
-use super::Mender;
+use super::Repairer;
 use super::events::Purpose;
 use crate::ChunkId;
-use crate::mending::{Answer, Condition, Context, Finding, Message, Notice, Outcome, Output, Task};
+use crate::repair::{Answer, Condition, Context, Finding, Message, Notice, Outcome, Output, Task};
 
 /// How many attempts run at a time, besides those for downloads. Their bytes share a connection with the heartbeats.
 const AT_A_TIME: usize = 4;
@@ -31,7 +31,7 @@ enum Step {
     Storing,
 }
 
-impl Mender {
+impl Repairer {
     pub(super) fn is_current(&self, chunk: ChunkId, number: u64) -> bool {
         self.attempts.get(&chunk).is_some_and(|attempt| attempt.number == number)
     }

@@ -1,10 +1,10 @@
-//! What three menders decide about the copies of a file.
+//! What three repairers decide about the copies of a file.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use papo_chat::mending::{
-    Condition, Context, Finding, Input, Job, MOST_REPAIRS, Mender, Outcome, Output, Task,
+use papo_chat::repair::{
+    Condition, Context, Finding, Input, Job, MOST_REPAIRS, Outcome, Output, Repairer, Task,
 };
 use papo_chat::{ChunkId, files};
 use papo_fuzz::MemoryChat;
@@ -28,7 +28,7 @@ enum Fault {
 struct Three {
     chat: MemoryChat,
     now: Instant,
-    menders: [Mender; 3],
+    repairers: [Repairer; 3],
     faults: BTreeMap<(usize, ChunkId), Fault>,
     silent: Option<usize>,
     read: BTreeSet<ChunkId>,
@@ -42,7 +42,7 @@ impl Three {
         Self {
             chat: team(),
             now: Instant::ZERO,
-            menders: Default::default(),
+            repairers: Default::default(),
             faults: BTreeMap::new(),
             silent: None,
             read: BTreeSet::new(),
@@ -72,8 +72,8 @@ impl Three {
         let others: Vec<_> = ALL.iter().filter(|other| **other != at).map(usize::to_string).collect();
         let context =
             Context { now: self.now, chat: &self.chat.state, others: &others, coordinates: at == 0 };
-        self.menders[at].handle(&context, input);
-        while let Some(output) = self.menders[at].poll_output() {
+        self.repairers[at].handle(&context, input);
+        while let Some(output) = self.repairers[at].poll_output() {
             match output {
                 Output::Send { to, message } => {
                     self.tell(
@@ -124,7 +124,7 @@ impl Three {
     }
 
     fn conditions(&self, chunk: ChunkId) -> [Option<Condition>; 3] {
-        self.menders.each_ref().map(|mender| mender.condition(chunk.file))
+        self.repairers.each_ref().map(|repairer| repairer.condition(chunk.file))
     }
 }
 
@@ -183,7 +183,7 @@ fn a_copy_that_keeps_vanishing_is_given_up_until_a_check_on_demand() {
     );
     assert_eq!(three.download(chunk), Some(Outcome::Elsewhere));
     three.tell(0, Input::CheckAll { bucket: false });
-    let check = three.menders[0].check_progress().expect("it has begun");
+    let check = three.repairers[0].check_progress().expect("it has begun");
     assert_eq!((check.is_finished, check.done, check.mended_files, three.faults.len()), (true, 1, 1, 0));
 }
 
@@ -210,7 +210,8 @@ fn servidores_that_restart_often_get_through_all_files_and_remember_the_damage()
     let first = *chunks.first().expect("there are some");
     three.harm(&ALL, first, Fault::Damaged);
     for read in [7, 15, 23] {
-        three.menders = three.menders.each_ref().map(|mender| Mender::new(three.now, mender.bookmark()));
+        three.repairers =
+            three.repairers.each_ref().map(|repairer| Repairer::new(three.now, repairer.bookmark()));
         three.wait(1);
         assert_eq!((three.read.len(), three.conditions(first)), (read, [Some(Condition::Lost); 3]));
     }
@@ -223,11 +224,11 @@ fn a_chunk_without_bytes_is_in_doubt_before_it_is_applied() {
     let next = ChunkId { entry: applied.entry + 1, ..applied };
     three.tell(0, Input::Suspect(next));
     three.wait(30);
-    assert!(three.menders[0].is_in_doubt(next.file));
+    assert!(three.repairers[0].is_in_doubt(next.file));
     // Another entry is committed at its index.
     three.upload(false);
     three.wait(1);
-    assert!(!three.menders[0].is_in_doubt(next.file));
+    assert!(!three.repairers[0].is_in_doubt(next.file));
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! What goes into a [`Mender`](super::Mender), and what comes out.
+//! What goes into a [`Repairer`](super::Repairer), and what comes out.
 
 use papo_protocol::clock::Instant;
 use papo_protocol::log::Blob;

@@ -1,6 +1,6 @@
 //! Finds the bad copies of chunks at one servidor, replaces them by those of the others, and decides what is lost (P17).
 //!
-//! A [`Mender`] goes through all chunks slowly. If a copy is bad, it asks every other servidor, and fetches the bytes from the
+//! A [`Repairer`] goes through all chunks slowly. If a copy is bad, it asks every other servidor, and fetches the bytes from the
 //! first that has them. Each servidor reads its own copy to answer, so damage that one of them meets is looked for by all.
 //!
 //! **A chunk is lost only if every voter has said that it lacks it.** They all share a bucket, so there a majority is enough,
@@ -41,7 +41,7 @@ pub struct Bookmark {
 
 /// The checks and repairs of one servidor.
 #[derive(Debug)]
-pub struct Mender {
+pub struct Repairer {
     passes: [Pass; PACES.len()],
     check: Option<Check>,
     troubles: Troubles,
@@ -51,13 +51,13 @@ pub struct Mender {
     outputs: VecDeque<Output>,
 }
 
-impl Default for Mender {
+impl Default for Repairer {
     fn default() -> Self {
         Self::new(Instant::ZERO, Bookmark::default())
     }
 }
 
-impl Mender {
+impl Repairer {
     /// Continues at a bookmark.
     pub fn new(now: Instant, bookmark: Bookmark) -> Self {
         let mut troubles = Troubles::default();
@@ -80,7 +80,7 @@ impl Mender {
         Bookmark { passes: self.passes.each_ref().map(|pass| pass.after), bad }
     }
 
-    /// Takes an event. [`Mender::poll_output`] then has what is to be done.
+    /// Takes an event. [`Repairer::poll_output`] then has what is to be done.
     pub fn handle(&mut self, context: &Context<'_>, input: Input) {
         match input {
             Input::Tick => {
@@ -119,7 +119,7 @@ impl Mender {
         self.troubles.of_file(file).map(|(_, condition)| condition).max()
     }
 
-    /// All files that have a [condition](Mender::condition).
+    /// All files that have a [condition](Repairer::condition).
     pub fn conditions(&self) -> BTreeMap<FileId, Condition> {
         let mut files = BTreeMap::new();
         for (chunk, condition) in self.troubles.iter() {

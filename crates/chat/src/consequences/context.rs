@@ -10,28 +10,26 @@ use crate::operation::ApplyContext;
 
 /// An operation of the log, and the chat before it is applied.
 #[derive(Clone, Copy)]
-pub struct Scene<'a> {
+pub struct Context<'a> {
     pub(crate) chat: &'a ChatState,
-    pub(crate) context: ApplyContext,
+    pub(crate) entry: ApplyContext,
     operation: &'a Operation,
     /// The author's name, if the chat does not have it yet.
     pub(crate) new_author: Option<&'a Name>,
 }
 
-impl<'a> Scene<'a> {
-    pub(crate) const fn new(chat: &'a ChatState, operation: &'a Operation, context: ApplyContext) -> Self {
-        Self { chat, context, operation, new_author: None }
+impl<'a> Context<'a> {
+    pub(crate) const fn new(chat: &'a ChatState, operation: &'a Operation, entry: ApplyContext) -> Self {
+        Self { chat, entry, operation, new_author: None }
     }
 
     pub(crate) fn id(self, name: &NameRef) -> Index {
-        name.id(self.context.index)
+        name.id(self.entry.index)
     }
 
     pub(crate) fn author(self) -> &'a str {
-        self.new_author.map_or_else(
-            || self.chat.accounts.user_names().display(self.context.author),
-            |name| &name.display,
-        )
+        self.new_author
+            .map_or_else(|| self.chat.accounts.user_names().display(self.entry.author), |name| &name.display)
     }
 
     pub(crate) fn user(self, user: &NameRef) -> &'a str {
@@ -71,7 +69,7 @@ impl<'a> Scene<'a> {
     /// The same, but on the author if the operation names no user.
     pub(crate) fn own_act(self, action: AuditAction) -> Act {
         let act = self.act(action);
-        if act.user == 0 { Act { user: self.context.author, ..act } } else { act }
+        if act.user == 0 { Act { user: self.entry.author, ..act } } else { act }
     }
 
     /// A change to a way into the author's own account.
@@ -81,13 +79,13 @@ impl<'a> Scene<'a> {
 
     /// An act on a message in a channel. The trail gets it only if somebody else wrote that message.
     pub(crate) fn removal(self, action: AuditAction, message: Index, thread: Option<Index>) -> Option<Act> {
-        let act = Act { user: self.context.author, deleted: Some((message, thread)), ..self.act(action) };
+        let act = Act { user: self.entry.author, deleted: Some((message, thread)), ..self.act(action) };
         (act.channel != 0 && !self.chat.channels.is_group(act.channel)).then_some(act)
     }
 
     /// Leaves out what somebody who administers nothing does to their own things.
     pub(crate) fn unless_personal(self, act: Act) -> Option<Act> {
-        let author = self.context.author;
+        let author = self.entry.author;
         (act.user != author || self.chat.accounts.administers(author)).then_some(act)
     }
 }

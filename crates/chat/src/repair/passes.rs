@@ -6,7 +6,7 @@ use papo_protocol::clock::Instant;
 
 use super::events::Purpose;
 use crate::ChunkId;
-use crate::mending::{Context, Job, Task};
+use crate::repair::{Context, Job, Task};
 
 const LONGEST_REST: Duration = Duration::from_hours(24 * 14);
 

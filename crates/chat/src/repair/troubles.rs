@@ -8,7 +8,7 @@ use papo_protocol::clock::Instant;
 use papo_protocol::log::Index;
 
 use crate::ChunkId;
-use crate::mending::Context;
+use crate::repair::Context;
 
 /// How often a copy is replaced before it is given up. Something removes it on purpose then, such as a virus scanner.
 pub const MOST_REPAIRS: u32 = 3;

@@ -7,7 +7,7 @@ use papo_protocol::wire::files::CheckProgress;
 
 use super::events::Purpose;
 use super::troubles::Troubles;
-use crate::mending::{Job, Task};
+use crate::repair::{Job, Task};
 use crate::{ChatState, ChunkId};
 
 /// How many chunks are read at a time.

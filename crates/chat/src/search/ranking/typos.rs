@@ -15,11 +15,11 @@ use crate::search::index::terms::{self, Term};
 use crate::search::syntax::folded;
 use crate::search::{Damaged, SearchIndex};
 
-/// A shorter word is one slip away from too many others.
+/// A shorter word is one typo away from too many others.
 const LETTERS: RangeInclusive<usize> = 4..=32;
 /// A correction of so many letters may be the beginning of a word, so that `recieve` finds "received".
 const SHORTEST_PREFIX: usize = 6;
-/// Others may have made the same slip. So a word in this few messages also finds words that are this many times as common.
+/// Others may have made the same typo. So a word in this few messages also finds words that are this many times as common.
 const RARE: usize = 3;
 const COMMONER: usize = 5;
 /// These bound the work of one search.
@@ -95,7 +95,7 @@ fn corrections(corpus: &Corpus<'_>, word: &str, counts: Counts) -> Result<Vec<(L
     Ok(patterns)
 }
 
-/// All that one slip can make of a word.
+/// All that one typo can make of a word.
 fn neighbours(word: &str) -> BTreeSet<String> {
     let alphabets =
         ALPHABETS.into_iter().filter(|alphabet| word.contains(|letter| alphabet.contains(&letter)));
