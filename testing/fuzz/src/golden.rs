@@ -22,6 +22,7 @@ pub fn golden(path: &Path, encoded: &[(String, Vec<u8>)]) {
 #[track_caller]
 fn compare(path: &Path, encoded: &[(String, Vec<u8>)], may_write: bool) {
     let mut today: Vec<_> = encoded.iter().collect();
+    let mut differences = Vec::new();
     for version in 1..=CLUSTER_VERSION {
         let file = file_of(path, version);
         if may_write && version == CLUSTER_VERSION && (file.exists() || !today.is_empty()) {
@@ -33,14 +34,12 @@ fn compare(path: &Path, encoded: &[(String, Vec<u8>)], may_write: bool) {
             let position = today.iter().position(|(name, _)| sample.split(' ').next() == Some(name));
             let found =
                 position.map(|position| today.remove(position)).map(|(name, bytes)| line(name, bytes));
-            assert_eq!(
-                found.as_deref(),
-                Some(sample),
-                "{} differs: see docs/developing/formats.md",
-                file.display()
-            );
+            if found.as_deref() != Some(sample) {
+                differences.push(format!("{}\n left: {found:?}\nright: {:?}", file.display(), Some(sample)));
+            }
         }
     }
+    assert!(differences.is_empty(), "see docs/developing/formats.md:\n{}", differences.join("\n"));
     let names: Vec<_> = today.iter().map(|(name, _)| name).collect();
     assert!(
         names.is_empty(),
