@@ -28,7 +28,7 @@ pub struct ApplyResult {
     pub retry_of: Option<Index>,
     /// Identifies the request, by the id of its author; `None` if it has no request id.
     pub key: Option<RequestKey>,
-    /// The [key](crate::replica::WriteRequest::key) under which the author waits for the answer. Like `key`,
+    /// The [key](papo_protocol::log::WriteRequest::key) under which the author waits for the answer. Like `key`,
     /// but made from the author's name if the author is not authenticated, because a new name had no id when
     /// the request arrived.
     pub waiting_key: Option<RequestKey>,
@@ -53,7 +53,7 @@ impl ChatState {
     /// Applies the next entry.
     ///
     /// # Panics
-    /// If it is not the next one, or needs a newer cluster version than [this build](super::CLUSTER_VERSION) supports.
+    /// If it is not the next one, or needs a newer cluster version than [this build](papo_protocol::CLUSTER_VERSION) supports.
     pub fn apply(&mut self, entry: &Entry) -> ApplyResult {
         assert_eq!(entry.index, self.applied.index + 1, "entries are applied one after the other");
         self.advance_time(entry);

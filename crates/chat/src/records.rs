@@ -6,8 +6,8 @@ use papo_protocol::operation::Operation;
 
 use crate::{ChatState, channels};
 
-/// The record of an entry that a write refers to, for [`authorize`](crate::chat::operation::OperationHandler::authorize).
-/// Unlike [`ChatState::record`], it tells deleted accounts apart.
+/// The record of an entry that a write refers to, for [`authorize`](crate::operation::Rule::authorize).
+/// Unlike [`record`], it tells deleted accounts apart.
 pub fn target(chat: &ChatState, entry: &Entry) -> Option<Record> {
     let mut record =
         Record { from: channels::partner_name(chat, entry.author.id(entry.index)), ..record(chat, entry)? };

@@ -179,9 +179,11 @@ fn is_person(account: &TakeoutPerson) -> bool {
 }
 
 fn former_hook(namesake: &TakeoutPerson) -> TakeoutPerson {
-    let mut hook = TakeoutPerson::default();
-    hook.index = namesake.index + FORMER_HOOK;
-    hook.id = format!("{}B", namesake.id);
+    let mut hook = TakeoutPerson {
+        index: namesake.index + FORMER_HOOK,
+        id: format!("{}B", namesake.id),
+        ..TakeoutPerson::default()
+    };
     hook.person.user.clone_from(&namesake.person.user);
     hook.person.bot = true;
     hook.person.removed = true;

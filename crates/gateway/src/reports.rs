@@ -20,9 +20,11 @@ const LAST_ECHO: Duration = Duration::from_millis(250);
 
 /// Reports until a shutdown is requested. Join the thread before exiting, or the chat takes the stop for a crash.
 pub(crate) fn start(client: Handle, port: u16, web: runtime::Handle, shutdown: Shutdown) -> JoinHandle<()> {
-    let mut report = GatewayReport::default();
-    report.id = u32::from_le_bytes(random());
-    report.name = format!("{}:{port}", rustix::system::uname().nodename().to_string_lossy());
+    let mut report = GatewayReport {
+        id: u32::from_le_bytes(random()),
+        name: format!("{}:{port}", rustix::system::uname().nodename().to_string_lossy()),
+        ..GatewayReport::default()
+    };
     thread::spawn(move || {
         let started = Instant::now();
         let (echoed, echoes) = mpsc::channel();

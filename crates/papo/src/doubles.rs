@@ -67,8 +67,7 @@ pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
 
 /// Returns all pairs, or those of one account.
 pub(crate) fn read(operator: &mut Operator, person: Option<&str>) -> Result<DoubleList, Failure> {
-    let mut query = query::Doubles::default();
-    query.person = person.map(Into::into);
+    let query = query::Doubles { person: person.map(Into::into) };
     let QueryReply::Doubles(list) = operator.get(query)? else { return Err(unexpected()) };
     Ok(*list)
 }

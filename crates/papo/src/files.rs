@@ -92,9 +92,11 @@ fn files(boot: Boot<Files>) -> Result<(), Failure> {
     let mut servidores: Vec<_> =
         members.into_iter().map(|member| Servidor::new(&boot.context, member, patience)).collect();
     if let Some(Action::Check { trust_bucket }) = action {
-        let mut request = FilesRequest::default();
-        // Each must trust the bucket before the first asks the others about an object.
-        request.trust_bucket = trust_bucket;
+        let request = FilesRequest {
+            // Each must trust the bucket before the first asks the others about an object.
+            trust_bucket,
+            ..FilesRequest::default()
+        };
         for servidor in &mut servidores {
             servidor.ask(&request);
         }
@@ -124,9 +126,7 @@ fn files(boot: Boot<Files>) -> Result<(), Failure> {
 
 /// Starts a check at each servidor, and waits for their ends.
 fn check(servidores: &mut [Servidor], with_bucket: bool, timeout: Duration) {
-    let mut request = FilesRequest::default();
-    request.check = true;
-    request.check_bucket = with_bucket;
+    let mut request = FilesRequest { check: true, check_bucket: with_bucket, ..FilesRequest::default() };
     for servidor in &mut *servidores {
         servidor.ask(&request);
         request.check_bucket &= servidor.link.is_err();
@@ -233,8 +233,7 @@ impl Servidor {
 
     fn list_lost(&mut self) {
         self.lost.clear();
-        let mut request = FilesRequest::default();
-        request.list_from = Some(FileId(0));
+        let mut request = FilesRequest { list_from: Some(FileId(0)), ..FilesRequest::default() };
         while request.list_from.is_some() {
             self.ask(&request);
             let page = std::mem::take(&mut self.report.lost);
@@ -245,8 +244,7 @@ impl Servidor {
 
     fn delete(&mut self, files: &[FileId], timeout: Duration) -> Result<(), Failure> {
         let deadline = Instant::now() + timeout;
-        let mut request = FilesRequest::default();
-        request.delete = files.to_vec();
+        let request = FilesRequest { delete: files.to_vec(), ..FilesRequest::default() };
         loop {
             self.ask(&request);
             if let Err(why) = &self.link {

@@ -58,10 +58,7 @@ pub(crate) fn run(arguments: Vec<OsString>) -> ExitCode {
 }
 
 pub(crate) fn read_page(operator: &mut Operator, name: &str, offset: usize) -> Result<ReviewPage, Failure> {
-    let mut query = ReviewAccount::default();
-    query.person = Some(name.into());
-    query.offset = offset;
-    query.limit = Limit::new(PAGE_ITEMS);
+    let query = ReviewAccount { person: Some(name.into()), offset, limit: Limit::new(PAGE_ITEMS) };
     let reply = operator.read(query)?.map_err(|refusal| Failure::failed(about_account(name, refusal)))?;
     let QueryReply::ReviewAccount(page) = reply else { return Err(unexpected()) };
     Ok(*page)

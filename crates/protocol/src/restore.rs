@@ -36,7 +36,7 @@ pub enum Reservation {
     LockedAgain,
 }
 
-/// What a backup holds of an entry besides its [`Record`].
+/// What a backup holds of an entry besides its [`Record`](crate::Record).
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Provenance {
     /// The id of the author, then those of the names in the operation. Names cannot tell deleted accounts apart, and may

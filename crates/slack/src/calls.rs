@@ -203,10 +203,10 @@ fn with_calls(names: &[&str], markdown: &str) -> String {
 /// Returns one text of a layout.
 pub(crate) fn formatted(markdown: &str) -> Formatted {
     let names: BTreeSet<_> = called(markdown).collect();
-    let mut text = Formatted::default();
-    text.markdown = untagged(markdown, Formatted::MAX_BYTES);
-    text.mentions = names.into_iter().take(MAX_MENTIONS).map(str::to_owned).collect();
-    text
+    Formatted {
+        markdown: untagged(markdown, Formatted::MAX_BYTES),
+        mentions: names.into_iter().take(MAX_MENTIONS).map(str::to_owned).collect(),
+    }
 }
 
 /// A tag may have become code together with the word that it touches.

@@ -137,11 +137,13 @@ fn options(element: &Value) -> impl Iterator<Item = &Value> {
 }
 
 fn control(element: &Value) -> Control {
-    let mut control = Control::default();
-    control.action_id = scalar(&element["action_id"]).unwrap_or_default();
-    control.label = label(element, &["text", "placeholder", "accessibility_label"]);
-    control.options = options(element).take(Control::MAX_COUNT).map(option).collect();
-    control.confirm = element.get("confirm").filter(|it| it.is_object()).map(confirmation);
+    let mut control = Control {
+        action_id: scalar(&element["action_id"]).unwrap_or_default(),
+        label: label(element, &["text", "placeholder", "accessibility_label"]),
+        options: options(element).take(Control::MAX_COUNT).map(option).collect(),
+        confirm: element.get("confirm").filter(|it| it.is_object()).map(confirmation),
+        ..Control::default()
+    };
     match element["type"].as_str() {
         Some("button") => {
             control.value = scalar(&element["value"]);
@@ -164,12 +166,12 @@ fn option(element: &Value) -> MenuOption {
 }
 
 pub(crate) fn confirmation(element: &Value) -> Confirmation {
-    let mut confirmation = Confirmation::default();
-    confirmation.title = plain(&element["title"], QUESTION);
-    confirmation.text = plain(&element["text"], QUESTION);
-    confirmation.confirm = plain(&element["confirm"], LABEL);
-    confirmation.deny = plain(&element["deny"], LABEL);
-    confirmation
+    Confirmation {
+        title: plain(&element["title"], QUESTION),
+        text: plain(&element["text"], QUESTION),
+        confirm: plain(&element["confirm"], LABEL),
+        deny: plain(&element["deny"], LABEL),
+    }
 }
 
 /// A label has one text for all languages, so a missing one is a sign.

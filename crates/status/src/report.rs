@@ -65,14 +65,14 @@ fn silent(name: &str, others: &[&Status]) -> ServidorHealth {
 }
 
 fn place(place: Place) -> PlaceHealth {
-    let mut shown = PlaceHealth::default();
-    shown.place = place.name;
-    shown.of_original = place.of_original;
-    shown.flaw = place.flaw.map(|flaw| <&str>::from(flaw).to_owned());
-    shown.index = place.archive.index;
-    shown.behind_ms = place.archive.behind_ms;
-    shown.verified = place.archive.verified;
-    shown
+    PlaceHealth {
+        place: place.name,
+        of_original: place.of_original,
+        flaw: place.flaw.map(|flaw| <&str>::from(flaw).to_owned()),
+        index: place.archive.index,
+        behind_ms: place.archive.behind_ms,
+        verified: place.archive.verified,
+    }
 }
 
 fn problem(problem: Problem) -> HealthProblem {

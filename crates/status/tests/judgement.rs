@@ -28,9 +28,11 @@ impl Chat {
             disk_free_bytes: 15,
             ..Status::default()
         };
-        let mut details = StatusDetails::default();
-        details.serving = true;
-        details.places = places.iter().map(ToString::to_string).collect();
+        let details = StatusDetails {
+            serving: true,
+            places: places.iter().map(ToString::to_string).collect(),
+            ..StatusDetails::default()
+        };
         Self {
             statuses: [status("a", Role::Coordinator), status("b", Role::Follower)],
             details: [details.clone(), details],
@@ -203,12 +205,11 @@ fn a_place_beyond_the_limit_is_a_problem() {
 
 #[test]
 fn an_election_has_the_time_of_its_first_witness_and_is_a_failover_if_any_says_so() {
-    let seen = |epoch, second: u32, failover| {
-        let mut election = Election::default();
-        election.epoch = epoch;
-        election.timestamp = format!("2025-11-03T21:14:{second:02}.000000Z");
-        election.failover = failover;
-        election
+    let seen = |epoch, second: u32, failover| Election {
+        epoch,
+        timestamp: format!("2025-11-03T21:14:{second:02}.000000Z"),
+        failover,
+        ..Election::default()
     };
     let reports = [seen(3, 40, false), seen(2, 1, false), seen(3, 8, true), seen(3, 7, false)];
     assert_eq!(merge_elections(&reports), [seen(3, 7, true), seen(2, 1, false)]);

@@ -15,8 +15,7 @@ impl MemoryChat {
         let service = if keys["dst"].is_null() { "publish" } else { "message" };
         let message = Operation::read(service, keys).expect("its keys").expect("an operation");
         let message = self.authorize(author, message)?.operation().expect("it is one").clone();
-        let mut extras = MessageExtras::default();
-        extras.call = true;
+        let extras = MessageExtras { call: true, ..MessageExtras::default() };
         let payload = Payload::message(message, extras);
         let call =
             self.append(Some(&name(author)), self.state.accounts.has_account(&name(author)), None, payload)?;

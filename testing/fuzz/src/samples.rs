@@ -183,7 +183,11 @@ pub fn query(service: &str, channel: Option<&str>, user: &str, index: Index) -> 
     let channel = channel.or_else(|| ["about", "short_about"].contains(&service).then_some(user));
     let keys = json!({
         "channel": channel, "with": (channel.is_none() || service == "show_prompts").then_some(user), "users": [user], "person": user,
-        "since": if service.starts_with("audit") || service == "takeout" { json!("2025-11-03T21:14:07.123456Z") } else { json!(index) },
+        "since": match service {
+            "audit" | "audit_trail" | "takeout" => json!("2025-11-03T21:14:07.123456Z"),
+            "presence" => Value::Null,
+            _ => json!(index),
+        },
         "before": (service != "ranked_search").then_some(index),
         "after": index, "around": index, "thread": index, "upto": index, "pinned": true,
         "link": "29-642b73c0a8a00", "limit": index % 200 + 1, "endpoint": "https://push.example/1",
@@ -240,7 +244,12 @@ pub fn query_reply(service: &str, channel: &str, user: &str, text: &str, index: 
         "channels": [{"id": ID, "channel": channel, "title": "Sala", "private": true, "group": true}],
     });
     let keys = match service {
-        "about" => entry,
+        "about" => {
+            let mut about = entry;
+            about["members"].take();
+            about
+        }
+        "presence" => json!({"online": [user]}),
         "file" => file,
         "download" => json!({"data": b"GIF"}),
         "cluster" => json!({
@@ -717,9 +726,8 @@ fn everyday(first: Index) -> impl Iterator<Item = (Option<Name>, RequestId, Payl
 /// Returns a message with a keyword and without a preview, and one that sends a scheduled message.
 fn with_extras() -> [(Option<Name>, RequestId, Payload); 2] {
     [("sem-previa", None), ("agendada", Some(2))].map(|(id, scheduled)| {
-        let mut extras = MessageExtras::default();
-        extras.no_preview = scheduled.is_none();
-        extras.scheduled = scheduled;
+        let mut extras =
+            MessageExtras { no_preview: scheduled.is_none(), scheduled, ..MessageExtras::default() };
         extras.keywords.now.extend(scheduled.is_none().then_some(7));
         let message = operation_at(1, "publish", "Geral", "dora", "https://example.org/");
         (Some(name("dora")), RequestId::Client(id.to_owned()), Payload::message(message, extras))
@@ -728,8 +736,7 @@ fn with_extras() -> [(Option<Name>, RequestId, Payload); 2] {
 
 /// Returns the start and the end of a call. The start becomes the entry `first`.
 fn with_call(first: Index) -> [(Option<Name>, RequestId, Payload); 2] {
-    let mut extras = MessageExtras::default();
-    extras.call = true;
+    let extras = MessageExtras { call: true, ..MessageExtras::default() };
     let start = operation_at(1, "publish", "Geral", "dora", "Chamada");
     let mut end = operation("end_call", "Geral", "dora", "");
     if let Operation::EndCall(end) = &mut end {

@@ -55,8 +55,7 @@ pub(crate) fn user_of_act(chat: &ChatState, act: Act) -> Option<Index> {
 
 /// Whether the act stands for an import into this log. Its entry is then only the first record of that.
 pub(crate) fn is_import(act: Act, entry: &Entry) -> bool {
-    act.action == AuditAction::Import.into()
-        && !matches!(entry.payload.operation(), Some(Operation::PastAct(_)))
+    act.action == AuditAction::Import && !matches!(entry.payload.operation(), Some(Operation::PastAct(_)))
 }
 
 pub(crate) fn actor_of(act: Act, entry: &Entry) -> (AuditSource, Option<Index>) {

@@ -1,7 +1,7 @@
 //! Calls with sound and pictures. LiveKit carries the media, and this subject decides who may be in its rooms.
 //!
 //! A call starts with an ordinary message, whose index names it. So it notifies like one, and every client can show it. Who is in a call
-//! is not logged: the coordinator asks LiveKit, and [`supervision`] judges the answer.
+//! is not logged: the coordinator asks LiveKit, and `supervision` judges the answer.
 //!
 //! **Keeps** the running calls. The length of an ended call is a detail of its message. Deleting that message does not end the call,
 //! because an author who has lost the conversation may still delete.

@@ -9,7 +9,7 @@
 //! | a bot | the administrators. While the chat has none, it counts as gone too |
 //! | a message in a group or a private conversation | those who are still there: they can delete it |
 //!
-//! The private conversation of two deleted accounts has nobody left, and is [erased](crate::chat::retention).
+//! The private conversation of two deleted accounts has nobody left, and is [erased](crate::retention).
 //!
 //! Only the owners of private channels are stored, because their heirs must not lose them to somebody whom they invite. The
 //! rest follows from the state.

@@ -3,7 +3,7 @@
 use super::Channels;
 
 impl Channels {
-    /// Keeps the channels whose names are erased out of [exports](ChatState::exported), and returns their number. Only a deletion
+    /// Keeps the channels whose names are erased out of exports, and returns their number. Only a deletion
     /// erases such a name, and it does so before the channel's texts are gone.
     ///
     /// No entry may be applied afterwards.

@@ -1,4 +1,4 @@
-//! Keeps the [lists of devices](crate::chat::accounts::devices) complete.
+//! Keeps the [lists of devices](crate::accounts::devices) complete.
 //!
 //! A session is signed, and works without a row. So **a servidor hands out no session before its row is in the log**. Only sessions from
 //! before an upgrade or a restore can lack one, and they get it when they are used.

@@ -1,4 +1,4 @@
-//! The files of a [restored chat](crate::chat::Fork), which must not use the objects in its original's bucket.
+//! The files of a [restored chat](crate::Fork), which must not use the objects in its original's bucket.
 
 use papo_protocol::log::{ErasableData, Index};
 use papo_protocol::operation::UploadChunk;

@@ -11,7 +11,7 @@ use crate::views::Change;
 use crate::{ChatState, ChunkAddress};
 
 impl Files {
-    /// The first chunks of the files that wait for a [`NoteFileText`], those of the latest message first.
+    /// The first chunks of the files that wait for a [`NoteFileText`](papo_protocol::operation::NoteFileText), those of the latest message first.
     pub fn files_awaiting_text(&self) -> impl Iterator<Item = ChunkAddress> {
         self.awaiting_text.iter().rev().filter_map(|(_, file)| self.chunk_at(*file, 0))
     }

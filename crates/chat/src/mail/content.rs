@@ -94,7 +94,7 @@ pub struct Missed {
     pub authors: Vec<String>,
     /// How many there are.
     pub count: usize,
-    /// The [link](crate::chat::Record::link) of the first.
+    /// The [link](papo_protocol::Record::link) of the first.
     pub link: String,
 }
 

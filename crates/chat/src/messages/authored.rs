@@ -52,7 +52,7 @@ pub(crate) fn find(
     (found, (reached < upto).then_some(reached))
 }
 
-/// How far the coordinator has come with a [`DeleteMessages`](crate::chat::operation::DeleteMessages). Losing it costs only reads.
+/// How far the coordinator has come with a [`DeleteMessages`](papo_protocol::operation::DeleteMessages). Losing it costs only reads.
 ///
 /// It logs ordinary deletions, so clients of every release, backups and archives need to know nothing new.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,4 +1,4 @@
-//! What an operation does to the chat: its [`Rule`], and its [`Consequences`](crate::consequences::Consequences).
+//! What an operation does to the chat: its [`Rule`], and its [`Consequences`].
 //!
 //! The same type is used all the way. A client fills it in with names, the coordinator replaces them by ids
 //! ([`NameResolver`](crate::NameResolver)), and users see names again in its [record](crate::records::record).

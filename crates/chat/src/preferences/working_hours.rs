@@ -14,7 +14,7 @@ use serde::{Deserialize, Serialize};
 use super::Preferences;
 use crate::erasable_text::ErasableText;
 
-/// The keys of [`SetWorkingHours`](crate::chat::operation::SetWorkingHours).
+/// The keys of [`SetWorkingHours`](crate::operation::SetWorkingHours).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Schedule {
     pub(super) time_zone: ErasableText,

@@ -21,7 +21,7 @@ pub struct Asker<'a> {
     pub live: &'a mut Live,
     /// The servidor's monotonic time.
     pub now: Instant,
-    /// The wall time, or the agreed time for a query that [compares timestamps](super::QueryHandler::compares_timestamps).
+    /// The wall time, or the agreed time for a query that [compares timestamps](papo_protocol::query::QueryFacts::compares_timestamps).
     pub time: WallTime,
     /// The id of the user, if a session has proved it.
     pub user: Option<Index>,
@@ -109,7 +109,7 @@ pub enum Plan {
     Search(SearchRead),
     /// Send this reply once the read markers that are known now are in the log.
     AfterMarkers(QueryReply),
-    /// Read a chunk of a file, and send a [`FilePart`](super::FilePart).
+    /// Read a chunk of a file, and send a [`FilePart`](papo_protocol::query::FilePart).
     Chunk(ChunkAddress),
     /// Read a page of records.
     Page {
@@ -120,7 +120,7 @@ pub enum Plan {
         /// The most records to return.
         limit: usize,
     },
-    /// Read what the asker missed, as [`Sync`](super::Sync) describes.
+    /// Read what the asker missed, as [`Sync`](papo_protocol::query::Sync) describes.
     Since {
         /// The timelines to read.
         timelines: Vec<Timeline>,

@@ -1,6 +1,6 @@
 //! Messages that are to be sent later.
 //!
-//! The entry of a `schedule` belongs to no conversation, so only its author can read it. At its time, the coordinator [sends](sending) an
+//! The entry of a `schedule` belongs to no conversation, so only its author can read it. At its time, the coordinator sends an
 //! ordinary message in the author's name, and that erases the waiting copy.
 //!
 //! **Keeps** when and where each one is to be sent, or why it was not. Its text stays in the log.

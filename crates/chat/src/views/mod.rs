@@ -54,7 +54,7 @@ pub enum List {
     Followers(Index),
     /// The users whom a message calls, each with the reason.
     Notified(Index),
-    /// The messages outside threads that mention a user or [`EVERYBODY`], each with its author.
+    /// The messages outside threads that mention a user or everybody, each with its author.
     Mentions(Index, ConversationId),
     /// The unread replies in the threads that a user follows. The value is twice the root, plus one for a mention.
     Replies(Index, ConversationId),
@@ -81,7 +81,7 @@ pub enum List {
     Backfills(Timeline),
     /// The messages and edits that call a user, read or not, each with its conversation.
     Calls(Index),
-    /// The same for mentions of [`EVERYBODY`], in one channel or in the whole chat.
+    /// The same for mentions of everybody, in one channel or in the whole chat.
     CallsToAll(Option<Index>),
     /// The edits that added a row to [`List::Mentions`], each with its message.
     LateMentions(Index, ConversationId),

@@ -102,7 +102,7 @@ pub enum Change {
     Joined { user: Index, channel: Index },
     /// A user joined a channel without an invitation.
     Arrived { user: Index, channel: Index },
-    /// A user left a channel, or was removed `by` somebody. This and the next two change no list, but are [signalled](crate::chat::Live::announce).
+    /// A user left a channel, or was removed `by` somebody. This and the next two change no list, but are [signalled](crate::Live::announce).
     Left { user: Index, channel: Index, by: Option<Index> },
     /// A user's display name, role or access has changed.
     Person { user: Index },

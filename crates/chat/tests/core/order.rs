@@ -1,5 +1,7 @@
 //! The structure of the rules: what a subject may touch, and who may compile them. These tests read the source.
 
+#![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "only the rules must do without I/O")]
+
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};

@@ -95,7 +95,7 @@ mod tests {
             let message = PresentMessage { index: 5, ..PresentMessage::default() };
             let found = LookedUp { message, revision, with: Some("bia".to_owned()), ..LookedUp::default() };
             let reply = LookupReply { messages: vec![found], ..LookupReply::default() };
-            let read = Read { reply: reply.into(), index: revision, time, is_shared };
+            let read = Read { reply, index: revision, time, is_shared };
             json!(Changes::of(&pin, |_| Some(&read)))
         };
         assert_eq!(read(10, false)["changed"][0]["index"], 5, "the receiver's own read proves access");

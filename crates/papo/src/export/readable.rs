@@ -49,12 +49,14 @@ impl Readable {
     /// Returns `None` if a backup is wanted.
     pub(super) fn settle(self, no_files: bool) -> Result<Option<(Format, Limits)>, Failure> {
         let Some(format) = self.format else { return Ok(None) };
-        let mut limits = Limits::default();
-        limits.user = self.user;
-        limits.channel = self.channel;
-        limits.private = self.private;
-        limits.addresses = self.addresses;
-        limits.no_files = no_files;
+        let mut limits = Limits {
+            user: self.user,
+            channel: self.channel,
+            private: self.private,
+            addresses: self.addresses,
+            no_files,
+            ..Limits::default()
+        };
         [limits.since, limits.until] = typed_time::period(self.since, self.until, self.time_zone.as_ref())?;
         let zone = self.time_zone.unwrap_or(TimeZone::UTC);
         let locale = self.language.or_else(|| std::env::var("LANG").ok()).unwrap_or_default();

@@ -16,8 +16,7 @@ pub(super) fn invite(
     who: Option<&str>,
     language: Option<MailLanguage>,
 ) -> Result<(), Failure> {
-    let mut invitation = MailInvitation::default();
-    invitation.language = language;
+    let mut invitation = MailInvitation { language, ..MailInvitation::default() };
     match who {
         Some(address) if address.contains('@') => invitation.email = Some(address.to_owned().into()),
         Some(name) => invitation.user = Some(name.into()),

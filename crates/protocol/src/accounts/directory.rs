@@ -3,7 +3,7 @@
 /// The keys of the texts in a person's entry.
 pub const KEYS: [&str; 3] = ["user_name", "external_id", "attributes"];
 
-/// The result is equal for [the same user name](is_same_user_name).
+/// The result is equal for the same user name.
 pub fn fold_user_name(name: &str) -> String {
     caseless::default_case_fold_str(name)
 }

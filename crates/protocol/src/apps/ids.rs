@@ -20,7 +20,7 @@ pub fn write(id: u64) -> String {
 pub struct LastingId(pub u64);
 
 impl LastingId {
-    /// Reads an id, but only in the spelling that [`write`] gives.
+    /// Reads an id, but only in the spelling that [`write()`] gives.
     pub fn parse(id: &str) -> Option<Self> {
         u64::from_str_radix(id, RADIX).ok().filter(|number| write(*number) == id).map(Self)
     }

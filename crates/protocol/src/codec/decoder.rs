@@ -317,7 +317,7 @@ impl<'de> Contents<'_, '_, 'de> {
         match &mut self.source {
             Source::Reader => {}
             Source::Items(reader) => {
-                self.decoder.go_to(Value::next(reader).map_err(|_| Malformed::Truncated)?)
+                self.decoder.go_to(Value::next(reader).map_err(|_| Malformed::Truncated)?);
             }
             Source::Entries(entries) => {
                 self.decoder.next = Next::Token(Token::Text(entries[entries.len() - left - 1].0));

@@ -1,4 +1,4 @@
-//! Keeps the [lists of devices](crate::chat::accounts::devices) complete.
+//! Keeps the lists of devices complete.
 
 use std::time::Duration;
 

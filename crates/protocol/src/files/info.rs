@@ -114,7 +114,7 @@ pub fn with_links<'a>(text: &str, files: impl IntoIterator<Item = &'a FileInfo>)
 pub struct Attachment {
     /// The file.
     pub id: FileId,
-    /// Its description, in a [`Record`](crate::chat::Record).
+    /// Its description, in a [`Record`](crate::Record).
     pub info: Option<Box<FileInfo>>,
 }
 

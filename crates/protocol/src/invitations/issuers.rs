@@ -10,7 +10,7 @@ use crate::log::Index;
 pub struct GrantOrigin {
     /// The issuer's id.
     pub issuer: Index,
-    /// The issuer's [version](ChatState::issuer_version) when the invitation was checked.
+    /// The issuer's version when the invitation was checked.
     pub version: Index,
     /// The entry that has mailed the invitation to a newcomer.
     pub mail: Option<Index>,

@@ -107,7 +107,7 @@ impl Phrase {
     }
 }
 
-/// Where a text has the [highlights](super::Criteria::highlights) of a hit as whole words: ascending, and without overlaps.
+/// Where a text has the highlights of a hit as whole words: ascending, and without overlaps.
 pub fn highlighted_spans(text: &str, highlights: &[String]) -> Vec<Range<usize>> {
     if highlights.is_empty() {
         return Vec::new();

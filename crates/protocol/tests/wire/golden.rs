@@ -66,7 +66,8 @@ fn requestable() -> impl Iterator<Item = (String, Operation)> {
 
 /// The queries after the first cluster version, whose samples were written by hand.
 fn later_queries() -> impl Iterator<Item = &'static str> {
-    Query::WIRE_NAMES.iter().copied().filter(|service| Query::introduced_in(service) > Some(1))
+    let is_later = |name: &&str| Query::introduced_in(name) > Some(1) || Query::name_behind(name).is_some();
+    Query::WIRE_NAMES.iter().copied().filter(is_later)
 }
 
 /// The service of a sample of a read.

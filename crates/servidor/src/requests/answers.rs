@@ -174,6 +174,14 @@ pub(super) fn worst_archive(status: &Status) -> Option<ArchiveStatus> {
     papo_status::worst(&places).map(|place| place.archive.clone())
 }
 
+/// The status as an operator gets it.
+pub(super) fn full_status(now: Now, replica: &Replica, live: &Live, about: &About) -> Status {
+    Status {
+        details: Some(details(now, replica, live, about)),
+        ..status(now, replica, about, Sender::Operator)
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use papo_chat::NameResolver;
@@ -287,13 +295,5 @@ mod tests {
     fn a_sync_page_that_is_not_cut_is_the_last() {
         let page = page(12, 10, None);
         assert_eq!((page.messages.len(), page.upto, page.more), (2, 10, false));
-    }
-}
-
-/// The status as an operator gets it.
-pub(super) fn full_status(now: Now, replica: &Replica, live: &Live, about: &About) -> Status {
-    Status {
-        details: Some(details(now, replica, live, about)),
-        ..status(now, replica, about, Sender::Operator)
     }
 }

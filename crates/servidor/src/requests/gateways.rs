@@ -33,10 +33,12 @@ impl Gateways {
     }
 
     pub(super) fn reachability(&self, now: Instant) -> Reachability {
-        let mut reach = Reachability::default();
-        reach.has_broker = self.has_broker(now);
-        reach.listening_ms = self.listening_since.map_or(0, |since| age_ms(now, since));
-        reach.expects_gateway = self.is_expected;
+        let mut reach = Reachability {
+            has_broker: self.has_broker(now),
+            listening_ms: self.listening_since.map_or(0, |since| age_ms(now, since)),
+            expects_gateway: self.is_expected,
+            ..Reachability::default()
+        };
         for (heard, report) in self.reports.values() {
             let mut gateway = HeardGateway::default();
             gateway.report.clone_from(report);

@@ -30,8 +30,7 @@ impl Elections {
         if self.recent.iter().any(|known| known.epoch == epoch) {
             return;
         }
-        let mut election = Election::default();
-        election.epoch = epoch;
+        let mut election = Election { epoch, ..Election::default() };
         coordinator.clone_into(&mut election.coordinator);
         election.timestamp = timestamp;
         election.failover = failover;

@@ -58,8 +58,7 @@ impl Repair {
 
     /// Counts the bad files.
     pub(crate) fn health(&self, chat: &ChatState, unerased: u64) -> FileHealth {
-        let mut health = FileHealth::default();
-        health.unerased = unerased;
+        let mut health = FileHealth { unerased, ..FileHealth::default() };
         for (file, condition) in self.bad_files(chat) {
             match condition {
                 Condition::Mending => health.mending += 1,
@@ -85,8 +84,7 @@ impl Repair {
         if request.check {
             self.handle(cx.now, cx.replica, Input::CheckAll { bucket: request.check_bucket });
         }
-        let mut report = FilesReport::default();
-        report.remaining = request.delete;
+        let mut report = FilesReport { remaining: request.delete, ..FilesReport::default() };
         report.remaining.retain(|file| cx.replica.chat().files.file_progress(*file).is_some());
         for &file in &report.remaining {
             if self.repairer.lost_chunk(file).is_some() {

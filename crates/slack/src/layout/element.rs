@@ -64,17 +64,19 @@ pub(super) fn convert(given: &Value, pick_of: PickOf<'_>) -> Option<Element> {
     let count = |key: &str| scalar(&given[key])?.parse::<usize>().ok();
     // Programs in Go write 0 for a limit that is not set.
     let limit = |key: &str| count(key).filter(|most| *most > 0);
-    let mut element = Element::default();
-    element.kind = kind_of(given)?;
-    element.action_id = scalar(&given["action_id"]).unwrap_or_default();
-    element.label = plain(&given["placeholder"], LABEL);
-    element.confirm = given.get("confirm").filter(|confirm| confirm.is_object()).map(confirmation);
-    element.warns = given["confirm"]["style"] == "danger";
-    element.focus = given["focus_on_load"] == true;
-    element.options = choices(given);
-    element.multiple = is_multiple(given);
-    element.max_choices = limit("max_selected_items");
-    element.triggers = triggers(given);
+    let mut element = Element {
+        kind: kind_of(given)?,
+        action_id: scalar(&given["action_id"]).unwrap_or_default(),
+        label: plain(&given["placeholder"], LABEL),
+        confirm: given.get("confirm").filter(|confirm| confirm.is_object()).map(confirmation),
+        warns: given["confirm"]["style"] == "danger",
+        focus: given["focus_on_load"] == true,
+        options: choices(given),
+        multiple: is_multiple(given),
+        max_choices: limit("max_selected_items"),
+        triggers: triggers(given),
+        ..Element::default()
+    };
     let mut values = initial(given);
     match element.kind {
         ElementKind::Button => {
@@ -139,9 +141,7 @@ pub(super) fn viewers(given: &Value) -> Vec<String> {
 /// Converts the `options` or `option_groups` of an element, or of a bot's answer to `block_suggestion`.
 pub fn choices(given: &Value) -> Vec<Choice> {
     let convert = |(group, option): (&Value, &Value)| {
-        let mut choice = Choice::default();
-        choice.label = label_of(option);
-        choice.value = value_of(option);
+        let mut choice = Choice { label: label_of(option), value: value_of(option), ..Choice::default() };
         if option["text"]["type"] == "mrkdwn" {
             choice.text = text(&option["text"]);
         }

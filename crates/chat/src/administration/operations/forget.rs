@@ -34,7 +34,7 @@ impl Rule for DeleteAccount {
         }
         match chat.accounts.holder(user) {
             Holder::Person => {
-                chat.accounts.user_names().require(&NameRef::ById(user), Refusal::NoSuchUser)?
+                chat.accounts.user_names().require(&NameRef::ById(user), Refusal::NoSuchUser)?;
             }
             // The account of a hook is not listed.
             Holder::Bot | Holder::Hook => {}

@@ -46,14 +46,14 @@ pub enum Route {
     Reminder {
         /// Its index.
         message: Index,
-        /// Its [link](crate::chat::Record::link).
+        /// Its [link](papo_protocol::Record::link).
         link: String,
     },
     /// A message to which an edit has added a mention. It may be far from the end of its conversation.
     LateMention {
         /// Its index.
         message: Index,
-        /// Its [link](crate::chat::Record::link).
+        /// Its [link](papo_protocol::Record::link).
         link: String,
     },
 }

@@ -1,4 +1,4 @@
-//! Each of these operations also has a line in [the list](crate::chat::operation).
+//! Each of these operations also has a line in [the list](crate::operation).
 
 pub(crate) mod free_handle;
 pub(crate) mod handle;

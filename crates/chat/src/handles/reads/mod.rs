@@ -1,3 +1,3 @@
-//! Each of these reads also has a line in [the list](crate::chat::query).
+//! Each of these reads also has a line in [the list](crate::query).
 
 pub(crate) mod handles;

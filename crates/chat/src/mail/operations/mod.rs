@@ -1,4 +1,4 @@
-//! Each of these operations also has a line in [the list](crate::chat::operation).
+//! Each of these operations also has a line in [the list](crate::operation).
 
 pub(crate) mod confirm_email;
 pub(crate) mod invited_email;

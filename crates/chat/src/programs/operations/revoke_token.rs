@@ -36,6 +36,6 @@ impl Consequences for RevokeToken {
         let act = Act { user: token.user(), ..context.act(AuditAction::RevokeToken) };
         let Some(channel) = token.channel() else { return context.unless_personal(act) };
         let is_private = !context.chat.channels.may_read(None, channel);
-        Some(Act { action: AuditAction::RevokeHook.into(), channel, is_private, ..act })
+        Some(Act { action: AuditAction::RevokeHook, channel, is_private, ..act })
     }
 }

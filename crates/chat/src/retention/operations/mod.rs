@@ -1,3 +1,3 @@
-//! Each of these operations also has a line in [the list](crate::chat::operation).
+//! Each of these operations also has a line in [the list](crate::operation).
 
 pub(crate) mod retention;

@@ -127,8 +127,10 @@ fn a_keyword_is_pushed_unless_its_channel_is_muted() {
     }
     scene.chat.must("caio", "notify", json!({"channel": "geral", "level": "none"}));
     let message = papo_protocol::operation::SendToChannel::new(name("geral").into(), "Deploy!".into()).into();
-    let mut extras = papo_protocol::log::MessageExtras::default();
-    extras.keywords = preferences::match_keywords(&scene.chat.state, &message, None);
+    let extras = papo_protocol::log::MessageExtras {
+        keywords: preferences::match_keywords(&scene.chat.state, &message, None),
+        ..papo_protocol::log::MessageExtras::default()
+    };
     scene.chat.append(Some(&name("ana")), true, None, Payload::message(message, extras)).unwrap();
     assert_eq!(scene.pushes(), ["bia: Deploy!"]);
 }

@@ -210,9 +210,11 @@ fn the_bell_follows_keywords_and_the_default_for_channels() {
         (NotifyLevel::All, "o", "xxxx-x"),
         (NotifyLevel::None, "oi", "-----x"),
     ] {
-        let mut preferences = ChosenPreferences::default();
-        preferences.default_level = Some(level);
-        preferences.keywords = vec![keyword.to_owned()];
+        let preferences = ChosenPreferences {
+            default_level: Some(level),
+            keywords: vec![keyword.to_owned()],
+            ..ChosenPreferences::default()
+        };
         assert_eq!(ringing(true, preferences), expected, "{level:?}, {keyword}");
     }
 }

@@ -121,12 +121,14 @@ impl LogReader {
     }
 
     async fn ask_for_bot(&self, since: Index) -> Result<Page, Failure> {
-        let mut query = BotEvents::default();
-        query.since = since;
-        query.with_interact = true;
-        query.interactions_only = self.form != Form::BotEvents;
-        query.at = (self.form == Form::BotEvents).then(|| self.known_until());
-        query.limit = Limit::new(EVENTS);
+        let query = BotEvents {
+            since,
+            with_interact: true,
+            interactions_only: self.form != Form::BotEvents,
+            at: (self.form == Form::BotEvents).then(|| self.known_until()),
+            limit: Limit::new(EVENTS),
+            ..BotEvents::default()
+        };
         let asked = Instant::now();
         let reply = self.call(Body::read(query)).await;
         match reply.answer? {

@@ -126,8 +126,10 @@ impl<'a> Call<'a> {
         };
         let mut arguments = parse(IdNames::default()).await??;
         let readers = readers(&arguments);
-        let mut names = IdNames::default();
-        names.in_texts = mentions::names_of(&caller, &arguments.mentioned, readers.as_deref()).await?;
+        let mut names = IdNames {
+            in_texts: mentions::names_of(&caller, &arguments.mentioned, readers.as_deref()).await?,
+            ..IdNames::default()
+        };
         if let Some(readers) = &readers {
             names.in_menus = mentions::picks_of(&caller, &arguments.picked, readers).await?;
         }

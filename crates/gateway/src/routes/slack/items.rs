@@ -62,7 +62,7 @@ pub(super) async fn reactions(call: &Call<'_>) -> Result<Value, Error> {
 async fn items(call: &Call<'_>, place: &Place, messages: &[PresentMessage]) -> Result<Vec<Value>, Error> {
     let shown = reading::show_in(call, place, messages).await?;
     let items = shown.into_iter().zip(messages).map(|(mut shown, message)| {
-        shown["permalink"] = reading::permalink(call, &message).into();
+        shown["permalink"] = reading::permalink(call, message).into();
         json!({ "type": "message", "channel": place.id(), "message": shown })
     });
     Ok(items.collect())

@@ -44,8 +44,10 @@ fn restored_twice(original: &mut MemoryChat) -> [MemoryChat; 2] {
 fn write(chat: &mut MemoryChat, author: &str, service: &str, keys: Value, replaced: Option<&str>) -> u64 {
     let operation = Operation::read(service, keys).expect("its keys").expect("an operation");
     let Ok(Payload::Chat(operation)) = chat.authorize(author, operation) else { panic!("it is refused") };
-    let mut extras = MessageExtras::default();
-    extras.keywords = preferences::match_keywords(&chat.state, &operation, replaced);
+    let extras = MessageExtras {
+        keywords: preferences::match_keywords(&chat.state, &operation, replaced),
+        ..MessageExtras::default()
+    };
     let payload = Payload::message(operation, extras);
     chat.append(Some(&samples::name(author)), true, None, payload).expect("it is accepted")
 }

@@ -1,4 +1,4 @@
-//! Each of these reads also has a line in [the list](crate::chat::query).
+//! Each of these reads also has a line in [the list](crate::query).
 
 pub(crate) mod activity;
 pub mod changed_lists;

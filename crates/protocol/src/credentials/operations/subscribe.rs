@@ -7,7 +7,7 @@ use crate::consequences::{ConflictKey, Effects};
 use crate::log::{Index, NameRef, Text};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 
-/// Stores or renews a browser's [subscription](crate::chat::Subscription) to Web Push. Its endpoint has no other owner afterwards.
+/// Stores or renews a browser's subscription to Web Push. Its endpoint has no other owner afterwards.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(transparent)]
 pub struct Subscribe(pub Box<SubscribeFields>);

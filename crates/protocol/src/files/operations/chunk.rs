@@ -9,7 +9,7 @@ use crate::log::{Blob, NameRef, Text};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 use crate::{FileId, Media};
 
-/// Adds the next bytes to an upload. Every chunk but the last has [`CHUNK_BYTES`](crate::chat::CHUNK_BYTES).
+/// Adds the next bytes to an upload. Every chunk but the last has [`CHUNK_BYTES`](crate::CHUNK_BYTES).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct UploadChunk {
     /// The author's upload.

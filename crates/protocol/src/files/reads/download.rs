@@ -12,7 +12,7 @@ pub struct Download {
     /// How many bytes to skip.
     #[serde(default)]
     pub offset: u64,
-    /// See [`DescribeFile::backup`].
+    /// See [`DescribeFile::backup`](crate::query::DescribeFile::backup).
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schemars(skip)]
     pub backup: bool,

@@ -17,7 +17,7 @@ pub struct RefuseLogin(pub Box<RefuseLoginFields>);
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
 pub struct RefuseLoginFields {
-    /// See [`SingleSignOn::identity`](crate::chat::operation::SingleSignOn::identity).
+    /// See [`SingleSignOn::identity`](crate::operation::SingleSignOn::identity).
     pub identity: String,
     /// Why it was refused.
     pub doubt: Doubt,

@@ -9,7 +9,7 @@ use crate::operation::{Field, InvalidKey, OperationFacts, OperationHandler, Requ
 
 /// Tells what the provider says about somebody, before their `sso_login`. It is refused if that would make a second account.
 ///
-/// The author is the name that a new account would get. The servidor [decides](ChatState::sign_on_step) what to write. In the log,
+/// The author is the name that a new account would get. The servidor decides what to write. In the log,
 /// this has only the identity and the traces, and its author is the account that the identity opens from then on.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(transparent)]
@@ -19,7 +19,7 @@ pub struct SsoClaims(pub Box<SsoClaimsFields>);
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
 pub struct SsoClaimsFields {
-    /// See [`SingleSignOn::identity`](crate::chat::operation::SingleSignOn::identity).
+    /// See [`SingleSignOn::identity`](crate::operation::SingleSignOn::identity).
     pub identity: String,
     /// Their `sub`.
     pub external_id: Option<Text>,

@@ -11,7 +11,7 @@ use crate::operation::{Field, InvalidKey, OperationFacts, OperationHandler, Requ
 /// It is logged only if it takes a role away. Its author is then the account that the identity opens.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct SsoDismiss {
-    /// See [`SingleSignOn::identity`].
+    /// See [`SingleSignOn::identity`](crate::operation::SingleSignOn::identity).
     pub identity: String,
 }
 

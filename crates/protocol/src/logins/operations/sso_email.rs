@@ -10,7 +10,7 @@ use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 /// known one gives the address to its account. The servidor chooses that account as the author.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct SsoEmail {
-    /// See [`SingleSignOn::identity`](crate::chat::operation::SingleSignOn::identity).
+    /// See [`SingleSignOn::identity`](crate::operation::SingleSignOn::identity).
     pub identity: String,
     /// The address.
     pub email: Option<Text>,

@@ -5,7 +5,7 @@ use crate::consequences::Effects;
 use crate::log::{NameKind, NameRef};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 
-/// Records that a [`DeleteMessages`](crate::chat::operation::DeleteMessages) is carried out. The coordinator writes this.
+/// Records that a [`DeleteMessages`](crate::operation::DeleteMessages) is carried out. The coordinator writes this.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct MessagesDeleted {
     /// The account.

@@ -16,7 +16,7 @@ pub struct SetNotifyLevel {
     pub level: LevelChoice,
 }
 
-/// A [`NotifyLevel`], or none.
+/// A [`NotifyLevel`](crate::NotifyLevel), or none.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 #[allow(missing_docs, reason = "the levels are documented where they are defined")]

@@ -105,7 +105,7 @@ fn event(
         Operation::React(react) => event.emoji = Some(react.emoji.clone()),
         Operation::InviteToChannel(_) => event.by = Some(author(chat, entry)),
         Operation::SetSubject(set) => {
-            event.text = chat.channels.subject(set.channel.id(0)).map(str::to_owned)
+            event.text = chat.channels.subject(set.channel.id(0)).map(str::to_owned);
         }
         Operation::RenameChannel(rename) => event.name = rename.title.as_str().map(str::to_owned),
         Operation::AddEmoji(emoji) => {

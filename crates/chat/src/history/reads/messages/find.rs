@@ -167,7 +167,7 @@ pub(super) fn page(
     Some(Found { conversation, older, newer, is_forwards, root, linked, following })
 }
 
-/// The entry with this [link](crate::chat::Record::link).
+/// The entry with this [link](papo_protocol::Record::link).
 pub(crate) fn linked(tables: &dyn Tables, link: &str) -> Option<Entry> {
     let MessageLink { clock, micros } =
         MessageLink::parse(link).filter(|link| ALL.contains(&link.clock) && ALL.contains(&link.micros))?;

@@ -13,8 +13,7 @@ fn team_with_assistant() -> MemoryChat {
 
 fn start(chat: &mut MemoryChat, keys: Value) -> Index {
     let message = Operation::read("message", json!({"dst": "robo", "message": "oi"})).unwrap().unwrap();
-    let mut extras = MessageExtras::default();
-    extras.chat = serde_json::from_value(keys).unwrap();
+    let extras = MessageExtras { chat: serde_json::from_value(keys).unwrap(), ..MessageExtras::default() };
     chat.append(Some(&name("bia")), true, None, Payload::message(message, extras)).unwrap()
 }
 

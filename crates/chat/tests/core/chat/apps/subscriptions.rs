@@ -30,8 +30,10 @@ fn write(chat: &mut MemoryChat, service: &str, keys: &Value, unchanged_at: Optio
         panic!("{service} is refused")
     };
     let is_repeat = apps::repeats_text(&chat.state, &operation, chat.user("ana").unwrap());
-    let mut extras = MessageExtras::default();
-    extras.unchanged_at = unchanged_at.or(is_repeat.then_some(chat.state.last_applied()));
+    let extras = MessageExtras {
+        unchanged_at: unchanged_at.or(is_repeat.then_some(chat.state.last_applied())),
+        ..MessageExtras::default()
+    };
     chat.append(Some(&name("ana")), true, None, Payload::message(operation, extras)).expect(service)
 }
 

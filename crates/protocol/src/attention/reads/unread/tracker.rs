@@ -55,7 +55,7 @@ impl UnreadTracker {
     }
 
     /// Applies the next record of the conversation. For a reply, `is_follower` says whether the reader is among its
-    /// [`followers`](crate::chat::query::LookedUp::followers), if that is known.
+    /// [`followers`](crate::query::LookedUp::followers), if that is known.
     pub fn apply(&mut self, reader: &str, record: &Record, is_follower: Option<bool>) -> Advance {
         let index = record.index;
         if index <= self.index {
