@@ -14,10 +14,14 @@
 - .inbox
 - audit.index
 - audit_trail.index
+- audit.by_number
 - audit_trail.by_number
+- audit.user_number
 - audit_trail.user_number
+- audit.channel_number
 - audit_trail.channel_number
 # The import names the open invitations for one person, whose links end with the install. So do its mails.
+- audit.email
 - audit_trail.email
 - named_invitations
 - mail_status
