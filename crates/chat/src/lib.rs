@@ -169,5 +169,5 @@ pub use state::ChatState;
 pub use supplements::{Supplements, export_page};
 pub use timekeeping::due_time::DueTime;
 pub(crate) use timekeeping::logged_clock::LoggedClock;
-pub use views::calls::HandleCall;
+pub use views::calls::HandleMention;
 pub use views::update::ViewUpdate;

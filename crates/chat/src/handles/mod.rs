@@ -18,7 +18,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::ending::Ending;
 use crate::views::Change;
-use crate::{ChatState, HandleCall};
+use crate::{ChatState, HandleMention};
 
 pub(crate) use self::former::*;
 
@@ -76,16 +76,16 @@ pub(crate) fn handles_of(chat: &ChatState, user: Index) -> impl Iterator<Item = 
 }
 
 /// Whom the handles among the mentions call in a conversation. As with a name, nobody is called into a channel that they are not in.
-pub(crate) fn handle_calls(
+pub(crate) fn handle_mentions(
     chat: &ChatState,
     mentions: &Mentions,
     conversation: ConversationId,
-) -> Vec<HandleCall> {
+) -> Vec<HandleMention> {
     let takes_part = |user: &Index| match conversation {
         ConversationId::Channel(channel) => chat.channels.is_member(*user, channel),
         ConversationId::User(recipient) => *user == recipient,
     };
-    let call = |handle| {
+    let mention = |handle| {
         let former = chat
             .handles
             .channel_of_former_handle(handle)
@@ -95,9 +95,9 @@ pub(crate) fn handle_calls(
             .members(chat.handles.channel_of_handle(handle).or(former)?)
             .filter(takes_part)
             .collect();
-        Some(HandleCall { handle, users })
+        Some(HandleMention { handle, users })
     };
-    mentions.0.iter().filter_map(|name| call(name.id(0))).collect()
+    mentions.0.iter().filter_map(|name| mention(name.id(0))).collect()
 }
 
 /// Erases the handle of a channel, if it has one, and frees that name.

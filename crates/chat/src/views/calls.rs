@@ -114,11 +114,11 @@ impl Conversation<'_> {
         &mut self,
         message: Message,
         names: &[Index],
-        handles: &[HandleCall],
+        handles: &[HandleMention],
         at: Index,
     ) {
         for &name in names {
-            let Some(call) = handles.iter().find(|call| call.handle == name) else {
+            let Some(mention) = handles.iter().find(|mention| mention.handle == name) else {
                 self.mention(message, name, at);
                 continue;
             };
@@ -127,7 +127,7 @@ impl Conversation<'_> {
             let own = Call { mentioned_at: Some(at), ..Call::default() };
             self.rows.put(List::Notified(message.index), Row::new(name, own.value()));
             // The members do not follow the thread by this, because everybody can see its followers.
-            for &user in call.users.iter().filter(|user| **user != message.author) {
+            for &user in mention.users.iter().filter(|user| **user != message.author) {
                 if Call::find(self.rows, message.index, user).named_at().is_none() {
                     self.mark_as_mentioned(message, user, at);
                 }
@@ -220,12 +220,12 @@ impl Conversation<'_> {
         &mut self,
         message: Message,
         users: &[Index],
-        handles: &[HandleCall],
+        handles: &[HandleMention],
         keywords: &KeywordMatches,
         at: Index,
     ) {
         let mut added = users.to_vec();
-        let members: BTreeSet<_> = handles.iter().flat_map(|call| &call.users).collect();
+        let members: BTreeSet<_> = handles.iter().flat_map(|mention| &mention.users).collect();
         for Row { index: user, value, .. } in self.rows.all(List::Notified(message.index)) {
             let call = Call::of(value);
             let has_keyword = keywords.now.contains(&user);
@@ -247,7 +247,7 @@ impl Conversation<'_> {
         self.add_mentions(message, &added, handles, at);
         // A name makes a follower also of somebody whom a handle had called. Otherwise the followers would reveal its members.
         let Some(root) = message.thread else { return };
-        for &user in users.iter().filter(|name| handles.iter().all(|call| call.handle != **name)) {
+        for &user in users.iter().filter(|name| handles.iter().all(|mention| mention.handle != **name)) {
             if user != message.author && self.rows.get(List::Followers(root), user).is_none() {
                 self.take_part(root, user, at);
                 self.list_thread(root, user);
@@ -322,7 +322,7 @@ fn activity_lists(user: Index, conversation: ConversationId) -> impl Iterator<It
 
 /// Whom one handle in a message calls.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct HandleCall {
+pub struct HandleMention {
     /// The id of the handle.
     pub handle: Index,
     /// The ids of the users.

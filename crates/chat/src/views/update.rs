@@ -11,7 +11,7 @@ use super::reactions::note_reactions;
 use super::repeats::{note_equal_text, note_repeat};
 use super::rewrites::note_rewrites;
 use super::{ALL, List, Order, Row, RowKind, RowsMut, TAKEN_BACK, reading};
-use crate::HandleCall;
+use crate::HandleMention;
 use crate::consequences::Act;
 use crate::views::Mark;
 
@@ -30,7 +30,7 @@ pub enum Change {
         author: Index,
         thread: Option<Index>,
         mentions: Vec<Index>,
-        handles: Vec<HandleCall>,
+        handles: Vec<HandleMention>,
         keywords: KeywordMatches,
         audience: Vec<Index>,
         also_to_channel: bool,
@@ -54,7 +54,7 @@ pub enum Change {
         author: Index,
         thread: Option<Index>,
         mentions: Vec<Index>,
-        handles: Vec<HandleCall>,
+        handles: Vec<HandleMention>,
         keywords: KeywordMatches,
         called_at: Index,
     },

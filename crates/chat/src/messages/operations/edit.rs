@@ -29,7 +29,7 @@ pub(in crate::messages) fn apply_edit(
     let called_at = if chat.cluster.rules().notifies_of_edits() { context.index } else { message };
     let handles = request
         .conversation()
-        .map_or_else(Vec::new, |it| handles::handle_calls(chat, &request.mentions, it.id(context.index)));
+        .map_or_else(Vec::new, |it| handles::handle_mentions(chat, &request.mentions, it.id(context.index)));
     if writing.is_streamed {
         chat.note(Change::Streamed { message, author: context.author, thread, mentions: mentions.clone() });
     }

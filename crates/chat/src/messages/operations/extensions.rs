@@ -73,7 +73,7 @@ pub(super) fn apply_message(
         author,
         thread: extensions.reply_to,
         mentions: extensions.mentions.ids(extensions.mentions_all),
-        handles: handles::handle_calls(chat, &extensions.mentions, conversation.id(context.index)),
+        handles: handles::handle_mentions(chat, &extensions.mentions, conversation.id(context.index)),
         keywords: KeywordMatches::default(),
         audience: preferences::audience(chat, conversation.id(context.index), extensions.reply_to.is_some()),
         also_to_channel: extensions.also_to_channel,
