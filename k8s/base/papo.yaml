@@ -2305,7 +2305,7 @@ spec:
         - name: tmp
           emptyDir:
             sizeLimit: 64Mi
-  # What was said stays when the release goes, and what a servidor holds when there are to be fewer; see docs/operating/kubernetes.md.
+  # What was said stays when the release goes, and what a servidor holds when there are to be fewer; see docs/kubernetes.md.
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
     whenScaled: Retain

@@ -11,7 +11,7 @@
 //! In addition, [`rollout`] detects stuck rollouts for `drill repair`, [`diagnosis`] explains a broken installation for
 //! `drill status`, and [`rotation`] replaces its keys for `drill keys`.
 //!
-//! Not done here: faults below Kubernetes (a slow disk, lost packets). They need an agent on the node; see `docs/operating/chaos-mesh`.
+//! Not done here: faults below Kubernetes (a slow disk, lost packets). They need an agent on the node; see `k8s/chaos-mesh`.
 
 pub mod archive;
 pub mod cluster;

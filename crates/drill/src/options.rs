@@ -41,7 +41,7 @@ pub struct Options {
     /// The maximum that `disk-full` may write, in MiB
     #[arg(long, value_name = "MIB", default_value_t = 1024)]
     pub max_fill: u64,
-    /// Command that switches a node off; {node} is replaced by its name
+    /// Command that switches a node off; {node} is replaced by its name, as in `virsh destroy {node}`
     #[arg(long, value_name = "COMMAND")]
     pub node_off: Option<String>,
     /// Command that switches it on again

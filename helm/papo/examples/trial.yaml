@@ -1,6 +1,12 @@
 # For a trial on kind or minikube, with any number of nodes. Do not use it for a chat that people rely on.
+# To try the loss of a node, create the cluster with `kind create cluster --config testing/e2e/kubernetes/kind.yaml`.
+#
+# Once minikube has been restarted, it keeps the folder of a deleted claim, and gives it to the next claim of that name. To start empty
+# without `minikube delete`, remove the folders too, with your namespace for `default`:
+#   minikube ssh -- 'sudo rm -rf /tmp/hostpath-provisioner/default/data-papo-* /tmp/hostpath-provisioner/default/papo-*'
 
 # Some versions of kind also block what the policies allow: DNS answers, probes, or all outgoing connections.
+# Without them, every pod of the cluster can reach the chat's ports.
 networkPolicy:
   enabled: false
 
@@ -11,7 +17,7 @@ volumePermissions:
 # minikube does not tie a volume to a node, so a pod that restarts on another node would find its volume empty.
 # Pods with volumes therefore stay on its first node. Other clusters lack this label, so all of their nodes match.
 servidor:
-  # A laptop's sleep looks like a jump of the clock in its virtual machine (docs/operating/clock.md).
+  # A laptop's sleep looks like a jump of the clock in its virtual machine (docs/troubleshooting.md#the-clock-is-wrong).
   extraEnv: [{ name: PAPO_FOLLOW_CLOCK_JUMPS, value: "true" }]
   affinity: &first-node-of-minikube
     nodeAffinity:

@@ -49,7 +49,7 @@ StatefulSet.
 {{- $oldest := "0.5.0" -}}
 {{- $running := include "papo.releaseOf" . -}}
 {{- if and $running (semverCompare (print "<" $oldest) $running) -}}
-{{- fail (printf "The chat runs release %s, and a rolling upgrade works only from %s. Either upgrade to %s first, or stop the chat and repeat this command (docs/operating/earlier-releases.md). If only the chart is that old, and not the image, use --set upgrade.force=true." $running $oldest $oldest) -}}
+{{- fail (printf "The chat runs release %s, and a rolling upgrade works only from %s. Either upgrade to %s first, or stop the chat and repeat this command (CHANGELOG.md). If only the chart is that old, and not the image, use --set upgrade.force=true." $running $oldest $oldest) -}}
 {{- end -}}
 {{- end -}}
 
@@ -86,7 +86,7 @@ StatefulSet. Returns nothing, or JSON: `risk`, a sentence, and `stuck`, whether 
 {{- with include "papo.majorityRisk" . -}}
 {{- $found := fromJson . -}}
 {{- if not $found.stuck -}}
-{{- fail (printf "%s: the chat would lose its majority. Repair that first (docs/runbooks/PapoNoServidorToSpare.md), or accept a pause with --set upgrade.force=true. If the last upgrade had that value too, first set it to false and change nothing else." $found.risk) -}}
+{{- fail (printf "%s: the chat would lose its majority. Repair that first (docs/troubleshooting.md#paponoservidortospare), or accept a pause with --set upgrade.force=true. If the last upgrade had that value too, first set it to false and change nothing else." $found.risk) -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}

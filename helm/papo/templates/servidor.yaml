@@ -169,7 +169,7 @@ spec:
     {{- $pod | nindent 4 }}
   {{- with .Values.servidor.persistence }}
   {{- if .enabled }}
-  # What was said stays when the release goes, and what a servidor holds when there are to be fewer; see docs/operating/kubernetes.md.
+  # What was said stays when the release goes, and what a servidor holds when there are to be fewer; see docs/kubernetes.md.
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: {{ .whenDeleted }}
     whenScaled: {{ .whenScaled }}

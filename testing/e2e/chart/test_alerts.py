@@ -5,7 +5,7 @@ import pathlib
 import tempfile
 import unittest
 
-from chart import CHART, ROOT, needs, render, run
+from chart import CHART, needs, render, run
 
 
 class Alerts(unittest.TestCase):
@@ -26,7 +26,9 @@ class Alerts(unittest.TestCase):
             self.assertIn("rules found", self.promtool("check", "rules", file))
 
     def test_each_fires_when_it_should_and_is_silent_otherwise(self):
-        self.promtool("test", "rules", *(ROOT / "docs" / "runbooks").glob("*.test.yaml"))
+        tests = sorted((pathlib.Path(__file__).resolve().parent / "alerts").glob("*.test.yaml"))
+        self.assertTrue(tests)
+        self.promtool("test", "rules", *tests)
 
 
 if __name__ == "__main__":

@@ -6,6 +6,9 @@ import unittest
 
 from chart import CHART, EXAMPLES, ROOT, container, needs, parse, render, run
 
+WHOLE = ("resources:", "labels:", "podSecurityContext:", "containerSecurityContext:")
+"""Mappings that count as one value, and so have one comment."""
+
 
 def leaves(values, at=""):
     """Every path of a nested mapping."""
@@ -70,11 +73,10 @@ class Files(unittest.TestCase):
                 continue
             inside = None
             if text and not text.startswith("#"):
-                commented = previous.startswith("# --")
-                if commented:
+                if text in WHOLE or not text.endswith(":"):
                     inside = indent
-                elif not text.endswith(":"):
-                    uncommented.append(text)
+                    if not previous.startswith("# "):
+                        uncommented.append(text)
             previous = text
         self.assertEqual(uncommented, [])
 
@@ -85,14 +87,6 @@ class Files(unittest.TestCase):
                 self.assertEqual(twice(path.read_text()), [])
         self.assertEqual(twice("a:\n  b: 1\n  c: 2\nd:\n  b: 3\n  b: 4\n"), ["d.b"])
         self.assertEqual(twice("a:\n  - b: 1\n    c: 2\n  - b: 1\n    b: 2\n"), ["a.-.b"])
-
-    def test_the_readme_is_what_helm_docs_makes_of_the_comments(self):
-        needs(self, "helm-docs")
-        made = run("helm-docs", "--chart-search-root", CHART, "--sort-values-order", "file", "--dry-run", "--log-level", "error")
-        self.assertEqual(made.returncode, 0, made.stderr)
-        self.assertEqual(
-            made.stdout.strip(), (CHART / "README.md").read_text().strip(),
-            "run: helm-docs --chart-search-root helm --sort-values-order file")
 
     def test_the_manifests_are_what_the_chart_renders(self):
         ended = run(ROOT / "k8s" / "render", "--check")

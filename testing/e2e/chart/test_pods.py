@@ -409,17 +409,20 @@ class Switches(unittest.TestCase):
         self.assertEqual(name, {"fieldRef": {"fieldPath": "metadata.name"}})
 
     def test_alerts_are_about_this_release_and_have_runbooks(self):
-        settings = "metrics.prometheusRule.enabled=true", "metrics.prometheusRule.runbooks=https://example.org/runbooks"
+        settings = "metrics.prometheusRule.enabled=true", "metrics.prometheusRule.runbooks=https://example.org/docs"
         rule = render(*settings, "backup.enabled=true", ARCHIVE, release="chat", namespace="elsewhere").one("PrometheusRule", "chat-papo")
         alerts = [alert for group in rule["spec"]["groups"] for alert in group["rules"]]
         self.assertTrue(alerts)
+        lines = (ROOT / "docs" / "troubleshooting.md").read_text().splitlines()
+        headings = [line.lstrip("# ") for line in lines if line.startswith("#")]
         for alert in alerts:
             with self.subTest(alert["alert"]):
                 self.assertNotRegex(str(alert), "%[A-Z]+%")
                 self.assertIn('namespace="elsewhere"', alert["expr"])
                 self.assertIn("chat-papo-", alert["expr"])
-                self.assertEqual(alert["annotations"]["runbook_url"], f"https://example.org/runbooks/{alert['alert']}.md")
-                self.assertTrue((ROOT / "docs" / "runbooks" / f"{alert['alert']}.md").exists())
+                anchor = alert["alert"].lower()
+                self.assertEqual(alert["annotations"]["runbook_url"], f"https://example.org/docs/troubleshooting.md#{anchor}")
+                self.assertIn(alert["alert"], headings)
 
     def test_the_dashboard_is_that_of_the_file(self):
         (text,) = render("metrics.dashboard.enabled=true").one("ConfigMap", "papo-dashboard")["data"].values()

@@ -1,22 +1,23 @@
-"""The values of docs/operating/three-machines.md, and whether they fit the other objects of that page."""
+"""The values in docs/kubernetes.md and k8s/k3s, and whether they fit the other objects of that page."""
 
 import re
 import sys
 import unittest
 
-from chart import ROOT, environment, parse, render
+from chart import ROOT, container, environment, parse, render
 
 sys.path.append(str(ROOT / "testing" / "e2e"))
 
 from documented import documented  # noqa: E402
 
-PAGE = "operating/three-machines.md"
+PAGE = "kubernetes.md"
+K3S = ROOT / "k8s" / "k3s"
 
 
 class ThreeMachines(unittest.TestCase):
     @classmethod
     def setUpClass(cls) -> None:
-        cls.objects = render(*parse(documented(PAGE, "antiAffinity")))
+        cls.objects = render(values=K3S / "values.yaml")
 
     def test_each_machine_gets_one_servidor_which_starts_from_the_archive(self) -> None:
         servidor = self.objects.pod("servidor")["spec"]
@@ -32,7 +33,7 @@ class ThreeMachines(unittest.TestCase):
             self.assertIn(repr(name), repr(self.objects.pod("archive")["spec"]))
 
     def test_the_page_keeps_its_address_with_a_certificate_of_the_issuer(self) -> None:
-        _, issuer = parse(documented(PAGE, "HelmChartConfig"))
+        _, issuer = parse((K3S / "https.yaml").read_text())
         certificate = self.objects.one("Certificate", "papo-gateway")["spec"]
         ingress = self.objects.one("Ingress", "papo-gateway")["spec"]
         self.assertEqual(certificate["issuerRef"], {"name": issuer["metadata"]["name"], "kind": issuer["kind"]})
@@ -42,6 +43,15 @@ class ThreeMachines(unittest.TestCase):
     def test_no_policy_cuts_off_the_pod_that_answers_the_challenge(self) -> None:
         selectors = [policy["spec"]["podSelector"] for policy in self.objects.of("NetworkPolicy")]
         self.assertEqual({selector["matchLabels"]["app.kubernetes.io/instance"] for selector in selectors}, {"papo"})
+
+
+class Team(unittest.TestCase):
+    def test_the_values_use_the_pushed_image_and_serve_the_domain(self) -> None:
+        objects = render(*parse(documented(PAGE, "persistence:")))
+        (image,) = re.findall(r"docker push (\S+)", documented(PAGE, "docker push"))
+        self.assertEqual(container(objects.pod("servidor"))["image"], image)
+        self.assertEqual(objects.one("Certificate", "papo-gateway")["spec"]["dnsNames"], ["chat.example.org"])
+        self.assertEqual(environment(objects.pod("servidor"))["PAPO_PAGE_URL"], "https://chat.example.org")
 
 
 if __name__ == "__main__":

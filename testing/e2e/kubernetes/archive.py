@@ -92,7 +92,7 @@ def cluster_loss(check: Checks, release: Release, reports: Path) -> None:
     status = release.status()
     check.that("and the chat is restored and promoted", status["restored"] and not status["rehearsal"], status)
     (evidence,) = json.loads((reports / "report.json").read_text())["drills"]
-    schema = json.loads(Path("docs/operating/drills/evidence.schema.json").read_text())
+    schema = json.loads(Path("crates/drill/evidence.schema.json").read_text())
     wrong = [error.message for error in jsonschema.Draft202012Validator(schema).iter_errors(evidence)]
     check.that("and the report has the time that was lost", evidence["figures"]["lost_ms"] is not None and not wrong, wrong)
 

@@ -1,6 +1,6 @@
 """The shortest story with Helm: install, attach, post, let a drill kill the coordinator, post, read, and open the page.
 
-It installs the trial of docs/operating/kubernetes.md, or with E2E_VALUES=defaults the chart's defaults.
+It installs the trial of docs/kubernetes.md, or with E2E_VALUES=defaults the chart's defaults.
 It stops at the first part that fails, and deletes its namespace in any case.
 """
 
@@ -35,7 +35,7 @@ DRILL_ATTEMPTS = 3
 
 def trial_command(words):
     """The line of the documented trial that has these words."""
-    (line,) = [line for line in documented("operating/kubernetes.md", "kind create cluster").splitlines() if words in line]
+    (line,) = [line for line in documented("kubernetes.md", "kind create cluster").splitlines() if words in line]
     return line
 
 

@@ -235,7 +235,7 @@ def roll_back(check, scene):
 
 
 def growth(check, scene):
-    """Three servidores become five and three again while bots talk, as docs/operating/kubernetes.md says; then unused disks are deleted."""
+    """Three servidores become five and three again while bots talk, as docs/kubernetes.md says; then unused disks are deleted."""
     release = scene.release
     few, many = COMPONENTS["servidor"], COMPONENTS["servidor"] + 2
     name = "papo-servidor-{}".format
@@ -331,7 +331,7 @@ def drills(check, scene):
         check.that(f"every drill {PASSES}", code == 0, f"exit code {code}")
         kinds = {path.suffix for path in Path(reports).rglob("*") if path.is_file()}
         check.that("and is reported for people and for machines", {".txt", ".json", ".xml", ".html"} <= kinds, kinds)
-        schema = json.loads((ROOT / "docs" / "operating" / "drills" / "evidence.schema.json").read_text())
+        schema = json.loads((ROOT / "crates" / "drill" / "evidence.schema.json").read_text())
         held = json.loads((Path(reports) / "report.json").read_text())["drills"]
         wrong = [error.message for one in held for error in jsonschema.Draft202012Validator(schema).iter_errors(one)]
         check.that(f"and the JSON of all {len(held)} keeps to its schema", held and not wrong, wrong)

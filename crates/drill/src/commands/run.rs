@@ -20,7 +20,9 @@ use crate::trial::{self, unless};
 /// Runs drills, one after another: a load from outside, a fault, and a verdict on every message
 ///
 /// Without names it runs every drill whose needs are met, and lists the skipped ones. Without --yes it only shows what
-/// each would do.
+/// each would do. A skipped drill is a failure only if you named it.
+///
+/// It needs the rights of the Role in the chart's templates/drill.yaml, and outside the cluster also pods/portforward.
 ///
 /// Exit codes: 0 all promises held (the negative control passes if it detects lost messages), 1 a promise was broken, 2
 /// unknown, 3 not healthy before the start, 4 refused by a safety check, 5 not everything could be undone, 64 usage, 78
@@ -35,7 +37,8 @@ struct Run {
     options: Options,
     #[command(flatten)]
     target: Target,
-    /// New directory for report.html, .txt, .json and .xml, and the load's records of each drill
+    /// New directory for report.html, .txt, .json and .xml, and the load's records of each drill. The schema of each
+    /// drill in the JSON is crates/drill/evidence.schema.json
     #[arg(short = 'o', long, value_name = "DIR")]
     report: Option<PathBuf>,
 }

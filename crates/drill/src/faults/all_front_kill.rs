@@ -7,7 +7,7 @@ use crate::stop::Stop;
 
 pub(super) const FAULT: Fault = Fault {
     name: "all-front-kill",
-    about: "deletes all brokers, all proxies and the referencia at once",
+    about: "deletes all brokers, all proxies and the referencia at once; once a broker is back, the pause must be short",
     needs: "",
     promise: Promise::Safety,
     cause: |drill| Box::pin(cause(drill)),

@@ -19,7 +19,7 @@ const FILES_CHECK: Duration = Duration::from_hours(1);
 pub(super) const FAULT: Fault = Fault {
     name: "disk-loss",
     about: "deletes the volume and the pod of a servidor that follows: its copy of the history is destroyed",
-    needs: "volumes",
+    needs: "volumes, and that `papo files check` passes",
     promise: Promise::Service,
     cause: |drill| Box::pin(cause(drill)),
 };

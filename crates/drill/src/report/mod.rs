@@ -17,7 +17,7 @@ use crate::stop::{Ending, Stop};
 
 const PAGE: &str = include_str!("page.html");
 
-/// The results of many drills, in the order in which they ran. `docs/operating/drills/evidence.schema.json` describes the JSON.
+/// The results of many drills, in the order in which they ran. `crates/drill/evidence.schema.json` describes the JSON.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Report {
     schema: u32,

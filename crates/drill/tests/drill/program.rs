@@ -48,12 +48,35 @@ fn help_and_version_go_to_standard_output() {
 }
 
 #[test]
-fn every_drill_is_listed_and_documented() {
-    let readme = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/operating/drills/README.md");
-    let readme = std::fs::read_to_string(readme).expect("it is there");
-    let documented = readme.lines().filter_map(|line| line.strip_prefix("| `")?.split('`').next());
-    let names: Vec<&str> = FAULTS.iter().map(|fault| fault.name).collect();
-    assert_eq!(documented.collect::<Vec<_>>(), names);
+fn every_drill_is_listed_and_described() {
     let list = String::from_utf8(drill(&["list"]).stdout).expect("text");
-    assert_eq!(list.lines().filter_map(|line| line.split(' ').next()).collect::<Vec<_>>(), names);
+    assert_eq!(list.lines().count(), FAULTS.len());
+    for (line, fault) in list.lines().zip(&FAULTS) {
+        assert_eq!(line.split(' ').next(), Some(fault.name));
+        assert!(
+            !fault.about.is_empty() && line.contains(fault.about) && line.contains(fault.needs),
+            "{line}"
+        );
+    }
+    for (name, words) in [
+        ("control-none", "expects no failed request"),
+        ("leader-kill", "expects a short pause"),
+        ("majority-kill", "expects refused writes"),
+    ] {
+        assert!(list.lines().any(|line| line.starts_with(name) && line.contains(words)), "{name}: {list}");
+    }
+}
+
+#[test]
+fn the_commands_of_the_manual_are_valid() {
+    let page = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/drills.md");
+    let page = std::fs::read_to_string(page).expect("it is there");
+    let commands: Vec<&str> = page.lines().filter_map(|line| line.strip_prefix("    drill ")).collect();
+    assert!(!commands.is_empty());
+    for command in commands {
+        // A report's folder would be created before the cluster is asked.
+        let arguments: Vec<&str> = command.trim_end_matches(" -o out").split(' ').collect();
+        let said = String::from_utf8(drill(&arguments).stderr).expect("text");
+        assert!(said.contains("no usable kubeconfig"), "{command}: {said}");
+    }
 }

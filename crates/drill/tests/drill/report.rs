@@ -37,7 +37,7 @@ fn report(outcomes: impl IntoIterator<Item = Result<Evidence, Stop>>) -> Report 
     report
 }
 
-/// The end-to-end test checks that real reports match `docs/operating/drills/evidence.schema.json`.
+/// The end-to-end test checks that real reports match `crates/drill/evidence.schema.json`.
 #[test]
 fn the_json_says_which_drills_were_skipped_and_why() {
     let json = report([Err(Stop::Needs("hooks".to_owned()))]).json();
