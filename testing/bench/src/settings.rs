@@ -13,7 +13,7 @@ const PAPO_PROGRAMS: [&str; 6] = ["papo", "broker", "gateway", "proxy", "referen
 /// Starts three servidores, a broker and a proxy in a temporary directory. Clients that wait for each answer write through the
 /// broker, and the results are printed as a table. Before that, servers that store nothing answer the same clients. On a shared
 /// machine, the ratio between the two is what counts. Further systems show uploads, what clients notice when a process is killed,
-/// and what ten years of history cost. docs/choosing/performance.md explains each figure.
+/// and what ten years of history cost. testing/bench/README.md explains the figures.
 ///
 /// This takes most of an hour; `--rounds 1 --duration 1s --play 5s --messages 20000` is much shorter. The flags --only-... choose parts, and can be
 /// combined.
