@@ -43,10 +43,6 @@ test-all: setup ## Run all tests that need no browser, container or cluster (ONL
 programs: setup ## Build all programs as the tests use them
 	cargo build --workspace --bins
 
-.PHONY: reference
-reference: programs ## Write docs/operating/reference.md from the programs' --help
-	scripts/reference
-
 .PHONY: test-image
 test-image: programs ## Build the image papo:test around the program of the tests
 	scripts/test-image
