@@ -268,7 +268,8 @@ gateway:
     # to the time that the load balancer needs to notice a change, and let `networkPolicy` admit the clients' addresses. It does not help if
     # the load balancer opens connections of its own
     externalTrafficPolicy: ""
-    # Service annotations, for example for a load balancer
+    # Service annotations, for example for a load balancer. Google's ends every response after 30 s, so set `timeoutSec: 86400` in a
+    # GCPBackendPolicy for this Service, or for an Ingress in a BackendConfig that `cloud.google.com/backend-config` names here
     annotations: {}
   # Settings file, with the keys of `gateway --help`, such as `registration: open`
   settings: {}
