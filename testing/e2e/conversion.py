@@ -1,4 +1,4 @@
-"""Compose on the volumes of release 3e71388 (testing/releases/3e71388), by the steps of docs/operating/earlier-releases.md."""
+"""Compose on the volumes of release 3e71388 (testing/releases/3e71388), by the steps of CHANGELOG.md."""
 
 import json
 import tarfile
@@ -71,17 +71,17 @@ def old_disks_are_converted(check, scene):
     if SHORT:
         return
 
-    follow(stack, "operating/earlier-releases.md", "for dir in /data/")
+    follow(stack, "../CHANGELOG.md", "for dir in /data/")
     stack.compose("up", "-d")
     holds(check, scene, "the originals are put back, and converted again", SAID)
 
     stack.compose("exec", "-T", "broker", "papo", "upgrade", "finish")
-    follow(stack, "operating/earlier-releases.md", "docker compose exec -T servidor")
+    follow(stack, "../CHANGELOG.md", "docker compose exec -T servidor")
     left = stack.compose("exec", "-T", "servidor", "find", "/data", "-name", "original-*")
     check.that("the originals are deleted", not left, left)
     client_keys = ("exec", "-T", "cliente", "sha256sum", "/keys/clients.yaml")
     before = stack.compose(*client_keys)
-    follow(stack, "choosing/security.md", "PAPO_ROTATE_KEYS")
+    follow(stack, "security.md", "PAPO_ROTATE_KEYS")
     stack.key_file = None
     replaced = stack.compose(*client_keys)
     check.that("the keys are replaced, also those of the clients", replaced != before)

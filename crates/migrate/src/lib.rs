@@ -1,6 +1,6 @@
 //! Reads the disks and the login tokens of release 3e71388. In this crate, "old" means "of that release".
 //!
-//! Later releases have today's formats. `docs/operating/earlier-releases.md` has the procedure.
+//! Later releases have today's formats. `CHANGELOG.md` has the procedure.
 
 pub mod disk;
 pub mod sessions;

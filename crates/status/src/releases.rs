@@ -12,7 +12,7 @@ pub fn too_old(servidor: &str) -> String {
     format!(
         "{servidor} runs a release before {OLDEST_RELEASE}, and servidores of this release refuse to work with it. \
          Either upgrade the whole chat to {OLDEST_RELEASE} first, or stop all its programs, replace them and start them \
-         (docs/operating/earlier-releases.md)."
+         (CHANGELOG.md)."
     )
 }
 
@@ -23,6 +23,6 @@ pub fn unfinished(in_force: u32) -> String {
     format!(
         "the chat has cluster version {in_force}, because the upgrade to {OLDEST_RELEASE} is not finished, and this release serves only \
          from version {OLDEST_SERVED_VERSION} on. Run `papo upgrade finish`, and the upgrade goes on by itself. Once a servidor runs this \
-         release, that takes the `papo` of this release (docs/operating/upgrading.md)."
+         release, that takes the `papo` of this release (docs/install.md#upgrade)."
     )
 }

@@ -1,4 +1,4 @@
-"""Release 3e71388, with its own chart and image, is converted, put back, and converted again (docs/operating/earlier-releases.md).
+"""Release 3e71388, with its own chart and image, is converted, put back, and converted again (CHANGELOG.md).
 
 One line a check; exit code 1 if any failed.
 """
@@ -96,17 +96,17 @@ def install(check, scene):
 
 def convert(check, scene):
     release = scene.release
-    scene.follow("operating/earlier-releases.md", "> logins.tar")
+    scene.follow("../CHANGELOG.md", "> logins.tar")
     notes = release.helm("upgrade", release.name, story.CHART, "--reset-then-reuse-values", f"--set=image.tag={NEW.split(':')[1]}")
     check.that("the notes of helm upgrade name the step that is left", "ONE STEP IS LEFT" in notes, notes)
-    scene.follow("operating/earlier-releases.md", "kubectl delete pods")
+    scene.follow("../CHANGELOG.md", "kubectl delete pods")
     scene.wait_for(NEW)
     until("the chat has raised its version by itself", lambda: release.status().get("cluster_version") == OLDEST_SERVED, release.status)
     nothing_is_lost(check, scene, "converted")
 
 
 def go_back(check, scene):
-    scene.follow("operating/earlier-releases.md", "kubectl debug")
+    scene.follow("../CHANGELOG.md", "kubectl debug")
     scene.wait_for(OLD)
     # What was said since the conversion is gone.
     del scene.said[-2:]
@@ -116,10 +116,10 @@ def go_back(check, scene):
 def finish(check, scene):
     state = json.loads(scene.papo("upgrade", "finish", "--json"))
     check.that("papo upgrade finish", state["finished"], state)
-    scene.follow("operating/earlier-releases.md", "rm -rf /data/original")
+    scene.follow("../CHANGELOG.md", "rm -rf /data/original")
     left = [scene.release.kubectl("exec", pod, "--", "find", "/data", "-name", "original-*") for pod in SERVIDORES]
     check.that("the originals are deleted", not any(left), left)
-    scene.follow("choosing/security.md", "cronjob/papo-rotate-keys")
+    scene.follow("security.md", "cronjob/papo-rotate-keys")
     await_rotation(scene.release)
     scene.wait_for(NEW)
     nothing_is_lost(check, scene, "with other keys")
