@@ -21,7 +21,9 @@ const ENDPOINT_VARIABLES: [&str; 2] = ["AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL"
 /// The bucket for files, which `servidor` and `papo local` share.
 #[derive(Clone, Debug, Default, clap::Args)]
 pub struct BucketSettings {
-    /// Keeps new files in this bucket, encrypted. The credentials are AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY
+    /// Keeps new files in this bucket, encrypted. The credentials are AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or the files that
+    /// these name with _FILE appended. Without them, it uses a web identity (AWS_WEB_IDENTITY_TOKEN_FILE and AWS_ROLE_ARN), the role of an
+    /// ECS task or an EKS pod, or with AWS_EC2_METADATA_DISABLED=false that of the EC2 instance
     #[arg(long, value_name = "s3://BUCKET/PREFIX")]
     pub files_bucket: Option<Address>,
     /// The bucket's server.

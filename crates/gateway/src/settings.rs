@@ -72,13 +72,16 @@ pub struct GatewaySettings {
     /// With --behind-proxy: the place of the client's address in X-Forwarded-For, counted from the end. Usually the number of proxies
     #[arg(long, value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u8).range(1..=16))]
     pub proxy_hops: u8,
-    /// Redirect to HTTPS if a proxy reports plain HTTP, and tell browsers to keep to HTTPS (HSTS)
+    /// Redirect to HTTPS if a proxy reports plain HTTP, and tell browsers to keep to HTTPS for 180 days (HSTS). A gateway with
+    /// its own certificate always tells them so on port 443
     #[arg(long)]
     pub https_only: bool,
-    /// The address at which people open the web app. Over plain HTTP, the gateway answers only under its name, local names and IP addresses
+    /// The address at which people open the web app. Over plain HTTP, the gateway answers only under its name, IP addresses,
+    /// names without a dot, and names that end in .local, .lan, .internal, .home.arpa, .localhost or .svc
     #[arg(long, value_name = "URL")]
     pub(crate) page_url: Option<String>,
-    /// Address of a meeting service such as Jitsi, for calls. A random name replaces `{room}` in it, or is added at its end
+    /// Address of a meeting service such as Jitsi, for calls. A random name replaces `{room}` in it, or is added at its end. An address
+    /// with `?` or `#` needs `{room}`
     #[arg(long, value_name = "URL")]
     pub call_url: Option<CallUrl>,
     /// The address to which browsers send the media of calls, as LiveKit announces it. The web app names it if no media arrives
@@ -94,7 +97,8 @@ pub struct GatewaySettings {
     /// Show the title and the description of linked pages. The gateway fetches them, so a site learns that its link was shared
     #[arg(long)]
     pub(crate) link_previews: bool,
-    /// Sites of your own that get previews, although they have a private address or another port than 80 and 443
+    /// Sites of your own that get previews, although they have a private address or another port than 80 and 443. Their
+    /// subdomains are not included. Everybody who can write can then read the title of any page there
     #[arg(long, value_name = "HOST[:PORT],...", value_delimiter = ',')]
     pub(crate) link_preview_hosts: Vec<papo_preview::Host>,
     /// Sites that get no previews and are never contacted, with their subdomains

@@ -22,7 +22,8 @@ use crate::smtp_url::{Encryption, SmtpUrl};
 pub struct MailSettings {
     // The secrets have no parser and take any value, because clap prints a value that it refuses.
     /// The mail server: `smtp://USER@HOST:587` with STARTTLS, or `smtps://USER@HOST:465`. Add `?tls=off` for a relay on another
-    /// machine that has neither TLS nor a password [default: no mail is sent]
+    /// machine that has neither TLS nor a password. On loopback, STARTTLS is optional unless you add `?tls=required`. Papo logs in with
+    /// PLAIN, LOGIN or XOAUTH2, and leaves DKIM to the server [default: no mail is sent]
     #[arg(long, value_name = "URL", hide_env_values = true)]
     smtp_url: Option<String>,
     /// The password of that user. Prefer the variable or a file, because other users of this machine can see flags
@@ -36,13 +37,14 @@ pub struct MailSettings {
     /// Certificate authorities (PEM) to trust for the mail server and its OAuth tokens, besides those of the system
     #[arg(long, value_name = "FILE")]
     smtp_ca_file: Option<PathBuf>,
-    /// The sender of mails, such as `Papo <papo@example.org>`
+    /// The sender of mails, such as `Papo <papo@example.org>`. Bounces and replies go there
     #[arg(long, value_name = "ADDRESS")]
     mail_from: Option<String>,
     /// How long a mention or a private message stays unread before a mail
     #[arg(long, value_name = "TIME", default_value = "15m", value_parser = papo_service::duration)]
     mail_after: Duration,
-    /// How many invitations and mails about unread messages are sent in a minute, after the first ten. 0 means no limit
+    /// How many invitations and mails about unread messages are sent in a minute, after the first ten. 0 means no limit. Password links
+    /// and security notices leave at once
     #[arg(long, value_name = "NUMBER", default_value_t = 60)]
     mail_per_minute: u32,
 }

@@ -20,10 +20,24 @@ use crate::{
     upgrade,
 };
 
+const AFTER_HELP: &str = "\
+Start with `papo local`. `papo COMMAND --help` shows the details of a command.
+
+Settings:
+  A flag overrides its variable, which overrides the file of --config. These three mean the same:
+    --max-file-size 1GiB      PAPO_MAX_FILE_SIZE=1GiB      max-file-size: 1GiB
+  A flag without a value is `true` or `false` there. An empty variable counts as absent.
+  A variable reaches every command that has its flag, so do not export one such as PAPO_YES.
+  Lists have commas. Times look like 250ms, 5s or 1h30m, and sizes like 100MiB, 2Gi or 5GB.
+
+Exit codes, unless a command lists others:
+  0 success, 1 failure, 64 wrong command line, 70 a bug in Papo, 74 a failed or full disk,
+  78 a wrong setting, or one that names something unavailable, such as a port in use";
+
 /// Runs the whole chat on one machine, and operates a running one
 #[derive(Clone, Copy, Parser)]
 #[command(name = "papo", version, no_binary_name = true, disable_help_subcommand = true)]
-#[command(after_help = "Start with `papo local`. `papo COMMAND --help` shows the details of a command.")]
+#[command(after_help = AFTER_HELP)]
 enum Papo {
     /// Run the whole chat on this machine, with its web app
     Local,
@@ -304,6 +318,17 @@ mod tests {
     #[test]
     fn no_subcommand_has_conflicting_flags() {
         with_flags().debug_assert();
+    }
+
+    #[test]
+    fn every_listed_flag_has_help() {
+        fn check(command: &Command) {
+            for arg in command.get_arguments().filter(|arg| !arg.is_hide_set()) {
+                assert!(arg.get_help().is_some(), "{} of {} has no help", arg.get_id(), command.get_name());
+            }
+            command.get_subcommands().for_each(check);
+        }
+        check(&with_flags());
     }
 
     #[test]

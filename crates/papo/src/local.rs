@@ -63,7 +63,10 @@ const EXAMPLES: &str = "\
 Examples:
   papo local                            serve the web app at http://127.0.0.1:8080
   papo local --web 0.0.0.0:8080         let invited people on other machines in
-  papo local --no-client --data DIR     run as a server, until Ctrl-C or SIGTERM";
+  papo local --no-client --data DIR     run as a server, until Ctrl-C or SIGTERM
+
+For mail, single sign-on, link previews and reverse proxies, set the variables that
+`papo servidor --help` and `papo gateway --help` list.";
 
 /// Runs the whole chat on this machine: all services, the web app, and a client in this terminal
 ///

@@ -90,7 +90,7 @@ pub(crate) fn notice(in_force: u32, supported: u32, finish: &str) -> Option<Stri
         format!(
             "The upgrade is not finished: the cluster has version {in_force}, and the features of version {supported} are off.\n\
              To finish it for good, once every servidor runs the new release: {finish}\n\
-             To roll back, start the release before this one on the same disks (docs/operating/upgrading.md)."
+             To roll back, start the release before this one on the same disks (docs/install.md#upgrade)."
         )
     })
 }

@@ -19,6 +19,8 @@ pub(super) struct Pace {
     shortest_rest: Duration,
 }
 
+/// With 10 GiB of large files, these find a missing chunk on a disk within 11 minutes, and a damaged one within 15 hours. In a bucket that
+/// takes 2 and 29 days, and downloads at most 11 GiB a month.
 pub(super) const PACES: [Pace; 4] = [
     Pace {
         in_bucket: false,

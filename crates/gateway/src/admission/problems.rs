@@ -38,7 +38,7 @@ impl Problem {
         match self {
             Self::ForeignOrigin => {
                 "the Origin and Host headers differ: another site's page made this request, or a reverse proxy does not pass the \
-                 browser's Host header with its port (docs/operating/proxies.md)"
+                 browser's Host header with its port (docs/proxies.md)"
             }
             Self::UnknownHost => {
                 "open this page at its IP address or a local name, allow this name with --page-url http://NAME:PORT (PAPO_PAGE_URL), \
@@ -49,18 +49,18 @@ impl Problem {
             }
             Self::WebsocketRequired => {
                 "this address needs a WebSocket: a reverse proxy must use HTTP/1.1, and pass the headers Upgrade and Connection \
-                 (docs/operating/proxies.md)"
+                 (docs/proxies.md)"
             }
             Self::GatewayFull => {
                 "this gateway has all the connections that it admits: add gateways, or raise its memory limit (or --connections, if set)"
             }
             Self::TooManyPages => "too many pages at this address (--connections-per-address)",
             Self::LivekitUnreachable => {
-                "LiveKit does not serve this gateway: check that a current release runs at --livekit-url (docs/operating/calls.md)"
+                "LiveKit does not serve this gateway: check that a current release runs at --livekit-url (docs/optional-services.md#calls)"
             }
             Self::LivekitRefused => {
                 "LiveKit refuses this gateway's token: it needs the secret in --livekit-secret-file under the key `papo`, and the same \
-                 time of day (docs/operating/calls.md)"
+                 time of day (docs/optional-services.md#calls)"
             }
             Self::UntrustedProxy => {
                 "a proxy's headers are ignored without --behind-proxy (PAPO_BEHIND_PROXY=true): all its clients share the limits of one \

@@ -49,7 +49,7 @@ pub(super) fn mixed(old: &[&PathBuf], is_majority_converted: bool) -> Failure {
         format!("Run {} and start again: the log is then copied from the others", commands.join(" and "))
     } else {
         "The converted disks are no majority. Put the missing ones back, or go back to the original on every disk \
-         (docs/operating/upgrading.md)"
+         (CHANGELOG.md)"
             .to_owned()
     };
     Failure::disk(format!(

@@ -25,7 +25,7 @@ const OLDEST_SAFE_RELEASE: (u32, u32) = (1, 14);
 
 #[derive(Clone, Debug, clap::Args)]
 pub(super) struct CallSettings {
-    /// Offer calls with sound, camera and screen. This runs `livekit-server` from the PATH: see docs/operating/calls.md
+    /// Offer calls with sound, camera and screen. This runs `livekit-server` from the PATH: see docs/optional-services.md#calls
     #[arg(long)]
     calls: bool,
     /// With --calls: IP address or name at which browsers reach this machine [default: that of --page-url or --web]
@@ -159,7 +159,7 @@ fn find_program() -> Result<PathBuf, Failure> {
     candidates.find(is_program).ok_or_else(|| {
         Failure::config(
             "calls: livekit-server is not on the PATH. Install it from https://github.com/livekit/livekit/releases, \
-             or use `make run CALLS=1` in Papo's sources (docs/operating/calls.md)",
+             or use `make run CALLS=1` in Papo's sources (docs/optional-services.md#calls)",
         )
     })
 }

@@ -188,6 +188,16 @@ fn a_command_with_many_flags_shows_the_common_ones_first() {
 }
 
 #[test]
+fn help_leads_to_the_settings_of_the_services() {
+    assert!(papo_says(&["--help"]).contains("PAPO_MAX_FILE_SIZE=1GiB"));
+    let local = papo_says(&["local", "--help"]);
+    for (service, variable) in [("servidor", "PAPO_SMTP_URL"), ("gateway", "PAPO_BEHIND_PROXY")] {
+        assert!(local.contains(&format!("`papo {service} --help`")), "{local}");
+        assert!(papo_says(&[service, "--help"]).contains(variable));
+    }
+}
+
+#[test]
 fn no_harmful_command_is_suggested_for_a_harmless_word() {
     for (word, helpful, harmful) in [
         ("logs", "papo-data/logs", "logout"),

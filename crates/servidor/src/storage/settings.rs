@@ -12,7 +12,7 @@ pub(crate) struct FileSettings {
     #[arg(long, value_name = "SIZE", default_value = "100MiB", value_parser = size)]
     max_file_size: u64,
 
-    /// How much the files of one account may take; 0 is no limit
+    /// How much the files of one account may take, including unfinished uploads; 0 is no limit
     #[arg(long, value_name = "SIZE", default_value = "10GiB", value_parser = size)]
     account_file_quota: u64,
 
@@ -27,7 +27,7 @@ pub(crate) struct FileSettings {
     #[arg(long, value_name = "TIME", default_value = "6h", value_parser = papo_service::duration)]
     pub(crate) upload_expiry: Duration,
 
-    /// The address at which people open the web app. Links to files begin with it
+    /// The address at which people open the web app. Links in mails, links to files and the setup link begin with it
     #[arg(long, value_name = "URL", value_parser = page_url)]
     page_url: Option<String>,
 }
