@@ -3,7 +3,15 @@
 #   echo COMPOSE_FILE=docker-compose.https.yml:docker-compose.calls.yml >> .env
 #   docker compose up --build -d --wait
 #
-# Browsers send sound and video to PAPO_CALL_ADDRESS, or else to PAPO_DOMAIN. docs/operating/calls.md has the details.
+# From then on, leave out `-f`, which would replace that list. docs/optional-services.md#calls has the details. Settings in .env:
+#
+#   PAPO_CALL_ADDRESS     the IP address or name to which browsers send sound and video; by default PAPO_DOMAIN, or else 127.0.0.1
+#   PAPO_CALL_PORT        the port for that
+#   PAPO_CALL_LISTEN      the address of this machine on which that port is published
+#   PAPO_LIVEKIT_IMAGE    LiveKit's image. A change interrupts running calls, so set it to choose the moment yourself
+#
+# `docker compose logs call-config` shows the address that browsers get. If the address behind a name changes, run
+# `docker compose up -d --force-recreate livekit`. While the name cannot be looked up, the earlier address stays.
 
 x-call-container: &container
   read_only: true

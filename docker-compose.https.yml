@@ -4,7 +4,9 @@
 #   docker compose -f docker-compose.https.yml up --build -d --wait
 #   docker compose exec broker papo setup
 #
-# docs/operating/https.md has the details. Name files of your own after this one, because it replaces the services of those before it.
+# docs/install.md has the details. Name files of your own after this one, because it replaces the services of those before it.
+#
+# In .env, PAPO_ACME_URL names the ACME directory of another certificate authority, and PAPO_CADDY_IMAGE another image of Caddy.
 
 include: [docker-compose.yml]
 

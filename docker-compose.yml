@@ -7,7 +7,7 @@
 #   echo PAPO_BROKERS=2 >> .env && docker compose up -d      # .env keeps settings; --scale lasts only until the next `up` or `run`
 #   docker compose logs -f servidor referencia
 #   docker compose exec broker papo status
-#   echo COMPOSE_PROFILES=archive >> .env         # protect it with an archive; docs/operating/archive.md has the other settings
+#   echo COMPOSE_PROFILES=archive >> .env         # protect it with an archive; docs/backups.md has the other settings
 #   docker compose down -v                        # -v: and forget everything that was said
 #
 # docker-compose.https.yml serves the page to the internet at PAPO_DOMAIN. That setting takes effect in this file, so that a later command
@@ -17,11 +17,16 @@
 #
 # docker-compose.host.yml publishes the ports of the wire protocol, for clients that run on the host.
 #
-# The folder's name is the chat's name, unless COMPOSE_PROJECT_NAME in .env gives another. Releases up to 0.5.0 named every chat `papo`.
+# The folder's name is the chat's name, unless COMPOSE_PROJECT_NAME in .env gives another.
+#
+# Settings go into .env. Only those that this file names as ${NAME} reach the containers, and an empty one means the default.
+# `docker compose exec broker papo servidor --help` and `… papo gateway --help` explain those that have no comment here.
+# For another variable, or to mount a file that a setting names, write a docker-compose.override.yml.
 #
 # It needs the buildx plugin, and Docker 28 or newer: older versions let machines on the same network segment reach ports on 127.0.0.1.
 
 x-container: &container
+  # A second chat on this machine needs its own PAPO_IMAGE.
   # Only `keys` builds it. If each service did, the last one built would make the containers of the others look outdated.
   image: ${PAPO_IMAGE:-papo}
   pull_policy: never
@@ -54,13 +59,13 @@ x-environment: &environment
   PAPO_KEYS: /keys/services.yaml
   # Whether clients without keys may talk: until the chat is set up (`auto`), always (`open`) or never (`strict`).
   PAPO_MODE: ${PAPO_MODE:-auto}
-  # Every setting of every service can be given like this: see `docker compose run --rm broker broker --help`.
+  # Health checks and metrics.
   PAPO_HTTP: 0.0.0.0:9100
   # `docker compose logs` is read by people. `json` is for programs that collect logs.
   PAPO_LOG_FORMAT: ${PAPO_LOG_FORMAT:-human}
   PAPO_LOG_LEVEL: ${PAPO_LOG_LEVEL:-info}
 
-# The S3 server of PAPO_FILES_BUCKET, PAPO_ARCHIVE_TO and PAPO_BACKUP_TO: docs/operating/files.md.
+# The S3 server of PAPO_FILES_BUCKET, PAPO_ARCHIVE_TO and PAPO_BACKUP_TO: docs/optional-services.md#files.
 # The host's own AWS_* variables stay out of the containers.
 x-s3: &s3
   PAPO_S3_ENDPOINT: ${PAPO_S3_ENDPOINT:-}
@@ -136,6 +141,7 @@ services:
     environment:
       <<: *archive
       RESTORE: &restore ${PAPO_RESTORE:-false}
+      # See `papo restore --help`.
       PAPO_UNTIL: ${PAPO_UNTIL:-}
       PAPO_PARTIAL: ${PAPO_PARTIAL:-}
       PAPO_MAX_OUTAGE: ${PAPO_MAX_OUTAGE:-}
@@ -209,7 +215,8 @@ services:
     environment:
       <<: [*environment, *s3]
       RESTORE: *restore
-      # A chat without a domain may be on a laptop, whose sleep looks like a jump of the clock: docs/operating/clock.md. Empty is `true`.
+      # A chat without a domain may be on a laptop, whose sleep looks like a jump of the clock: docs/troubleshooting.md#the-clock-is-wrong.
+      # Empty is `true`.
       PAPO_FOLLOW_CLOCK_JUMPS: ${PAPO_FOLLOW_CLOCK_JUMPS:-${PAPO_DOMAIN:+false}}
       # Set it to `false` if you run no gateway.
       PAPO_EXPECT_GATEWAY: ${PAPO_EXPECT_GATEWAY:-true}
@@ -223,7 +230,7 @@ services:
       # The address at which people open the page, for links in mails, links to files and the setup link. Set it if you set PAPO_WEB.
       PAPO_PAGE_URL: *page-url
       GIVEN_ADDRESS: ${PAPO_PAGE_URL:-${PAPO_DOMAIN:-}}
-      # E-mail: docs/operating/mail.md. Without PAPO_SMTP_URL, none is sent.
+      # E-mail: docs/optional-services.md#mail. Without PAPO_SMTP_URL, none is sent.
       PAPO_SMTP_URL: ${PAPO_SMTP_URL:-}
       PAPO_SMTP_PASSWORD: ${PAPO_SMTP_PASSWORD:-}
       PAPO_SMTP_PASSWORD_FILE: ${PAPO_SMTP_PASSWORD_FILE:-}
@@ -236,14 +243,17 @@ services:
       PAPO_MAIL_FROM: ${PAPO_MAIL_FROM:-}
       PAPO_MAIL_AFTER: ${PAPO_MAIL_AFTER:-}
       PAPO_MAIL_PER_MINUTE: ${PAPO_MAIL_PER_MINUTE:-}
-      # Files: docs/operating/files.md. Empty is the default.
+      # Files: docs/optional-services.md#files. Empty is the default.
       PAPO_MAX_FILE_SIZE: ${PAPO_MAX_FILE_SIZE:-}
       PAPO_ACCOUNT_FILE_QUOTA: ${PAPO_ACCOUNT_FILE_QUOTA:-}
       PAPO_CHAT_FILE_QUOTA: ${PAPO_CHAT_FILE_QUOTA:-}
       PAPO_MESSAGE_RESERVE: ${PAPO_MESSAGE_RESERVE:-}
       PAPO_UPLOAD_EXPIRY: ${PAPO_UPLOAD_EXPIRY:-}
       PAPO_FILES_BUCKET: ${PAPO_FILES_BUCKET:-}
-    # PAPO_SERVIDOR_DIR may name a folder on a Linux disk that belongs to user 10001: docs/operating/everyday.md#move-the-data-folder.
+      PAPO_SEARCH_ERASE_WITHIN: ${PAPO_SEARCH_ERASE_WITHIN:-}
+      # Set it to `true` under gVisor or Kata Containers, whose volumes look like shared folders.
+      PAPO_ALLOW_SHARED_FOLDER: ${PAPO_ALLOW_SHARED_FOLDER:-}
+    # PAPO_SERVIDOR_DIR may name a folder on a Linux disk that belongs to user 10001: docs/install.md#move-the-data.
     volumes: ["keys:/keys:ro", "${PAPO_SERVIDOR_DIR:-servidor}:/data"]
     depends_on:
       <<: *after-keys
@@ -308,21 +318,27 @@ services:
       WEB: ${PAPO_WEB:-127.0.0.1:8080}
       PAPO_KEYS: /keys/gateways.yaml
       PAPO_REGISTRATION: *registration
-      # How many logins one address may make at once. Empty is the default: see `gateway --help`.
+      # Limits. Empty is the default: see `gateway --help`.
       PAPO_LOGINS_PER_ADDRESS: ${PAPO_LOGINS_PER_ADDRESS:-}
-      # Over plain HTTP, the gateway also answers under this name: docs/operating/plain-http.md.
+      PAPO_CONNECTIONS: ${PAPO_CONNECTIONS:-}
+      PAPO_CONNECTIONS_PER_ADDRESS: ${PAPO_CONNECTIONS_PER_ADDRESS:-}
+      PAPO_REQUESTS_PER_ADDRESS: ${PAPO_REQUESTS_PER_ADDRESS:-}
+      PAPO_REQUESTS_PER_TOKEN: ${PAPO_REQUESTS_PER_TOKEN:-}
+      PAPO_STREAMS_PER_ACCOUNT: ${PAPO_STREAMS_PER_ACCOUNT:-}
+      PAPO_TRANSFER_TIMEOUT: ${PAPO_TRANSFER_TIMEOUT:-}
+      # Over plain HTTP, the gateway also answers under this name: docs/install.md#plain-http.
       PAPO_PAGE_URL: *page-url
-      # For a reverse proxy: docs/operating/proxies.md.
+      # For a reverse proxy: docs/proxies.md.
       PAPO_BEHIND_PROXY: ${PAPO_BEHIND_PROXY:-${PAPO_DOMAIN:+true}}
       PAPO_PROXY_HOPS: ${PAPO_PROXY_HOPS:-1}
       PAPO_HTTPS_ONLY: ${PAPO_HTTPS_ONLY:-${PAPO_DOMAIN:+true}}
-      # The meeting service: docs/operating/calls.md. Empty means no meeting link.
+      # The meeting service: docs/optional-services.md#a-meeting-link-instead. Empty means no meeting link.
       PAPO_CALL_URL: ${PAPO_CALL_URL:-}
-      # `true` turns on previews of links: docs/operating/previews.md.
+      # `true` turns on previews of links: docs/optional-services.md#link-previews.
       PAPO_LINK_PREVIEWS: ${PAPO_LINK_PREVIEWS:-}
       PAPO_LINK_PREVIEW_HOSTS: ${PAPO_LINK_PREVIEW_HOSTS:-}
       PAPO_LINK_PREVIEW_EXCLUDED_HOSTS: ${PAPO_LINK_PREVIEW_EXCLUDED_HOSTS:-}
-      # Single sign-on: docs/managing/single-sign-on.md. Empty is the default.
+      # Single sign-on: docs/single-sign-on.md. Empty is the default.
       PAPO_OIDC_ISSUER: ${PAPO_OIDC_ISSUER:-}
       PAPO_OIDC_CLIENT_ID: ${PAPO_OIDC_CLIENT_ID:-}
       PAPO_OIDC_CLIENT_SECRET: ${PAPO_OIDC_CLIENT_SECRET:-}
@@ -401,6 +417,7 @@ services:
       <<: *s3
       # Backups go to the bucket PAPO_BACKUP_TO, or to the host's folder PAPO_BACKUP_DIR, which must belong to user 10001.
       PLACE: ${PAPO_BACKUP_TO:-${PAPO_BACKUP_DIR:+/backups}}
+      # These are --keep, --every and --no-files of `papo backup`. PAPO_BACKUP_MAX_AGE, below, is its --check-age.
       KEEP: ${PAPO_BACKUP_KEEP:-7}
       EVERY: ${PAPO_BACKUP_EVERY:-24h}
       PAPO_NO_FILES: ${PAPO_BACKUP_NO_FILES:-}
@@ -425,7 +442,7 @@ services:
         limits: { cpus: "1", memory: 1G, pids: 64 }
 
 volumes:
-  # Has the backups of releases up to 0.5.0, and takes no new ones: `down -v` would delete them along with their chat.
+  # Backups in this volume stay readable. It takes no new ones, because `down -v` would delete them along with their chat.
   backups:
   keys:
   client-keys:
