@@ -1,4 +1,4 @@
-"""A second chat on the same machine, from a copy of the Compose file in another folder, as docs/operating/everyday.md says, or by mistake."""
+"""A second chat on the same machine, from a copy of the Compose file in another folder, as docs/install.md says, or by mistake."""
 
 import json
 import shutil
@@ -40,7 +40,7 @@ def a_second_chat_leaves_the_first_alone(check: Checks, first: Stack) -> None:
 
         usual = claims({"COMPOSE_PROJECT_NAME": "papo"})
         check.that("with COMPOSE_PROJECT_NAME=papo, any folder has the volumes of earlier releases", {"papo_servidor", "papo_keys"} <= usual, usual)
-        (recipe,) = [line for line in documented("operating/everyday.md", "PAPO_IMAGE").splitlines() if ".env" in line]
+        (recipe,) = [line for line in documented("install.md", "PAPO_IMAGE").splitlines() if ".env" in line]
         first.run(["bash", "-ec", f'cd "$0"; {recipe.replace("papo2", name)}', folder], env=plain, timeout=PATIENCE_S)
         own = claims({})
         # Otherwise `down -v` below could delete a real chat of this machine.

@@ -1,4 +1,4 @@
-/** Tries the recipes of docs/operating/proxies.md, and some mistakes, with real proxies and Chromium. `testing/web/run proxies` runs it. */
+/** Tries the recipes of docs/proxies.md, and some mistakes, with real proxies and Chromium. `testing/web/run proxies` runs it. */
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -10,7 +10,7 @@ import { png } from './photos.mjs';
 import { caddy, CHROMIUM_OPTIONS, curl, end, folder, listening, nginx } from './reverse-proxies.mjs';
 
 const ENGLISH = { locale: 'en' };
-const manual = readFileSync(new URL('../../docs/operating/proxies.md', import.meta.url), 'utf8');
+const manual = readFileSync(new URL('../../docs/proxies.md', import.meta.url), 'utf8');
 const gatewayPort = await freePort();
 
 /** @param {string} language @returns {string[]} the manual's blocks of code, for the gateway of this test */

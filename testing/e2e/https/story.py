@@ -1,4 +1,4 @@
-"""From a machine and a domain to a team on HTTPS, with the commands of docs/operating/https.md.
+"""From a machine and a domain to a team on HTTPS, with the commands of docs/install.md.
 
 It stops at the first part that fails, and removes its containers, volumes and network in any case.
 """
@@ -36,7 +36,7 @@ def up(check: Checks, machine: Machine) -> None:
     refused = machine.attempt(f"{HTTPS} config")
     check.that("without a domain, Compose says what to set", refused.returncode != 0 and "PAPO_DOMAIN=" in refused.stderr, refused)
 
-    commands = documented("operating/https.md", "echo PAPO_DOMAIN=")
+    commands = documented("install.md", "echo PAPO_DOMAIN=")
     assert HTTPS in commands, commands
     machine.run(commands.replace("chat.example.org", DOMAIN).replace(HTTPS, WITH_PEBBLE).replace("--build", "--no-build"))
     machine.trust_pebble()
@@ -71,7 +71,7 @@ def refuses_strangers(check: Checks, machine: Machine) -> None:
 
 def administrator(check: Checks, machine: Machine) -> None:
     refuses_strangers(check, machine)
-    printed = machine.run(documented("operating/https.md", "papo setup"))
+    printed = machine.run(documented("install.md", "papo setup"))
     start, _, invitation = next(word for word in printed.split() if "#convite=" in word).partition("#convite=")
     check.that("the setup link has the domain", start == f"https://{DOMAIN}/", start)
     login = machine.request("/session", json.dumps({**ANA, "invitation": invitation, "register": True, "request_id": "first"}).encode(), FROM_THE_PAGE)
