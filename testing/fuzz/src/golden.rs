@@ -39,11 +39,11 @@ fn compare(path: &Path, encoded: &[(String, Vec<u8>)], may_write: bool) {
             }
         }
     }
-    assert!(differences.is_empty(), "see docs/developing/formats.md:\n{}", differences.join("\n"));
+    assert!(differences.is_empty(), "see docs/contributing.md#stored-formats:\n{}", differences.join("\n"));
     let names: Vec<_> = today.iter().map(|(name, _)| name).collect();
     assert!(
         names.is_empty(),
-        "{} lacks {names:?}: see docs/developing/formats.md",
+        "{} lacks {names:?}: see docs/contributing.md#stored-formats",
         file_of(path, CLUSTER_VERSION).display()
     );
 }

@@ -2,6 +2,8 @@
 //!
 //! Each poll is judged whole against the present state. So no operation needs to know that it takes somebody out of a call, and a
 //! failed action is repeated after the next poll.
+//!
+//! The coordinator polls, because LiveKit's webhooks would be lost in a crash.
 
 use std::collections::BTreeMap;
 use std::time::Duration;

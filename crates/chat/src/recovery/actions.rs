@@ -1,4 +1,6 @@
 //! Which acts of the audit trail are access grants. The list has no `_`, so each new action needs a decision.
+//!
+//! Recovery learns of access only from this trail and from comparing accounts. So a feature that gives access must be audited.
 
 use papo_protocol::{AuditAction, Operation};
 

@@ -37,6 +37,7 @@ impl LoggedClock {
             Payload::Clock(reading) => reading,
             // A restore dates its entries by the clock of its machine.
             Payload::Fork(ForkStep::Begin { .. }) => gap,
+            // Before readings were logged, a second empty entry in an epoch marked a jump.
             Payload::Noop if continues_epoch && !rules.logs_clock() => gap,
             _ => return None,
         };

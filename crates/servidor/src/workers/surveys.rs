@@ -1,5 +1,7 @@
 //! Surveys the cluster's health. This servidor asks the others for their status, as `papo status` does, and all who ask at about the
 //! same time share that survey. Nothing is asked while nobody wants to know.
+//!
+//! A gateway could not do this, because its key reaches only brokers.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;

@@ -19,6 +19,9 @@ pub(crate) type Migration = fn(&Connection) -> Result<(), DiskError>;
 ///
 /// They run at the start, while the upgrade can still be rolled back. So they only add what the release before can ignore: a table, or a
 /// column with a default. A [`StoppedLog`](crate::StoppedLog) runs none, and must read the rows of every version.
+///
+/// Until the upgrade is finished, a new table or column must hold no users' texts, because the release before could not erase them.
+/// Extend `LogCopy` too, which refuses a log with later migrations.
 pub(crate) const MIGRATIONS: &[Migration] = &[found];
 
 /// The version that `migrations` lead to.

@@ -1,6 +1,6 @@
 //! This release reads the logs of earlier releases, and they can read its log.
 //!
-//! `golden/log-N.sql` is a whole `log.db` of cluster version N, with one entry of every kind. `docs/developing/formats.md` explains what to
+//! `golden/log-N.sql` is a whole `log.db` of cluster version N, with one entry of every kind. `docs/contributing.md` explains what to
 //! do when this test fails.
 
 use std::fmt::Write as _;
@@ -119,11 +119,11 @@ fn compare_with_sample(version: u32) {
     }
     let sample = fs::read_to_string(golden(version)).expect("the sample is checked in");
     for (today, sample) in today.lines().zip(sample.lines()) {
-        assert_eq!(today, sample, "see docs/developing/formats.md");
+        assert_eq!(today, sample, "see docs/contributing.md");
     }
-    assert_eq!(today.lines().count(), sample.lines().count(), "see docs/developing/formats.md");
+    assert_eq!(today.lines().count(), sample.lines().count(), "see docs/contributing.md");
     let mark = fs::read(dir.path().join("log.mark")).expect("it is there");
-    assert_eq!(mark, MARK, "see docs/developing/formats.md");
+    assert_eq!(mark, MARK, "see docs/contributing.md");
 }
 
 #[test]

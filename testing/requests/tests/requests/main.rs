@@ -1,4 +1,17 @@
-//! Sends drawn requests along a servidor's whole way, from their bytes to their answers. See docs/developing/testing.md.
+//! Sends drawn requests along a servidor's whole way, from their bytes to their answers.
+//!
+//! Every service is drawn from its schema, with every kind of credential. Names, request ids and indices come from `pool.yaml`, so
+//! that they collide. The test checks three things:
+//!
+//! * Each request is answered once, after few entries, and neither by the limit of steps nor after a panic.
+//! * A backup restores into a new chat, which answers as the original does. `not-restored.yaml` says what may differ.
+//! * Each service succeeds at least once. If a new one never does, give its keys a rule in the pool.
+//!
+//! `PAPO_MINUTES=30 cargo test -p papo-requests drawn -- --nocapture` tries fresh seeds, and `PAPO_SEED=n` repeats one. The first failure
+//! is shrunk for a minute (`PAPO_SHRINK_SECONDS`). Save its steps in `regressions`, because a seed draws other requests once a service or
+//! the pool changes.
+//!
+//! Not tested here: a second servidor, a bucket, the index of words, and older cluster versions.
 
 mod backup;
 mod coverage;

@@ -1,3 +1,5 @@
+//! Reads what follows a bot's position, as it is now. The log is the bot's queue, so a backlog takes no room, and nothing erased is delivered.
+
 mod chats;
 pub(super) mod find;
 mod records;

@@ -1,4 +1,6 @@
 //! The way into a call. Each request is checked anew, so the tokens that LiveKit gives a page open nothing.
+//!
+//! LiveKit cannot revoke a token, so its HTTP port is never published, and the gateway is the only way to it.
 
 use std::sync::Arc;
 

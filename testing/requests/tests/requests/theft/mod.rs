@@ -1,4 +1,6 @@
 //! A thief has Ana's password and a session, and draws from all services. After the manual's recovery, nothing of theirs may work.
+//!
+//! There is no gateway, and the thief never deletes the account or acts during the review.
 
 mod team;
 mod thief;
