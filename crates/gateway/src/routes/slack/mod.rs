@@ -31,6 +31,7 @@ mod uploads;
 mod usergroups;
 mod users;
 mod views;
+mod warnings;
 
 use std::time::SystemTime;
 
@@ -206,6 +207,7 @@ pub(super) async fn serve(web: &Web, visitor: Visitor, head: &Parts, name: &str,
     } else {
         answer(web, visitor, head, name, body).await.map(|mut answer| {
             answer["ok"] = true.into();
+            warnings::explain(&mut answer, Language::of(&head.headers));
             // Papo has no scopes, but Errbot does not start without them.
             let scopes = (name == "auth.test").then(|| [("x-oauth-scopes", SCOPES.replace(' ', ","))]);
             (scopes, Json(answer)).into_response()
