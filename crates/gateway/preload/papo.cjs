@@ -3,6 +3,9 @@
 // usage: NODE_OPTIONS='--require /path/to/papo.cjs' SLACK_API_URL=https://chat.example.org/api/ PAPO_BOT_TOKEN=xoxb-papo_... node app.js
 //
 // A start script may replace NODE_OPTIONS. So this file sets SLACK_BOT_TOKEN and SLACK_APP_TOKEN, and an app that runs without it has no token.
+//
+// It covers every copy of @slack/web-api. An address in the app's own `fetch`, or in a client that a bundler has copied, is only refused:
+// change it there. The file prevents accidents, and is no sandbox: it does not see native libraries, or programs such as curl.
 
 'use strict';
 

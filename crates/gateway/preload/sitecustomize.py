@@ -3,6 +3,9 @@
 usage: PYTHONPATH=FOLDER_OF_THIS_FILE SLACK_API_URL=https://chat.example.org/api/ PAPO_BOT_TOKEN=xoxb-papo_... python app.py
 
 Python ignores a wrong PYTHONPATH. So this file sets SLACK_BOT_TOKEN and SLACK_APP_TOKEN, and an app that runs without it has no token.
+
+It covers the clients of `slack_sdk` and of the older `slack`, and takes the place of any other sitecustomize.py. Python skips it with -I, -E
+or -S. It prevents accidents, and is no sandbox: it does not see native libraries, or programs such as curl.
 """
 
 from __future__ import annotations

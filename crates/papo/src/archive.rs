@@ -34,15 +34,39 @@ const BUCKET_LISTING: Duration = Duration::from_mins(3);
 /// How much of a bucket's files each verification downloads, unless a thirtieth of them is more.
 const BUCKET_VERIFY_BYTES: u64 = 1 << 30;
 
+const COPYING: &str = "\
+For a lasting second copy, run a second archiver. To copy a folder once while its archiver runs:
+  rsync -a DIR/ copy/
+  rsync -a DIR/head.age copy/
+  rsync -a --exclude head.age DIR/ copy/
+  papo restore copy --key FILE --check
+The second and third commands must end within ten minutes, or sooner if --erase-after is under a
+day. A warning about vanished files is harmless. Nothing is ever erased from a copy.";
+
 /// Copy the chat's log and files to a folder or a bucket, encrypted, until it is stopped
 ///
 /// Whatever was confirmed more than five seconds ago can then be restored with `papo restore` and the key. It waits through
 /// outages of the chat and of the bucket, and continues after a restart. Run one for each destination. `papo status --check` fails
 /// while a destination cannot be restored, or is behind.
 ///
+/// The five seconds hold once the first copy is done, and while the connection is faster than people upload files. If the storage
+/// hangs, the delay can reach 30 seconds. Verifying takes about as much memory as a servidor.
+///
+/// It copies whatever is missing or damaged again, unless the chat has deleted that meanwhile. If it cannot read an object, correct the
+/// permissions or delete the object. It writes nothing to a folder that has vanished or become empty: mount the disk, or retire the
+/// destination with `papo archives retire`. If the storage is full, add room, or delete large files in the chat and lower
+/// --erase-after. While the storage refuses writes, a restore may need --partial.
+///
+/// Erasing can be about a day late, and waits while the archiver or the chat is stopped. A bucket with versions, snapshots or Object
+/// Lock keeps what was erased. Without the key, the archive shows only the number, sizes and times of its entries and chunks.
+///
+/// A bucket gets about one PUT and three GETs for each second with writes. At $5 for a million PUTs or listings, $0.40 for a million
+/// GETs and $0.09 for a downloaded GB, a month of writing costs 50 cents for 2,000 writes a day, or $19 if the chat is never quiet.
+/// Listing costs 15 cents, and 30 cents for each GiB of files. Verifying costs $5 for 50 GiB of files, and $3 for each GiB of the log.
+///
 /// Exit codes: 0 stopped on request, 1 the key is wrong or the destination is another chat's, 64 usage, 78 configuration.
 #[derive(clap::Parser)]
-#[command(name = "papo archive", version)]
+#[command(name = "papo archive", version, after_long_help = COPYING)]
 pub(crate) struct ArchiveSettings {
     #[command(flatten)]
     location: Location,
@@ -52,7 +76,8 @@ pub(crate) struct ArchiveSettings {
     /// How often the archive is read back, and repaired if necessary
     #[arg(long, value_name = "TIME", default_value = "24h", value_parser = long_duration)]
     verify_every: Duration,
-    /// Read every file at each verification, also if a bucket has more than 1 GiB of them
+    /// Read every file at each verification, also if a bucket has more than 1 GiB of them. Otherwise each file of a bucket is read at
+    /// least once in 30 verifications
     #[arg(long)]
     verify_all_files: bool,
     /// The name of this destination in the chat, if two machines use the same path [default: its path or address]

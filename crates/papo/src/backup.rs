@@ -39,6 +39,13 @@ const RETRY: Duration = Duration::from_secs(60);
 /// Each backup has all files, and takes 4/3 of their size. All of it is read back, which a bucket's provider may
 /// charge for; `papo archive` copies each file once. A bucket needs AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
 ///
+/// Backups are not encrypted, and are removed by their number, never by their age. The destination needs room for one more than --keep.
+/// Give a bucket lifecycle rules that remove incomplete uploads and old versions. Otherwise a bucket with versions, which is Backblaze
+/// B2's default, keeps and bills every removed backup. Beside an archive, --no-files saves most of the cost.
+///
+/// Snapshots of the disks work as a backup too, if you stop all servidores, and copy or restore all disks together. Older disks bring
+/// back old passwords and sessions, so run `papo logout` afterwards. A copy that you start sends mails and push notifications.
+///
 /// Exit codes: 0 done, 1 no backup was made or none is recent, 64 usage, 74 the folder or the bucket, 78 configuration.
 #[derive(clap::Parser)]
 #[command(name = "papo backup", version)]

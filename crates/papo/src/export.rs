@@ -34,12 +34,28 @@ const FROM_DISK: &str = "If the chat does not start";
 /// `papo export --format slack FILE.zip` and `papo export --format html FILE.zip` hold no credentials, and can be limited
 /// to a person, a channel and a period.
 ///
+/// They leave out what was deleted or has expired, earlier texts, scheduled messages, commands, what bots show to one person, joins and
+/// other events, previews, buttons, handles, statuses, settings, and what people have read or saved. Changes during the export may be
+/// missing. Links to messages still lead to this chat. Each such export is noted in the audit trail first, so it is refused while the
+/// chat cannot write. With --from-disk it works even then, and is not audited.
+///
+/// Web pages have no scripts, and a file that could run gets `.txt` added to its name. Slack's format has the files in `__uploads`,
+/// reduces names and markup to what Slack allows, and gives people without an e-mail address one at papo.invalid. The key `papo` of a
+/// record has the exact text or name, so redact both. `papo import` reads it, but loses the marks of edits.
+///
+/// Their temporary files take about three times the size of the texts, 400 bytes a message, and the size of the largest file. A zip
+/// takes about 220 bytes of memory for each file in it.
+///
 /// Progress is shown on standard error.
 ///
 /// A stream needs no disk space in the pod: `(umask 077; kubectl exec papo-servidor-0 -- papo export - > chat.jsonl)`
 ///
 /// If the chat does not start, `papo export --from-disk FOLDER > backup.jsonl` saves what one stopped servidor has. It exits
-/// with 65 if the backup can be imported, but lacks entries or files.
+/// with 65 if the backup can be imported, but lacks entries or files. After any other failure there is no usable backup.
+/// It needs no keys, as much memory as a servidor, and temporary space of about twice the size of log.db. If another servidor has a
+/// missing chunk, copy it to the same path, and repeat the command. If an entry kills the command, use --stop-before. If the backup
+/// ends early, what was replaced later is missing: an edited message has no text, a changed password needs `papo invite NAME`, and a
+/// changed second factor must be reset.
 #[derive(clap::Parser)]
 #[command(name = "papo export", version)]
 pub(crate) struct Export {

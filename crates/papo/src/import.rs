@@ -31,14 +31,41 @@ Examples:
 /// nothing that was deleted here. Nothing is fetched without a token. `papo invite --all` then lets people in,
 /// and with `--mail` it sends their invitations.
 ///
+/// People get the account that has their e-mail address. If that is deactivated, or the match is in doubt, they get a new, deactivated
+/// one. Guests stay guests, and somebody who was in no team becomes one, unless they administered Mattermost. A channel is merged with
+/// one of its name if both are public, and neither has guests or is archived; otherwise it gets a name such as `staff-2`. Slack's
+/// general channel, or the Town Square of a team that everybody was in, becomes a default channel. Passwords, preferences, user groups
+/// and notices such as joins are left out. A file that cannot be fetched leaves its name in the message.
+///
+/// A newer export also ends the memberships of private channels that have ended there. It deactivates people, or makes them guests,
+/// only if they have not logged in here. To recognise what was deleted here, the chat keeps hashes of the old ids, against which
+/// somebody with the disks could check a guessed Mattermost name. An export of another server with the same names of teams or users is
+/// refused.
+///
+/// An export may list 200,000 people or conversations, and a message over 4 MiB is left out. `tar -c FOLDER | papo import -` sends a
+/// folder into a container. The import needs about 1 kB of memory for each conversation.
+///
+/// With a token, the import connects only to port 443 of slack.com, slack-edge.com, slack-files.com and their subdomains, through
+/// HTTPS_PROXY if that is set. The chat stores neither the token nor the links. In the chart, `push.enabled` and `push.egress.public`
+/// must be on, and `push.egress.extra` must admit a proxy.
+///
 /// A backup is what `papo export` or `papo backup` wrote, also compressed with gzip. It is checked first: nothing is
 /// written if it is damaged, or if somebody else has one of its accounts here. People log in with their passwords as
 /// before. A name with messages or private data and no password needs `papo invite NAME`.
 ///
-/// Where the chat and the backup disagree, the newer decision wins. The records that are left out are named.
+/// Where the chat and the backup disagree, the newer decision wins. The records that are left out are named. Messages that were deleted
+/// or have expired here stay erased. People who have lost access here do not get it back, except into a channel by a newer invitation
+/// or handover. Public channels of the same name are merged, unless guests would then read, or an age limit erase, the other's
+/// messages. An import never deletes a channel, and ignores upload quotas.
+///
+/// A backup has no sessions, devices, Home tabs, unsent uploads, waiting mails, or events for bots. Scheduled messages return to their
+/// authors. In a new install, invitation links work, but personal invitations and the links in earlier mails do not. In rare cases, a
+/// person gets another id in Slack's API.
 ///
 /// Deleted channels come back, and are named. Members who were removed from them after the backup, revoked hooks, and
-/// texts that were deleted or edited do not. With --channel, nothing else is restored.
+/// texts that were deleted or edited do not. With --channel, nothing else is restored. If a new channel has the name, it gets
+/// the messages; if either is private, delete the new one first. A chat that was itself restored from a backup does not know what was
+/// removed later, so check the members and messages there.
 ///
 /// It also reads the files of the course project that Papo replaces: users.json, channels.json and messages.jsonl. They hold lists
 /// of names or of objects, or maps by name; messages are {user, channel, message, ...} or {src, dst, message, ...}, also inside
@@ -53,7 +80,8 @@ Examples:
 /// An import can be repeated: nothing is imported twice. The messages of each person and of each conversation keep
 /// their order; with `--in-flight 1` all records do. Progress is shown on standard error.
 ///
-/// Temporary files go to the first writable one of $TMPDIR, $PAPO_DATA and /var/tmp, and have no name.
+/// Temporary files go to the first writable one of $TMPDIR, $PAPO_DATA and /var/tmp, and have no name. They hold
+/// the texts, and a copy of an input that is piped, nested or gzipped. --check of a backup needs about as much memory as a servidor.
 ///
 /// Exit codes: 0 everything is in the cluster, except what the report of an export names; 1 some records are not
 /// (each is printed), 64 usage, 78 configuration.

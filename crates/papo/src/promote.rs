@@ -17,6 +17,9 @@ const PATIENCE: Duration = Duration::from_secs(60);
 ///
 /// The chat then sends pushes, mail and scheduled messages, and `papo archive` may continue the archive that it came from. Do this only
 /// if the original chat is gone or stopped for good. For any other chat it changes nothing.
+///
+/// Scheduled messages that were due before now return to their authors, because the original may have sent them. If the original still
+/// runs, people get pushes from both chats, and the archive stays with the one that writes first.
 #[derive(clap::Parser)]
 #[command(name = "papo promote", version)]
 pub(crate) struct Promote {

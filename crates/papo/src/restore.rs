@@ -27,6 +27,17 @@ use crate::archive::location::Location;
 use crate::typed_time::TypedTime;
 use crate::wrong_input::{self, Found};
 
+const LOST_FILES: &str = r#"To get lost files back, restore into a new folder `copy`, and do not start it. Run this as the owner
+of the chat's folder, with its absolute path for DATA, and then delete `copy`:
+  papo files lost --json | jq '.lost[].entries[]' | while read -r entry; do
+    (cd copy/servidor-1 && cp --parents files/*/"$entry"-* DATA/servidor-1)
+  done
+  papo files check
+For a file that was in a bucket, make a backup with `papo export --from-disk copy/servidor-1`.
+Extract the file from that or any other backup, compare its size, and send it again:
+  jq -nr --arg id ID 'foreach inputs as $line (""; ($line.file | objects | .id) // .;
+    select(. == $id) | $line.data // empty)' chat.jsonl | base64 -d > recovered"#;
+
 /// Make the disks of a chat from its archive, or verify the archive
 ///
 /// `papo local --data DIR` then starts the same chat, with its messages, files, links, sessions and tokens. It is a rehearsal
@@ -35,11 +46,25 @@ use crate::wrong_input::{self, Found};
 ///
 /// If a restore fails or is interrupted, run it again: it keeps what it has downloaded. Until then no chat starts in DIR.
 ///
+/// A restore needs about as much memory as a servidor, and extra room for one copy of the archive's folder `log`. If you give up,
+/// delete DIR/restoring, which holds unencrypted texts and files, even deleted ones. What is in --files-bucket stays there, encrypted.
+///
+/// A missing or damaged object fails the restore, which names it. If the original chat still runs, delete that object, and restart its
+/// archiver. Otherwise use --partial, or --until with the time that the error names. If a bucket refuses single objects for good, copy
+/// the others to a folder, and restore that with --partial.
+///
+/// The restored chat lacks the original's settings and service keys, its waiting mails, the backlogs of bots, and up to five minutes of
+/// read markers. A file that the archive lacks is named, and shown as lost. Retention at once erases what is too old by now. Empty the
+/// original's disks, because the restored servidores ignore them.
+///
+/// Only a running archiver notices that the storage has lost the last five minutes of objects, or was replaced by an older copy. A
+/// restore then ends earlier without an error, so check the time that it prints.
+///
 /// For a backup, or an export of Slack or Mattermost, use `papo import`.
 ///
 /// Exit codes: 0 done, 1 the archive cannot be used or DIR has a chat, 64 usage, 74 the disk has failed, 78 configuration.
 #[derive(clap::Parser)]
-#[command(name = "papo restore", version)]
+#[command(name = "papo restore", version, after_long_help = LOST_FILES)]
 // Somebody who has a backup has no key. So --key and --data are required only after a look at the input.
 #[command(mut_arg("key", |key| key.required(false)))]
 #[command(override_usage = "papo restore [OPTIONS] --key <FILE> <--data <DIR>|--check> <DIR|s3://...>")]
@@ -49,7 +74,8 @@ pub(crate) struct Restore {
     /// The directory to fill; created if missing
     #[arg(long, value_name = "DIR")]
     data: Option<PathBuf>,
-    /// Leave out what was written after this time, such as 2026-03-01T16:00:00-03:00. It needs a zone, unless this machine is on UTC
+    /// Leave out what was written after this time, such as 2026-03-01T16:00:00-03:00. It needs a zone, unless this machine is on UTC.
+    /// Scheduled messages that were sent or withdrawn since then wait again, so ask their authors before `papo promote`
     #[arg(long, value_name = "TIME")]
     until: Option<TypedTime>,
     /// Only read and verify the archive, with all its files
@@ -61,7 +87,8 @@ pub(crate) struct Restore {
     /// Succeed without reading the archive if there is a chat already. For scripts that run at every start
     #[arg(long)]
     if_empty: bool,
-    /// Put the files that were in a bucket into a new folder of this one [default: onto the disks]
+    /// Put the files that were in a bucket into a new folder of this one, which the chat then needs too. It may be the original's
+    /// bucket, whose old folder you can delete once that chat is gone [default: onto the disks]
     #[arg(long, value_name = "s3://BUCKET/PREFIX")]
     files_bucket: Option<Address>,
     /// Reach --files-bucket by variables with this prefix, such as FILES_ for FILES_AWS_ENDPOINT_URL [default: like the archive]

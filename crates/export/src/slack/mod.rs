@@ -2,6 +2,9 @@
 //! conversation with a file for each day.
 //!
 //! What that format cannot say exactly is under the key `papo` of a record, which only Papo's own import reads.
+//!
+//! Zulip's converter asks Slack's servers for people and files. By its source, `get_slack_api_data` would have to answer from
+//! `users.json`, and files would become links. That is untested.
 
 mod lists;
 mod messages;

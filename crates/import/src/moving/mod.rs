@@ -46,9 +46,13 @@ const ATTEMPTS: usize = 20;
 #[allow(missing_docs, reason = "clap would show a description as that of the command")]
 pub struct MovingSettings {
     /// Table (CSV) of people who have an account here: their name, id or address in the export, then the account
+    ///
+    /// In a wider table, put `Slack` or `Mattermost` in one heading, and `Papo` in another. The account gets that person's private
+    /// conversations, so it needs a password or single sign-on. Give the table with the first import, because messages never move to
+    /// another account. The chat remembers it.
     #[arg(long, value_name = "FILE")]
     pub people: Option<PathBuf>,
-    /// Keep the public channels of this team of Mattermost, or workspace of Slack's Enterprise Grid, public, although not everybody was in it. Can be repeated
+    /// Keep the public channels of this team of Mattermost, or workspace of Slack's Enterprise Grid, public, although not everybody was in it. Can be repeated. After the first import, use `papo make-public`
     #[arg(long, value_name = "NAME")]
     public_team: Vec<String>,
     /// The address at which people open the web app, for the links between imported messages [default: that of `papo local`]

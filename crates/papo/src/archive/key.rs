@@ -13,6 +13,7 @@ use papo_service::{Boot, Failure, Settings};
 /// Make a key for `papo archive` and `papo restore`
 ///
 /// Keep a copy away from the chat's machines. Nothing can be restored without it, and with it the whole archive can be read.
+/// A key from `age-keygen` works too. To change the key, archive to a new destination.
 #[derive(clap::Parser)]
 #[command(name = "papo archive-key", version)]
 pub(crate) struct ArchiveKey {

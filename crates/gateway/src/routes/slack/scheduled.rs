@@ -1,4 +1,6 @@
 //! `chat.scheduleMessage`, `chat.deleteScheduledMessage` and `chat.scheduledMessages.list`.
+//!
+//! If the coordinator fails at the moment of sending, the message may appear as text, without its buttons and metadata.
 
 use std::time::Duration;
 

@@ -1,4 +1,7 @@
 //! The events of a bot as Slack's payloads.
+//!
+//! Only changes are events, so a repeated reaction, pin or invitation brings none, and neither does an edit that changes nothing. An
+//! event reveals nothing that the bot could not read at the time of delivery.
 
 use papo_client::query::{BotEvent, BotEventKind as Kind, PresentMessage};
 use papo_protocol::FileId;

@@ -2,6 +2,8 @@
 //!
 //! Each call adds a line to the stream's [journal](papo_slack::journal), which the coordinator keeps in order. Once a second, one of the
 //! gateways that have a copy of it rewrites the message.
+//!
+//! A bot must not update the message before it has stopped the stream, because the next rewrite would replace that.
 
 mod journal;
 
