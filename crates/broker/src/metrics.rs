@@ -46,16 +46,34 @@ impl BrokerMetrics {
             in_flight: metrics.gauge("in_flight_tries", "Tries that servidores are expected to answer"),
             held: metrics.gauge("held_bytes", "Memory that open requests take, roughly"),
             connections: metrics.gauge("connections", "Clients that are connected"),
-            refused_connections: metrics
-                .counter("refused_connections", "Clients turned away because too many files were open"),
+            refused_connections: metrics.counter(
+                "refused_connections",
+                "Clients turned away because too many files were open. If it grows, raise `ulimit -n`, or \
+                 add brokers",
+            ),
         };
-        metrics.register("requests", "Requests answered, by how they ended", this.requests.clone());
+        metrics.register(
+            "requests",
+            "Requests, by `outcome`. `answered`: a servidor answered, even with an error. `unknown`: \
+                 no answer came, but it may have taken effect. Refused without effect: `malformed`, \
+                 `too_large`, `too_fast`, `overloaded`, `stopping`, `unavailable`, `read_only`. A frame \
+                 over 4 MiB ends its connection, and is not counted",
+            this.requests.clone(),
+        );
         metrics.register(
             "retries",
-            "Tries after a request's first, by what was wrong with the one before",
+            "Tries after a request's first, by `reason`: the servidor before became `silent` or \
+                 `withdrawn`, was too `slow`, asked to try `elsewhere`, or could not be reached \
+                 (`unsent`)",
             this.retries.clone(),
         );
-        metrics.register("dropped", "Messages dropped, by why", this.dropped.clone());
+        metrics.register(
+            "dropped",
+            "Messages dropped, by `reason`: `nameless` (no way to answer), `bad_envelope` (invalid, \
+                 from a servidor), `late` (a second or overdue answer), `too_many_servidores`, \
+                 `client_gone` or `client_stuck` (it reads no answers)",
+            this.dropped.clone(),
+        );
         metrics.register(
             "request_duration_seconds",
             "From a request's arrival to its answer by a servidor",
@@ -63,7 +81,8 @@ impl BrokerMetrics {
         );
         metrics.register(
             "servidores",
-            "Servidores that have announced themselves, by how they are",
+            "Servidores that have announced themselves, by `state`: `serving`, `read_only`, \
+                 `draining` (takes no new requests), `withdrawn` (says that it cannot serve) or `silent`",
             this.servidores.clone(),
         );
         this.show(&Counters::default(), Gauges::default(), Audience::default());

@@ -34,7 +34,8 @@ pub fn main() -> ExitCode {
 fn talk(boot: Boot<BotSettings>) -> Result<(), Failure> {
     let Boot { settings, shutdown, health, metrics, context, .. } = boot;
     let counters = counters(&metrics);
-    let violations = metrics.counter("violations", "Times that a promise was found broken");
+    let violations = metrics
+        .counter("violations", "Times that a promise was found broken. Any increase needs an operator");
     let chat = ClientSettings::new(&settings.broker, &settings.proxy);
     let load = load(&settings)?;
     let sessions = Sessions::start(&context, &chat, &load, &Timeline::start(), counters.clone())
@@ -100,7 +101,7 @@ fn counters(metrics: &Metrics) -> Counters {
         ("repeated", "Second attempts of a request acknowledged too", &counters.repeated),
         ("shown", "Messages shown to a user", &counters.shown),
         ("late", "Messages shown to a user that had been missed and were fetched", &counters.late),
-        ("lost", "Times that a session had no answer for a while", &counters.lost),
+        ("lost", "Times that a session had no answer for a while. No message is lost", &counters.lost),
     ] {
         metrics.register(name, help, counter.clone());
     }

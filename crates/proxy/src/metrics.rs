@@ -42,23 +42,37 @@ impl ProxyMetrics {
         let drops: Vec<&str> = Dropped::VARIANTS.iter().map(Into::into).collect();
         let verdicts: Vec<&str> = Refusal::VARIANTS.iter().map(Into::into).chain(["accepted"]).collect();
         Self {
-            forwarded: family("forwarded", "Publications forwarded to subscribers", "kind", &kinds),
-            dropped: family("dropped", "Publications not forwarded, by why", "reason", &drops),
+            forwarded: family(
+                "forwarded",
+                "Publications forwarded to subscribers, by `kind`: `message`, `announcement` (of a \
+                 coordinator) or `tip` (a topic's last index)",
+                "kind",
+                &kinds,
+            ),
+            dropped: family(
+                "dropped",
+                "Publications not forwarded, by `reason`. `stale` and `repeated` are normal. `frames`, \
+                 `stamp`, `topic` and `absurd` are invalid publications",
+                "reason",
+                &drops,
+            ),
             subscriptions: family(
                 "subscriptions",
-                "Subscriptions by what became of them",
+                "Subscriptions, by `verdict`: `accepted`, or refused as `replication` (the log's own \
+                 topic), `not_a_topic` or `too_many`",
                 "verdict",
                 &verdicts,
             ),
             cancelled: metrics.counter("cancellations", "Subscriptions that were given up, also by leaving"),
-            garbage: metrics.counter("garbage", "What subscribers sent that meant nothing"),
+            garbage: metrics.counter("garbage", "Unreadable input from subscribers"),
             missed: metrics.counter(
                 "missed",
                 "Publications that a subscriber missed because it did not read the ones before",
             ),
             held: metrics.gauge(
                 "held_bytes",
-                "Bytes that wait for subscribers to read them, counted for each subscriber",
+                "Bytes that wait for subscribers; an upper bound, because they are counted for each \
+                 subscriber",
             ),
             subscribers: metrics.gauge("subscribers", "Subscribers that are connected"),
             turned_away: metrics

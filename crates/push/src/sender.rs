@@ -56,7 +56,12 @@ impl Outcomes {
     /// Registers the metric.
     pub fn new(metrics: &Metrics) -> Self {
         let family = Family::<[(&str, &str); 1], Counter>::default();
-        metrics.register("pushes", "Pushes to browsers, by outcome", family.clone());
+        metrics.register(
+            "pushes",
+            "Pushes to browsers, by `outcome`: `sent`, `gone` (the subscription has ended), `failed` \
+             or `dropped` (too many waited)",
+            family.clone(),
+        );
         let of = |outcome| family.get_or_create(&[("outcome", outcome)]).clone();
         Self { sent: of("sent"), gone: of("gone"), failed: of("failed"), dropped: of("dropped") }
     }

@@ -25,13 +25,17 @@ const SERVICES: [&str; 3] = ["rank", "heartbeat", "list"];
 impl Counters {
     pub(crate) fn new(metrics: &Metrics) -> Self {
         let requests = Family::default();
-        metrics.register("requests", "Requests that made sense, by service", requests.clone());
+        metrics.register(
+            "requests",
+            "Valid requests, by `service`: `rank`, `heartbeat` or `list`",
+            requests.clone(),
+        );
         for service in SERVICES {
             drop(requests.get_or_create(&[("service", service)]));
         }
         Self {
             requests,
-            bad_input: metrics.counter("bad_input", "Messages that made no sense"),
+            bad_input: metrics.counter("bad_input", "Malformed messages"),
             refused: metrics.counter("refused", "Requests that were refused"),
             unanswered: metrics.counter("unanswered", "Answers whose receiver was gone"),
             live: metrics.gauge("live_servidores", "Servidores heard of lately"),

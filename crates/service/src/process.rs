@@ -32,14 +32,14 @@ impl Collector for ProcessCollector {
         let info = Info::new(self.labels.clone());
         info.encode(encoder.encode_descriptor(
             "papo_build",
-            "Which build this is",
+            "The `service` that this process runs, and its `version`",
             None,
             info.metric_type(),
         )?)?;
         let panics = ConstCounter::new(contained_panics());
         panics.encode(encoder.encode_descriptor(
             "papo_contained_panics",
-            "Panics after which the process went on",
+            "Bugs after which the process went on. Its log names each one once",
             None,
             panics.metric_type(),
         )?)?;

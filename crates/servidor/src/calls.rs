@@ -53,10 +53,14 @@ impl Calls {
             rooms: server.map(|server| Rooms::start(server, PATIENCE, move || waker.wake())).transpose()?,
             listing: None,
             polls: Polls::default(),
-            failing: metrics
-                .gauge("livekit_failing", "Whether this coordinator's requests to LiveKit keep failing"),
-            participants: metrics
-                .gauge("call_participants", "Participants that this coordinator sees in calls"),
+            failing: metrics.gauge(
+                "livekit_failing",
+                "1 on the coordinator while its last three polls of LiveKit have failed",
+            ),
+            participants: metrics.gauge(
+                "call_participants",
+                "Participants that LiveKit lists in this chat's calls; 0 unless it coordinates",
+            ),
         })
     }
 

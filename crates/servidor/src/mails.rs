@@ -48,7 +48,8 @@ impl Mails {
             failed: metrics.counter("mails_failed", "Attempts to send a mail that have failed"),
             rejected: metrics
                 .counter("mails_rejected", "Mails given up because their address does not exist"),
-            waiting: metrics.gauge("mails_waiting", "Mails that wait to be sent"),
+            waiting: metrics
+                .gauge("mails_waiting", "Mails that wait to be sent. Every servidor counts all of them"),
         })
     }
 

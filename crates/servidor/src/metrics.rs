@@ -1,4 +1,4 @@
-//! The metrics of a servidor. `docs/operating/metrics.md` lists and explains them for operators.
+//! The metrics of a servidor. Their descriptions are the operators' reference.
 
 use std::collections::BTreeSet;
 use std::sync::atomic::AtomicU64;
@@ -115,21 +115,26 @@ impl Metrics {
                 "strangers",
                 "Messages from servidores of another cluster, or under this servidor's own name",
             ),
-            rivals: metrics
-                .counter("rivals", "Coordinators that claimed an epoch in which another one has the vote"),
+            rivals: metrics.counter(
+                "rivals",
+                "Coordinators that claimed an epoch in which another one has the vote. Any increase means \
+                 that a disk has forgotten a vote",
+            ),
             role: Family::default(),
             coordinator_known: metrics
                 .gauge("coordinator_known", "1 while it coordinates, or hears who does"),
             serving: metrics.gauge("serving", "1 while brokers are told to send clients here"),
             epoch: metrics.gauge("epoch", "The highest epoch in which it voted"),
-            member: metrics.gauge("member", "1 while it counts for majorities; 0 while it learns"),
-            members: metrics.gauge("members", "Members that count, by its log"),
-            desired: metrics.gauge("members_desired", "Desired members"),
+            member: metrics.gauge("member", "1 while it votes"),
+            members: metrics.gauge("members", "Voters, according to its log"),
+            desired: metrics.gauge("members_desired", "Servidores that should be voters"),
             last: metrics.gauge("log_last_index", "Last index of the log"),
             commit: metrics.gauge("log_commit_index", "Commit index, as far as known here"),
             applied: metrics.gauge("log_applied_index", "Last index applied"),
-            catch_up_entries: metrics
-                .gauge("catch_up_remaining_entries", "Entries that it lacks while it is far behind; else 0"),
+            catch_up_entries: metrics.gauge(
+                "catch_up_remaining_entries",
+                "Entries that it lacks; 0 unless it is at least 10,000 behind",
+            ),
             catch_up_seconds: seconds(
                 "catch_up_remaining_seconds",
                 "Time that it still needs to catch up; NaN while it stands still",
@@ -143,15 +148,23 @@ impl Metrics {
             disk_full: metrics.gauge("disk_full", "1 while the log has no room to grow"),
             folder_gone: metrics
                 .gauge("folder_gone", "1 while the path of the data folder does not lead to the log"),
-            rehearsal: metrics
-                .gauge("rehearsal", "1 while the chat is a restored copy that was not promoted"),
-            archive_places: metrics.gauge("archive_places", "Places of the archive; 0 unless it coordinates"),
-            archive_places_failing: metrics
-                .gauge("archive_places_failing", "Those of them that need an operator"),
-            disk_backlog: metrics
-                .gauge("disk_backlog_writes", "Writes that wait for the disk, or for its fsync"),
+            rehearsal: metrics.gauge("rehearsal", "1 from a restore until `papo promote`"),
+            archive_places: metrics
+                .gauge("archive_places", "Destinations of the archive; 0 unless it coordinates"),
+            archive_places_failing: metrics.gauge(
+                "archive_places_failing",
+                "Destinations of the archive with a flaw other than `unverified`; 0 unless it coordinates",
+            ),
+            disk_backlog: metrics.gauge(
+                "disk_backlog_writes",
+                "Writes that wait for the disk, or for its fsync. It grows if the disk is too slow",
+            ),
             disk_used: metrics.gauge("disk_used_bytes", "Bytes that the data directory takes up"),
-            disk_free: metrics.gauge("disk_free_bytes", "Bytes left on the disk of the data directory"),
+            disk_free: metrics.gauge(
+                "disk_free_bytes",
+                "Bytes left on the disk of the data directory, including those that an unfinished rewrite \
+                 of the log would give back",
+            ),
             files: metrics.gauge("files", "Files that the chat holds"),
             file_bytes: Family::default(),
             request_ids: metrics.gauge("request_ids", "Ids of the last day's writes that it keeps in memory"),
@@ -161,11 +174,16 @@ impl Metrics {
                 .gauge("file_room_bytes", "Bytes that files may still take on the fullest disk"),
             damaged_chunks: metrics
                 .counter("damaged_chunks", "Reads that found a damaged chunk on this disk"),
-            mended_chunks: metrics
-                .counter("mended_chunks", "Chunks that it has replaced by the copy of another servidor"),
+            mended_chunks: metrics.counter(
+                "mended_chunks",
+                "Chunks that it has replaced by the copy of another servidor. If it keeps growing, the \
+                 disk is failing, or something removes files",
+            ),
             lost_files: metrics.gauge("lost_files", "Files of which no good copy is left"),
-            unmended_files: metrics
-                .gauge("unmended_files", "Other files that it has failed to repair, or has given up"),
+            unmended_files: metrics.gauge(
+                "unmended_files",
+                "Files that are not lost, but whose copy here it has failed to repair, or has given up",
+            ),
             unerased_chunks: metrics
                 .gauge("unerased_chunks", "Chunks of deleted files that its disk refuses to remove"),
             expired: metrics.counter(
@@ -183,29 +201,37 @@ impl Metrics {
         };
         metrics.register(
             "answers",
-            "Answers to clients' requests, by service and result",
+            "Answers to clients' requests, by `service` and `result`: `ok`, `elsewhere` (returned to \
+                 the broker), or the error. An alias counts as the read that it stands for",
             this.answers.clone(),
         );
         metrics.register(
             "bad_requests",
-            "Requests that cannot be carried out, by reason",
+            "Malformed requests, by `reason`, such as `unknown_service` or `missing_field`",
             this.bad_requests.clone(),
         );
         metrics.register(
             "resignations",
-            "Times that it stopped being the coordinator, by reason",
+            "Times that it stopped being the coordinator, by `reason`: `overruled` (a higher epoch, \
+                 also after a transfer), `no_majority`, `disk` (full or slow) or `removed`",
             this.resignations.clone(),
         );
         metrics.register(
             "file_bytes",
-            "Bytes that files take, on each disk or in the bucket",
+            "Bytes that files take, by `place`: `disks` (on each of them) or `bucket`",
             this.file_bytes.clone(),
         );
-        metrics.register("role", "1 for what it does now", this.role.clone());
-        metrics.register("peer_alive", "1 while that servidor is heard", this.peers.alive.clone());
+        metrics.register(
+            "role",
+            "1 for its current `role`: `starting`, `learner`, `follower`, `candidate` or \
+                 `coordinator`",
+            this.role.clone(),
+        );
+        metrics.register("peer_alive", "1 while it hears the servidor `peer`", this.peers.alive.clone());
         metrics.register(
             "peer_lag_entries",
-            "Entries of the log that the peer is not known to have",
+            "Entries of the log that the servidor `peer` is not known to have; exact only at the \
+                 coordinator",
             this.peers.lag.clone(),
         );
         metrics.register(
@@ -216,16 +242,12 @@ impl Metrics {
         for &why in StepDownReason::VARIANTS {
             drop(this.resignations.get_or_create(&[("reason", why.into())]));
         }
-        // Dashboards may use these, because `docs/operating/metrics.md` shows them.
-        metrics.register("members_wanted", "The old name of members_desired", this.desired.clone());
-        metrics.register("reigns", "The old name of elections_won", this.elections_won.clone());
-        metrics.register(
-            "handovers",
-            "The old name of leadership_transfers",
-            this.leadership_transfers.clone(),
-        );
-        metrics.register("bad_letters", "The old name of bad_messages", this.bad_messages.clone());
-        metrics.register("unsent_letters", "The old name of unsent_messages", this.unsent.clone());
+        // Dashboards may use these names, because they were documented.
+        metrics.register("members_wanted", "An alias of members_desired", this.desired.clone());
+        metrics.register("reigns", "An alias of elections_won", this.elections_won.clone());
+        metrics.register("handovers", "An alias of leadership_transfers", this.leadership_transfers.clone());
+        metrics.register("bad_letters", "An alias of bad_messages", this.bad_messages.clone());
+        metrics.register("unsent_letters", "An alias of unsent_messages", this.unsent.clone());
         this.shows_role(Role::Starting);
         this
     }

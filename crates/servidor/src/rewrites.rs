@@ -41,12 +41,20 @@ impl Rewrites {
             next_turn: Instant::now(),
             last_grant: Instant::now(),
             quiet_from: Instant::now(),
-            erased: metrics.gauge("log_erased_bytes", "Bytes of the log that erased texts still take"),
-            missing: metrics
-                .gauge("log_rewrite_missing_bytes", "Further free bytes that a due rewrite of the log needs"),
+            erased: metrics.gauge(
+                "log_erased_bytes",
+                "Bytes of erased texts that a rewrite of the log would free; counted anew after each \
+                 start",
+            ),
+            missing: metrics.gauge(
+                "log_rewrite_missing_bytes",
+                "Further free bytes that a due rewrite of the log needs; 0 unless the disk is too full \
+                 for it",
+            ),
             running: metrics.gauge("log_rewriting", "1 while it rewrites its log"),
             completed: metrics.counter("log_rewrites", "Times that it rewrote its log"),
-            abandoned: metrics.counter("log_rewrites_abandoned", "Rewrites of the log that it gave up"),
+            abandoned: metrics
+                .counter("log_rewrites_abandoned", "Rewrites of the log that it gave up. It logs the reason"),
         }
     }
 

@@ -69,8 +69,9 @@ impl People {
         metrics: &Metrics,
         runtime: &runtime::Handle,
     ) -> Result<Self, StartError> {
-        let connected = metrics.gauge("sessions", "Sessions of people who are connected");
-        let too_slow = metrics.counter("too_slow", "People disconnected because they read too slowly");
+        let connected = metrics.gauge("sessions", "Open tabs of the web app");
+        let too_slow =
+            metrics.counter("too_slow", "Tabs disconnected for reading too slowly. They lose nothing");
         let (present, web) = (Backlogs::default(), WebThread::start(runtime));
         let mut distribution = Distribution::new(Arc::clone(&present), too_slow, web.clone());
         let version = KnownVersion::default();

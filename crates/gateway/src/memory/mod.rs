@@ -62,7 +62,8 @@ pub(crate) struct Memory {
 
 impl Memory {
     pub(crate) fn new(capacity: Capacity, metrics: &Metrics) -> Self {
-        let limit = metrics.gauge("session_limit", "The most pages and event streams that it admits");
+        let limit =
+            metrics.gauge("session_limit", "Open tabs and event streams, plus the usual tabs that still fit");
         let turned_away = metrics.counter("turned_away", "Requests refused because the gateway was full");
         Self {
             room: Room::new(capacity, limit),

@@ -53,8 +53,11 @@ impl Gauges {
             repairs,
         };
         let gauges = Self(Arc::new(Mutex::new(state)));
-        let behind =
-            metrics.gauge("behind_seconds", "How long ago the archive was last known to have everything");
+        let behind = metrics.gauge(
+            "behind_seconds",
+            "How long ago the archive was last known to have everything; normally 0 to 2. It grows \
+             during any problem of the chat or the archive, and is 0 in a rehearsal",
+        );
         let entries = metrics.gauge("behind_entries", "Entries of the chat that the archive lacks");
         let index = metrics.gauge("index", "The last entry in the archive");
         let verified = metrics

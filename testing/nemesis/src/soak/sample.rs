@@ -121,12 +121,12 @@ mod tests {
     use super::*;
 
     /// The list of all metrics. Another test compares it with the programs.
-    const LIST: &str = include_str!("../../../../docs/operating/metrics.md");
+    const LIST: &str = include_str!("../../../processes/tests/processes/metrics.txt");
 
     #[test]
     fn the_gauges_that_are_no_queues_exist() {
         for name in NO_QUEUES {
-            assert!(LIST.contains(&format!("| `{name}` | gauge |")), "{name}");
+            assert!(LIST.contains(&format!(" {name} gauge")), "{name}");
         }
     }
 }

@@ -1,7 +1,6 @@
-//! The programs expose exactly the metrics in `docs/operating/metrics.md`, with the same names, types and labels.
+//! The programs expose exactly the metrics in `metrics.txt`, with the same names, types and labels, and describe each one.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::Path;
 use std::time::Duration;
 
 use papo_kit::cluster::{Bot, Cluster, Gateway, free_port};
@@ -17,7 +16,7 @@ const LIMIT: Duration = Duration::from_secs(60);
 type Metrics = BTreeMap<String, (String, BTreeSet<String>)>;
 
 #[test]
-fn all_exposed_metrics_are_documented_and_vice_versa() {
+fn services_expose_and_describe_exactly_the_listed_metrics() {
     let cluster = Cluster::start();
     let load = Load::start(&cluster);
     load.wait_for_more(20);
@@ -32,19 +31,20 @@ fn all_exposed_metrics_are_documented_and_vice_versa() {
     let _gateway = Gateway::start(&cluster, "gateway", &[&format!("--http=127.0.0.1:{gateway_http}")]);
     let archive = Archive::start(&cluster, None);
 
-    let documented = documented();
-    let exposed_by = |name: &str| exposed(&scrape(cluster.http_port(name)));
+    let listed = listed();
     for (service, processes) in [
         ("servidor", cluster.servidores()),
         ("broker", vec!["broker-1".to_owned()]),
         ("proxy", vec!["proxy-1".to_owned()]),
         ("referencia", vec!["referencia".to_owned()]),
     ] {
-        let expected = expected(&documented, service);
+        let expected = expected(&listed, service);
         // Each request reaches a random servidor.
-        until(&format!("{service} exposes all documented metrics"), LIMIT, || {
+        until(&format!("{service} exposes all listed metrics"), LIMIT, || {
             let exposed = processes.iter().fold(Metrics::new(), |mut all, process| {
-                all.extend(exposed_by(process));
+                let text = scrape(cluster.http_port(process));
+                assert_described(service, &text);
+                all.extend(exposed(&text));
                 all
             });
             shows_all(service, &exposed, &expected)
@@ -53,40 +53,22 @@ fn all_exposed_metrics_are_documented_and_vice_versa() {
     for (service, port) in
         [("cliente_automatico", bot_http), ("gateway", gateway_http), ("archive", archive.http)]
     {
-        let expected = expected(&documented, service);
-        until(&format!("{service} exposes all documented metrics"), LIMIT, || {
-            let exposed = exposed(&get(port, "/metrics").filter(|page| page.status == 200)?.body);
-            shows_all(service, &exposed, &expected)
+        let expected = expected(&listed, service);
+        until(&format!("{service} exposes all listed metrics"), LIMIT, || {
+            let text = get(port, "/metrics").filter(|page| page.status == 200)?.body;
+            assert_described(service, &text);
+            shows_all(service, &exposed(&text), &expected)
         });
     }
     bot.finish().assert_content();
     load.finish();
 }
 
-#[test]
-fn every_metric_has_help_and_a_conventional_name() {
-    let cluster = Cluster::start();
-    for name in cluster.names() {
-        let text = scrape(cluster.http_port(&name));
-        let helped: BTreeSet<&str> =
-            text.lines().filter_map(|line| line.strip_prefix("# HELP ")?.split(' ').next()).collect();
-        for (metric, (kind, _)) in exposed(&text) {
-            assert!(metric.starts_with("papo_") || metric.starts_with("process_"), "{metric} of {name}");
-            assert_eq!(metric.ends_with("_total"), kind == "counter", "{metric} of {name} is a {kind}");
-            for small in ["_ms", "_millis", "_milliseconds", "_ns", "_nanoseconds", "_kb", "_mib"] {
-                assert!(!metric.ends_with(small), "{metric} of {name} is not in a base unit");
-            }
-            let family = metric.strip_suffix("_total").or(metric.strip_suffix("_info")).unwrap_or(&metric);
-            assert!(helped.contains(family), "{metric} of {name} has no help");
-        }
-    }
-}
-
-/// Whether all expected metrics are exposed. Prints what is missing, and panics if a metric is not documented.
+/// Whether all expected metrics are exposed. Prints what is missing, and panics if a metric is not listed.
 fn shows_all(service: &str, exposed: &Metrics, expected: &Metrics) -> Option<()> {
     for (name, (kind, labels)) in exposed {
         let Some((right, known)) = expected.get(name) else {
-            panic!("{name} of {service} is exposed and not in docs/operating/metrics.md")
+            panic!("{name} of {service} is exposed and not in metrics.txt")
         };
         assert_eq!(kind, right, "the type of {name} of {service}");
         assert!(labels.is_subset(known), "{name} of {service} has labels {labels:?}, not {known:?}");
@@ -133,33 +115,44 @@ fn exposed(text: &str) -> Metrics {
     all
 }
 
-/// Reads the tables in `docs/operating/metrics.md`, by heading.
-fn documented() -> BTreeMap<String, Metrics> {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/operating/metrics.md");
-    let text = std::fs::read_to_string(path).expect("the list is there");
+/// Reads `metrics.txt`, by service.
+fn listed() -> BTreeMap<String, Metrics> {
     let mut all: BTreeMap<String, Metrics> = BTreeMap::new();
-    let mut heading = String::new();
-    for line in text.lines() {
-        if let Some(name) = line.strip_prefix("## ") {
-            heading = name.to_owned();
-        } else if let Some(row) = line.strip_prefix("| `") {
-            let cells: Vec<&str> = row.split('|').map(str::trim).collect();
-            let [name, kind, labels, ..] = cells.as_slice() else { panic!("no row of the list: {line}") };
-            let labels = labels.split('`').skip(1).step_by(2).map(str::to_owned).collect();
-            let name = name.trim_end_matches('`').to_owned();
-            let before = all.entry(heading.clone()).or_default().insert(name, ((*kind).to_owned(), labels));
-            assert!(before.is_none(), "listed twice: {line}");
-        }
+    for line in include_str!("metrics.txt").lines().filter(|line| !line.is_empty() && !line.starts_with('#'))
+    {
+        let words: Vec<&str> = line.split_whitespace().collect();
+        let [service, name, kind, labels @ ..] = words.as_slice() else { panic!("too few words: {line}") };
+        let metric = ((*kind).to_owned(), labels.iter().map(|label| (*label).to_owned()).collect());
+        let before = all.entry((*service).to_owned()).or_default().insert((*name).to_owned(), metric);
+        assert!(before.is_none(), "listed twice: {line}");
     }
-    assert!(all.len() >= 6, "the list has been read: {:?}", all.keys());
     all
 }
 
+/// Panics unless each metric has a description that names its labels, and a conventional name.
+fn assert_described(service: &str, text: &str) {
+    let helps: BTreeMap<&str, &str> =
+        text.lines().filter_map(|line| line.strip_prefix("# HELP ")?.split_once(' ')).collect();
+    for (metric, (kind, labels)) in exposed(text) {
+        assert!(metric.starts_with("papo_") || metric.starts_with("process_"), "{metric} of {service}");
+        assert_eq!(metric.ends_with("_total"), kind == "counter", "{metric} of {service} is a {kind}");
+        for small in ["_ms", "_millis", "_milliseconds", "_ns", "_nanoseconds", "_kb", "_mib"] {
+            assert!(!metric.ends_with(small), "{metric} of {service} is not in a base unit");
+        }
+        let family = metric.strip_suffix("_total").or(metric.strip_suffix("_info")).unwrap_or(&metric);
+        let help = helps.get(family).copied().unwrap_or_default();
+        // The registry adds a full stop, even to an empty description.
+        assert!(help.contains(char::is_alphabetic), "{metric} of {service} has no help");
+        for label in labels {
+            assert!(help.contains(&format!("`{label}`")), "the help of {metric} does not explain `{label}`");
+        }
+    }
+}
+
 /// Returns the metrics that a process of this service must expose.
-fn expected(documented: &BTreeMap<String, Metrics>, service: &str) -> Metrics {
-    let of =
-        |heading: &str| documented.get(heading).unwrap_or_else(|| panic!("no list for {heading}")).clone();
-    let mut all = of("Every process");
+fn expected(listed: &BTreeMap<String, Metrics>, service: &str) -> Metrics {
+    let of = |name: &str| listed.get(name).unwrap_or_else(|| panic!("no list for {name}")).clone();
+    let mut all = of("*");
     all.extend(of(service));
     all
 }
