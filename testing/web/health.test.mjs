@@ -80,12 +80,27 @@ test('members never ask', async () => {
   assert.equal(chat.asked, 0);
 });
 
-test('every kind and flaw of the manual has a sentence', () => {
-  const manual = readFileSync(new URL('../../docs/operating/status.md', import.meta.url), 'utf8');
-  const namesUnder = (heading) => {
-    const rows = manual.split(`| \`${heading}\` | meaning |`)[1].split('\n\n')[0].split('\n');
-    return rows.flatMap((row) => row.split('|')[1]?.match(/[a-z_]+/g) ?? []).sort();
-  };
-  assert.deepEqual([...Object.keys(texts.problems), 'archive'].sort(), namesUnder('kind'));
-  assert.deepEqual(Object.keys(texts.flaws).sort(), namesUnder('flaw'));
+const source = (path) => readFileSync(new URL(`../../crates/${path}`, import.meta.url), 'utf8');
+
+/** The names in one list of `papo status --help`. */
+function namesInHelp(heading) {
+  const list = source('papo/src/status/help.rs').split(`\n${heading}`)[1].split('\n\n')[0];
+  return list.match(/(?<=^  )[a-z_]+/gm).sort();
+}
+
+/** The variants of a Rust enum, as JSON spells them. */
+function variants(path, name) {
+  const body = source(path).split(`pub enum ${name} {`)[1].split('\n}')[0];
+  return body.match(/(?<=^    )[A-Z]\w+/gm).map((variant) => variant.replace(/\B[A-Z]/g, '_$&').toLowerCase()).sort();
+}
+
+test('every kind and flaw in the help of `papo status` has a sentence', () => {
+  assert.deepEqual([...Object.keys(texts.problems), 'archive'].sort(), namesInHelp('Kinds of problems'));
+  assert.deepEqual(Object.keys(texts.flaws).sort(), namesInHelp('Flaws'));
+});
+
+test('the help of `papo status` lists every problem, flaw and note', () => {
+  assert.deepEqual(namesInHelp('Kinds of problems'), variants('status/src/problems.rs', 'Problem'));
+  assert.deepEqual(namesInHelp('Flaws'), variants('status/src/places.rs', 'Flaw'));
+  assert.deepEqual(namesInHelp('Kinds of notes'), variants('status/src/notes.rs', 'Note'));
 });

@@ -41,9 +41,12 @@ enum Action {
     ///
     /// Use this if the servidor refuses to read its data (exit code 74), and people can still write without
     /// it. It then starts with an empty disk, and copies the log before it becomes a voter again. Without a
-    /// coordinator it waits, and founds no new chat: see docs/runbooks/damaged-disk.md.
+    /// coordinator it waits, and founds no new chat: see docs/troubleshooting.md#replace-a-disk.
     SetAside(Change),
     /// Moves the data that was last set aside back, unless the servidor has stored anything since
+    ///
+    /// If only log.db has vanished, the servidor sets the rest of its data aside by itself. If you get that file back, move it into
+    /// the folder aside-* before you run this. `papo export --from-disk` also reads such a folder where it is.
     PutBack(Data),
     /// Gives a servidor's disk a new identity, because its content was restored
     ///

@@ -2,6 +2,7 @@
 
 mod archive;
 mod findings;
+mod help;
 mod table;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -40,7 +41,7 @@ use crate::{members, operator};
 /// Exit codes: 0 there is a coordinator and every servidor answered, 1 otherwise, 64 usage, 78 configuration. With --check,
 /// 0 also means that nothing needs an operator.
 #[derive(clap::Parser)]
-#[command(name = "papo status", version)]
+#[command(name = "papo status", version, after_long_help = help::REFERENCE)]
 pub(crate) struct StatusSettings {
     /// Client addresses of the brokers [default: 127.0.0.1:5557]
     #[arg(long, value_name = "HOST:PORT,...", value_delimiter = ',')]
@@ -58,7 +59,7 @@ pub(crate) struct StatusSettings {
     /// Fail if anything needs an operator, such as a gateway that hangs, an archive that is not whole or a full disk
     #[arg(long)]
     check: bool,
-    /// Fail if the chat has a lower cluster version than this, because an upgrade is unfinished
+    /// Fail if the chat has a lower cluster version than this, because an upgrade is unfinished. --check alone lets that pass
     #[arg(long, value_name = "VERSION")]
     min_cluster_version: Option<u32>,
     /// Timeout for each answer
@@ -197,7 +198,7 @@ impl Overview {
             format!(
                 "the chat is at cluster version {version}, and needs at least version {least}: run `{FINISH}`. If a servidor still \
                  runs an earlier release, first stop all, replace them and start them \
-                 (docs/operating/upgrading.md)"
+                 (docs/install.md#upgrade)"
             )
         })
     }

@@ -76,7 +76,7 @@ pub(crate) fn advise(log: LogReader, data: &Path) -> Arc<EntryAdvice> {
         format!(
             "If no servidor gets past entry {index} ({operation}), stop them and keep their disks. Save the chat with \
              `(umask 077; papo export --from-disk {folder} > backup.jsonl)`, and load that into a new chat with `papo import`. \
-             See docs/operating/rescue.md"
+             See docs/backups.md#rescue-a-chat-that-does-not-start"
         )
     });
     advise_on_entries(&advice);

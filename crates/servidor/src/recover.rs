@@ -63,7 +63,7 @@ pub(crate) fn recover(
         hard_state.vote.epoch = hard_state.vote.epoch.max(1);
         tracing::warn!(
             "this servidor's data was set aside, so it waits for a coordinator, and founds no new chat. If there is none, stop it and \
-             run `papo disk put-back --data {}`, or rescue or restore the chat (docs/runbooks/damaged-disk.md)",
+             run `papo disk put-back --data {}`, or rescue or restore the chat (docs/troubleshooting.md#most-disks-are-lost)",
             data.display()
         );
     } else if had_earlier_log {

@@ -356,7 +356,8 @@ impl<N: Net> Server<N> {
                     tracing::error!(
                         error,
                         "the data folder is gone: nothing is acknowledged until it is back. Move it back, or \
-                         run `(umask 077; papo export - > chat.jsonl)` before you stop anything (docs/runbooks/folder-gone.md)"
+                         run `(umask 077; papo export - > chat.jsonl)` before you stop anything \
+                         (docs/troubleshooting.md#the-data-folder-is-gone)"
                     );
                     self.folder_gone(true);
                 }
@@ -481,7 +482,7 @@ fn contradiction(coordinator: &str, index: u64) -> Failure {
     Failure::disk(format!(
         "the history up to entry {index} differs from that of {coordinator}: were disks restored from copies of different ages? \
          Restore copies of one moment everywhere. Or save this disk with `papo export --from-disk`, because it may have messages that \
-         the others lack, and treat it as a damaged one (docs/runbooks/damaged-disk.md)"
+         the others lack, and treat it as a damaged one (docs/troubleshooting.md#replace-a-disk)"
     ))
 }
 

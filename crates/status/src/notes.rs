@@ -13,7 +13,7 @@ use crate::sentences::{log_of, one_line};
 use crate::{coordinator, lacks_key, places, reach};
 
 const ACCEPT: &str = "if the date is right, nothing needs doing, and `papo clock accept` ends the wait. Otherwise correct the \
-    clock before then (docs/operating/clock.md).";
+    clock before then (docs/troubleshooting.md#the-clock-is-wrong).";
 
 /// Something that is shown, but lets `papo status --check` pass.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, IntoStaticStr)]
@@ -86,7 +86,7 @@ impl Note {
             ),
             Self::Unprotected => {
                 "No archive protects this chat, and Papo cannot tell whether you keep backups: \
-                set up `papo archive` (docs/operating/archive.md)."
+                set up `papo archive` (docs/backups.md#set-up-the-archive)."
                     .to_owned()
             }
         }

@@ -9,7 +9,8 @@ use crate::{Flaw, Problem};
 
 const RESTART: &str =
     "On one machine, restart `papo local`, or use `systemctl restart papo` or `docker compose restart`.";
-const FILES_RUNBOOK: &str = "docs/runbooks/PapoFilesDamaged.md";
+const DISK_RUNBOOK: &str = "docs/troubleshooting.md#papodiskfull";
+const FILES_RUNBOOK: &str = "docs/troubleshooting.md#papofilesdamaged";
 
 /// The name of a place for people.
 pub fn place_name(name: &str) -> String {
@@ -39,19 +40,18 @@ pub fn sentence(problem: &Problem) -> String {
     match problem {
         Problem::NoAnswer => "No servidor answers: start the chat (`papo local`, `systemctl start papo` or `docker compose up -d`). \
             If it runs, read its logs, and check the --ports, --broker or --servidor of this command.".to_owned(),
-        Problem::NoCoordinator => {
-            "There is no coordinator: a majority of the servidores must run, and reach each other.".to_owned()
-        }
+        Problem::NoCoordinator => "There is no coordinator: a majority of the servidores must run, and reach each other \
+            (docs/troubleshooting.md#paponocoordinator).".to_owned(),
         Problem::Missing { servidor } => {
-            format!("{servidor} does not answer: read {}, and follow docs/runbooks/PapoNoServidorToSpare.md.", log_of(servidor))
+            format!("{servidor} does not answer: read {}, and follow docs/troubleshooting.md#paponoservidortospare.", log_of(servidor))
         }
         Problem::FolderGone { servidor } => format!(
             "The folder of {servidor} is gone, so it refuses writes: put it back, or save the chat with \
-             `(umask 077; papo export - > backup.jsonl)` before you stop anything (docs/runbooks/folder-gone.md)."
+             `(umask 077; papo export - > backup.jsonl)` before you stop anything (docs/troubleshooting.md#the-data-folder-is-gone)."
         ),
         Problem::SetAside { servidor } => format!(
             "The data of {servidor} was set aside, and there is no coordinator to copy from: keep that data, and see \
-             `papo disk put-back` in docs/runbooks/damaged-disk.md."
+             `papo disk put-back` in docs/troubleshooting.md#most-disks-are-lost."
         ),
         Problem::NoBroker => format!("No broker answers, so nobody can chat: {}", revive("broker")),
         Problem::NoProxy => format!("No proxy delivers to the gateways, so messages arrive late: {}", revive("proxy")),
@@ -82,23 +82,29 @@ pub fn sentence(problem: &Problem) -> String {
         }
         Problem::ClockAhead { ahead_ms } => format!(
             "New messages are dated {} in the future: if the machine's clock is right, wait about {}, or import a backup into an \
-             empty chat, or use `papo restore --until` (docs/operating/clock.md).",
+             empty chat, or use `papo restore --until` (docs/troubleshooting.md#the-clock-is-wrong).",
             span(Duration::from_millis(*ahead_ms)),
             // The chat's time runs at a tenth of the speed until the clocks have caught up.
             span(Duration::from_millis(*ahead_ms) * 10 / 9)
         ),
         Problem::Diverged { servidor, other } => format!(
-            "{servidor} and {other} have different histories: stop the one that differs from the majority, and keep its disk."
+            "{servidor} and {other} have different histories: stop the one that differs from the majority, and keep its disk \
+             (docs/troubleshooting.md#papopromisebroken)."
         ),
         Problem::DiskFull { servidor } => {
-            format!("The disk of {servidor} is full, so it stores nothing: make room or enlarge it.")
+            format!("The disk of {servidor} is full, so it stores nothing: make room or enlarge it ({DISK_RUNBOOK}).")
         }
-        Problem::DiskFillsUp { servidor } => format!("The disk of {servidor} is nearly full: make room or enlarge it."),
+        Problem::DiskFillsUp { servidor } => {
+            format!("The disk of {servidor} is nearly full: make room or enlarge it ({DISK_RUNBOOK}).")
+        }
         Problem::KeysRefused { servidor } => {
             format!("The keys of {servidor} are refused: give all services key files of the same set.")
         }
         Problem::CutOff { servidor, other } => {
-            format!("{servidor} does not hear {other}, which runs: check the network between them.")
+            format!(
+                "{servidor} does not hear {other}, which runs: check the network between them \
+                 (docs/troubleshooting.md#paposervidorcutoff)."
+            )
         }
         Problem::NotReady { servidor } => {
             format!("{servidor} runs, but is not ready: wait while it catches up, and otherwise read {}.", log_of(servidor))
@@ -108,7 +114,7 @@ pub fn sentence(problem: &Problem) -> String {
         }
         Problem::NoKey => "Without an operator's key, this command cannot check the chat: give --keys, or the --data of \
             `papo local`. If systemd runs it, use sudo. If the folder of a running chat is gone, do not stop it \
-            (docs/runbooks/folder-gone.md).".to_owned(),
+            (docs/troubleshooting.md#the-data-folder-is-gone).".to_owned(),
         Problem::WrongKey => "This command's keys are refused, so it cannot check the chat: give the --keys of this chat, or \
             the --data of its `papo local`.".to_owned(),
         Problem::Mail { reason } => {
@@ -116,7 +122,7 @@ pub fn sentence(problem: &Problem) -> String {
         }
         Problem::Calls { reason } => format!(
             "LiveKit fails ({}), so calls may not work, and nobody can be removed from one: check that it runs, with the secret \
-             that Papo has (docs/operating/calls.md).",
+             that Papo has (docs/optional-services.md#calls).",
             one_line(reason)
         ),
         Problem::Archive { place, flaw, reason, silent_ms, behind_ms } => {

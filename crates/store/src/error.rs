@@ -82,7 +82,7 @@ pub fn damage_advice(dir: &Path) -> String {
     format!(
         "Keep this data, because it may be the last copy. Only if people can still write without this servidor, run \
          `papo disk set-aside --data {}` and start again: this servidor then copies the log from the others. Otherwise rescue or restore \
-         the chat (docs/runbooks/damaged-disk.md)",
+         the chat (docs/troubleshooting.md#replace-a-disk)",
         dir.display()
     )
 }

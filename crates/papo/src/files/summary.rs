@@ -10,8 +10,8 @@ use serde::Serialize;
 
 use super::Servidor;
 
-const ABOUT_LOST: &str = "A backup or the archive may have them (docs/runbooks/PapoFilesDamaged.md). If not, `papo files delete ID` or \
-    `papo files delete --all` ends the alarm.";
+const ABOUT_LOST: &str = "A backup or the archive may have them (docs/troubleshooting.md#papofilesdamaged). If not, \
+    `papo files delete ID` or `papo files delete --all` ends the alarm.";
 
 #[derive(Debug, Serialize)]
 pub(super) struct Summary {

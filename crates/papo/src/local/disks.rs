@@ -18,7 +18,7 @@ pub(super) fn refuse_emptied(disks: &[PathBuf]) -> Result<(), Failure> {
     Err(Failure::config(format!(
         "no servidor has the chat, because their logs were set aside or removed. No empty chat is started in its place.\n  \
          To undo `papo disk set-aside`, run this for each servidor: papo disk put-back --data {}\n  \
-         To rescue a damaged log, or to restore an archive or a backup, see docs/runbooks/damaged-disk.md.\n  \
+         To rescue a damaged log, or to restore an archive or a backup, see docs/troubleshooting.md#most-disks-are-lost.\n  \
          To start an empty chat, choose another --data.",
         emptied.display()
     )))

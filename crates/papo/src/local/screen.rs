@@ -121,7 +121,8 @@ fn welcome(system: &System<'_>, status: &Status, took: Duration, first_run: &Fir
 pub(super) fn folder_gone(system: &System<'_>, keys: &Path) -> String {
     format!(
         "the folder {} or its keys were deleted, moved or replaced. Servidores without their folder confirm nothing.\n  \
-         Move it back, or save the chat BEFORE you stop it, because a copy may lack the last messages (docs/runbooks/folder-gone.md):\n    \
+         Move it back, or save the chat BEFORE you stop it, because a copy may lack the last messages \
+         (docs/troubleshooting.md#the-data-folder-is-gone):\n    \
          {} export - --ports {} --keys {} > chat.jsonl",
         shown(system.home),
         this_program(),

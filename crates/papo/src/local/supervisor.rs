@@ -104,7 +104,8 @@ impl<'a> Supervisor<'a> {
                 Err(TryRecvError::Disconnected) => {
                     let logs = self.home.path().join("logs");
                     let text = format!(
-                        "the system did not answer within {patience:?}; see {}. If disks are damaged or lost, see docs/runbooks/damaged-disk.md",
+                        "the system did not answer within {patience:?}; see {}. If disks are damaged or lost, \
+                         see docs/troubleshooting.md#replace-a-disk",
                         logs.display()
                     );
                     return Err(Failure::failed(text));
