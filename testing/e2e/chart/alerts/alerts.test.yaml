@@ -1,5 +1,5 @@
-# When alerts fire, and when not: promtool test rules docs/runbooks/alerts.test.yaml (testing/e2e/chart/run does that, too)
-rule_files: [../../helm/papo/files/alerts.yaml]
+# When alerts fire, and when not: promtool test rules testing/e2e/chart/alerts/alerts.test.yaml (testing/e2e/chart/run does that, too)
+rule_files: [../../../../helm/papo/files/alerts.yaml]
 evaluation_interval: 15s
 tests:
   - interval: 15s
@@ -38,16 +38,16 @@ tests:
       - {series: 'papo_servidor_log_applied_index{namespace="%NAMESPACE%",pod="%FULLNAME%-servidor-0"}', values: '5000x40'}
       - {series: 'process_start_time_seconds{namespace="%NAMESPACE%",pod="%FULLNAME%-servidor-1"}', values: '1 2 3 4 4x40'}
     alert_rule_test:
-      - {eval_time: 6m, alertname: PapoNoCoordinator, exp_alerts: [{exp_labels: {severity: critical}, exp_annotations: {summary: Nobody coordinates the chat, description: "No servidor says that it coordinates. Nothing can be written; history may still be read.", runbook_url: "%RUNBOOKS%/PapoNoCoordinator.md"}}]}
-      - {eval_time: 6m, alertname: PapoNoServidorToSpare, exp_alerts: [{exp_labels: {severity: warning}, exp_annotations: {summary: "One more servidor lost, and nothing can be written", description: "Only 2 servidores serve: just the majority that every write needs.", runbook_url: "%RUNBOOKS%/PapoNoServidorToSpare.md"}}]}
-      - {eval_time: 6m, alertname: PapoServidorCutOff, exp_alerts: [{exp_labels: {severity: warning, namespace: "%NAMESPACE%", pod: "%FULLNAME%-servidor-0", peer: "%FULLNAME%-servidor-1"}, exp_annotations: {summary: "%FULLNAME%-servidor-0 does not hear %FULLNAME%-servidor-1, which runs", description: "Both run and tell their numbers, but the network between them does not let them through.", runbook_url: "%RUNBOOKS%/PapoServidorCutOff.md"}}]}
-      - {eval_time: 6m, alertname: PapoRequestsFail, exp_alerts: [{exp_labels: {severity: critical}, exp_annotations: {summary: Requests of clients fail, description: "10% of all requests found no servidor that could carry them out in time.", runbook_url: "%RUNBOOKS%/PapoRequestsFail.md"}}]}
-      - {eval_time: 6m, alertname: PapoDiskFull, exp_alerts: [{exp_labels: {severity: critical, pod: "%FULLNAME%-servidor-0"}, exp_annotations: {summary: The disk of %FULLNAME%-servidor-0 is full, description: "It acknowledges nothing any more. What was acknowledged is safe. If a majority is full, nothing can be written.", runbook_url: "%RUNBOOKS%/PapoDiskFull.md"}}]}
-      - {eval_time: 6m, alertname: PapoDiskFillsUp, exp_alerts: [{exp_labels: {severity: warning, pod: "%FULLNAME%-servidor-0"}, exp_annotations: {summary: The disk of %FULLNAME%-servidor-0 is nearly full, description: "Only 10% is left. The log is never shortened: it is the history.", runbook_url: "%RUNBOOKS%/PapoDiskFillsUp.md"}}]}
-      - {eval_time: 6m, alertname: PapoServidorBehind, exp_alerts: [{exp_labels: {severity: warning, pod: "%FULLNAME%-servidor-1"}, exp_annotations: {summary: "%FULLNAME%-servidor-1 is behind", description: "It has yet to apply 4900 entries that are committed.", runbook_url: "%RUNBOOKS%/PapoServidorBehind.md"}}]}
-      - {eval_time: 6m, alertname: PapoProcessRestarts, exp_alerts: [{exp_labels: {severity: warning, pod: "%FULLNAME%-servidor-1"}, exp_annotations: {summary: "%FULLNAME%-servidor-1 starts again and again", description: "It was started 3 times in the last 15 minutes.", runbook_url: "%RUNBOOKS%/PapoProcessRestarts.md"}}]}
-      - {eval_time: 6m, alertname: PapoNoProxy, exp_alerts: [{exp_labels: {severity: critical, namespace: "%NAMESPACE%"}, exp_annotations: {summary: There is no proxy, description: "No proxy tells its numbers. Messages are kept, but nobody is shown any until clients ask for what they missed.", runbook_url: "%RUNBOOKS%/PapoNoProxy.md"}}]}
-      - {eval_time: 6m, alertname: PapoNoBroker, exp_alerts: [{exp_labels: {severity: critical, namespace: "%NAMESPACE%"}, exp_annotations: {summary: There is no broker, description: "No broker tells its numbers. Clients cannot ask for anything.", runbook_url: "%RUNBOOKS%/PapoNoBroker.md"}}]}
+      - {eval_time: 6m, alertname: PapoNoCoordinator, exp_alerts: [{exp_labels: {severity: critical}, exp_annotations: {summary: Nobody coordinates the chat, description: "No servidor says that it coordinates. Nothing can be written; history may still be read.", runbook_url: "%RUNBOOKS%/troubleshooting.md#paponocoordinator"}}]}
+      - {eval_time: 6m, alertname: PapoNoServidorToSpare, exp_alerts: [{exp_labels: {severity: warning}, exp_annotations: {summary: "One more servidor lost, and nothing can be written", description: "Only 2 servidores serve: just the majority that every write needs.", runbook_url: "%RUNBOOKS%/troubleshooting.md#paponoservidortospare"}}]}
+      - {eval_time: 6m, alertname: PapoServidorCutOff, exp_alerts: [{exp_labels: {severity: warning, namespace: "%NAMESPACE%", pod: "%FULLNAME%-servidor-0", peer: "%FULLNAME%-servidor-1"}, exp_annotations: {summary: "%FULLNAME%-servidor-0 does not hear %FULLNAME%-servidor-1, which runs", description: "Both run and tell their numbers, but the network between them does not let them through.", runbook_url: "%RUNBOOKS%/troubleshooting.md#paposervidorcutoff"}}]}
+      - {eval_time: 6m, alertname: PapoRequestsFail, exp_alerts: [{exp_labels: {severity: critical}, exp_annotations: {summary: Requests of clients fail, description: "10% of all requests found no servidor that could carry them out in time.", runbook_url: "%RUNBOOKS%/troubleshooting.md#paporequestsfail"}}]}
+      - {eval_time: 6m, alertname: PapoDiskFull, exp_alerts: [{exp_labels: {severity: critical, pod: "%FULLNAME%-servidor-0"}, exp_annotations: {summary: The disk of %FULLNAME%-servidor-0 is full, description: "It acknowledges nothing any more. What was acknowledged is safe. If a majority is full, nothing can be written.", runbook_url: "%RUNBOOKS%/troubleshooting.md#papodiskfull"}}]}
+      - {eval_time: 6m, alertname: PapoDiskFillsUp, exp_alerts: [{exp_labels: {severity: warning, pod: "%FULLNAME%-servidor-0"}, exp_annotations: {summary: The disk of %FULLNAME%-servidor-0 is nearly full, description: "Only 10% is left. The log is never shortened: it is the history.", runbook_url: "%RUNBOOKS%/troubleshooting.md#papodiskfillsup"}}]}
+      - {eval_time: 6m, alertname: PapoServidorBehind, exp_alerts: [{exp_labels: {severity: warning, pod: "%FULLNAME%-servidor-1"}, exp_annotations: {summary: "%FULLNAME%-servidor-1 is behind", description: "It has yet to apply 4900 entries that are committed.", runbook_url: "%RUNBOOKS%/troubleshooting.md#paposervidorbehind"}}]}
+      - {eval_time: 6m, alertname: PapoProcessRestarts, exp_alerts: [{exp_labels: {severity: warning, pod: "%FULLNAME%-servidor-1"}, exp_annotations: {summary: "%FULLNAME%-servidor-1 starts again and again", description: "It was started 3 times in the last 15 minutes.", runbook_url: "%RUNBOOKS%/troubleshooting.md#papoprocessrestarts"}}]}
+      - {eval_time: 6m, alertname: PapoNoProxy, exp_alerts: [{exp_labels: {severity: critical, namespace: "%NAMESPACE%"}, exp_annotations: {summary: There is no proxy, description: "No proxy tells its numbers. Messages are kept, but nobody is shown any until clients ask for what they missed.", runbook_url: "%RUNBOOKS%/troubleshooting.md#paponoproxy"}}]}
+      - {eval_time: 6m, alertname: PapoNoBroker, exp_alerts: [{exp_labels: {severity: critical, namespace: "%NAMESPACE%"}, exp_annotations: {summary: There is no broker, description: "No broker tells its numbers. Clients cannot ask for anything.", runbook_url: "%RUNBOOKS%/troubleshooting.md#paponobroker"}}]}
   - interval: 15s
     name: five of which one and then two do not serve
     input_series:
@@ -63,7 +63,7 @@ tests:
       - {series: 'papo_servidor_serving{namespace="%NAMESPACE%",pod="%FULLNAME%-servidor-4"}', values: '0x40'}
     alert_rule_test:
       - {eval_time: 3m, alertname: PapoNoServidorToSpare, exp_alerts: []}
-      - {eval_time: 9m, alertname: PapoNoServidorToSpare, exp_alerts: [{exp_labels: {severity: warning}, exp_annotations: {summary: "One more servidor lost, and nothing can be written", description: "Only 3 servidores serve: just the majority that every write needs.", runbook_url: "%RUNBOOKS%/PapoNoServidorToSpare.md"}}]}
+      - {eval_time: 9m, alertname: PapoNoServidorToSpare, exp_alerts: [{exp_labels: {severity: warning}, exp_annotations: {summary: "One more servidor lost, and nothing can be written", description: "Only 3 servidores serve: just the majority that every write needs.", runbook_url: "%RUNBOOKS%/troubleshooting.md#paponoservidortospare"}}]}
   - interval: 15s
     name: three become four and five, and one more runs that nobody admitted
     input_series:
@@ -80,7 +80,7 @@ tests:
       - {eval_time: 2m, alertname: PapoNoServidorToSpare, exp_alerts: []}
       - {eval_time: 10m, alertname: PapoNoServidorToSpare, exp_alerts: []}
       - {eval_time: 9m, alertname: PapoServidorLearns, exp_alerts: []}
-      - {eval_time: 11m, alertname: PapoServidorLearns, exp_alerts: [{exp_labels: {severity: warning, pod: "%FULLNAME%-servidor-4"}, exp_annotations: {summary: "%FULLNAME%-servidor-4 runs, and does not vote", description: "For ten minutes it has been catching up with a new disk, or it was never admitted, or was dismissed and still runs. A learner helps nobody survive a failure.", runbook_url: "%RUNBOOKS%/PapoServidorLearns.md"}}]}
+      - {eval_time: 11m, alertname: PapoServidorLearns, exp_alerts: [{exp_labels: {severity: warning, pod: "%FULLNAME%-servidor-4"}, exp_annotations: {summary: "%FULLNAME%-servidor-4 runs, and does not vote", description: "For ten minutes it has been catching up with a new disk, or it was never admitted, or was dismissed and still runs. A learner helps nobody survive a failure.", runbook_url: "%RUNBOOKS%/troubleshooting.md#paposervidorlearns"}}]}
   - interval: 15s
     name: a whole install at work, with every number just below what is told of
     input_series:
@@ -161,10 +161,10 @@ tests:
       - {series: 'papo_servidor_resignations_total{namespace="%NAMESPACE%",pod="%FULLNAME%-servidor-0",reason="disk"}', values: '0x20 1x40'}
       - {series: 'papo_servidor_resignations_total{namespace="%NAMESPACE%",pod="%FULLNAME%-servidor-1",reason="no_majority"}', values: '0x20 1x40'}
     alert_rule_test:
-      - {eval_time: 10m, alertname: PapoPromiseBroken, exp_alerts: [{exp_labels: {severity: critical}, exp_annotations: {summary: "A bot found a promise of the chat broken", description: "Bots found 2 broken promises in the last 15 minutes. Messages may be lost, doubled or out of order.", runbook_url: "%RUNBOOKS%/PapoPromiseBroken.md"}}]}
-      - {eval_time: 10m, alertname: PapoRivalCoordinators, exp_alerts: [{exp_labels: {severity: critical}, exp_annotations: {summary: "Two servidores claimed the same epoch", description: "This cannot happen while no disk forgets a vote. A disk was set back, or lies about what it has written.", runbook_url: "%RUNBOOKS%/PapoRivalCoordinators.md"}}]}
-      - {eval_time: 10m, alertname: PapoCoordinatorChanges, exp_alerts: [{exp_labels: {severity: warning}, exp_annotations: {summary: "Leadership changes often", description: "It changed hands 5 times in the last 15 minutes. Each time clients wait for up to a second.", runbook_url: "%RUNBOOKS%/PapoCoordinatorChanges.md"}}]}
-      - {eval_time: 10m, alertname: PapoDiskStuck, exp_alerts: [{exp_labels: {severity: warning, pod: "%FULLNAME%-servidor-0"}, exp_annotations: {summary: "%FULLNAME%-servidor-0 gave up leadership because of its disk", description: "Its disk was full, or did not finish a write in time.", runbook_url: "%RUNBOOKS%/PapoDiskStuck.md"}}]}
+      - {eval_time: 10m, alertname: PapoPromiseBroken, exp_alerts: [{exp_labels: {severity: critical}, exp_annotations: {summary: "A bot found a promise of the chat broken", description: "Bots found 2 broken promises in the last 15 minutes. Messages may be lost, doubled or out of order.", runbook_url: "%RUNBOOKS%/troubleshooting.md#papopromisebroken"}}]}
+      - {eval_time: 10m, alertname: PapoRivalCoordinators, exp_alerts: [{exp_labels: {severity: critical}, exp_annotations: {summary: "Two servidores claimed the same epoch", description: "This cannot happen while no disk forgets a vote. A disk was set back, or lies about what it has written.", runbook_url: "%RUNBOOKS%/troubleshooting.md#paporivalcoordinators"}}]}
+      - {eval_time: 10m, alertname: PapoCoordinatorChanges, exp_alerts: [{exp_labels: {severity: warning}, exp_annotations: {summary: "Leadership changes often", description: "It changed hands 5 times in the last 15 minutes. Each time clients wait for up to a second.", runbook_url: "%RUNBOOKS%/troubleshooting.md#papocoordinatorchanges"}}]}
+      - {eval_time: 10m, alertname: PapoDiskStuck, exp_alerts: [{exp_labels: {severity: warning, pod: "%FULLNAME%-servidor-0"}, exp_annotations: {summary: "%FULLNAME%-servidor-0 gave up leadership because of its disk", description: "Its disk was full, or did not finish a write in time.", runbook_url: "%RUNBOOKS%/troubleshooting.md#papodiskstuck"}}]}
   - interval: 15s
     name: brokers are slow and turn clients away, and the referencia is gone
     input_series:
@@ -176,10 +176,10 @@ tests:
       - {series: 'papo_broker_requests_total{namespace="%NAMESPACE%",pod="%FULLNAME%-broker-c-d",outcome="answered"}', values: '0+99x60'}
     alert_rule_test:
       - {eval_time: 4m, alertname: PapoRequestsSlow, exp_alerts: []}
-      - {eval_time: 12m, alertname: PapoRequestsSlow, exp_alerts: [{exp_labels: {severity: warning}, exp_annotations: {summary: "Requests take long", description: "One request in a hundred takes more than 1.9s.", runbook_url: "%RUNBOOKS%/PapoRequestsSlow.md"}}]}
-      - {eval_time: 12m, alertname: PapoBrokerOverloaded, exp_alerts: [{exp_labels: {severity: warning, pod: "%FULLNAME%-broker-a-b"}, exp_annotations: {summary: "%FULLNAME%-broker-a-b turns clients away", description: "It refuses 2.0 requests a second because there are too many.", runbook_url: "%RUNBOOKS%/PapoBrokerOverloaded.md"}}]}
+      - {eval_time: 12m, alertname: PapoRequestsSlow, exp_alerts: [{exp_labels: {severity: warning}, exp_annotations: {summary: "Requests take long", description: "One request in a hundred takes more than 1.9s.", runbook_url: "%RUNBOOKS%/troubleshooting.md#paporequestsslow"}}]}
+      - {eval_time: 12m, alertname: PapoBrokerOverloaded, exp_alerts: [{exp_labels: {severity: warning, pod: "%FULLNAME%-broker-a-b"}, exp_annotations: {summary: "%FULLNAME%-broker-a-b turns clients away", description: "It refuses 2.0 requests a second because there are too many.", runbook_url: "%RUNBOOKS%/troubleshooting.md#papobrokeroverloaded"}}]}
       - {eval_time: 4m, alertname: PapoNoReferencia, exp_alerts: []}
-      - {eval_time: 6m, alertname: PapoNoReferencia, exp_alerts: [{exp_labels: {severity: warning, namespace: "%NAMESPACE%"}, exp_annotations: {summary: "There is no referencia", description: "The chat goes on without it. A servidor that is new gets no rank until it is back.", runbook_url: "%RUNBOOKS%/PapoNoReferencia.md"}}]}
+      - {eval_time: 6m, alertname: PapoNoReferencia, exp_alerts: [{exp_labels: {severity: warning, namespace: "%NAMESPACE%"}, exp_annotations: {summary: "There is no referencia", description: "The chat goes on without it. A servidor that is new gets no rank until it is back.", runbook_url: "%RUNBOOKS%/troubleshooting.md#paponoreferencia"}}]}
   - interval: 1m
     name: files fill one disk, and then go to a bucket
     input_series:
@@ -189,7 +189,7 @@ tests:
       - {series: 'papo_servidor_file_bytes{namespace="%NAMESPACE%",pod="%FULLNAME%-servidor-0",place="bucket"}', values: '0x40 7x20'}
     alert_rule_test:
       - {eval_time: 20m, alertname: PapoFilesFillUp, exp_alerts: []}
-      - {eval_time: 30m, alertname: PapoFilesFillUp, exp_alerts: [{exp_labels: {severity: warning}, exp_annotations: {summary: "There is little room for files", description: "Only 10% of the room for files is left. Without room, uploads are refused and messages go on.", runbook_url: "%RUNBOOKS%/PapoFilesFillUp.md"}}]}
+      - {eval_time: 30m, alertname: PapoFilesFillUp, exp_alerts: [{exp_labels: {severity: warning}, exp_annotations: {summary: "There is little room for files", description: "Only 10% of the room for files is left. Without room, uploads are refused and messages go on.", runbook_url: "%RUNBOOKS%/troubleshooting.md#papofilesfillup"}}]}
       - {eval_time: 45m, alertname: PapoFilesFillUp, exp_alerts: []}
   - interval: 1m
     name: a copy waits for a restart, and later a file is lost until it is deleted
@@ -199,7 +199,7 @@ tests:
       - {series: 'papo_servidor_unerased_chunks{namespace="%NAMESPACE%",pod="%FULLNAME%-servidor-0"}', values: '0x30'}
     alert_rule_test:
       - {eval_time: 3m, alertname: PapoFilesDamaged, exp_alerts: []}
-      - {eval_time: 18m, alertname: PapoFilesDamaged, exp_alerts: [{exp_labels: {severity: warning}, exp_annotations: {summary: "Files are lost, or cannot be repaired or erased", description: "`papo files lost` says which files and servidores are affected. Messages and other files go on.", runbook_url: "%RUNBOOKS%/PapoFilesDamaged.md"}}]}
+      - {eval_time: 18m, alertname: PapoFilesDamaged, exp_alerts: [{exp_labels: {severity: warning}, exp_annotations: {summary: "Files are lost, or cannot be repaired or erased", description: "`papo files lost` says which files and servidores are affected. Messages and other files go on.", runbook_url: "%RUNBOOKS%/troubleshooting.md#papofilesdamaged"}}]}
       - {eval_time: 25m, alertname: PapoFilesDamaged, exp_alerts: []}
   - interval: 1m
     name: a short outage, a long one, and then the archiver is gone while that of another chat runs
@@ -208,7 +208,7 @@ tests:
       - {series: 'papo_archive_behind_seconds{namespace="other",pod="%FULLNAME%-archive-a-b"}', values: '1x30'}
     alert_rule_test:
       - {eval_time: 5m, alertname: PapoArchiveBehind, exp_alerts: []}
-      - {eval_time: 13m, alertname: PapoArchiveBehind, exp_alerts: &archive-behind [{exp_labels: {severity: critical}, exp_annotations: {summary: "The archive is behind, or no archiver runs", description: "If all disks were lost now, the newest messages could not be restored.", runbook_url: "%RUNBOOKS%/PapoArchiveBehind.md"}}]}
+      - {eval_time: 13m, alertname: PapoArchiveBehind, exp_alerts: &archive-behind [{exp_labels: {severity: critical}, exp_annotations: {summary: "The archive is behind, or no archiver runs", description: "If all disks were lost now, the newest messages could not be restored.", runbook_url: "%RUNBOOKS%/troubleshooting.md#papoarchivebehind"}}]}
       - {eval_time: 16m, alertname: PapoArchiveBehind, exp_alerts: []}
       - {eval_time: 23m, alertname: PapoArchiveBehind, exp_alerts: *archive-behind}
   - interval: 1m
@@ -218,5 +218,5 @@ tests:
       - {series: 'papo_servidor_archive_places_failing{namespace="%NAMESPACE%",pod="%FULLNAME%-servidor-1"}', values: '0x6 1x4 0x4'}
     alert_rule_test:
       - {eval_time: 2m, alertname: PapoArchivePlaceFails, exp_alerts: []}
-      - {eval_time: 10m, alertname: PapoArchivePlaceFails, exp_alerts: [{exp_labels: {severity: critical}, exp_annotations: {summary: "A destination of the archive has no archiver, or is not whole", description: "A restore from there would lack messages, or fail. `papo status` names the destination and the cause.", runbook_url: "%RUNBOOKS%/PapoArchivePlaceFails.md"}}]}
+      - {eval_time: 10m, alertname: PapoArchivePlaceFails, exp_alerts: [{exp_labels: {severity: critical}, exp_annotations: {summary: "A destination of the archive has no archiver, or is not whole", description: "A restore from there would lack messages, or fail. `papo status` names the destination and the cause.", runbook_url: "%RUNBOOKS%/troubleshooting.md#papoarchiveplacefails"}}]}
       - {eval_time: 13m, alertname: PapoArchivePlaceFails, exp_alerts: []}
