@@ -1,5 +1,13 @@
-//! The objects of an archive, and their names (docs/developing/formats.md). Fields are stored by position, so a change needs a new
-//! [`FORMAT`].
+//! The objects of an archive, and their names. Fields are stored by position, so a change needs a new [`FORMAT`].
+//!
+//! | object | holds |
+//! |---|---|
+//! | `head.age` | a `Head`, which can be rebuilt from the pieces |
+//! | `log/FIRST-LAST-ID.age` | a `Piece`. Pieces may overlap, and the chunks of those after the head may not be copied yet |
+//! | `files/INDEX-ID.age` | the bytes of that entry's chunk. A chunk that the chat has lost gets no object |
+//!
+//! Each is an `age` file whose content begins with 32 bytes of keyed BLAKE3. In the head and the pieces, the format's byte and gzipped
+//! MessagePack follow.
 
 use std::io::{Read, Write};
 

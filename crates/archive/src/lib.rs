@@ -14,6 +14,9 @@
 //! | `restore` | checking an archive, and making a servidor's disk from it |
 //!
 //! Nothing relies on conditional writes, which several S3 servers ignore or refuse.
+//!
+//! An archive holds entries, not database pages. Entries are the same on every servidor, so the archiver can continue at any of them,
+//! and a text can be erased from an entry.
 
 mod archiver;
 mod chain;

@@ -9,6 +9,9 @@
 //!
 //! Each record has a request id that is derived from the record (`id`), and what the chat has is not sent again. So an import can
 //! be repeated, after a crash or years later. What grows with the number of records is kept on the disk (`scratch`).
+//!
+//! The importer decides which decision is newer, because a servidor would have to keep the time of every decision, and an overruled
+//! text would reach its disks.
 
 pub mod backup;
 mod chat;

@@ -52,7 +52,8 @@ const FROM_DISK: &str = "If the chat does not start";
 ///
 /// If the chat does not start, `papo export --from-disk FOLDER > backup.jsonl` saves what one stopped servidor has. It exits
 /// with 65 if the backup can be imported, but lacks entries or files. After any other failure there is no usable backup.
-/// It needs no keys, as much memory as a servidor, and temporary space of about twice the size of log.db. If another servidor has a
+///
+/// That needs as much memory as a servidor, temporary space of about twice the size of log.db, and no keys. If another servidor has a
 /// missing chunk, copy it to the same path, and repeat the command. If an entry kills the command, use --stop-before. If the backup
 /// ends early, what was replaced later is missing: an edited message has no text, a changed password needs `papo invite NAME`, and a
 /// changed second factor must be reset.

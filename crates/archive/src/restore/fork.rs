@@ -1,4 +1,7 @@
 //! The entries that follow the archived ones, and make the copy independent of its original.
+//!
+//! Every restore begins as a rehearsal, because no program can know whether the original is dead. A command ends it, not a setting,
+//! because people copy their settings when they try a restore. The copy keeps the cluster's id, so that clients continue.
 
 use std::path::Path;
 

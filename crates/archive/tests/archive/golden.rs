@@ -1,4 +1,4 @@
-//! An archive of each format stays readable (docs/developing/formats.md).
+//! An archive of each format stays readable (docs/contributing.md#stored-formats).
 
 use std::path::Path;
 use std::sync::Arc;

@@ -2,6 +2,9 @@
 //!
 //! Readers of the first format expect one login a user, a text in every message, and no references. Records that they
 //! cannot use travel under the key `also` of another line, which they ignore.
+//!
+//! A line has at most 32 MiB. Deleted channels, replaced read markers, the positions, interactions and views of bots, and the names and
+//! pictures of removed emoji are left out.
 
 use std::collections::{BTreeMap, HashSet};
 use std::io;
