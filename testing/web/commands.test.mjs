@@ -1,7 +1,7 @@
 /** The arguments of Slack's everyday commands. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { botCommandIn, commandIn, SHARED_WORDS } from '../../crates/web-app/page/logic/commands.js';
+import { botCommandIn, commandIn, SHARED_WORDS, WORDS } from '../../crates/web-app/page/logic/commands.js';
 import { begunIn } from '../../crates/web-app/page/logic/completion.js';
 import { catalogOf } from '../../crates/web-app/page/logic/emoji.js';
 import { reactionIn, withEmoji } from '../../crates/web-app/page/logic/typed/emoji.js';
@@ -22,6 +22,18 @@ test('each suggested word has its command, and a bot may have any of them', () =
   for (const name of Object.values(SHARED_WORDS).join(' ').split(' ')) assert.equal(botCommandIn(`/${name.toUpperCase()} a`)?.name, name);
   for (const text of ['/join a', '/remind me\n/msg ana secret']) assert.equal(botCommandIn(text), undefined, text);
   assert.equal(commandIn('/ remind me to resign').kind, 'unknown');
+});
+
+test('the help lists every command, and its examples work', () => {
+  const kinds = new Set(Object.keys({ ...WORDS, ...SHARED_WORDS }).filter((kind) => kind !== 'secret'));
+  for (const t of [en, pt]) {
+    const listed = [...Object.values({ ...t.writing.commands, ...t.everyday.commands }), t.keys.close];
+    assert.deepEqual(new Set(listed.map(([word]) => commandIn(word).kind)), kinds);
+    for (const [example] of t.keys.examples) assert.ok(kinds.has(commandIn(example).kind), example);
+    for (const [first, hint] of t.keys.times) {
+      for (const time of [first, ...hint.match(/(?<=“)[^”]+/g)]) assert.ok(momentOf(time, NOW, t.locale), time);
+    }
+  }
 });
 
 test('moments are understood in both languages', () => {

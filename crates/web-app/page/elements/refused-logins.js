@@ -16,14 +16,18 @@ const texts = t.logins.refused;
 /** @param {Login} login @returns {string} */
 const nameOf = ({ display_name, user_name, email }) => display_name || user_name || email || texts.nameless;
 
-/** The person may have chosen these names, so each is kept apart from what the page says about it. @param {Login} login @returns {HTMLElement} */
-function drawLogin(login) {
+/**
+ * The person may have chosen these names, so each is kept apart from what the page says about it.
+ * @param {Login} login @param {string} [remedy] @returns {HTMLElement}
+ */
+function drawLogin(login, remedy) {
   const { user_name, email, verified, suspended, why, timestamp } = login;
   return h('div', { class: 'list-row particulars' },
     h('p', null, h('strong', { dir: 'auto' }, nameOf(login)), ' ', user_name !== nameOf(login) && h('bdi', { class: 'hint' }, user_name)),
     email && h('p', { class: 'hint' }, h('bdi', null, email), ' · ', verified ? texts.verified : h('strong', { class: 'failure' }, texts.unverified)),
     suspended && warning(t.logins.refusals.login_suspended),
-    h('p', { class: 'hint' }, why, ' ', h('time', { dateTime: timestamp }, momentText(timestamp))));
+    h('p', { class: 'hint' }, why, ' ', h('time', { dateTime: timestamp }, momentText(timestamp))),
+    !suspended && remedy && h('p', { class: 'hint' }, remedy));
 }
 
 /** Lets an administrator decide whose the refused logins of single sign-on are. */
@@ -52,7 +56,7 @@ export class RefusedLogins extends Review {
     const dismiss = () => this.client.attempt(this.#send('dismiss_login', { identity: login.identity, admit: false }));
     const onclick = (/** @type {Event} */ { currentTarget }) => openMenu(/** @type {HTMLElement} */ (currentTarget),
       [menuItem('admit', 'plus', texts.admit, () => this.#admit(login)), menuItem('dismiss', 'close', texts.dismiss, dismiss)], title);
-    return h('li', null, drawLogin(login), button(texts.connect, () => this.#connect(login), '', { name: 'connect' }),
+    return h('li', null, drawLogin(login, texts.remedies[login.reason]), button(texts.connect, () => this.#connect(login), '', { name: 'connect' }),
       iconButton('more', title, null, { onclick, name: 'options', 'aria-haspopup': 'dialog' }));
   }
 

@@ -17,16 +17,22 @@ function drawSection(title, lines, note) {
   return h('section', { class: 'shortcuts' }, h('h3', null, title), note && h('p', { class: 'hint' }, note), h('dl', { class: 'keys' }, rows));
 }
 
-/** Lists the keyboard shortcuts. @returns {void} */
+/** Lists the keyboard shortcuts, the formatting and the commands. The manual has no such lists. @returns {void} */
 export function openShortcuts() {
   const texts = t.keys;
   const spare = isMac() ? 'Ctrl' : 'Alt';
   const places = Object.entries(SHIFTED_KEYS).map(([key, name]) => [`${RESERVED.includes(key) ? spare : 'mod'} Shift ${key}`, texts.places[name]]);
   const formats = FORMAT_NAMES.map((name) => [`mod ${FORMATS[name].keys}`, t.writing.formats[name]]);
+  const commands = [...Object.values({ ...t.writing.commands, ...t.everyday.commands }), texts.close];
   openDialog({ title: t.help.title },
     drawSection(texts.titles.moving, texts.moving),
     drawSection(texts.titles.places, places, texts.spare(`${spare} Shift`)),
     drawSection(texts.titles.lists, texts.lists),
     callService.settings && drawSection(t.calls.section, [[t.calls.muteKey, t.calls.muteHint]]),
-    drawSection(texts.titles.messages, [...t.help.keys, ...t.writing.keys, ...formats]));
+    drawSection(texts.titles.messages, [...t.help.keys, ...t.writing.keys, ...formats]),
+    drawSection(texts.titles.formatting, texts.formatting, texts.formattingHint),
+    drawSection(texts.titles.mentions, texts.mentions),
+    drawSection(texts.titles.commands, commands, texts.commandsHint),
+    drawSection(texts.titles.examples, texts.examples),
+    drawSection(texts.titles.times, texts.times, texts.timesHint));
 }

@@ -1,5 +1,5 @@
 /**
- * The answer to the service `cluster`, which docs/operating/status.md describes.
+ * The answer to the service `cluster`, whose kinds of problems `papo status --help` explains.
  * @typedef {{kind: string, text?: string, servidor?: string, other?: string, place?: string, flaw?: string, reason?: string,
  *   silent_ms?: number, behind_ms?: number, gateway?: string, count?: number, files?: string[], ahead_ms?: number, step_ms?: number,
  *   until?: string}} Problem  A note has the same keys.

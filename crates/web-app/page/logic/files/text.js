@@ -6,6 +6,7 @@ export const EXCERPT_BYTES = 4 << 10;
 export const VIEWER_BYTES = 512 << 10;
 /** How much of a text its message shows. */
 const [EXCERPT_LINES, EXCERPT_LENGTH] = [6, 600];
+/** A PDF gets no other preview either, because it can hold scripts. */
 const NEVER_TEXT = /\.(pdf|rtf|e?ps|zip|t?gz|bz2|xz|zst|7z|rar|tar|jar|docx?|xlsx?|pptx?|od[tspg]|exe|dll|dmg|iso|apk|deb|rpm)$/i;
 
 /* eslint-disable no-control-regex -- These look for control characters. */

@@ -57,7 +57,7 @@ export default {
     },
     passwords: 'Passwords',
     signOn: (label) => `People can log in with ${label}.`,
-    noSignOn: 'Not set up. The operator can add a provider (docs/managing/single-sign-on.md).',
+    noSignOn: 'Not set up. The operator can add a provider (docs/single-sign-on.md).',
     copies: {
       title: 'Devices',
       label: 'Keep recent messages on people’s devices',

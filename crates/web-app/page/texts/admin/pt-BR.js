@@ -64,7 +64,7 @@ export default {
     passwords: 'Senhas',
     /** @type {Named} */
     signOn: (label) => `As pessoas podem entrar com ${label}.`,
-    noSignOn: 'Não está configurado. O operador pode adicionar um provedor (docs/managing/single-sign-on.md).',
+    noSignOn: 'Não está configurado. O operador pode adicionar um provedor (docs/single-sign-on.md).',
     copies: {
       title: 'Aparelhos',
       label: 'Guardar as mensagens recentes nos aparelhos das pessoas',

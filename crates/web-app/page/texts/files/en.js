@@ -18,7 +18,7 @@ const reasons = {
   unreadable: () => 'I could not read the file. It has changed or moved, or it is a folder.',
   location: () => 'This file may reveal where it was made, and I cannot remove that.',
   canvas: ({ limit }) => `This browser’s protection against fingerprinting keeps me from scaling the picture. Allow this site to read canvas data, or choose a JPEG or PNG of at most ${size(limit)}.`,
-  proxy_limit: () => 'A proxy refuses requests of 512 KiB. The chat’s operator can fix that (docs/operating/proxies.md).',
+  proxy_limit: () => 'A proxy refuses requests of 512 KiB. The chat’s operator can fix that (docs/proxies.md).',
 };
 
 /** @type {typeof import('./pt-BR.js').default} */

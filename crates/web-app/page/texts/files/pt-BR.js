@@ -18,7 +18,7 @@ const reasons = {
   unreadable: () => 'Não consegui ler o arquivo. Ele mudou, foi movido ou é uma pasta.',
   location: () => 'Este arquivo pode revelar onde foi feito, e não consigo remover essa informação.',
   canvas: ({ limit }) => `A proteção deste navegador contra rastreamento me impede de reduzir a imagem. Permita que este site leia dados de canvas, ou escolha um JPEG ou PNG de até ${size(limit)}.`,
-  proxy_limit: () => 'Um proxy recusa pedidos de 512 KiB. Quem opera o chat pode resolver (docs/operating/proxies.md).',
+  proxy_limit: () => 'Um proxy recusa pedidos de 512 KiB. Quem opera o chat pode resolver (docs/proxies.md).',
 };
 
 export default {

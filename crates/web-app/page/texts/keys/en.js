@@ -1,6 +1,9 @@
 /** @type {typeof import('./pt-BR.js').default} */
 export default {
-  titles: { moving: 'Getting around', places: 'Places', lists: 'Unreads, Activity and other lists', messages: 'Writing and messages' },
+  titles: {
+    moving: 'Getting around', places: 'Places', lists: 'Unreads, Activity and other lists', messages: 'Writing and messages',
+    formatting: 'Formatting', mentions: 'Mentions and emoji', commands: 'Commands', examples: 'Examples of commands', times: 'Times in commands',
+  },
   moving: [
     ['mod K', 'Search, or jump to any conversation'],
     ['mod G', 'Search all messages'],
@@ -34,5 +37,43 @@ export default {
     ['N', 'Show what has arrived meanwhile'],
     ['Esc', 'In Unreads: mark it as read, and go on'],
     ['Z / mod Z', 'In Unreads: undo the last marking'],
+  ],
+  formattingHint: 'Messages use Markdown. Marks inside a word or a path mean nothing, and HTML stays text.',
+  formatting: [
+    ['**bold**', 'Bold, with two asterisks'],
+    ['*italic*  _italic_', 'Italic'],
+    ['~struck~', 'Strikethrough; also with two tildes'],
+    ['`code`', 'Code'],
+    ['```yaml', 'A block of code, up to a line with ```. The language is optional, and adds colours'],
+    ['[text](address)', 'A link. You can also paste an address over selected words'],
+    ['#  >  -  1.', 'At the start of a line, before a space: a heading, a quotation or a list'],
+    ['- [ ]  - [x]', 'A task, which you tick by editing the message'],
+    ['| a | b |', 'A table, with |-|-| as its second line. There, -: aligns to the right and :-: centres. Write \\| for a pipe in a cell. You can also paste cells from a spreadsheet'],
+  ],
+  mentions: [
+    ['@ana', 'Notify that account, or else the one member whose display name begins like this'],
+    ['@all', 'Notify all members, but not from a thread; also @channel and @everyone'],
+    ['@here', 'Notify the members who are online, or all if more than 50 are'],
+    ['@designers', 'Notify the members of the channel with that handle, if they are in this conversation'],
+    [':tada:', 'An emoji, by its name at GitHub or Slack; also :clap::skin-tone-4:'],
+    ['+:eyes:', 'React to the last message'],
+  ],
+  commandsHint: 'Type them at the start of a message. The Portuguese names work too. A bot may have taken some of these names.',
+  close: ['/close', 'Close this private conversation, or leave this channel'],
+  examples: [
+    ['/msg ana Hello', 'Write to somebody, or to a #channel'],
+    ['/poll "Lunch?" "Pizza" "Sushi"', 'A question, and 2 to 10 options'],
+    ['/remind me to phone Ana at 3pm', 'Put the text in quotes if it names a time itself'],
+    ['/remind #design Demo tomorrow', 'Schedule a message from you to a #channel or an @name'],
+    ['/remind list', 'Show your scheduled messages'],
+    ['/status :palm_tree: Away until Monday', 'Without “until” or “for”, it lasts until /status clear'],
+    ['/mute #random', 'Mute another conversation. In a thread, /mute alone unfollows it'],
+  ],
+  timesHint: 'Times are in your device’s zone. Your browser’s region decides whether 5/4 is in April or in May.',
+  times: [
+    ['in 20 minutes', 'Also “in 1h30” and “in two weeks”'],
+    ['at 3pm', 'Also “15:30”, “at noon” and “tonight”. From “at 1” to “at 6”, it is the afternoon'],
+    ['tomorrow', 'A day, at 9:00. Also “on Friday”, “next week”, “March 15” and “2027-03-15”'],
+    ['Friday at 3pm', 'A day with a time. Also “Friday morning”'],
   ],
 };

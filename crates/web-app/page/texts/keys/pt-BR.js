@@ -1,5 +1,8 @@
 export default {
-  titles: { moving: 'Navegação', places: 'Lugares', lists: 'Não lidas, Novidades e outras listas', messages: 'Escrita e mensagens' },
+  titles: {
+    moving: 'Navegação', places: 'Lugares', lists: 'Não lidas, Novidades e outras listas', messages: 'Escrita e mensagens',
+    formatting: 'Formatação', mentions: 'Menções e emojis', commands: 'Comandos', examples: 'Exemplos de comandos', times: 'Horários nos comandos',
+  },
   moving: [
     ['mod K', 'Buscar, ou ir para qualquer conversa'],
     ['mod G', 'Buscar em todas as mensagens'],
@@ -34,5 +37,43 @@ export default {
     ['N', 'Mostrar o que acabou de chegar'],
     ['Esc', 'Em Não lidas: marcar como lida e seguir'],
     ['Z / mod Z', 'Em Não lidas: desfazer a última marcação'],
+  ],
+  formattingHint: 'As mensagens usam Markdown. Marcas dentro de uma palavra ou de um caminho não valem, e HTML continua sendo texto.',
+  formatting: [
+    ['**negrito**', 'Negrito, com dois asteriscos'],
+    ['*itálico*  _itálico_', 'Itálico'],
+    ['~riscado~', 'Riscado; também com dois tis'],
+    ['`código`', 'Código'],
+    ['```yaml', 'Um bloco de código, até uma linha com ```. A linguagem é opcional, e acrescenta cores'],
+    ['[texto](endereço)', 'Um link. Você também pode colar um endereço sobre palavras selecionadas'],
+    ['#  >  -  1.', 'No começo da linha, antes de um espaço: um título, uma citação ou uma lista'],
+    ['- [ ]  - [x]', 'Uma tarefa, que você marca editando a mensagem'],
+    ['| a | b |', 'Uma tabela, com |-|-| na segunda linha. Nela, -: alinha à direita e :-: centraliza. Escreva \\| para ter uma barra numa célula. Você também pode colar células de uma planilha'],
+  ],
+  mentions: [
+    ['@ana', 'Avisar essa conta, ou senão o único membro cujo nome de exibição começa assim'],
+    ['@todos', 'Avisar todos os membros, mas não em respostas; também @canal'],
+    ['@aqui', 'Avisar os membros que estão on-line, ou todos se forem mais de 50'],
+    ['@designers', 'Avisar os membros do canal que tem esse nome para menções, se estiverem nesta conversa'],
+    [':tada:', 'Um emoji, pelo nome que tem no GitHub ou no Slack; também :clap::skin-tone-4:'],
+    ['+:eyes:', 'Reagir à última mensagem'],
+  ],
+  commandsHint: 'Digite-os no começo de uma mensagem. Os nomes em inglês também valem. Um bot pode ter ficado com alguns destes nomes.',
+  close: ['/fechar', 'Fechar esta conversa particular, ou sair deste canal'],
+  examples: [
+    ['/msg ana Oi', 'Escrever para alguém, ou para um #canal'],
+    ['/enquete "Almoço?" "Pizza" "Sushi"', 'Uma pergunta, e de 2 a 10 opções'],
+    ['/lembrar ligar para Ana às 15h', 'Ponha o texto entre aspas se ele mesmo citar um horário'],
+    ['/lembrar #design Demo amanhã', 'Agendar uma mensagem sua para um #canal ou um @nome'],
+    ['/lembrar lista', 'Ver suas mensagens agendadas'],
+    ['/status :palm_tree: Férias até segunda', 'Sem “até” ou “por”, ele vale até /status limpar'],
+    ['/silenciar #geral', 'Silenciar outra conversa. Nas respostas, só /silenciar deixa de segui-las'],
+  ],
+  timesHint: 'Os horários são os do fuso do seu dispositivo. A região do navegador decide se 5/4 é em abril ou em maio.',
+  times: [
+    ['em 20 minutos', 'Também “em 1h30” e “daqui a meia hora”'],
+    ['às 15h', 'Também “15:30” e “ao meio-dia”'],
+    ['amanhã', 'Um dia, às 9h. Também “na sexta”, “15 de março” e “2027-03-15”'],
+    ['amanhã às 15h', 'Um dia com um horário. Também “sexta de manhã”'],
   ],
 };

@@ -15,7 +15,7 @@ export default {
 
   refused: {
     title: 'Refused logins',
-    hint: 'These people tried single sign-on, and may have an account already.',
+    hint: 'These people tried single sign-on, and may have an account already. If it is not theirs, admit them as somebody else.',
     waiting: (n) => (n === 1 ? '1 refused login' : `${n} refused logins`),
     nameless: 'Somebody without a name',
     verified: 'verified',
@@ -29,6 +29,16 @@ export default {
       same_name: (name) => `Has the same name as ${name}.`,
       ambiguous: () => 'Matches several accounts.',
       other_person: (name) => `Matches ${name}, which seems to be somebody else’s.`,
+    },
+    remedies: {
+      in_use: 'If it is theirs, they choose “Log in and connect”, and enter its password.',
+      unverified: 'If it is theirs, have the provider verify their address.',
+      deactivated: 'Reactivate it if they may return. Make sure that this is no newcomer with the same address.',
+      disconnected: 'A new password has disconnected this login. They choose “Log in and connect”, and enter that password.',
+      deleted: 'If they may return, admit them as somebody else. Make a former guest a guest again.',
+      same_name: 'Ask them whether the account is theirs, and then connect it.',
+      ambiguous: 'Ask them which one is theirs, and then connect it.',
+      other_person: 'The account has another login, as after a change of provider. Ask them whether it is theirs, and then connect it.',
     },
     connect: 'Connect',
     connectTitle: 'Connect this login to an account?',

@@ -17,7 +17,7 @@ export default {
 
   refused: {
     title: 'Logins recusados',
-    hint: 'Estas pessoas tentaram o login único, e talvez já tenham conta.',
+    hint: 'Estas pessoas tentaram o login único, e talvez já tenham conta. Se a conta não é de quem tentou, admita o login como outra pessoa.',
     /** @param {number} n @returns {string} */
     waiting: (n) => (n === 1 ? '1 login recusado' : `${n} logins recusados`),
     nameless: 'Alguém sem nome',
@@ -33,6 +33,17 @@ export default {
       same_name: (name) => `Tem o mesmo nome que ${name}.`,
       ambiguous: () => 'Corresponde a várias contas.',
       other_person: (name) => `Corresponde à conta ${name}, que parece ser de outra pessoa.`,
+    },
+    /** @type {Record<string, string>} */
+    remedies: {
+      in_use: 'Se a conta é dessa pessoa, ela escolhe “Entrar e conectar” e digita a senha.',
+      unverified: 'Se a conta é dessa pessoa, peça ao provedor que verifique o e-mail dela.',
+      deactivated: 'Reative a conta se a pessoa pode voltar. Confira se não é alguém novo com o mesmo e-mail.',
+      disconnected: 'Uma senha nova desconectou este login. A pessoa escolhe “Entrar e conectar” e digita essa senha.',
+      deleted: 'Se a pessoa pode voltar, admita-a como outra pessoa. Se ela era convidada, torne-a convidada de novo.',
+      same_name: 'Pergunte à pessoa se a conta é dela, e então conecte.',
+      ambiguous: 'Pergunte à pessoa qual é a dela, e então conecte.',
+      other_person: 'A conta tem outro login, como depois de uma troca de provedor. Pergunte à pessoa se a conta é dela, e então conecte.',
     },
     connect: 'Conectar',
     connectTitle: 'Conectar este login a uma conta?',

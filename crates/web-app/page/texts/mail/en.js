@@ -46,7 +46,7 @@ export default {
   admin: {
     off: 'E-mail is off',
     offText: 'With e-mail, the chat sends invitations, links for forgotten passwords, and a note about unread mentions.',
-    turnOn: 'To turn it on, an operator sets `PAPO_SMTP_URL`, `PAPO_MAIL_FROM` and `PAPO_PAGE_URL` for the servers (docs/operating/mail.md). The rehearsal of a restore never sends mail.',
+    turnOn: 'To turn it on, an operator sets `PAPO_SMTP_URL`, `PAPO_MAIL_FROM` and `PAPO_PAGE_URL` for the servers (docs/optional-services.md#mail). The rehearsal of a restore never sends mail.',
     on: 'E-mail is on',
     failing: 'Mails are not getting out',
     problem: (reason) => `The last attempt failed: ${reason}`,

@@ -48,7 +48,7 @@ export default {
   admin: {
     off: 'O e-mail está desligado',
     offText: 'Com e-mail, o chat envia convites, links para senhas esquecidas e um aviso de menções não lidas.',
-    turnOn: 'Para ligá-lo, quem opera o chat define `PAPO_SMTP_URL`, `PAPO_MAIL_FROM` e `PAPO_PAGE_URL` nos servidores (docs/operating/mail.md). Um ensaio de restauração nunca envia e-mails.',
+    turnOn: 'Para ligá-lo, quem opera o chat define `PAPO_SMTP_URL`, `PAPO_MAIL_FROM` e `PAPO_PAGE_URL` nos servidores (docs/optional-services.md#mail). Um ensaio de restauração nunca envia e-mails.',
     on: 'O e-mail está ligado',
     failing: 'Os e-mails não estão saindo',
     /** @param {string} reason */

@@ -8,7 +8,7 @@ export default {
   suspendedHint: 'These addresses get no mail, and these logins are refused. Replace or erase an address that its owner does not recognise, and reinstate only what is theirs.',
   ownHint: 'If they are right, ask an administrator to reinstate them. You can erase your own address, or choose another one in the settings.',
   working: 'Not suspended',
-  workingHint: 'These keep working until somebody ends them.',
+  workingHint: 'These keep working until somebody ends them. If nobody recognises an item, revoke or remove it, deactivate the account, dismiss the administrator, or delete the bot. Look up a changed setting in the audit trail.',
   kinds: {
     address: (user) => `E-mail address of ${user}`,
     login: (user) => `Single sign-on of ${user}`,

@@ -10,7 +10,7 @@ export default {
   suspendedHint: 'Estes e-mails não recebem nada, e estes logins são recusados. Troque ou apague o e-mail que a pessoa não reconhece, e restabeleça só o que é dela.',
   ownHint: 'Se estão certos, peça a quem administra o chat que os restabeleça. Você pode apagar o seu e-mail, ou escolher outro nas configurações.',
   working: 'Não suspensos',
-  workingHint: 'Isto continua valendo até que alguém o encerre.',
+  workingHint: 'Isto continua valendo até que alguém o encerre. Se ninguém reconhece um item, revogue-o ou remova-o, desative a conta, tire a pessoa da administração ou apague o bot. Consulte na auditoria uma configuração alterada.',
   /** @type {Record<string, (user: string, channel: string) => string>} */
   kinds: {
     address: (user) => `E-mail de ${user}`,

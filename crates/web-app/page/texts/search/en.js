@@ -51,15 +51,20 @@ export default {
 
   help: 'How to search',
   helpText: 'A search finds messages and file names with all your words, also as beginnings or in other forms. Case and accents do not matter.',
-  rankingHelp: 'It also looks inside text files, but not PDF or Office files. Similar results forgive a typo or a missing word, while quotes and filters always hold.',
+  rankingHelp: 'It also looks at the first 64 KiB of text files, but not PDF or Office files. Similar results forgive a typo or a missing word, while quotes and filters always hold.',
   examples: [
     ['"good morning"', 'Exactly these words, in this order'],
     ['bug OR error -test', 'Either word, but not the one with a minus'],
+    ['v2*', 'Words that begin like this. A number, or a word of one or two letters, needs the star'],
     ['from:@ana', 'From a person; from:me finds your own'],
     ['in:#general', 'In a channel; in:@ana in your conversation with a person'],
+    ['with:ana', 'In your private conversations and groups with a person'],
     ['mentions:me', 'With a mention; to:me adds private messages'],
     ['on:2026-12-31', 'By day, month or year; also after:yesterday and before:march'],
-    ['has:link', 'Also has:file, has:image, has:reaction, has:👍 and ext:pdf'],
+    ['since:monday', 'With that day, unlike after: and before:; also until:last week and during:march'],
+    ['has:link', 'Also has:file, has:image, has:video, has:audio, has:reaction, has:👍 and ext:pdf'],
     ['is:pinned', 'Also is:saved, is:thread and is:dm'],
+    ['-in:#random', 'Not what this filter finds'],
+    ['from:ana from:bia', 'From either person; you can also repeat in:, on: and ext:'],
   ],
 };

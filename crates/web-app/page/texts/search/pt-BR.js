@@ -51,15 +51,20 @@ export default {
 
   help: 'Como buscar',
   helpText: 'A busca acha mensagens e nomes de arquivos com todas as palavras, também como começo ou em outras formas. Maiúsculas e acentos não importam.',
-  rankingHelp: 'Ela também lê arquivos de texto, mas não os de PDF ou do Office. Os resultados parecidos toleram um erro de digitação ou uma palavra ausente, mas aspas e filtros sempre valem.',
+  rankingHelp: 'Ela também lê os primeiros 64 KiB de arquivos de texto, mas não os de PDF ou do Office. Os resultados parecidos toleram um erro de digitação ou uma palavra ausente, mas aspas e filtros sempre valem.',
   examples: [
     ['"bom dia"', 'Exatamente estas palavras, nesta ordem'],
     ['bug OU erro -teste', 'Uma das palavras, mas não a que tem o sinal de menos'],
+    ['v2*', 'Palavras que começam assim. Um número, ou uma palavra de uma ou duas letras, precisa do asterisco'],
     ['de:@ana', 'De uma pessoa; de:eu acha as suas'],
     ['em:#geral', 'Num canal; em:@ana na conversa com uma pessoa'],
+    ['com:ana', 'Nas suas conversas particulares e nos seus grupos com uma pessoa'],
     ['menciona:eu', 'Com uma menção; para:mim inclui as mensagens privadas'],
     ['em:31/12/2026', 'Por dia, mês ou ano; também depois:ontem e antes:março'],
-    ['tem:link', 'Também tem:arquivo, tem:imagem, tem:reação, tem:👍 e ext:pdf'],
+    ['desde:segunda', 'Com esse dia, ao contrário de depois: e antes:; também até:ontem e durante:março'],
+    ['tem:link', 'Também tem:arquivo, tem:imagem, tem:vídeo, tem:áudio, tem:reação, tem:👍 e ext:pdf'],
     ['é:fixada', 'Também é:salva, é:resposta e é:privada'],
+    ['-em:#geral', 'Sem o que este filtro acha'],
+    ['de:ana de:bia', 'De qualquer uma das duas; você também pode repetir em: e ext:'],
   ],
 };

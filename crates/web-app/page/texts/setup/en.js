@@ -48,7 +48,7 @@ export default {
     plainHttp: [
       'Some things need HTTPS',
       'Over plain HTTP, nothing is encrypted, and Papo rings only in an open tab. The system’s notifications, recording voice messages, '
-        + 'opening without a network and installing the app need HTTPS (docs/operating/https.md).',
+        + 'opening without a network and installing the app need HTTPS (docs/install.md#plain-http).',
     ],
     finish: 'Open the chat',
   },

@@ -49,7 +49,7 @@ export default {
     plainHttp: [
       'Alguns recursos precisam de HTTPS',
       'Em HTTP simples, nada é criptografado, e o Papo só toca em uma aba aberta. É preciso HTTPS para receber notificações do sistema, '
-        + 'gravar mensagens de voz, abrir sem rede e instalar o aplicativo (docs/operating/https.md).',
+        + 'gravar mensagens de voz, abrir sem rede e instalar o aplicativo (docs/install.md#plain-http).',
     ],
     finish: 'Abrir o chat',
   },

@@ -1,14 +1,14 @@
 /** The keys are the gateway's causes of a failed login. @type {Record<string, string>} */
 const failures = {
   not_configured: 'Single sign-on is not set up in this chat. Log in with a password.',
-  foreign_origin: 'A proxy in front of the chat changes the Host header. The chat’s operator must pass it on unchanged, with its port (docs/operating/proxies.md).',
+  foreign_origin: 'A proxy in front of the chat changes the Host header. The chat’s operator must pass it on unchanged, with its port (docs/proxies.md).',
   rate_limited: 'Too many logins come from your network. Wait a moment and try again.',
   provider_down: 'The login provider does not answer. Try again in a while. Passwords still work, if this chat allows them.',
   provider_untrusted: 'The chat does not trust the login provider’s certificate. The chat’s operator finds the details in the gateway’s log.',
   misconfigured: 'The settings of the chat and the login provider do not match. The chat’s operator finds the details in the gateway’s log.',
   refused: 'The login was cancelled or refused at the provider. Try again, or ask its administrator for access.',
   state_lost: 'This login took too long, was already used, or began in another browser. Try again, with cookies allowed for this site.',
-  clock: 'The clocks of the chat and the login provider differ too much. The chat’s operator must set them right.',
+  clock: 'The clocks of the chat and the login provider differ by more than a minute. The chat’s operator must set them right.',
   not_in_group: 'You are not in the group that may use this chat. Ask the login provider’s administrator to add you.',
   too_many_groups: 'You are in so many groups that the login provider leaves them out. Ask its administrator to send only the groups of this chat.',
   removed: 'Your login matches an account that was deactivated or deleted. Ask an administrator of this chat, and tell them if you are new here.',

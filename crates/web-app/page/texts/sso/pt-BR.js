@@ -1,14 +1,14 @@
 /** The keys are the gateway's causes of a failed login. @type {Record<string, string>} */
 const failures = {
   not_configured: 'O login único não está configurado neste chat. Entre com uma senha.',
-  foreign_origin: 'Um proxy na frente do chat altera o cabeçalho Host. Quem opera o chat precisa repassá-lo intacto, com a porta (docs/operating/proxies.md).',
+  foreign_origin: 'Um proxy na frente do chat altera o cabeçalho Host. Quem opera o chat precisa repassá-lo intacto, com a porta (docs/proxies.md).',
   rate_limited: 'Há logins demais vindos da sua rede. Espere um pouco e tente de novo.',
   provider_down: 'O provedor de login não responde. Tente de novo daqui a pouco. As senhas continuam valendo, se este chat as aceita.',
   provider_untrusted: 'O chat não confia no certificado do provedor de login. Quem opera o chat encontra os detalhes no log do gateway.',
   misconfigured: 'As configurações do chat e do provedor de login não combinam. Quem opera o chat encontra os detalhes no log do gateway.',
   refused: 'O login foi cancelado ou recusado no provedor. Tente de novo, ou peça acesso a quem o administra.',
   state_lost: 'Este login demorou demais, já foi usado ou começou em outro navegador. Tente de novo, com os cookies deste site permitidos.',
-  clock: 'Os relógios do chat e do provedor de login estão muito diferentes. Quem opera o chat precisa acertá-los.',
+  clock: 'Os relógios do chat e do provedor de login diferem em mais de um minuto. Quem opera o chat precisa acertá-los.',
   not_in_group: 'Você não está no grupo que pode usar este chat. Peça a quem administra o provedor de login para adicionar você.',
   too_many_groups: 'Você está em tantos grupos que o provedor de login os omite. Peça a quem o administra para enviar só os grupos deste chat.',
   removed: 'O seu login corresponde a uma conta desativada ou apagada. Fale com um administrador deste chat, e avise se você nunca teve conta aqui.',

@@ -25,7 +25,7 @@ export default {
   call: 'Start a call',
   callHint: 'Start a call. Anybody with the link can join.',
   callText: (address) => `📞 Join the call: ${address}`,
-  noCalls: 'This chat has no meeting service. Its operator can set one (docs/operating/calls.md).',
+  noCalls: 'This chat has no meeting service. Its operator can set one (docs/optional-services.md#calls).',
 
   newcomer: {
     added: (name) => `${name} was added, and notified of your message.`,
@@ -45,7 +45,7 @@ export default {
     me: ['/me', 'Say what you are doing'],
     shrug: ['/shrug', 'Add ¯\\_(ツ)_/¯'],
     say: ['/say', 'Send a command as text'],
-    help: ['/help', 'Show the shortcuts'],
+    help: ['/help', 'Show keys, formatting and commands'],
   },
   keys: [
     ['mod U', 'Attach a file'],

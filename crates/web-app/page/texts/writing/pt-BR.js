@@ -26,7 +26,7 @@ export default {
   callHint: 'Iniciar uma chamada. Qualquer pessoa com o link pode entrar.',
   /** @param {string} address */
   callText: (address) => `📞 Entre na chamada: ${address}`,
-  noCalls: 'Este chat não tem serviço de chamadas. Quem o opera pode definir um (docs/operating/calls.md).',
+  noCalls: 'Este chat não tem serviço de chamadas. Quem o opera pode definir um (docs/optional-services.md#calls).',
 
   newcomer: {
     added: (/** @type {string} */ name) => `${name} entrou no canal, e recebeu a notificação da sua mensagem.`,
@@ -46,7 +46,7 @@ export default {
     me: ['/eu', 'Dizer o que você está fazendo'],
     shrug: ['/shrug', 'Acrescentar ¯\\_(ツ)_/¯'],
     say: ['/dizer', 'Enviar um comando como texto'],
-    help: ['/ajuda', 'Mostrar os atalhos'],
+    help: ['/ajuda', 'Mostrar atalhos, formatação e comandos'],
   },
   keys: [
     ['mod U', 'Anexar um arquivo'],
