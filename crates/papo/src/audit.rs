@@ -24,6 +24,9 @@ const DELETED: &str = "deleted:";
 ///
 /// It lists the acts of administrators, owners and operators, also in private channels. It has no texts. A deleted account or
 /// channel has a number, as in `deleted:7`, which the filters take in place of a name. An act must fit all filters that are given.
+///
+/// Restoring a backup can change those numbers. What SCIM does is noted for the administrator whose token it has. A backup is not
+/// noted while the chat cannot write.
 #[derive(clap::Parser)]
 #[command(name = "papo audit", version)]
 pub(crate) struct Audit {
@@ -38,6 +41,14 @@ pub(crate) struct Audit {
     #[arg(long, value_name = "NAME", hide_env = true)]
     channel: Option<String>,
     /// Only acts of this kind
+    ///
+    /// `appoint` and `dismiss` are about administrators. `provision` makes an account before its person comes, and `claim` is their
+    /// first login. `change_address` is done by a member or their provider, and `edit_account` by an administrator. `reset_password`
+    /// means that an invitation was used for an existing account.
+    ///
+    /// `delete_message` and `delete_file` are noted only for somebody else's message in a channel. `end_sessions` is `papo logout`,
+    /// and `end_user_sessions` is `papo logout NAME`. `confirm_twin`, `deny_twin` and `keep_account` are decisions about duplicate
+    /// accounts. `guard_passwords` applies the password policy to programs. `export` includes backups.
     #[arg(long, value_parser = PossibleValuesParser::new(actions()))]
     action: Option<String>,
     /// Only from this day or time on: 2026-03-01, or 2026-03-01T09:00-03:00

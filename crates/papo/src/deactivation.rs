@@ -18,6 +18,10 @@ use crate::{doubles, people};
 /// Its sessions, password, second factor, tokens and role end at once, even those of the last administrator. So do the invitation
 /// links that it has made or used. Its messages stay.
 /// Its confirmed duplicates (`papo duplicates`) are deactivated too. `papo reactivate` lets one account back in.
+///
+/// A private channel passes for good to the active member with the oldest account. Bots and people who have never logged in inherit
+/// only if nobody else can, and guests never do. Administrators manage its public channels and bots. If the chat has none, a member
+/// inherits a public channel in the same way, until its owner is reactivated.
 #[derive(clap::Parser)]
 #[command(name = "papo deactivate", version)]
 pub(crate) struct Deactivate {

@@ -16,6 +16,8 @@ use crate::operator::{Operator, Servidores, about_account, checked, unexpected, 
 /// List duplicate accounts, which may belong to one person, and decide about them
 ///
 /// NAME is the older account. If a verified address or an administrator has CONFIRMED the pair, deactivating one deactivates both.
+/// Confirming a pair of which the directory has deactivated one account deactivates the other at once. If `keep` deactivates a guest,
+/// the account that stays becomes a guest.
 #[derive(clap::Parser)]
 #[command(name = "papo doubles", version)]
 pub(crate) struct Doubles {

@@ -18,6 +18,9 @@ use crate::operator::{Operator, Servidores, unexpected};
 /// BY is who made it, or `-` for an operator. A newer invitation for a name ends the older one, except that each of several mails
 /// works until one is used. MAIL says whether the last mail is `waiting`, was `sent`, or was `refused`. LINK is the invitation link, such
 /// as one for guests, which the mail lets one person use.
+///
+/// A mailed invitation also ends if its sender stops being an administrator, if its link ends, or if its account is deactivated, or
+/// gets another address or a printed invitation. A newcomer's address is erased when the invitation is revoked or expires.
 #[derive(clap::Parser)]
 #[command(name = "papo invitations", version)]
 pub(crate) struct Invitations {

@@ -19,6 +19,19 @@ const SHORT: usize = 12;
 ///
 /// A login is refused if its person may have the ACCOUNT already. People can choose their names at many providers, and also an
 /// unverified address. So ask the person before you connect a login: it can then read that account's private messages.
+///
+/// If the account is not theirs, `admit` the login. If it is theirs, the REASON says what to do:
+///
+/// `unverified`: the provider does not vouch for the address. Have it verified there.
+///
+/// `in_use` or `disconnected`: the account has a password. The person chooses "Log in and connect" in the web app.
+///
+/// `same_name`, `ambiguous` or `other_person`: only the name matches, several accounts match, or the account has another login.
+/// `connect` the login to the right account.
+///
+/// `deactivated`: run `papo reactivate` if they may return. Make sure that this is no newcomer with the same address.
+///
+/// `deleted`: `admit` the login if they may return, and make a former guest a guest again.
 #[derive(clap::Parser)]
 #[command(name = "papo logins", version)]
 pub(crate) struct Logins {

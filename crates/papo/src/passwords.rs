@@ -13,7 +13,10 @@ use crate::operator::{Operator, Servidores, unexpected};
 
 /// Show the password policy, apply it to all programs, or turn passwords off
 ///
-/// The web app always demands a reasonable new password, and the present one to replace it.
+/// The web app always demands a reasonable new password, and the present one to replace it. A new password needs 8 characters, and
+/// must not be the account's name, a repetition, a run such as 12345678, or a very common one.
+///
+/// While passwords are off, one that comes from `papo invite NAME` works until the next `papo passwords off`.
 #[derive(clap::Parser)]
 #[command(name = "papo passwords", version)]
 pub(crate) struct Passwords {

@@ -16,10 +16,13 @@ use crate::operator::{Operator, Servidores, checked, done, unexpected};
 ///
 /// Nothing is erased unless an age is set. The age of the whole chat covers private conversations too. If a channel has one of
 /// its own, the shorter applies. Messages that are older already are erased at once, so make a backup first.
+///
+/// A scheduled message ages only once it is sent. `papo import` brings a backup's ages along, unless the chat has newer ones, or
+/// they would erase messages that it already had. A chat that has messages keeps its own age for the whole chat.
 #[derive(clap::Parser)]
 #[command(name = "papo retention", version)]
 pub(crate) struct Retention {
-    /// The age in days, or `off` [default: show the ages]
+    /// The age in days, from 1 to 36500, or `off` [default: show the ages]
     #[arg(value_name = "DAYS|off", value_parser = days, allow_negative_numbers = true)]
     days: Option<u32>,
     /// The channel [default: the whole chat]

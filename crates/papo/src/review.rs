@@ -15,6 +15,15 @@ use crate::operator::{Operator, Servidores, about_account, checked, unexpected};
 ///
 /// Go through it with the owner after `papo logout NAME`, which suspends the addresses and logins in it. Everything else keeps working
 /// until you end it: a hook with `papo revoke ID`, and an account or a bot with `papo deactivate` or `papo logout`.
+///
+/// The list includes what was done through other accounts and bots. If nobody recognises an `address`, `login`, `password` or
+/// `second_factor`, recover that account too. If an address or a login is neither suspended nor replaced, also recover the account
+/// that set it. An address that an operator has set is never suspended, and neither is the login with which an account was made or
+/// claimed. If the account itself was claimed in those 30 days, the address that it came with is suspended, because an administrator
+/// can decide who claims an unused account.
+///
+/// Every administrator can copy a link, so an administrator's list has all who came through a link after that appointment. It also
+/// has the people whose inviter is unknown, as after a backup was restored.
 #[derive(clap::Parser)]
 #[command(name = "papo review", version)]
 pub(crate) struct Review {

@@ -12,6 +12,9 @@ use crate::operator::{Operator, Servidores, about_account, checked};
 /// Reset somebody's second factor, or require one of everybody who has a password
 ///
 /// People turn theirs on in the web app's settings. `papo people` shows who has one.
+///
+/// The factor is TOTP (RFC 6238) with SHA-1, 6 digits and steps of 30 seconds. A phone's clock may be one step off. The servidores
+/// need the secret to check codes, so it is on their disks and in backups.
 #[derive(clap::Parser)]
 #[command(name = "papo second-factor", version)]
 pub(crate) struct SecondFactor {

@@ -1,6 +1,7 @@
 //! The chat's accounts, read and written with an administrator's bearer.
 //!
 //! One request may take several writes. All are checked before the first is sent, and a repeated request does those that are missing.
+//! Nothing locks a person meanwhile, so two simultaneous requests can overwrite each other's attributes.
 
 use papo_client::operation::{
     DeleteAccount, DirectoryStatus, Provision, SetDirectoryEntry, SetDirectoryStatus, SetEmail, SetTwin,

@@ -17,6 +17,10 @@ pub(super) const EVERYBODY: &str = "*";
 #[group(skip)]
 pub(crate) struct OidcSettings {
     /// Single sign-on: the issuer of an OpenID Connect provider. Register PAGE/oidc/callback there as the redirect URI
+    ///
+    /// Spell it exactly as the provider does. ID tokens must be unencrypted, and signed with RSA (2048 to 8192 bits, or from 1024
+    /// for RS256 and RS512), ES256, ES384, Ed25519 or the client secret. The gateway follows `HTTPS_PROXY` and `NO_PROXY`. Several
+    /// gateways need the same --keys or client secret, so that people can connect their accounts.
     #[arg(long = "oidc-issuer", value_name = "URL", value_parser = issuer)]
     pub(super) issuer: Option<String>,
     /// The chat's client id at the provider
@@ -37,13 +41,13 @@ pub(crate) struct OidcSettings {
     /// The scopes to ask for besides openid [default: profile,email, and groups if the provider has that scope]
     #[arg(long = "oidc-scopes", value_name = "SCOPE,...", value_delimiter = ',')]
     pub(super) scopes: Vec<String>,
-    /// Certificate authorities (PEM) to trust for the provider, besides the system's
+    /// Certificate authorities (PEM) to trust for the provider, besides the system's. In a container, mount the file first
     #[arg(long = "oidc-ca", value_name = "FILE")]
     pub(super) ca: Option<PathBuf>,
     /// The provider's name on the login button: "Log in with LABEL"
     #[arg(long = "oidc-label", value_name = "LABEL", default_value = "SSO")]
     pub(super) label: String,
-    /// How long a session lasts. Then the provider must confirm the person again
+    /// How long a session lasts, at most 720h. Then the provider must confirm the person again
     #[arg(long = "oidc-session-age", value_name = "TIME", default_value = "24h", value_parser = session_age)]
     pub(super) session_age: Duration,
     /// Take e-mail addresses as verified if the provider omits email_verified. Only safe if nobody can choose their own address there
