@@ -48,7 +48,7 @@ async function save(page, name) {
   writeFileSync(`docs/pictures/${name}.png`, execFileSync('pngquant', ['--nofs', '--strip', '--speed=1', '-'], { input }));
 }
 
-/** Takes the further pictures of docs/using/chatting.md. @param {object} page */
+/** Takes the further pictures of docs/chatting.md. @param {object} page */
 async function illustrateGuide(page) {
   await page.setViewportSize({ width: 1200, height: 640 });
   await go(page, ACTIVITY);

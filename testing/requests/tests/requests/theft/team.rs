@@ -1,4 +1,4 @@
-//! What the honest people do, and what must hold once they have followed docs/managing/recovery.md.
+//! What the honest people do, and what must hold once they have followed docs/recovery.md.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
