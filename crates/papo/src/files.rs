@@ -51,13 +51,18 @@ pub(crate) struct Files {
 enum Action {
     /// Read every copy now, and repair the bad ones, also those that were given up
     ///
-    /// The servidores go on if this command is interrupted. One of them downloads all files in the bucket.
+    /// The servidores go on if this command is interrupted. One of them downloads all files in the bucket. The check slows to 5 MiB
+    /// a second while people keep writing. Run it before you remove a servidor or empty its disk. A servidor gives a copy up when it
+    /// has vanished three times, until this check or a restart.
     Check {
         /// The bucket's address has changed and is right, so the objects that are missing there are lost
         #[arg(long)]
         trust_bucket: bool,
     },
     /// Show the lost files and the bad copies that are known, without checking. This is the default
+    ///
+    /// A file is lost when every servidor lacks one of its chunks, or the bucket has lost it. Its name is shown only if every member
+    /// may see it. With --json, each file has its `bucket_folder`, or the `entries` of its chunks.
     Lost,
     /// Delete lost files for good, wherever they are. Their messages stay
     ///

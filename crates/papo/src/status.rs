@@ -197,8 +197,7 @@ impl Overview {
         (version < least).then(|| {
             format!(
                 "the chat is at cluster version {version}, and needs at least version {least}: run `{FINISH}`. If a servidor still \
-                 runs an earlier release, first stop all, replace them and start them \
-                 (docs/install.md#upgrade)"
+                 runs an earlier release, first stop all, replace them and start them (CHANGELOG.md)"
             )
         })
     }

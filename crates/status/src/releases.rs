@@ -23,6 +23,6 @@ pub fn unfinished(in_force: u32) -> String {
     format!(
         "the chat has cluster version {in_force}, because the upgrade to {OLDEST_RELEASE} is not finished, and this release serves only \
          from version {OLDEST_SERVED_VERSION} on. Run `papo upgrade finish`, and the upgrade goes on by itself. Once a servidor runs this \
-         release, that takes the `papo` of this release (docs/install.md#upgrade)."
+         release, that takes the `papo` of this release (CHANGELOG.md)."
     )
 }
