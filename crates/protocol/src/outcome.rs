@@ -323,6 +323,7 @@ refusals! {
     NotAPerson = 94, "not_a_person", "Este nome é de um bot, de um webhook ou das menções de um canal. Uma pessoa precisa de um convite para outro nome.",
         "This name belongs to a bot, a webhook or the handle of a channel. A person needs an invitation for another name.";
     /// The request has met a bug, and a retry would meet it again. Only a service says so, never the log.
+    /// A write has had no effect, unless the bug was in making its answer.
     Bug = 95, "bug", "Este pedido esbarrou em um defeito do Papo. Avise quem opera o chat.",
         "This request has met a bug in Papo. Tell the operator of the chat.";
     /// No channel has that handle.

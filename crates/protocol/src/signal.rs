@@ -40,7 +40,7 @@ pub enum Signal {
         channel: String,
         /// Who.
         user: String,
-        /// The index of the event in `messages`. Clients of earlier releases would take a key `index` for a tip.
+        /// The index of the event in `messages`. A key `index` would be taken for a tip.
         at: Index,
     },
     /// Somebody has left a channel.
@@ -126,7 +126,7 @@ pub enum Signal {
         /// Its buttons and menus.
         #[serde(default, skip_serializing_if = "Vec::is_empty")]
         controls: Vec<Control>,
-        /// The blocks to draw instead of the text and the controls. They are a JSON text, because released clients limit nesting.
+        /// The blocks to draw instead of the text and the controls. They are a JSON text, because clients limit nesting.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         layout: Option<String>,
         /// The `id` of the first part, if this is a later part of a long message.

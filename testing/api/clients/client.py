@@ -10,9 +10,11 @@ from types import ModuleType
 from typing import Any
 
 from papo import AuthenticatedClient, models
-from papo.api.files import get_file, own_data, send_file, send_part
-from papo.api.operations import channel, edit, join, login, publish, react, upload
-from papo.api.reads import messages
+from papo.api.accounts import login
+from papo.api.channels import channel, join
+from papo.api.files import get_file, own_data, send_file, send_part, upload
+from papo.api.messages import edit, publish, react
+from papo.api.reading import messages
 from papo.types import File
 
 URL, BYTES = os.environ["PAPO_URL"], bytes(range(256))

@@ -1,4 +1,4 @@
-//! The figures by which memory is rationed. `docs/integrating/api.md` states the limits that follow from them.
+//! The figures by which memory is rationed. `routes/api/openapi/subjects.rs` states the limits that follow from them.
 
 const KIB: u64 = 1024;
 pub(super) const MIB: u64 = 1024 * KIB;

@@ -24,7 +24,7 @@ use crate::query::ExportDetails;
 )]
 #[serde(rename_all = "snake_case")]
 #[strum(serialize_all = "snake_case")]
-#[allow(missing_docs, reason = "docs/managing/audit.md explains them")]
+#[allow(missing_docs, reason = "`papo audit --help` explains them")]
 pub enum AuditAction {
     Appoint,
     Dismiss,

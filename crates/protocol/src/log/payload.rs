@@ -10,7 +10,7 @@ use crate::{ClockReading, Expectation, Expiry, FileUpkeep, ForkStep, Operation, 
 ///
 /// It carries everything that applying it needs, so that the result depends on the log alone: not on library
 /// versions, clocks or the configuration of one replica. This is what makes replicas converge
-/// (docs/choosing/promises.md).
+/// (docs/promises.md).
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Payload {
     /// See [`Control::Noop`].

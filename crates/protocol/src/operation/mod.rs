@@ -2,7 +2,7 @@
 //!
 //! An operation is one type in one file of its subject's `operations`, which defines its fields and its [facts](OperationFacts). The file
 //! of the same name in `papo-chat` says what applying it does. Everything else works with [`Operation`], whatever is in the list.
-//! `docs/developing/adding-a-feature.md` shows how to add one.
+//! `docs/contributing.md#add-a-feature` shows how to add one.
 
 mod facts;
 pub mod invalid;

@@ -1,6 +1,10 @@
 //! Requests of operators on a servidor's port 5570: list the voters and the desired members, and change them.
 //!
 //! They have the same format as the requests of clients. Only this port answers them, so the clients of a broker cannot use them.
+//!
+//! Services and operators send requests straight to a servidor's port 5570. It answers `clock`, `election`, `status`, `features`,
+//! `export`, `users`, `channels` and a channel's `history` from its own state, even while it serves no clients. `members`, `admit`,
+//! `dismiss`, `session-key`, `finish-upgrade`, `promote` and the archiver's `log` are accepted only there.
 
 use std::fmt;
 

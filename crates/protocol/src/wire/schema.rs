@@ -13,7 +13,6 @@ use crate::query::{Query, QueryReply};
 pub use self::records::{record, records};
 use crate::wire::Service;
 use crate::wire::limits::PASSWORD_BYTES;
-use crate::wire::reply::Reason;
 
 /// The services that can end their author's own tokens.
 pub const ENDING_TOKENS: [&str; 3] = ["login", "password", "logout"];
@@ -29,7 +28,7 @@ pub fn request(service: Service) -> Value {
         schema["description"] =
             "Returns a session for a name and its password, or says whose the bearer is.".into();
         let keys = json!({
-            "user": text("The name."),
+            "user": text("The name. With a password it may be an e-mail address, but an account with that very name is tried first."),
             "password": secret("Its password. A new name gets it."),
             "invitation": secret("An invitation, to register or to replace a password."),
             "register": flag("Whether a free name is registered. By default it is, where that is allowed."),
@@ -39,7 +38,9 @@ pub fn request(service: Service) -> Value {
         add(&mut schema, json!({ "new": secret("The new password.") }), &["new"]);
     } else if service == Service::INVITATION {
         schema["description"] = "Creates an invitation for one person. For administrators.".into();
-        let guest = text("The only name that may use it. If that is registered, it replaces the password.");
+        let guest = text(
+            "The only name that may use it. If that is registered, it replaces the password. The name's earlier invitation ends.",
+        );
         add(&mut schema, json!({ "for": guest }), &[]);
     } else if service == Service::FEATURES {
         schema["description"] = "Lists the services that the cluster offers now.".into();
@@ -100,12 +101,9 @@ pub fn operation_reply() -> Value {
 
 /// The reply to a request that has failed.
 pub fn failure() -> Value {
-    let mut reasons: Vec<_> = Reason::all().map(Reason::as_str).collect();
-    reasons.sort_unstable();
-    reasons.dedup();
     let keys = json!({
         "status": { "type": "string", "const": "erro" },
-        "reason": text(&format!("The cause, for programs. Later releases add to these: {}.", reasons.join(", "))),
+        "reason": text("The cause, for programs."),
         "description": text("The cause, for people."),
         "message": text("The same sentence."),
         "outcome": { "type": "string", "const": "unknown", "description": "The request may have taken effect." },

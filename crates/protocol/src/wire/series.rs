@@ -2,6 +2,17 @@
 //!
 //! The reply has a number for each of the first requests: its index in the log, or 0 if it was refused. The others may or
 //! may not have taken effect. Why a request was refused or left out is told when it is sent by itself.
+//!
+//! An importer follows these rules:
+//!
+//! * Separate requests may overtake each other, so it sends them in a series to keep their order.
+//! * Servidores remember only the request ids of the last 262,144 imported records. So it first reads the chat with `export`, and
+//!   sends only the records that the chat lacks. Each has `known`, the index up to which it has read.
+//! * After the reason `behind`, it reads further and tries again. That also happens if an account or a channel was deleted after
+//!   `known`.
+//! * `export` returns the records of deleted channels separately, in `remnants` and `remnant_provenance`. They have neither texts
+//!   nor the channels' names.
+//! * A program that copies the chat must fail at a service that it does not know, because its copy would be incomplete.
 
 use serde::{Deserialize, Serialize, Serializer};
 

@@ -1,19 +1,21 @@
 //! `GET /api/v1/openapi.json`: the description of the API, made from the types of the operations and reads.
 
+mod subjects;
+
+use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use axum::http::header::CONTENT_TYPE;
 use axum::response::{IntoResponse, Response};
-use papo_client::{Expectation, Service};
+use papo_client::{Expectation, Reason, Service};
 use papo_protocol::CHUNK_BYTES;
-use papo_protocol::wire::limits::REQUEST_BYTES;
 use papo_protocol::wire::schema;
 use serde_json::{Map, Value, json};
 
 use super::calls::{LOGIN, OFFERED, takes_present_password};
 use super::files::{self, PART_BYTES};
 use super::{PREFIX, call_room, event_schemas, link_preview, mail, manifest, search_order};
-use crate::routes::posting;
+use crate::routes::{posting, status};
 
 /// The statuses of failures, each with the name and the description of its response.
 const FAILURES: [(&str, &str, &str); 13] = [
@@ -40,7 +42,7 @@ const FAILURES: [(&str, &str, &str); 13] = [
     ("507", "NoRoom", "The chat has no room for the file."),
 ];
 
-static DOCUMENT: LazyLock<String> = LazyLock::new(|| {
+pub(super) static DOCUMENT: LazyLock<String> = LazyLock::new(|| {
     let mut document = document();
     widen_integers(&mut document);
     without_links(&document.to_string()).replace("`None`", "null")
@@ -93,6 +95,13 @@ fn document() -> Value {
     paths.insert(format!("{}/{{id}}", files::PATH), file());
     paths.insert(files::OWN_DATA.to_owned(), json!({ "get": own_data() }));
     paths.insert("/hooks/{token}".to_owned(), json!({ "post": hook() }));
+    for operation in paths.values_mut().filter_map(Value::as_object_mut).flat_map(Map::values_mut) {
+        if let Some(subject) = operation["operationId"].as_str().and_then(subjects::of) {
+            operation["tags"] = json!([subject]);
+        }
+    }
+    let tags: Vec<_> =
+        subjects::ALL.iter().map(|it| json!({ "name": it.name, "description": it.description })).collect();
     let responses: Map<_, _> = FAILURES
         .into_iter()
         .map(|(status, name, description)| (name.to_owned(), failure(status, description)))
@@ -105,25 +114,28 @@ fn document() -> Value {
     let mut failure = with_warnings(schema::failure());
     failure["properties"]["received"] =
         json!({ "type": "integer", "description": "Where the next part of the file must begin." });
+    failure["description"] = "The answer to a request that has failed.".into();
+    failure["properties"]["reason"]["description"] = reasons().into();
     let mut schemas = event_schemas::all();
     schemas.extend([("Done".to_owned(), done), ("Failure".to_owned(), failure)]);
     let mut expectation = schema::of::<Expectation>();
     // All keys are written, but a client may leave out any.
     expectation.as_object_mut().and_then(|keys| keys.remove("required"));
+    let purpose = expectation["description"].as_str().unwrap_or_default();
+    let description = format!("{purpose}\n\n{}", subjects::EXPECT);
+    expectation["description"] = description.into();
     schemas.insert("Expectation".to_owned(), expectation);
     json!({
         "openapi": "3.1.0",
         "info": {
             "title": "Papo",
             "version": env!("CARGO_PKG_VERSION"),
-            "description": format!(
-                "Everything that a person can do in the chat. A JSON body has at most {REQUEST_BYTES} bytes, and an empty one \
-                 means `{{}}`. Failures are explained in English or Portuguese, as `Accept-Language` asks."
-            ),
+            "description": subjects::INTRODUCTION,
         },
         // Relative to this document, because a proxy may serve the chat under a path.
         "servers": [{ "url": "../.." }],
         "security": [{ "bearer": [] }],
+        "tags": tags,
         "paths": paths,
         "components": {
             "securitySchemes": {
@@ -139,6 +151,20 @@ fn document() -> Value {
             "responses": responses,
         },
     })
+}
+
+/// Lists every error code, with its status and its meaning.
+fn reasons() -> String {
+    // Some refusals share their word. The first one has the general meaning.
+    let mut lines = BTreeMap::new();
+    for reason in Reason::all() {
+        let (word, code) = (reason.as_str(), status::of(reason).as_u16());
+        lines.entry(word).or_insert_with(|| format!("* `{word}` ({code}): {}", reason.english()));
+    }
+    let list = lines.into_values().collect::<Vec<_>>().join("\n");
+    format!(
+        "The cause, for programs. Later releases add to these, which are listed with their usual status:\n\n{list}"
+    )
 }
 
 fn call(service: Service) -> Value {
@@ -164,7 +190,6 @@ fn call(service: Service) -> Value {
         "operationId": service.as_str(),
         "summary": summary(description),
         "description": description,
-        "tags": [if service.is_write() { "operations" } else { "reads" }],
         "requestBody": {
             "required": request["required"].is_array(),
             "content": { "application/json": { "schema": request } },
@@ -188,7 +213,6 @@ fn without_session(name: &str) -> Value {
     let request = &mut operation["requestBody"]["content"]["application/json"]["schema"];
     request["properties"].as_object_mut().and_then(|keys| keys.remove("seen"));
     operation["security"] = json!([]);
-    operation["tags"] = json!(["operations"]);
     operation
 }
 
@@ -260,16 +284,23 @@ fn summary(description: &str) -> String {
 
 fn events() -> Value {
     let description = format!(
-        "Server-Sent Events. The `data` of each is an `Event` in JSON.\n\n\
+        "Server-Sent Events with the account's private messages, and everything in the channels that it has joined, \
+         including its own messages. The `data` of each is an `Event` in JSON.\n\n\
          * `ready` comes first, with the account's name in `user`.\n\
          * `message` is a `Record` of `publish` or `message`. Other records, such as `edit` and `react`, are named like their service. \
          Each record arrives once, in the order of the log. With `whole_messages`, it also has `changed`, a list of \
          `PresentMessage`, and `removed`, a list of indices.\n\
+         * `run_command`, `press` and `interact` bring a bot its interactions, in order among the records.\n\
          * `{}` are signals, which are not repeated after a reconnection.\n\
          * `restored` says that the chat was restored from a backup: earlier records may be gone. The stream goes on after `upto`.\n\
          * `closed` ends the stream of a bearer that is no longer valid.\n\n\
-         With `Accept: text/event-stream`, a stream that ends at once replaces 408, 429 and 503, so that an EventSource tries \
-         again. If the request had no `Last-Event-ID`, that stream has the event `waiting`.",
+         If the stream ends, or is silent for 30 seconds, open it again with `Last-Event-ID`. It continues with the next record, \
+         except in channels that the account has left.\n\n\
+         With `whole_messages`, replace your messages by their `index`. A reply also brings the first message of its thread. A deleted \
+         message that has replies is in `changed`, without its text. A changed message is as it is when the record is sent, so it may \
+         show later records too. Messages that expire are announced only by the signal `expired`.\n\n\
+         If the request accepts `text/event-stream` but not JSON, a stream that sets `retry` and ends at once replaces 408, 429 and \
+         503, so that an EventSource tries again. If the request had no `Last-Event-ID`, that stream has the event `waiting`.",
         event_schemas::signal_names().join("`, `")
     );
     // OpenAPI 3.1 cannot describe a stream. Some tools take this for the whole body, and others for each event.
@@ -279,7 +310,6 @@ fn events() -> Value {
         "operationId": "events",
         "summary": "Streams everything that the account receives",
         "description": description,
-        "tags": ["events"],
         "parameters": [
             header("Last-Event-ID", "The id of the last event, from any gateway. Without it, the stream begins now."),
             {
@@ -302,7 +332,6 @@ fn room() -> Value {
         "operationId": call_room::NAME,
         "summary": "Returns the address of a new room for a call",
         "description": "Nothing is posted: send `url` in a message. Anybody who has the address can join.",
-        "tags": ["calls"],
         "requestBody": { "required": false, "content": content(json!({ "type": "object" })) },
         "responses": responses,
     })
@@ -333,7 +362,6 @@ fn slack_manifest() -> Value {
         "operationId": manifest::NAME,
         "summary": "Reads the manifest of a Slack app",
         "description": "Returns its commands and settings, and what Papo ignores of it. Nothing is stored: `apply_manifest` does that.",
-        "tags": ["reads"],
         "requestBody": { "required": true, "content": content(request) },
         "responses": responses(json!({ "description": "What the manifest says.", "content": content(reply) })),
     })
@@ -345,9 +373,9 @@ fn apply_manifest() -> Value {
     route["operationId"] = manifest::APPLY.into();
     route["summary"] = "Sets a bot up from the manifest of a Slack app".into();
     route["description"] =
-        "Creates the bot if need be, replaces its settings, and adds the commands. It can be repeated."
+        "Creates the bot if need be, replaces its settings, and adds the commands. Repeat it if it fails halfway. The bot \
+         still needs a token and its channels."
             .into();
-    route["tags"] = json!(["operations"]);
     let request = &mut route["requestBody"]["content"]["application/json"]["schema"];
     request["properties"]["bot"] = text("The bot. The default is the name in the manifest.");
     request["examples"][0]["bot"] = "deployer".into();
@@ -378,7 +406,6 @@ fn draft_preview() -> Value {
         "operationId": link_preview::NAME,
         "summary": "Returns the preview of a text's first link",
         "description": "The gateway fetches the page, and stores nothing. A token that only reads cannot fetch.",
-        "tags": ["reads"],
         "requestBody": { "required": false, "content": content(json!({ "type": "object", "properties": { "text": text } })) },
         "responses": responses(json!({ "description": "The preview, if the link has one.", "content": content(with_warnings(reply)) })),
     })
@@ -399,7 +426,6 @@ fn whole_file() -> Value {
         "summary": "Uploads a file in one request",
         "description": "The body is the file, of any length up to the limit in `storage`. A broken request cancels its upload, \
             unless it has an Idempotency-Key: a retry then continues it.",
-        "tags": ["files"],
         "parameters": [
             query("name", true, "The file's name.", &json!({ "type": "string", "minLength": 1, "maxLength": 255 })),
             query("thumbnail", false, "An earlier upload that is a small picture of this file.", &file_id()),
@@ -424,7 +450,6 @@ fn file() -> Value {
             "operationId": "get_file",
             "summary": "Downloads a file",
             "description": "For everybody who may read its message. Only pictures, audio and video have their own type.",
-            "tags": ["files"],
             "parameters": [
                 query("download", false, "If present, browsers save the file instead of showing it.", &json!({ "type": "string" })),
                 header("Range", "One range, such as `bytes=0-1023`."),
@@ -439,7 +464,6 @@ fn file() -> Value {
                 "Each part but the last has {PART_BYTES} bytes, and may be repeated at any gateway. A part beyond `received` gets 409, \
                  with `received`."
             ),
-            "tags": ["files"],
             "parameters": [query("offset", true, "Where the part begins.", &offset)],
             "requestBody": upload(),
             "responses": responses(
@@ -454,8 +478,10 @@ fn own_data() -> Value {
     json!({
         "operationId": "own_data",
         "summary": "Downloads the account's profile, settings, messages and files",
-        "description": "A failure after the first byte breaks the transfer off, and leaves no valid zip file.",
-        "tags": ["files"],
+        "description": "The zip file has `account.json`, `messages.jsonl`, `saved.jsonl` and the folder `files`. `missing-files.json` \
+            lists the files that are lost or that the account can no longer read. After about 5000 files, `INCOMPLETE.txt` has the \
+            address of the next part. A gateway serves four such downloads at once.\n\n\
+            If the chat fails for a minute or the session ends, the transfer breaks off, and leaves no valid zip file.",
         "parameters": [query("after", false, "Only the messages after this index, and their files.", &index)],
         "responses": responses(json!({ "description": "A zip file.", "content": bytes("application/zip") })),
     })
@@ -491,7 +517,7 @@ fn hook() -> Value {
     json!({
         "operationId": "incoming_webhook",
         "summary": "Posts a message in Slack's format to the channel of a hook",
-        "tags": ["webhooks"],
+        "description": subjects::HOOK,
         "security": [],
         "parameters": [
             { "name": "token", "in": "path", "required": true, "schema": { "type": "string", "pattern": "^hook_[0-9a-f]{40}$" } },
@@ -503,8 +529,8 @@ fn hook() -> Value {
         },
         "responses": {
             "200": text("`ok`: the message is stored on a majority."),
-            "4XX": text("Why it is refused: 400 the payload, 404 the token, 410 an archived channel, 413 the size, 429 the rate."),
-            "503": text("The chat cannot store it now."),
+            "4XX": text(subjects::HOOK_REFUSALS),
+            "503": text("The message was not confirmed within 9 seconds, and may still appear. Or the gateway has no memory for it."),
         },
     })
 }
@@ -542,10 +568,7 @@ pub(super) fn reference(kind: &str, name: &str) -> Value {
 
 #[cfg(test)]
 mod tests {
-    use papo_client::Reason;
-
     use super::*;
-    use crate::routes::status;
 
     #[test]
     fn every_service_has_a_summary_and_lists_every_status() {
@@ -557,6 +580,32 @@ mod tests {
                 assert!(operation["responses"][status.as_str()].is_object(), "{name} lacks {status}");
             }
         }
+    }
+
+    #[test]
+    fn every_operation_is_listed_in_one_subject() {
+        let document = document();
+        let mut offered = Vec::new();
+        for path in document["paths"].as_object().unwrap().values() {
+            for operation in path.as_object().unwrap().values().filter(|it| it.is_object()) {
+                let name = operation["operationId"].as_str().unwrap();
+                assert!(operation["tags"][0].is_string(), "add {name} to a subject in openapi/subjects.rs");
+                offered.push(name);
+            }
+        }
+        let mut listed: Vec<_> = subjects::ALL.iter().flat_map(|it| it.requests.split(' ')).collect();
+        offered.sort_unstable();
+        listed.sort_unstable();
+        assert_eq!(listed, offered);
+    }
+
+    #[test]
+    fn every_error_code_is_explained_once() {
+        let list = reasons();
+        for reason in Reason::all() {
+            assert_eq!(list.matches(&format!("* `{}` (", reason.as_str())).count(), 1, "{reason:?}");
+        }
+        assert!(list.contains("* `no_such_user` (404): There is no such user.\n"));
     }
 
     #[test]

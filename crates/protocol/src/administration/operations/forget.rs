@@ -10,6 +10,14 @@ use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 /// The name is erased, and free again. A later user of the name gets a new id and inherits nothing. Messages
 /// stay, under [a placeholder](crate::log::Name::DELETED_USER), unless `delete_messages` was sent before. The last
 /// administrator must appoint another one first.
+///
+/// To delete an account with its messages, send `deactivate`, `delete_messages` and `forget`, in this order. Leave out
+/// `deactivate` if a confirmed duplicate must stay active. After `still_deleting`, wait a few seconds, and send `forget` with a
+/// new request id.
+///
+/// In a private conversation with a deleted account, `with` is `(conta apagada):NUMBER`, which is Portuguese for "deleted
+/// account". Reads accept that value, and a restore changes the number. Records lack it, so find their conversation by their
+/// `target`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct DeleteAccount {
     /// The user whose account is deleted; the author if absent.

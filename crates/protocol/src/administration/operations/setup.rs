@@ -6,6 +6,10 @@ use crate::log::NameRef;
 use crate::operation::{OperationFacts, OperationHandler, Requester};
 
 /// Makes the author the administrator of a chat that has none. The request has the code of a setup link as its `invitation`.
+///
+/// A script can set up a chat like this. It sends `login` with a new name, a password and that `invitation`, and then `setup`
+/// with the new session. `team_name`, `channel` and `default_channel` do the rest. Colleagues register with `login` and the line
+/// from `papo invite`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct SetUp {}
 

@@ -7,6 +7,8 @@ use crate::log::{Index, NameKind, NameRef};
 use crate::query::{Audience, BadKey, ExportDetails, Limit, QueryFacts, QueryHandler, Spelling};
 
 /// Reads the audit trail. For administrators and operators. All keys that are given must fit.
+///
+/// Times need a zone.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
 pub struct Audit {

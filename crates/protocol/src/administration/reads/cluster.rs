@@ -116,7 +116,7 @@ pub struct PlaceHealth {
 /// Something that needs an operator, or a note. Later releases may add kinds.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct HealthProblem {
-    /// What is wrong, such as `missing`, `no_coordinator` or `archive`.
+    /// What is wrong, such as `missing`, `no_coordinator` or `archive`. `papo status --help` lists them all.
     pub kind: String,
     /// An English sentence with the next step.
     pub text: String,

@@ -11,6 +11,8 @@ use crate::operation::invalid::require;
 use crate::operation::{Field, InvalidKey, OperationFacts, OperationHandler, Requester};
 
 /// Like `acknowledge`, with the answer of the author, a bot, to a submission or to a request for suggestions.
+///
+/// Only the first answer to a submission counts. The person reads `errors` and `options` with `interaction_state`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct AnswerInteraction {
     /// The index of the interaction.

@@ -6,6 +6,8 @@ use crate::log::{NameKind, NameRef};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 
 /// Creates an account for a program, which its author owns. It has no password: give it a token.
+///
+/// Only administrators can create bots. While the chat has none, everybody with a password can.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct CreateBot {
     /// The name of the account.

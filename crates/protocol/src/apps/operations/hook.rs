@@ -7,6 +7,8 @@ use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 use crate::{HOOK_PREFIX, TokenDigest};
 
 /// Creates a hook: a token with which other programs post to one channel, at `/hooks/TOKEN`. Only the reply has it.
+///
+/// A channel can have 50 hooks.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct CreateHook {
     /// The channel, which the author moderates.

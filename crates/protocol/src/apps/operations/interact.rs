@@ -19,6 +19,20 @@ use crate::operation::{Field, InvalidKey, OperationFacts, OperationHandler, Requ
 const VALUES_BYTES: usize = 250_000;
 
 /// Uses a bot's layout, modal, shortcut or Home tab. Only that bot learns of it, and only within two minutes.
+///
+/// The `kind` decides which keys it needs:
+///
+/// * `action` has `target`, `proof` or `view`, and `block_id`, `action_id`, `values` and `revision`.
+/// * `suggest` has the same, and `text`.
+/// * `submit` has `view`, `values` and `revision`.
+/// * `close` has `view`, and perhaps `all`.
+/// * `shortcut` has `bot`, `callback_id`, and the `target` of a message's shortcut.
+/// * `open_home` has `bot`, and `home` or `messages` as its `tab`.
+///
+/// `values` may have 250,000 bytes, and looks like `{"notes": {"text": ["Faster"]}}`. A choice that the element does not offer is
+/// always refused, and one in an external menu must include its suggestion's `proof`. Required fields, lengths, numbers and
+/// addresses are checked only in a submission, because an action also brings half-typed fields. The bot gets a chosen channel
+/// that it may not read as `#` and its id.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(transparent)]
 pub struct Interact(Box<InteractFields>);

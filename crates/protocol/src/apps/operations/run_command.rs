@@ -9,6 +9,8 @@ use crate::operation::invalid::require;
 use crate::operation::{Field, InvalidKey, OperationFacts, OperationHandler, Requester};
 
 /// Runs the command of a bot. Only that bot learns of it, and only within two minutes.
+///
+/// The bot learns the conversation only if it may read it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct RunCommand {
     /// The name of the command.

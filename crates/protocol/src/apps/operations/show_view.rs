@@ -12,6 +12,15 @@ use crate::operation::invalid::require;
 use crate::operation::{Field, InvalidKey, OperationFacts, OperationHandler, Requester};
 
 /// Shows a modal or a Home tab of the author, a bot, to one person. A new view is known by the index of this request.
+///
+/// `layout` and `source` may each have 280,000 bytes. The `action` decides which keys it needs:
+///
+/// * `open` opens a modal for an `interaction`.
+/// * `push` lays a modal on the one in which the `interaction` was made, up to three in all.
+/// * `update` replaces all the content of a `view`, so repeat `title` and `submit`.
+/// * `publish` sets the Home tab of the person `to`.
+///
+/// A view is erased when it is replaced, is closed or expires. Backups have no views.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(transparent)]
 pub struct ShowView(Box<ShowViewFields>);

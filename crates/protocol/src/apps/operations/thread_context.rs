@@ -7,6 +7,8 @@ use crate::log::{Index, NameKind, NameRef};
 use crate::operation::{ConversationRef, Field, OperationFacts, OperationHandler, Requester};
 
 /// Tells an assistant which channel the author now means in a chat with it.
+///
+/// If `apps` lists a bot with `chats`, each `message` to it outside threads starts a chat.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct SetThreadContext {
     /// The index of the chat's first message.

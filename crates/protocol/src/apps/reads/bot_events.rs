@@ -10,6 +10,8 @@ use crate::{Control, FileId};
 
 /// Reads what has happened for the asker, a bot: in its conversations since it joined them, and its commands and presses. What is
 /// erased, imported, no change, outside the bot's subscriptions or before its position is left out.
+///
+/// While `more` is true, pass `upto` as `since`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct BotEvents {
     /// Only events after this index are returned.
@@ -21,7 +23,7 @@ pub struct BotEvents {
     /// Whether only commands and presses are wanted.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub interactions_only: bool,
-    /// Whether events of the kind `interact` are wanted too. Clients of release 0.4.0 cannot read those.
+    /// Whether events of the kind `interact` are wanted too. They are optional, because a client may not know them.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub with_interact: bool,
     /// Asks only for the events of these indices, even if they are before the bot's position.

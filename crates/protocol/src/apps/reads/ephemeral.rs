@@ -9,6 +9,8 @@ use crate::{Control, Layout};
 const MESSAGE_BYTES: usize = 8192;
 
 /// Shows a message of the asker, a bot, to one person on the devices that they have open. Nothing of it is stored.
+///
+/// It arrives as the signal `ephemeral`. If that would exceed 60,000 bytes, it has only the text and the controls.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct ShowEphemeral {
     /// The index of the command or the press that it answers. That decides who sees it, and where.

@@ -6,6 +6,8 @@ use crate::query::{Audience, QueryFacts, QueryHandler};
 use crate::{Layout, Operation};
 
 /// Lists the open modals of the asker, a person or a bot. With a key, it returns one view, and a person gets its content too.
+///
+/// The signal `view` may be lost, so ask this every few seconds while a modal is shown or expected.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct ListViews {
     /// The view.

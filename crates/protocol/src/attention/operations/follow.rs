@@ -4,7 +4,7 @@ use crate::log::NameRef;
 use crate::operation::{OperationFacts, OperationHandler, Requester};
 
 mark_operation! {
-    /// Follows the thread of a message, so that its later replies call the author.
+    /// Follows the thread of a message, so that its later replies call the author. The author must have joined its channel.
     Follow {
         /// Whether the author stops following, until they reply or are mentioned there.
         remove: bool,

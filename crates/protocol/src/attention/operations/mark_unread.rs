@@ -6,6 +6,8 @@ use crate::operation::{OperationFacts, OperationHandler, Requester};
 mark_operation! {
     /// Lets a message and the later ones of its conversation or thread count as unread again. A `read` passes it only with an
     /// `upto` of at least the index of this write, so a repeated one cannot.
+    ///
+    /// The author must have joined its channel, and then follows that thread.
     MarkUnread {}
 }
 

@@ -5,7 +5,7 @@ use crate::operation::invalid::{InvalidKey, normalize_time};
 use crate::operation::{OperationFacts, OperationHandler, Requester};
 
 mark_operation! {
-    /// Keeps a message for later, in the author's own list of up to 1000.
+    /// Keeps a message for later, in the author's own list of up to 1000. A reminder whose time has passed is due at once.
     SaveMessage {
         /// Whether it is taken out of the list.
         remove: bool,

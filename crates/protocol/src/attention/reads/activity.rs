@@ -5,6 +5,8 @@ use crate::log::Index;
 use crate::query::{Audience, Limit, QueryFacts, QueryHandler};
 
 /// Lists the messages that are meant for the asker, from all their conversations.
+///
+/// These are mentions, private messages, replies in followed threads, and due reminders.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Activity {
     /// The `next` of the page before.

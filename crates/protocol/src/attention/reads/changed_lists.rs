@@ -25,6 +25,9 @@ pub fn list(name: &str) -> Option<Query> {
 }
 
 /// Asks several reads at once, and returns only the replies that differ from those that the client has.
+///
+/// A changed list has a new `tag`, and its first page as a JSON text in `reply`. If there was no room for that, ask the read
+/// itself.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct ChangedLists {
     /// The names of the reads, each with the `tag` of the reply that the client has, or an empty text. They may be `apps`,

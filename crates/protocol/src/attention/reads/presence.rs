@@ -5,6 +5,8 @@ use crate::log::{Index, NameKind, NameRef};
 use crate::query::{Audience, BadKey, PAGE_ITEMS, QueryFacts, QueryHandler, Spelling};
 
 /// Notes that the asker is online, and finds who else is, among those who share a channel or a private conversation with them.
+///
+/// The asker counts as online for 25 seconds, so repeat it every ten. Without `since`, `presence` returns no markers.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Presence {
     /// The users to look for, at most 200; everybody if absent.

@@ -5,6 +5,12 @@ use crate::log::{Index, NameKind, NameRef};
 use crate::query::{Audience, BadKey, QueryFacts, QueryHandler, conversation_names, require_conversation};
 
 /// Notes that the asker has read up to an index, and lets their other devices know. Markers only advance.
+///
+/// It is safe to repeat. If a crash has set the marker back, send it again. To mark a whole conversation as read, send the
+/// `index` of a fresh reply as `upto`.
+///
+/// A client that marks messages as read automatically must keep `upto` below each message of `activity` that it has not shown,
+/// and use `mark_read` for those that it has shown out of order.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct MarkRead {
     /// The channel.

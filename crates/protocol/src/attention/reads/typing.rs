@@ -5,6 +5,8 @@ use crate::log::{Index, NameKind, NameRef};
 use crate::query::{Audience, BadKey, QueryFacts, QueryHandler, conversation_names, require_conversation};
 
 /// Lets a conversation know that the asker is typing.
+///
+/// Send it at most every three seconds.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Typing {
     /// The channel.

@@ -11,6 +11,17 @@ use crate::query::{Audience, QueryFacts, QueryHandler};
 pub use self::tracker::{Advance, PackedTracker, UnreadTracker};
 
 /// Counts what the asker has not read, in their channels and private conversations.
+///
+/// It counts up to 1000 messages among the newest 10,000 events of each conversation, and also older mentions. Muted
+/// conversations are included. Imported messages, and those from before the asker joined, count as read. A reply with
+/// `also_to_channel` is unread in its thread for those who follow that, and in the conversation for everybody else.
+///
+/// To show what is unread in a conversation:
+///
+/// * Ask `messages` with its `upto` as `after`, and go on while `newer` is true. For a thread, also pass `thread`, and one less
+///   than its `first` as `after`. `lookup` returns the older messages in `late`.
+/// * Send `mark_read` with `earlier` for the last message that was shown. A message in `late` needs a `mark_read` of its own.
+///   `mark_unread` of the first message undoes both.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Unread {}
 

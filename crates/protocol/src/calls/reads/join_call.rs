@@ -6,6 +6,8 @@ use crate::log::Index;
 use crate::query::{Audience, QueryFacts, QueryHandler};
 
 /// Checks that the asker may be in a call, and stops its ringing for them. A gateway asks this before it connects a browser.
+///
+/// It needs a session, so a token cannot request it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct JoinCall {
     /// The index of the call's message. Without it, an administrator gets a test call.

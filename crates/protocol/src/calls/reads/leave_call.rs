@@ -5,6 +5,8 @@ use crate::log::Index;
 use crate::query::{Audience, QueryFacts, QueryHandler};
 
 /// Says that the asker has hung up, or declines a call that rings. An empty call ends as soon as everybody has said so.
+///
+/// It disconnects nobody.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct LeaveCall {
     /// The index of the call's message. A call that has ended is no error.

@@ -10,7 +10,9 @@ use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 
 /// Begins a private conversation of several people, unless exactly these people have one.
 ///
-/// It is a private channel that nobody moderates, so clients of earlier releases can take part.
+/// It is a private channel that nobody moderates, so clients that know no groups can take part.
+///
+/// It has 2 to 19 people besides the author. The reply has its `channel`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct CreateGroup {
     /// The people besides the author.

@@ -11,6 +11,8 @@ use crate::operation::{ConversationRef, Field, OperationFacts, OperationHandler,
 ///
 /// Its first name stays in records and topics, because clients know by it what they have shown. Every name that it has had
 /// keeps leading to it, until the channel is deleted.
+///
+/// A channel can have 20 names in all. Show people its `title`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct RenameChannel {
     /// The channel, which the author moderates.

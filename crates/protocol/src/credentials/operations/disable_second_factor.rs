@@ -6,6 +6,8 @@ use crate::log::{NameKind, NameRef};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 
 /// Turns off the author's second factor, and erases its secret. The request also has a `code`.
+///
+/// For a day after the last recovery code was used, the `password` is enough.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct DisableSecondFactor {
     /// The account, if somebody resets it who has the right to invite that name.

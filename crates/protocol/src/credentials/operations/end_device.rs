@@ -9,6 +9,8 @@ use crate::log::NameRef;
 use crate::operation::{OperationFacts, OperationHandler, Requester};
 
 /// Logs out one of the author's devices, and stops its streams and pushes.
+///
+/// A token cannot request it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct EndDevice {
     /// An `id` from `devices`, or `older` for all sessions without a row of their own, except that of this request.

@@ -8,6 +8,8 @@ use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 
 /// Sets or replaces the password of the author's name. All earlier sessions and the tokens in that name end, and the reply
 /// includes a new session.
+///
+/// The present `password` is required under the password policy, and with a session from the web app or from single sign-on.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct SetPassword {
     /// The hash of the password. Set by the servidor; a client's value is ignored.

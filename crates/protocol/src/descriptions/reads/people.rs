@@ -6,6 +6,8 @@ use crate::log::Index;
 use crate::query::{Audience, PersonStatus, QueryFacts, QueryHandler};
 
 /// Describes the people of the chat.
+///
+/// A page has 500 of them. Display names are not unique, so show the account's name too where two could be confused.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct People {
     /// The `next` of the page before.

@@ -5,6 +5,8 @@ use crate::log::Index;
 use crate::query::{Audience, Person, QueryFacts, QueryHandler};
 
 /// Brings a list of `people` up to date. Unlike `people_changes`, it serves guests, and says which accounts were deleted.
+///
+/// Ask `people` again if the reply has `stale`, names a neighbour whom the list lacks, or changes the asker's own role.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct PeopleUpdates {
     /// The `index` of the list's first page, or of the last reply to this query.

@@ -10,6 +10,8 @@ use crate::operation::invalid::{InvalidKey, require};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 
 /// Adds a custom emoji, which everybody can then use as `:name:`.
+///
+/// It counts towards the author's quota. Texts and reactions hold only `:name:`, so show that if `custom_emoji` lacks the name.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct AddEmoji {
     /// Up to 100 bytes of lower-case letters, digits, `_`, `-`, `+` and `'`. No other emoji may have it.

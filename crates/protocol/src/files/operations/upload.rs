@@ -9,6 +9,9 @@ use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 use crate::{FileId, FileLimits};
 
 /// Starts the upload of a file. Its bytes follow in chunks, and a message then takes it.
+///
+/// The file's `type` comes from its first bytes. MP4 and WebM count as video, unless the name ends in `.m4a` or `.weba`, which
+/// makes a voice message. Each upload can be sent only once, and only by its author.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct StartUpload {
     /// The name of the file: 1 to 255 characters.

@@ -8,6 +8,20 @@ use crate::operation::invalid::require;
 use crate::operation::{Field, InvalidKey, OperationFacts, OperationHandler, Requester};
 
 /// Gives a handle to a channel that the author manages, or takes it away. `@handle` then mentions the members of that channel.
+///
+/// A mention notifies those members who are also in the message's conversation. Everybody but guests can mention every handle,
+/// also that of a private channel. `mentions` lists the handle, and never its members. They get the signal `marks_changed`, and
+/// find the message in `unread` and `activity`. They do not follow its thread, and a Slack bot gets no `app_mention`.
+///
+/// The reply to such a message can have these items in `uncalled`:
+///
+/// * An item with a `user` is a member of the handle's channel who is not in the conversation.
+/// * An item without one means that the channel has no other members, or that the author cannot read it. The latter always gets
+///   this item, so that it reveals no member.
+/// * An item with `ambiguous` means that somebody in the conversation has this name too, but the handle's members were notified.
+///
+/// Mentions stay when a handle is renamed or removed, also through an edit that keeps the word. To recognise them, compare a
+/// message's `former_handles` with `former` in the reply to `handles`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct SetHandle {
     /// The channel. It has one handle at most.

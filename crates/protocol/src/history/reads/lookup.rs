@@ -5,6 +5,8 @@ use crate::log::Index;
 use crate::query::{Audience, BadKey, PresentMessage, QueryFacts, QueryHandler};
 
 /// Reads messages as they are now, by their indices or links, from any conversations.
+///
+/// Instead of applying an event, ask for its `target`, or for the `reply_to` or `thread` of a reply.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Lookup {
     /// Up to 50 indices. One that is not a message, or that the asker may not read, is left out of the reply.

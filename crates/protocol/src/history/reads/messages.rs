@@ -13,6 +13,12 @@ use crate::search::Excerpt;
 use crate::{Control, FileId, FileInfo, Layout, ReactionGroup, Rights};
 
 /// Reads a page of messages as they are now: the newest ones, unless a key says otherwise.
+///
+/// To keep a page current, apply the events after the reply's `index`, or ask `lookup` for their messages.
+///
+/// The lists in `may` hold the names of services, and the words `post`, `reply` and `call`, so that a client can offer only what
+/// will succeed. Whoever may `rename` may also request `announcements`. Ask again after the records `archive`, `unarchive`,
+/// `transfer`, `invite`, `remove`, `announcements` and `make_public`, and after the signals `person` and `member_left`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Messages {
     /// The channel.

@@ -6,6 +6,8 @@ use crate::log::Index;
 use crate::query::{Audience, QueryFacts, QueryHandler};
 
 /// Reads all messages that the asker has written, also in channels that they have left.
+///
+/// Go on while there is a `next`, even after an empty page.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
 pub struct OwnMessages {

@@ -8,6 +8,8 @@ use crate::query::{Audience, BadKey, QueryFacts, QueryHandler};
 const LONGEST_ID: usize = 64;
 
 /// Finds out whether a write of the asker has taken effect, however long ago it was sent.
+///
+/// After 24 hours, a refused write outside conversations, such as `save`, counts as found.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Receipt {
     /// The `request_id` of the write.

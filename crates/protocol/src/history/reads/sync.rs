@@ -6,6 +6,8 @@ use crate::log::Index;
 use crate::query::{Audience, Limit, QueryFacts, QueryHandler};
 
 /// Reads everything that the asker missed, in private and in the channels they follow.
+///
+/// It returns records: a message, and later its edits and reactions, one by one. A deleted channel disappears from it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Sync {
     /// The last index that the client has. Only records after it are returned.

@@ -10,6 +10,8 @@ use crate::operation::invalid::{InvalidKey, normalize_time, require};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 
 /// Creates an invitation that several people can use. The author is an administrator.
+///
+/// A chat can have 100 open links.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
 pub struct CreateInvitationLink {

@@ -7,6 +7,8 @@ use crate::operation::{OperationFacts, OperationHandler, Requester};
 
 /// Ends an invitation link, an invitation for one name, or all that were mailed to one person. The author is an administrator or an
 /// operator. People who have used it stay.
+///
+/// It also takes the `index` of a `mail_invitation` as its `id`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct RevokeInvitation {
     /// Its id.

@@ -39,7 +39,7 @@ pub struct NamedInvitation {
     /// What has become of its last mail, if it was mailed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub mail: Option<MailDelivery>,
-    /// The address of that mail. Release 0.4.0 did not keep those of newcomers.
+    /// The address of that mail. That of a newcomer may be unknown.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
     /// Whether its reader chooses their own name.

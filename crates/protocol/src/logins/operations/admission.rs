@@ -8,6 +8,8 @@ use crate::operation::invalid::require;
 use crate::operation::{InvalidKey, OperationFacts, OperationHandler, Requester};
 
 /// Changes who gets into the chat. It has one of its two keys. The author is an administrator or an operator.
+///
+/// It is refused with `set_by_operator` where a flag of the servidores decides that.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
 pub struct SetAdmission {

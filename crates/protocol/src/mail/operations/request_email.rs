@@ -9,6 +9,8 @@ use crate::operation::invalid::require;
 use crate::operation::{Field, InvalidKey, OperationFacts, OperationHandler, Requester};
 
 /// Mails a link to an address that the author wants for their account. It needs their `password`, because an address can replace that.
+///
+/// Like `confirm_email`, it needs a session, and refuses a token.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
 pub struct RequestEmail {

@@ -5,6 +5,8 @@ use crate::MailLanguage;
 use crate::query::{Audience, QueryFacts, QueryHandler};
 
 /// Mails a reset link to the owner of an account. The answer is the same if there is none, and then nothing is logged.
+///
+/// It also takes the same time. `login` takes the link's code as its `invitation`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct ForgotPassword {
     /// The name or the e-mail address of the account.

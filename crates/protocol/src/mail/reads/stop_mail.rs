@@ -6,6 +6,9 @@ use serde::{Deserialize, Serialize};
 use crate::query::{Audience, QueryFacts, QueryHandler};
 
 /// Stops the mails about unread messages, for somebody who has only such a mail and no session.
+///
+/// The code follows `#parar=` in the link. Mail programs send `POST /api/v1/stop_mail?link=CODE` (RFC 8058). A `GET` only opens
+/// the web app.
 #[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct StopMail {
     /// The code in the mail's link.

@@ -1,4 +1,7 @@
 //! The blocks that a bot shows in a message, in a form or on its Home tab, and the rule for what people enter there.
+//!
+//! The rules know layouts, not Slack's blocks. Every value is a list of strings, so one rule checks all elements. Slack's JSON is
+//! stored beside the layout, unread, because apps expect it back.
 
 mod element;
 mod values;
@@ -102,9 +105,9 @@ pub enum Block {
 /// A text in Markdown.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Formatted {
-    /// The text.
+    /// The text, of up to 48 KiB.
     pub markdown: String,
-    /// The names that are shown as mentions. Only the text of a message notifies people.
+    /// Up to 50 names that are shown as mentions. Only the text of a message notifies people.
     #[serde(default, skip_serializing_if = "is_default")]
     pub mentions: Vec<String>,
 }

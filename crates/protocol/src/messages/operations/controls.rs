@@ -12,6 +12,15 @@ use crate::operation::{ConversationRef, Field, InvalidKey, OperationFacts, Opera
 use crate::{Control, Layout};
 
 /// Gives buttons, menus and a layout to a message of the author, a bot. They replace earlier ones, and an edit of the message removes them.
+///
+/// `controls` holds up to 100 controls in up to 20 KiB. A control with `options` is a menu. For example:
+///
+/// `[{"action_id": "approve", "label": "Approve", "value": "order 7", "style": "primary"}]`
+///
+/// `[{"action_id": "stage", "label": "Deploy to", "options": [{"label": "Staging", "value": "staging"}]}]`
+///
+/// With a `layout`, all texts may have 52 KiB together. The web app shows a layout instead of the message's text, while search,
+/// notifications and lists use the text.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(transparent)]
 pub struct SetControls(Box<SetControlsFields>);

@@ -10,6 +10,8 @@ use crate::operation::{ConversationRef, Field, OperationFacts, OperationHandler,
 /// in a group or a private conversation. Its text and files are erased from every disk. Users still see that there was a message.
 ///
 /// Deleting it twice is allowed, except for a reply: clients count the deletions in a thread.
+///
+/// Its thread takes no more replies.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct DeleteMessage {
     /// The index of the message.

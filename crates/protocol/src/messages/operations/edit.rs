@@ -10,6 +10,8 @@ use crate::operation::{
 };
 
 /// Replaces the text of the author's own message. The earlier text is erased from every disk.
+///
+/// `history`, `sync` and exports then have the new text too. The message loses its preview and its controls.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Deserialize, JsonSchema)]
 pub struct EditMessage {
     /// The index of the message.

@@ -67,7 +67,8 @@ pub struct Extensions {
     /// Set by the servidor; a client's value is ignored.
     #[schemars(skip)]
     pub mentions_all: MentionsAll,
-    /// The colour of a bar beside it, as `#rrggbb`. A request may also name it, as `good`, `warning` or `danger`.
+    /// The colour of a bar beside it, as `#rrggbb`. A request may also give `#rgb`, `good`, `warning`, `danger`, `green`,
+    /// `yellow`, `red`, `orange`, `blue`, `purple` or `grey`. Any other value is ignored.
     pub color: Option<Color>,
     /// Whether its author is a bot. Set by the servidor; a client's value is ignored.
     #[schemars(skip)]

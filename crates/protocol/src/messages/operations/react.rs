@@ -7,6 +7,8 @@ use crate::log::{Index, NameRef};
 use crate::operation::{ConversationRef, Field, OperationFacts, OperationHandler, Requester};
 
 /// Adds the author's reaction to a message, or removes it. Adding it twice is adding it once.
+///
+/// To take a reaction back, name the exact variant that was given.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct React {
     /// The index of the message.

@@ -13,6 +13,8 @@ const MAX_KEYWORDS: usize = 50;
 const MAX_CHARACTERS: usize = 50;
 
 /// Sets the words and phrases that notify the author like a mention. Nobody else sees them. The previous ones are erased.
+///
+/// A match shows as a mention in the author's own `unread` and `activity`, and sends them the signal `marks_changed`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct SetKeywords {
     /// Up to 50, each of up to 50 characters. An empty list removes all.

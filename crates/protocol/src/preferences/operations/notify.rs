@@ -6,6 +6,8 @@ use crate::log::{NameKind, NameRef};
 use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 
 /// Chooses of which messages of a conversation the author is notified.
+///
+/// The level is `all`, `mentions`, `none` or `default`. The last follows `notify_default` in channels, and is `all` elsewhere.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct SetNotifyLevel {
     /// The channel.

@@ -7,6 +7,9 @@ use crate::log::NameRef;
 use crate::operation::{CreateToken, Field, OperationFacts, OperationHandler};
 
 /// Creates a token that only reads. It can write nothing, and marks nothing as read. Only the reply has it.
+///
+/// It can search, read, download files and receive events. Typing, presence and every read that returns a secret, such as an
+/// invitation, are refused with `read_only_token`. It stays read-only after a restore.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(transparent)]
 pub struct CreateReadToken {

@@ -7,6 +7,8 @@ use crate::operation::{Field, OperationFacts, OperationHandler, Requester};
 use crate::{TOKEN_PREFIX, TokenDigest};
 
 /// Creates a token for the author or for a bot. It proves the account like a session, until it is revoked. Only the reply has it.
+///
+/// An account can have 50 tokens.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub struct CreateToken {
     /// A label that says what it is for.

@@ -15,6 +15,16 @@ use crate::operation::{
 use crate::{FileId, MAX_FILES, Refusal};
 
 /// Sends a message later, if its author may still post then. Until then nobody else sees it. The reply's `index` names it.
+///
+/// `at` needs a zone, as in `2027-01-04T09:00:00-03:00`, and may have passed by at most 30 seconds. An account can have 1000
+/// scheduled messages. A `target` that was sent meanwhile gets `no_such_message`, and a replaced message gets a new index.
+///
+/// The message appears once, as an ordinary `publish` or `message`. If the chat is down at its time, it appears when the chat is
+/// back. Its mentions are decided then, and `uncalled` lists those that would notify nobody now. A message to its own author
+/// mentions them, so it arrives unread.
+///
+/// A refused message stays in `scheduled`, with the reason in `refused`. That also happens after a restore, after `end_sessions`,
+/// a new password or a logout everywhere, and when its channel is deleted. Revoking a token leaves it scheduled.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(transparent)]
 pub struct ScheduleMessage(pub Box<ScheduleFields>);

@@ -7,6 +7,8 @@ use crate::query::{Audience, BadKey, QueryFacts, QueryHandler};
 
 /// Finds the messages that fit a query best. They need not have every word, and a typo is corrected. Filters, quotes and
 /// exclusions stay strict. There is one page, so `before` is refused.
+///
+/// If the reply has `cut_short`, narrow the search with a filter.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(transparent)]
 pub struct RankedSearch(pub Search);

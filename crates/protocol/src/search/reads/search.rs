@@ -13,6 +13,9 @@ const MAX_HITS: usize = 50;
 const DAY_MINUTES: i32 = 24 * 60;
 
 /// Finds messages in the conversations that the asker may read, newest first.
+///
+/// A search returns after 0.7 seconds. While `more` is true, ask again with `next` as `before`, even after an empty page.
+/// A query can have 64 words and 40 filters. The web app lists the filters under "How to search".
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Search {
     /// Words in any form, "exact phrases", `-word`, `OR`, and filters such as `from:`, `in:`, `on:` and `has:`. Every text is valid.
