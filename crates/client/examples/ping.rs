@@ -1,6 +1,6 @@
 //! A bot that answers `!ping` in a channel, also if that was written while the bot was away.
 //!
-//! docs/integrating/rust.md explains it. The process test `rust_guide` runs it, and compares it with the guide.
+//! The crate's documentation explains it. The process test `rust_guide` runs it, and compares it with the guide.
 
 use std::collections::VecDeque;
 use std::error::Error;

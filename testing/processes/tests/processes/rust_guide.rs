@@ -63,10 +63,13 @@ fn run_bot(run: Bot, chat: &Chat, state: &Path, index: u64) {
 
 #[test]
 fn all_code_of_the_guide_is_in_the_example() {
-    let guide = unindented("docs/integrating/rust.md");
+    let source = unindented("crates/client/src/lib.rs");
+    let lines = source.lines().filter_map(|line| line.strip_prefix("//!")).map(str::trim_start);
+    // Rustdoc hides the lines with `#`, which only make an example compile.
+    let guide = lines.filter(|line| !line.starts_with("# ")).collect::<Vec<_>>().join("\n");
     let example = unindented("crates/client/examples/ping.rs");
-    assert!(guide.contains("```rust\n"));
-    for block in guide.split("```rust\n").skip(1) {
+    assert!(guide.contains("```no_run\n"));
+    for block in guide.split("```no_run\n").skip(1) {
         let (code, _) = block.split_once("```").expect("the block ends");
         assert!(example.contains(code), "the example lacks this code of the guide:\n{code}");
     }
