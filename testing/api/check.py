@@ -1,4 +1,4 @@
-"""Checks the HTTP API of a running chat: the bot of docs/integrating/api.md answers, and no event or answer lies outside its schema.
+"""Checks the HTTP API of a running chat: the bot of docs/http-api.md answers, and no event or answer lies outside its schema.
 
 usage: scripts/with-local scripts/python testing/api/check.py
 """
@@ -21,7 +21,7 @@ import jsonschema
 HOST, BROKER_PORT = sys.argv[1:3]
 # `papo local` serves the page two ports above its broker.
 URL = f"http://{HOST}:{int(BROKER_PORT) + 2}"
-MANUAL = Path(__file__).parents[2] / "docs/integrating/api.md"
+MANUAL = Path(__file__).parents[2] / "docs/http-api.md"
 PATIENCE = 60
 PICTURE = b"GIF89a\x01\x00\x01\x00\x00\x00\x00,\x00\x00\x00\x00\x01\x00\x01\x00\x00\x02\x02D\x01\x00;"
 # These events are no records, and a person never gets them.
