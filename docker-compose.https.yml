@@ -1,7 +1,8 @@
 # The whole chat on the internet, with HTTPS. Registration needs an invitation. Point a domain at this machine, and run:
 #
 #   echo PAPO_DOMAIN=chat.example.org >> .env
-#   docker compose -f docker-compose.https.yml up --build -d --wait
+#   echo COMPOSE_FILE=docker-compose.https.yml >> .env
+#   docker compose up --build -d --wait
 #   docker compose exec broker papo setup
 #
 # docs/install.md has the details. Name files of your own after this one, because it replaces the services of those before it.

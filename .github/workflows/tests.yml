@@ -61,7 +61,7 @@ jobs:
           persist-credentials: false
       - uses: ./.github/actions/tools
         with:
-          names: helm helm-docs kubectl
+          names: helm kubectl
       - run: scripts/install --service=prometheus promtool prometheus
       - run: testing/e2e/chart/run
 

@@ -1,4 +1,4 @@
-# What may differ after a restore: a whole `service`, a `service.key`, or a `.key` of any reply. See docs/operating/backups.md.
+# What may differ after a restore: a whole `service`, a `service.key`, or a `.key` of any reply. See docs/backups.md.
 
 # These describe one install, or places in its log.
 - cluster

@@ -1,4 +1,4 @@
-"""Tests that every link into the manual, and within it, leads somewhere."""
+"""Tests that every link into the manual, and within it, leads somewhere, and that the READMEs' commands are tested ones."""
 
 import os
 import re
@@ -33,6 +33,12 @@ def links_of(page: Path) -> list[str]:
     return re.findall(r"\]\(([^):]+)\)", without_code)
 
 
+def commands_of(page: Path) -> list[str]:
+    """The lines of the indented blocks, and the commands in the cells of tables."""
+    found = re.findall(r"^ {4}(\S.*)|\| `([^`]+)` \|", page.read_text(encoding="utf-8"), re.M)
+    return [line or cell for line, cell in found]
+
+
 def target_of(link: str, page: Path) -> Path:
     path = link.partition("#")[0]
     return (page.parent / path).resolve() if path else page
@@ -61,7 +67,8 @@ class Manual(unittest.TestCase):
     maxDiff = None
 
     def test_links_and_their_anchors_exist(self) -> None:
-        pages = [*ROOT.glob("README*.md"), ROOT / "CHANGELOG.md", *DOCS.rglob("*.md")]
+        beside_code = [source for source in sources() if source.name == "README.md"]
+        pages = [*ROOT.glob("*.md"), *DOCS.glob("*.md"), *beside_code, ROOT / "testing/releases/README.md"]
         broken = [f"{page.relative_to(ROOT)}: {link}" for page in pages for link in links_of(page) if not works(link, page)]
         self.assertEqual(broken, [])
 
@@ -74,8 +81,28 @@ class Manual(unittest.TestCase):
     def test_the_index_lists_every_page(self) -> None:
         index = DOCS / "README.md"
         listed = {target_of(link, index) for link in links_of(index)}
-        pages = {page for page in DOCS.glob("*/**/*.md") if page.parent.name != "runbooks"}
-        self.assertEqual(pages - listed, set())
+        self.assertEqual(set(DOCS.rglob("*.md")) - listed, {index})
+
+
+class Readme(unittest.TestCase):
+    """`crates/papo/tests/local/readme.rs` runs the commands that show the services and algorithms."""
+
+    commands = commands_of(ROOT / "README.md")
+
+    def test_the_portuguese_one_has_the_same_commands(self) -> None:
+        self.assertEqual(commands_of(ROOT / "README.pt-BR.md"), self.commands)
+
+    def test_the_makefile_has_its_targets(self) -> None:
+        targets = {command.split()[1] for command in self.commands if command.startswith("make ")}
+        self.assertIn("run", targets)
+        self.assertLessEqual(targets, set(re.findall(r"^([\w-]+):", (ROOT / "Makefile").read_text(), re.M)))
+
+    def test_its_commands_for_containers_are_those_of_the_guides(self) -> None:
+        """The stories in `testing/e2e` follow those guides."""
+        guides = commands_of(DOCS / "install.md") + commands_of(DOCS / "kubernetes.md")
+        containers = {command for command in self.commands if re.match(r"(docker|echo|helm|kind|kubectl) ", command)}
+        self.assertGreater(len(containers), 5)
+        self.assertEqual(containers - set(guides), set())
 
 
 if __name__ == "__main__":

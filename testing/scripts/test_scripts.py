@@ -67,11 +67,11 @@ class Summary(unittest.TestCase):
 
 class Plan(unittest.TestCase):
     def test_the_guards_are_the_stories_that_the_manual_names_for_a_promise(self):
-        rows = "".join(re.findall(r"^\| P\d+ .*", read("docs/developing/testing.md"), re.M))
+        rows = "".join(re.findall(r"^\| P\d+ .*", read("testing/README.md"), re.M))
         self.assertCountEqual(plan_for()["guards"], re.findall(r"stories/([\w-]+)\.mjs", rows))
 
     def test_the_manual_requires_only_the_guards(self):
-        plan = plan_for("docs/using/search.md")
+        plan = plan_for("docs/chatting.md")
         self.assertEqual(plan["required"] + plan["left"], [])
         self.assertEqual(plan, plan_for())
         self.assertLessEqual({"absence", "tunnel"}, set(plan["features"]))
@@ -81,8 +81,8 @@ class Plan(unittest.TestCase):
         self.assertEqual(plan_for("docker-compose.yml")["deployments"], ["compose", "https"])
 
     def test_a_page_whose_recipes_are_run_concerns_their_story(self):
-        self.assertEqual(plan_for("docs/operating/https.md")["deployments"], ["https"])
-        self.assertEqual(plan_for("docs/operating/proxies.md")["deployments"], ["proxies"])
+        self.assertEqual(plan_for("docs/install.md")["deployments"], ["compose", "https"])
+        self.assertEqual(plan_for("docs/proxies.md")["deployments"], ["proxies"])
 
     def test_a_format_or_the_servidor_requires_the_upgrade_and_the_page_does_not(self):
         pin = [f"{crate}/src/messages/operations/pin.rs" for crate in ("protocol", "chat")]
@@ -137,7 +137,7 @@ class Played(unittest.TestCase):
 
 class Sizes(unittest.TestCase):
     def test_each_promise_has_a_short_test_of_processes(self):
-        promises = re.findall(r"^\| (P\d+) ", read("docs/choosing/promises.md"), re.M)
+        promises = re.findall(r"^\| (P\d+) ", read("docs/promises.md"), re.M)
         self.assertCountEqual(promises, set(re.findall(r"^(P\d+) papo-processes ", read("testing/sizes.txt"), re.M)))
 
     def test_a_library_whose_unit_tests_are_not_built_has_none(self):

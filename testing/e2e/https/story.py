@@ -37,8 +37,8 @@ def up(check: Checks, machine: Machine) -> None:
     check.that("without a domain, Compose says what to set", refused.returncode != 0 and "PAPO_DOMAIN=" in refused.stderr, refused)
 
     commands = documented("install.md", "echo PAPO_DOMAIN=")
-    assert HTTPS in commands, commands
-    machine.run(commands.replace("chat.example.org", DOMAIN).replace(HTTPS, WITH_PEBBLE).replace("--build", "--no-build"))
+    commands = commands.replace("https.yml", "https.yml:pebble.yml")
+    machine.run(commands.replace("chat.example.org", DOMAIN).replace("--build", "--no-build"))
     machine.trust_pebble()
     page = machine.request("/")
     check.that("the page has a certificate of the authority", b"<title>Papo</title>" in page.read(), page.status)
@@ -108,6 +108,8 @@ def talk(check: Checks, machine: Machine) -> None:
 
 
 def plain_commands(check: Checks, machine: Machine) -> None:
+    """Somebody who has started the chat with `-f` has no COMPOSE_FILE."""
+    machine.run("sed -i /^COMPOSE_FILE=/d .env")
     before = [container.id for container in machine.stack.containers()]
     machine.run("docker compose up --no-build -d --wait")
     check.that("a plain `up` replaces no container", [container.id for container in machine.stack.containers()] == before)

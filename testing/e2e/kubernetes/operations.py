@@ -63,7 +63,7 @@ def scaled_by_hand(check, scene):
 
 
 def back_up_and_restore(check, scene):
-    """The commands of docs/operating/backups.md."""
+    """The commands of docs/backups.md."""
     release = scene.release
     files = ("exec", "deploy/papo-backup-files", "--")
 

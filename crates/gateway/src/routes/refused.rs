@@ -60,8 +60,8 @@ impl Refused {
     pub(super) fn unknown_service() -> Self {
         Self::new(
             Reason::UnknownService,
-            "There is no such service. /api/v1/openapi.json lists them all.",
-            "Serviço não encontrado. /api/v1/openapi.json lista todos.",
+            "There is no such service. /api/v1/docs lists them all.",
+            "Serviço não encontrado. /api/v1/docs lista todos.",
         )
     }
 

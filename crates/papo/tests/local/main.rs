@@ -12,6 +12,7 @@ mod invitations;
 mod other_users;
 mod places;
 mod program;
+mod readme;
 mod referencia;
 mod rescue;
 mod restores;

@@ -1,8 +1,9 @@
 //! The HTTP API for programs: every service that a person can request (`calls`), their events (`events`), the bytes of files
-//! (`files`), and the description of it all (`openapi`). Only `files` reads cookies.
+//! (`files`), and the description of it all (`openapi`, and `docs` for people). Only `files` reads cookies.
 
 mod call_room;
 pub(super) mod calls;
+mod docs;
 mod event_schemas;
 mod event_source;
 mod events;
@@ -65,8 +66,9 @@ async fn route(web: &Web, visitor: Visitor, head: &Parts, body: &[u8]) -> Result
     let is_get = [Method::GET, Method::HEAD].contains(&head.method);
     match head.uri.path().strip_prefix(PREFIX).unwrap_or_default() {
         "openapi.json" if is_get => Ok(openapi::serve()),
+        docs::NAME if is_get => Ok(docs::serve(head.uri.query())),
         "events" if is_get => Box::pin(events::open(web, visitor, head)).await,
-        "openapi.json" | "events" => Err(Refused::method("GET")),
+        "openapi.json" | docs::NAME | "events" => Err(Refused::method("GET")),
         call_room::NAME if head.method == Method::POST => {
             Box::pin(call_room::answer(web, visitor, head, body)).await
         }

@@ -83,8 +83,8 @@ pub(super) fn refuse_unknown(head: &Parts, body: &[u8], request: &Request) -> Re
     match ignored(&given, Some(request)).into_iter().find(is_unknown).map(|(key, _)| shortened(key)) {
         Some(key) => Err(Refused::new(
             Reason::BadRequest,
-            format!("`{service}` takes no key `{key}`. /api/v1/openapi.json lists its keys."),
-            format!("`{service}` não aceita o campo `{key}`. /api/v1/openapi.json lista os campos."),
+            format!("`{service}` takes no key `{key}`. /api/v1/docs lists its keys."),
+            format!("`{service}` não aceita o campo `{key}`. /api/v1/docs lista os campos."),
         )),
         None => Ok(()),
     }

@@ -18,8 +18,8 @@ const INDEX: &str = "index.html";
 /// ignore it, and answer with other content.
 const ASSETS: &str = "assets/";
 
-const NOT_FOUND: &str = "Esta página não existe. Se um proxy serve o Papo sob um caminho, ele precisa remover esse caminho (docs/operating/proxies.md).\n\
-                         There is no such page. If a proxy serves Papo under a path, it must strip that path (docs/operating/proxies.md).\n";
+const NOT_FOUND: &str = "Esta página não existe. Se um proxy serve o Papo sob um caminho, ele precisa remover esse caminho (docs/proxies.md).\n\
+                         There is no such page. If a proxy serves Papo under a path, it must strip that path (docs/proxies.md).\n";
 
 /// A response that never changes while the program runs.
 pub(in crate::routes) struct File(papo_web_app::File);
