@@ -1,10 +1,13 @@
 # The whole chat on the internet, with HTTPS. Registration needs an invitation. Point a domain at this machine, and run:
 #
 #   echo PAPO_DOMAIN=chat.example.org >> .env
-#   docker compose -f docker-compose.https.yml up --build -d --wait
+#   echo COMPOSE_FILE=docker-compose.https.yml >> .env
+#   docker compose up --build -d --wait
 #   docker compose exec broker papo setup
 #
-# docs/operating/https.md has the details. Name files of your own after this one, because it replaces the services of those before it.
+# docs/install.md has the details. Name files of your own after this one, because it replaces the services of those before it.
+#
+# In .env, PAPO_ACME_URL names the ACME directory of another certificate authority, and PAPO_CADDY_IMAGE another image of Caddy.
 
 include: [docker-compose.yml]
 
