@@ -1,6 +1,7 @@
 //! `GET /api/v1/openapi.json`: the description of the API, made from the types of the operations and reads.
 
 mod subjects;
+mod texts;
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -122,7 +123,7 @@ fn document() -> Value {
     // All keys are written, but a client may leave out any.
     expectation.as_object_mut().and_then(|keys| keys.remove("required"));
     let purpose = expectation["description"].as_str().unwrap_or_default();
-    let description = format!("{purpose}\n\n{}", subjects::EXPECT);
+    let description = format!("{purpose}\n\n{}", texts::EXPECT);
     expectation["description"] = description.into();
     schemas.insert("Expectation".to_owned(), expectation);
     json!({
@@ -130,7 +131,7 @@ fn document() -> Value {
         "info": {
             "title": "Papo",
             "version": env!("CARGO_PKG_VERSION"),
-            "description": subjects::INTRODUCTION,
+            "description": texts::INTRODUCTION,
         },
         // Relative to this document, because a proxy may serve the chat under a path.
         "servers": [{ "url": "../.." }],
@@ -517,7 +518,7 @@ fn hook() -> Value {
     json!({
         "operationId": "incoming_webhook",
         "summary": "Posts a message in Slack's format to the channel of a hook",
-        "description": subjects::HOOK,
+        "description": texts::HOOK,
         "security": [],
         "parameters": [
             { "name": "token", "in": "path", "required": true, "schema": { "type": "string", "pattern": "^hook_[0-9a-f]{40}$" } },
@@ -529,7 +530,7 @@ fn hook() -> Value {
         },
         "responses": {
             "200": text("`ok`: the message is stored on a majority."),
-            "4XX": text(subjects::HOOK_REFUSALS),
+            "4XX": text(texts::HOOK_REFUSALS),
             "503": text("The message was not confirmed within 9 seconds, and may still appear. Or the gateway has no memory for it."),
         },
     })
