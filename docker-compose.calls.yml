@@ -12,6 +12,8 @@
 #
 # `docker compose logs call-config` shows the address that browsers get. If the address behind a name changes, run
 # `docker compose up -d --force-recreate livekit`. While the name cannot be looked up, the earlier address stays.
+#
+# When a gateway returns, a browser on the Docker host itself may hear up to three seconds of silence.
 
 x-call-container: &container
   read_only: true

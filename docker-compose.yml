@@ -406,6 +406,7 @@ services:
     deploy: *like-a-servidor
 
   # Makes a verified backup every day, and is unhealthy while the last good one is old. It runs only with the profile `backup`.
+  # To restore the newest, run `docker compose run --rm backup papo import /backups`, or give the bucket's address instead of /backups.
   backup:
     <<: *service
     profiles: [backup]
@@ -442,7 +443,8 @@ services:
         limits: { cpus: "1", memory: 1G, pids: 64 }
 
 volumes:
-  # Backups in this volume stay readable. It takes no new ones, because `down -v` would delete them along with their chat.
+  # Backups in this volume stay readable, under /old-backups in the service `backup`. It takes no new ones, because `down -v` would delete
+  # them along with their chat.
   backups:
   keys:
   client-keys:

@@ -252,7 +252,8 @@ gateway:
     # Parent Gateways of the route, such as `[{name: public, namespace: gateways}]`
     parentRefs: []
     # Time limit of a whole response, such as `1h`. Empty leaves it to the Gateway. null means `0s` (no limit), but empty on GKE, whose
-    # Gateways reject it. Set it to "" if yours does too, as it may before Gateway API 1.2
+    # Gateways reject it. Set it to "" if yours does too, as it may before Gateway API 1.2. `helm template` cannot recognise GKE, so set it
+    # to "" for GKE's own Gateways. For another controller on GKE, set `0s`
     requestTimeout: null
   # Seconds that a stopping pod keeps serving while Services remove it
   preStopSeconds: 3
@@ -530,7 +531,8 @@ clienteAutomatico:
 networkPolicy:
   # Create NetworkPolicies that allow only the connections that the chat needs. templates/network-policies.yaml lists them
   enabled: true
-  # Other pods or addresses that may connect to brokers and proxies, as NetworkPolicy peers: `[{podSelector: {matchLabels: {chat: "yes"}}}]`
+  # Other pods or addresses that may connect to brokers and proxies, as NetworkPolicy peers:
+  # `[{podSelector: {matchLabels: {chat: "yes"}}}]`. Clients without a key also need `keys.mode`
   clients: []
   # NetworkPolicy peers that may reach the web app, such as your Ingress controller. Empty means everybody
   browsers: []
@@ -618,7 +620,8 @@ members:
 calls:
   # Run LiveKit, and offer calls. This needs `calls.address`
   enabled: false
-  # IP address to which browsers send sound and video: that of a node, or of the load balancer
+  # IP address to which browsers send sound and video: that of a node, or of the load balancer. A node's address fails with that node. To
+  # avoid that, reserve one for a load balancer that carries UDP and TCP on one port
   address: ""
   # Port at that address, for both UDP and TCP. For a NodePort, it must be in the cluster's range
   port: 30881
@@ -772,7 +775,8 @@ files:
   messageReserve: ""
   # How long an upload is kept if it is never posted. Empty means `6h`
   uploadExpiry: ""
-  # Address of the web app, for links to files. Empty means `gateway.host`, if it has an Ingress, an HTTPRoute or a load balancer
+  # Address of the web app, for links to files. Empty means `gateway.host`, if it has an Ingress, an HTTPRoute or a load balancer. Over
+  # plain HTTP, people can log in under no other public name
   pageUrl: ""
   # Store new files in this bucket, encrypted: `s3://BUCKET/PREFIX`. Do not change it once it holds files. It needs `s3`.
   # `kubectl logs papo-servidor-0 | grep bucket` shows whether it works
@@ -874,7 +878,9 @@ archive:
 # Installs the chat from an archive (docs/backups.md#restore-from-the-archive). An init container does it, with the servidores' image and
 # extra variables.
 restore:
-  # Restore whenever the disks of all servidores are empty, and never start an empty chat. It can stay on
+  # Restore whenever the disks of all servidores are empty, and never start an empty chat. It can stay on, and works with `helm template`
+  # and Argo CD. The release's name, the number of servidores and their storage may differ from the original's. Do not let `--atomic` or
+  # Flux's remediation uninstall a slow restore
   enabled: false
   # Bucket of the archive: `s3://BUCKET/PREFIX`. Empty means the destination that `archive` names
   bucket: ""
@@ -909,7 +915,8 @@ backup:
   timeoutSeconds: 3600
   # Include uploaded files
   files: true
-  # Write backups to this bucket instead of a volume: `s3://BUCKET/PREFIX`. They are not encrypted
+  # Write backups to this bucket instead of a volume: `s3://BUCKET/PREFIX`. They are not encrypted. To restore the newest, install with the
+  # same values, and run `kubectl create job --from=cronjob/papo-restore papo-restore`
   bucket: ""
   # Overrides of `s3` for that bucket, such as `{existingSecret: backups}`
   s3: {}
@@ -952,7 +959,7 @@ backup:
   extraVolumeMounts: []
 
 # The keys that authenticate services, operators and clients. A Job creates them, and another replaces them on request
-# (docs/security.md#keys).
+# (docs/security.md#keys). If their Secret is deleted, the next `helm upgrade` makes new keys, and all pods must restart.
 keys:
   # `strict` serves only clients with a key. `open` also serves clients without one on ports 5557 and 5556, unencrypted. With `auto`, they
   # must log in once the chat is set up, unless an administrator lets them in

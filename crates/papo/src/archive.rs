@@ -57,8 +57,9 @@ day. A warning about vanished files is harmless. Nothing is ever erased from a c
 /// destination with `papo archives retire`. If the storage is full, add room, or delete large files in the chat and lower
 /// --erase-after. While the storage refuses writes, a restore may need --partial.
 ///
-/// Erasing can be about a day late, and waits while the archiver or the chat is stopped. A bucket with versions, snapshots or Object
-/// Lock keeps what was erased. Without the key, the archive shows only the number, sizes and times of its entries and chunks.
+/// Erasing can be about a day late, and waits while the archiver or the chat is stopped. It goes by the chat's clock, so a wrong clock can
+/// delay it. While the storage refuses writes, only files are erased. A bucket with versions, snapshots or Object Lock keeps what was
+/// erased. Without the key, the archive shows only the number, sizes and times of its entries and chunks.
 ///
 /// A bucket gets about one PUT and three GETs for each second with writes. At $5 for a million PUTs or listings, $0.40 for a million
 /// GETs and $0.09 for a downloaded GB, a month of writing costs 50 cents for 2,000 writes a day, or $19 if the chat is never quiet.

@@ -16,7 +16,7 @@ use crate::status::{self, place_name};
 
 /// List the destinations to which the chat is archived, or retire one
 ///
-/// The chat remembers each destination that `papo archive` has written to. `papo status` complains of one until it is whole again,
+/// The chat remembers up to 32 destinations that `papo archive` has written to. `papo status` complains of one until it is whole again,
 /// or retired.
 #[derive(clap::Parser)]
 #[command(name = "papo archives", version)]
@@ -33,6 +33,9 @@ pub(crate) struct Archives {
 #[derive(clap::Subcommand)]
 enum Action {
     /// Make the chat forget a destination. Stop its archiver first. Nothing is deleted there
+    ///
+    /// What people delete is not erased there any more, so delete the archive yourself. If an archiver writes there again, it is listed
+    /// again. The audit trail notes the retirement.
     Retire {
         /// As `papo archives` shows it, or as `papo archive` was given it
         #[arg(value_name = "DESTINATION")]

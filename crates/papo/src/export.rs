@@ -29,7 +29,8 @@ const FROM_DISK: &str = "If the chat does not start";
 ///
 /// A backup is users.json, channels.json, messages.jsonl, others.jsonl, rest.jsonl and files.jsonl, or one stream.
 /// The files contain everything up to one index of the log, in its order. Exports from different servidores are
-/// identical once all have applied the same entries. Deleted texts and files are left out. `papo import` reads the files.
+/// identical once all have applied the same entries. Deleted texts and files are left out. A lost file is only reported, but one that is
+/// out of reach fails the backup. `papo import` reads the files.
 ///
 /// `papo export --format slack FILE.zip` and `papo export --format html FILE.zip` hold no credentials, and can be limited
 /// to a person, a channel and a period.
@@ -56,7 +57,8 @@ const FROM_DISK: &str = "If the chat does not start";
 /// That needs as much memory as a servidor, temporary space of about twice the size of log.db, and no keys. If another servidor has a
 /// missing chunk, copy it to the same path, and repeat the command. If an entry kills the command, use --stop-before. If the backup
 /// ends early, what was replaced later is missing: an edited message has no text, a changed password needs `papo invite NAME`, and a
-/// changed second factor must be reset.
+/// changed second factor must be reset. What was deleted stays deleted if this disk has a readable trace of that. The command lists the
+/// later deletions and deactivations that it cannot include, so that you can repeat them.
 #[derive(clap::Parser)]
 #[command(name = "papo export", version)]
 pub(crate) struct Export {

@@ -35,7 +35,9 @@ Examples:
 /// one. Guests stay guests, and somebody who was in no team becomes one, unless they administered Mattermost. A channel is merged with
 /// one of its name if both are public, and neither has guests or is archived; otherwise it gets a name such as `staff-2`. Slack's
 /// general channel, or the Town Square of a team that everybody was in, becomes a default channel. Passwords, preferences, user groups
-/// and notices such as joins are left out. A file that cannot be fetched leaves its name in the message.
+/// and notices such as joins are left out. A file that cannot be fetched leaves its name in the message. People of another organisation
+/// become deactivated guests. Links to Slack's imported messages and public channels lead to their copies, but links to files, private
+/// channels and Mattermost's posts stay as they are.
 ///
 /// A newer export also ends the memberships of private channels that have ended there. It deactivates people, or makes them guests,
 /// only if they have not logged in here. To recognise what was deleted here, the chat keeps hashes of the old ids, against which
@@ -53,10 +55,15 @@ Examples:
 /// written if it is damaged, or if somebody else has one of its accounts here. People log in with their passwords as
 /// before. A name with messages or private data and no password needs `papo invite NAME`.
 ///
-/// Where the chat and the backup disagree, the newer decision wins. The records that are left out are named. Messages that were deleted
-/// or have expired here stay erased. People who have lost access here do not get it back, except into a channel by a newer invitation
-/// or handover. Public channels of the same name are merged, unless guests would then read, or an age limit erase, the other's
-/// messages. An import never deletes a channel, and ignores upload quotas.
+/// Where the chat and the backup disagree, the newer decision wins, by the clocks of the two chats. The records that are left out are
+/// named. Messages that were deleted or have expired here stay erased. People who have lost access here do not get it back, except into a
+/// channel by a newer invitation or handover. Public channels of the same name are merged, unless guests would then read, or an age limit
+/// erase, the other's messages. An import never deletes a channel, and ignores upload quotas. It does not repair the file of a message that
+/// is here already.
+///
+/// An imported change has its usual effects, so a deactivation also ends tokens that were made later. An account that was made with a
+/// link that is revoked here does arrive, and is named. If the backup was made while somebody's messages were being deleted, delete them
+/// again.
 ///
 /// A backup has no sessions, devices, Home tabs, unsent uploads, waiting mails, or events for bots. Scheduled messages return to their
 /// authors. In a new install, invitation links work, but personal invitations and the links in earlier mails do not. In rare cases, a

@@ -25,9 +25,15 @@ const PATIENCE: Duration = Duration::from_secs(60);
 /// have set in the last 30 days are suspended, and `papo review NAME` lists them. They keep their account and their password.
 /// A link that resets the password ends too, so make one afterwards.
 ///
+/// A suspended address gets no mail, resets no password, and lets nobody claim an account. If a suspended login was connected to
+/// somebody else's account, that person's sessions and newer tokens end too.
+///
 /// Without a name, the sessions of all users end, and the key that signs them is replaced. At a terminal, it asks first.
 /// Users log in again with their passwords. A name without a password is proven by its session only: `papo invite NAME`
 /// returns it to its owner. Tokens and webhooks keep working: `papo revoke` ends them.
+///
+/// A new password, or "Log out everywhere", ends less: sessions, pushes and the person's own tokens. Their scheduled messages come back
+/// unsent. Their invitations, and the tokens that they have made for bots, keep working.
 #[derive(clap::Parser)]
 #[command(name = "papo logout", version)]
 pub(crate) struct Logout {

@@ -42,7 +42,7 @@ Extract the file from that or any other backup, compare its size, and send it ag
 ///
 /// `papo local --data DIR` then starts the same chat, with its messages, files, links, sessions and tokens. It is a rehearsal
 /// until `papo promote`: it sends no pushes, mail or scheduled messages, has no calls, and leaves the archive alone.
-/// A chat that is in DIR is never overwritten.
+/// It never touches the original's files in a bucket. A chat that is in DIR is never overwritten.
 ///
 /// If a restore fails or is interrupted, run it again: it keeps what it has downloaded. Until then no chat starts in DIR.
 ///
