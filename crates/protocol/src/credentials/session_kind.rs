@@ -12,7 +12,7 @@ const SIGN_ON_TAG: u64 = 0x53_534f;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum SessionKind {
-    /// With the login of a program, or under a release that did not tell. Tokens count too.
+    /// With the login of a program, or in an unknown way. Tokens count too.
     Program,
     /// With a password in the web app.
     Page,

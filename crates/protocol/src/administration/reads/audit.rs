@@ -73,7 +73,7 @@ pub struct AuditEvent {
     pub by: Option<String>,
     /// What kind of actor did it.
     pub source: AuditSource,
-    /// To whom. In `audit`, that is the address of a newcomer who was invited by mail.
+    /// To whom. Over ZeroMQ, `audit` also puts the address of a newcomer who was invited by mail here.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub user: Option<String>,
     /// The present names of its channels; empty texts for deleted ones.

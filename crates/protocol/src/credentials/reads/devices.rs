@@ -17,7 +17,7 @@ pub struct ListDevices {
 pub struct DeviceList {
     /// The asking device first, and then the most recently used. Beyond 100, a last row with the id `older` stands for the rest.
     pub devices: Vec<DeviceInfo>,
-    /// Whether devices from before an upgrade or a restore may be missing. `end_device` with the id `older` ends them.
+    /// Whether some devices may be missing, as after a restore. `end_device` with the id `older` ends them.
     pub incomplete: bool,
 }
 

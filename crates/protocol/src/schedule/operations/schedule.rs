@@ -25,6 +25,7 @@ use crate::{FileId, MAX_FILES, Refusal};
 ///
 /// A refused message stays in `scheduled`, with the reason in `refused`. That also happens after a restore, after `end_sessions`,
 /// a new password or a logout everywhere, and when its channel is deleted. Revoking a token leaves it scheduled.
+/// If its channel is deleted, its `dst` becomes the author's own name.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(transparent)]
 pub struct ScheduleMessage(pub Box<ScheduleFields>);
@@ -56,7 +57,7 @@ pub struct ScheduleFields {
     pub additions: Option<ScheduledAdditions>,
 }
 
-/// What goes with a scheduled message, from cluster version 5 on.
+/// What goes with a scheduled message.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[serde(default)]
 pub struct ScheduledAdditions {

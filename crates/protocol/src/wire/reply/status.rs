@@ -51,13 +51,13 @@ pub struct Status {
     pub uptime_ms: u64,
     /// The release that it runs.
     pub version: String,
-    /// The cluster version in force; 0 before the founding, and from release 0.1.0.
+    /// The cluster version in force; 0 before the founding.
     #[serde(skip_serializing_if = "crate::wire::message::is_default")]
     pub cluster_version: u32,
-    /// The newest cluster version that its build supports; 0 from release 0.1.0.
+    /// The newest cluster version that its build supports; 0 if it does not say.
     #[serde(skip_serializing_if = "crate::wire::message::is_default")]
     pub supported_version: u32,
-    /// The same as `version`, under a name that is not mistaken for the two above; empty from release 0.1.0.
+    /// The same as `version`, under a name that is not mistaken for the two above; empty if it does not say.
     #[serde(skip_serializing_if = "crate::wire::message::is_default")]
     pub release: String,
     /// While it is far behind, the index that it must reach.

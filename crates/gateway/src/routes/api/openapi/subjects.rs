@@ -53,7 +53,8 @@ A read whose name begins with `full_` is an alias of the read without that prefi
         requests: "send_file get_file upload send_part file cancel_upload storage own_data add_emoji remove_emoji custom_emoji",
         description: "Upload a file with `send_file`, and name its id in the `files` of a message. Behind a proxy that
 limits bodies, or over a bad connection, begin with `upload`, and send the parts with `send_part`. A
-lost file gets 410, and its message lists it in `lost_files`.
+lost file gets 410, and its message lists it in `lost_files`. An upload that is in no message is
+erased after six hours (`--upload-expiry`). An account can have 100 such uploads.
 
 An upload is ended after 30 seconds without progress, and a download after 60
 (`--transfer-timeout`). A gateway with 128 MiB serves 11 uploads, 44 downloads over 1 MiB and 11
