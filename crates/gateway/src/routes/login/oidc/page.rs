@@ -54,8 +54,7 @@ impl Page {
         };
         let page = Url::parse(&address).ok().and_then(|url| Self::try_from(url).ok());
         page.filter(|page| is_own(page) && !visit.is_foreign()).ok_or_else(|| {
-            Cause::ForeignOrigin
-                .because("the web app's address and the Host header differ (docs/proxies.md)")
+            Cause::ForeignOrigin.because("the web app's address and the Host header differ (docs/proxies.md)")
         })
     }
 
