@@ -25,7 +25,7 @@ fn must(local: &Local, service: &str, data: &Value) -> Value {
 }
 
 /// Uses the setup link, and writes in the channel `equipe`. Returns the administrator's session.
-fn set_up(local: &Local) -> Value {
+pub(super) fn set_up(local: &Local) -> Value {
     let link = tool(local, &["setup"]);
     let code = link.split("#convite=").nth(1).and_then(|rest| rest.split_whitespace().next());
     let login = json!({"user": "chefe", "password": PASSWORD, "invitation": code});

@@ -1,8 +1,7 @@
-//! The README's commands that show the services and algorithms, as it prints them.
+//! The README's commands that show the services and algorithms, as it prints them, in a chat that was set up.
 
-use std::io::{BufRead, BufReader};
 use std::os::unix::fs::symlink;
-use std::process::Stdio;
+use std::process::Child;
 
 use super::*;
 
@@ -33,6 +32,8 @@ impl Reader {
         let home = tempfile::tempdir().expect("a directory");
         let mut local = Local::new(&home, lowest_port(), &[]);
         local.start();
+        let session = closing::set_up(&local);
+        assert!(local.settle("channel", &json!({"session": session, "channel": "geral"})).is_ok());
         let programs = Path::new(env!("CARGO_BIN_EXE_papo")).parent().expect("a folder");
         fs::create_dir(home.path().join("target")).expect("made");
         for link in ["target/bin", "target/debug"] {
@@ -71,7 +72,16 @@ impl Reader {
     }
 
     fn say(&self, text: &str) {
-        self.run(&format!("printf '/channel geral\\n{text}\\n' | {} --user ana", row("cliente")));
+        self.run(&format!("echo {text} | {} --user ana --channel geral", row("cliente")));
+    }
+}
+
+/// A command that never ends by itself.
+struct Background(Child);
+
+impl Drop for Background {
+    fn drop(&mut self) {
+        let _ = self.0.kill().and_then(|()| self.0.wait());
     }
 }
 
@@ -84,17 +94,19 @@ fn each_service_and_algorithm_is_seen_at_work() {
     assert!(reader.run(row("referencia")).contains("rank=3"));
     assert!(reader.run_when_healthy(row("Cristian")).contains('±'));
 
-    let mut listener =
-        reader.shell(&format!("exec {}", row("proxy"))).stdout(Stdio::piped()).spawn().expect("bash runs");
-    let mut lines = BufReader::new(listener.stdout.take().expect("a pipe")).lines().map_while(Result::ok);
-    assert!(lines.any(|line| line.contains("#geral")));
+    let screen = reader.home.path().join("screen");
+    let shows =
+        |text| until(text, PATIENCE, || fs::read_to_string(&screen).ok().filter(|it| it.contains(text)));
+    let listener = reader.shell(&format!("exec {} >screen 2>&1", row("proxy"))).spawn();
+    let listener = Background(listener.expect("bash runs"));
+    shows("#geral");
     reader.say("second");
-    assert!(lines.any(|line| line.contains("second")));
-    listener.kill().and_then(|()| listener.wait()).expect("it ends");
+    shows("second");
+    drop(listener);
 
     let export = reader.run(row("Lamport"));
     let records = export.lines().map(|line| serde_json::from_str::<Value>(line).expect("JSON"));
-    let messages = records.filter(|record| record["service"] == "publish");
+    let messages = records.filter(|record| record["service"] == "publish" && record["channel"] == "geral");
     let clocks: Vec<_> = messages.map(|record| record["clock"].as_u64().expect("a clock")).collect();
     assert!(matches!(clocks[..], [first, second] if first < second), "{clocks:?}");
 
