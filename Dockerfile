@@ -25,6 +25,9 @@ RUN cargo install cargo-auditable@0.7.7 --locked --debug --jobs "$(build-jobs)"
 # Nobody debugs inside the image, so it has no symbols. (Panics name file and line all the same.)
 ENV CARGO_PROFILE_RELEASE_STRIP=symbols
 
+# The linker merges identical functions, and packs the relocations, which needs the image's glibc. Rust brings that linker only for x86-64.
+ENV CARGO_TARGET_X86_64_UNKNOWN_LINUX_GNU_RUSTFLAGS="-C link-arg=-Wl,--icf=all -C link-arg=-Wl,-z,pack-relative-relocs"
+
 # For a build that is no release, such as the negative control of the drills: papo-servidor/sabotage.
 ARG FEATURES=""
 

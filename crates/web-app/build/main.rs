@@ -154,11 +154,10 @@ fn write_table(files: &Files) -> Result<(), Box<dyn Error>> {
         let mut gzip = GzEncoder::new(Vec::new(), Compression::default());
         gzip.write_all(bytes)?;
         fs::write(out.join(format!("{number}.gz")), gzip.finish()?)?;
-        fs::write(out.join(number.to_string()), bytes)?;
-        let (media_type, hash) = (media_type(path), hash(bytes));
+        let (media_type, hash, size) = (media_type(path), hash(bytes), bytes.len());
         table += &format!(
             "File {{ path: {path:?}, media_type: {media_type:?}, hash: {hash:?}, \
-             plain: include_bytes!(\"{number}\"), gzip: include_bytes!(\"{number}.gz\") }},\n"
+             size: {size}, gzip: include_bytes!(\"{number}.gz\") }},\n"
         );
     }
     Ok(fs::write(out.join("page.rs"), format!("&[\n{table}]\n"))?)

@@ -28,8 +28,8 @@ pub struct File {
     pub media_type: &'static str,
     /// A hash of its content.
     pub hash: &'static str,
-    /// Its content.
-    pub plain: &'static [u8],
-    /// Its content, compressed.
+    /// The size of its content.
+    pub size: usize,
+    /// Its content, compressed. Hardly any client needs it plain, and that would take another 2 MB in the program.
     pub gzip: &'static [u8],
 }

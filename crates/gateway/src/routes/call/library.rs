@@ -46,7 +46,7 @@ impl CallLibrary {
     }
 
     pub(super) fn into_file(self) -> File {
-        File::keep(LIBRARY_PATH, "text/javascript; charset=utf-8", SHA256, self.0)
+        File::keep(LIBRARY_PATH, "text/javascript; charset=utf-8", SHA256, &self.0)
     }
 }
 

@@ -19,7 +19,7 @@ static LIST: LazyLock<File> = LazyLock::new(|| {
     let mut hasher = DefaultHasher::new();
     list.hash(&mut hasher);
     let hash = format!("{:016x}", hasher.finish());
-    File::keep("emoji.json", "application/json", hash.leak(), list.into_bytes())
+    File::keep("emoji.json", "application/json", hash.leak(), list.as_bytes())
 });
 
 /// Serves one row per emoji: the emoji, its English name, its group, its shortcodes and its variants with skin tones.

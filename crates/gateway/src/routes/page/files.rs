@@ -1,13 +1,16 @@
 //! The page's files, from [`papo_web_app`].
 
-use std::io::Write;
+use std::io::{Read, Write};
+use std::sync::{LazyLock, OnceLock};
 
+use axum::body::Bytes;
 use axum::http::header::{
     ACCEPT_ENCODING, CACHE_CONTROL, CONNECTION, CONTENT_ENCODING, CONTENT_TYPE, ETAG, IF_NONE_MATCH, VARY,
 };
 use axum::http::{HeaderMap, HeaderName, StatusCode, Uri, Version};
 use axum::response::{IntoResponse, Response};
 use flate2::Compression;
+use flate2::read::GzDecoder;
 use flate2::write::GzEncoder;
 use papo_web_app::{FILES, VERSION};
 
@@ -21,41 +24,58 @@ const ASSETS: &str = "assets/";
 const NOT_FOUND: &str = "Esta página não existe. Se um proxy serve o Papo sob um caminho, ele precisa remover esse caminho (docs/proxies.md).\n\
                          There is no such page. If a proxy serves Papo under a path, it must strip that path (docs/proxies.md).\n";
 
+static PAGE: LazyLock<Vec<File>> = LazyLock::new(|| FILES.iter().copied().map(File::new).collect());
+
 /// A response that never changes while the program runs.
-pub(in crate::routes) struct File(papo_web_app::File);
+pub(in crate::routes) struct File {
+    built: papo_web_app::File,
+    plain: OnceLock<Bytes>,
+}
 
 impl File {
+    const fn new(built: papo_web_app::File) -> Self {
+        Self { built, plain: OnceLock::new() }
+    }
+
     /// Compresses content that the build does not have, and keeps it until the program ends.
     pub(in crate::routes) fn keep(
         path: &'static str,
         media_type: &'static str,
         hash: &'static str,
-        plain: Vec<u8>,
+        plain: &[u8],
     ) -> Self {
         let mut gzip = GzEncoder::new(Vec::new(), Compression::default());
-        let gzip =
-            gzip.write_all(&plain).and_then(|()| gzip.finish()).expect("writing to memory cannot fail");
-        Self(papo_web_app::File { path, media_type, hash, plain: plain.leak(), gzip: gzip.leak() })
+        let gzip = gzip.write_all(plain).and_then(|()| gzip.finish()).expect("writing to memory cannot fail");
+        Self::new(papo_web_app::File { path, media_type, hash, size: plain.len(), gzip: gzip.leak() })
     }
 
     /// Answers with the content, unless the browser has it.
     pub(in crate::routes) fn respond(&self, headers: &HeaderMap) -> Response {
-        let is_compressed = self.0.gzip.len() < self.0.plain.len() && accepts_gzip(headers);
+        let is_compressed = self.built.gzip.len() < self.built.size && accepts_gzip(headers);
         // A strong tag would promise the same bytes in both encodings.
-        let tag = format!("{}\"{}\"", if is_compressed { "W/" } else { "" }, self.0.hash);
+        let tag = format!("{}\"{}\"", if is_compressed { "W/" } else { "" }, self.built.hash);
         let about = [(CACHE_CONTROL, self.caching()), (VARY, "accept-encoding"), (ETAG, &tag)];
-        if is_known(headers, self.0.hash) {
+        if is_known(headers, self.built.hash) {
             return (StatusCode::NOT_MODIFIED, about).into_response();
         }
         let encoding = is_compressed.then_some([(CONTENT_ENCODING, "gzip")]);
-        let body = if is_compressed { self.0.gzip } else { self.0.plain };
-        (about, [(CONTENT_TYPE, self.0.media_type)], encoding, body).into_response()
+        let body = if is_compressed { Bytes::from_static(self.built.gzip) } else { self.plain() };
+        (about, [(CONTENT_TYPE, self.built.media_type)], encoding, body).into_response()
+    }
+
+    fn plain(&self) -> Bytes {
+        let decompress = || {
+            let mut plain = Vec::with_capacity(self.built.size);
+            GzDecoder::new(self.built.gzip).read_to_end(&mut plain).expect("Papo has compressed it");
+            plain.into()
+        };
+        self.plain.get_or_init(decompress).clone()
     }
 
     fn caching(&self) -> &'static str {
-        if self.0.path.starts_with(ASSETS) || self.0.path == LIBRARY_PATH {
+        if self.built.path.starts_with(ASSETS) || self.built.path == LIBRARY_PATH {
             "public, max-age=31536000, immutable"
-        } else if self.0.media_type.starts_with("image/") || self.0.path.ends_with(".webmanifest") {
+        } else if self.built.media_type.starts_with("image/") || self.built.path.ends_with(".webmanifest") {
             // Installed apps remember these addresses, and an icon of last week breaks nothing.
             "public, max-age=604800"
         } else {
@@ -75,7 +95,7 @@ pub(super) async fn serve(uri: Uri, http: Version, headers: HeaderMap) -> Respon
     let path = uri.path().trim_start_matches('/');
     let path = if path.is_empty() { INDEX } else { path };
     match FILES.binary_search_by_key(&path, |file| file.path) {
-        Ok(found) => File(FILES[found]).respond(&headers),
+        Ok(found) => PAGE[found].respond(&headers),
         // A gateway of another release may have the asset. The guard forbids caching this answer.
         Err(_) => (StatusCode::NOT_FOUND, close(http).filter(|_| path.starts_with(ASSETS)), NOT_FOUND)
             .into_response(),
@@ -120,7 +140,7 @@ mod tests {
 
     #[test]
     fn a_tag_is_recognized_after_a_proxy_has_changed_it() {
-        let file = File::keep("a", "text/plain", "ab12", Vec::new());
+        let file = File::keep("a", "text/plain", "ab12", &[]);
         let status = |tags| file.respond(&headers(&format!("if-none-match: {tags}"))).status();
         for tags in [r#""ab12""#, r#"W/"ab12""#, r#""ab12-gzip""#, r#""cd34", W/"ab12""#, "*"] {
             assert_eq!(status(tags), StatusCode::NOT_MODIFIED, "{tags}");
@@ -128,6 +148,15 @@ mod tests {
         for tags in [r#""ab123""#, r#"W/"cd34""#, r#""""#] {
             assert_eq!(status(tags), StatusCode::OK, "{tags}");
         }
+    }
+
+    #[tokio::test]
+    async fn a_client_without_gzip_gets_the_content_as_it_was() {
+        let content = "a line\n".repeat(1000);
+        let response = File::keep("a", "text/plain", "ab12", content.as_bytes()).respond(&HeaderMap::new());
+        assert!(!response.headers().contains_key(CONTENT_ENCODING));
+        let body = axum::body::to_bytes(response.into_body(), usize::MAX).await;
+        assert_eq!(body.unwrap(), content);
     }
 
     #[test]
