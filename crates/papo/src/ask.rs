@@ -150,6 +150,12 @@ impl Client {
         None
     }
 
+    /// For a caller that asks several addresses, and can doubt the keys only if none of them answers.
+    pub(crate) const fn without_hint(mut self) -> Self {
+        self.hint = "";
+        self
+    }
+
     /// Sends the next request to the next address.
     pub(crate) fn move_on(&mut self) {
         if let Some(socket) = self.socket.take() {

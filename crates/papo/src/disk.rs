@@ -82,7 +82,8 @@ fn set_aside(data: &Path, consent: Consent) -> Result<(), Failure> {
     println!("moved to {}", place.display());
     eprintln!(
         "This servidor can get the chat back only from a coordinator, so keep that folder until `papo status --check` and `papo files check` pass. \
-         To undo this: papo disk put-back --data {}",
+         Then delete it: rm -r {}\nTo undo this: papo disk put-back --data {}",
+        place.display(),
         data.display()
     );
     Ok(())

@@ -71,7 +71,10 @@ fn end_sessions(operator: &mut Operator, name: &str) -> Result<(), Failure> {
         _ => Some(about_account(name, refusal)),
     })?;
     print_line(stdout(), format_args!("All sessions, tokens and pushes of {name} have ended."));
-    print_line(stderr(), "A password still works. If a thief may know it, reset it with `papo invite NAME`.");
+    print_line(
+        stderr(),
+        "The present password still works. If a thief may know it, reset it with `papo invite NAME`.",
+    );
     let page = review::read_page(operator, name, 0)?;
     if page.total > 0 {
         print_line(stderr(), format_args!("\n{}\n", review::table(&page.items).trim_end()));

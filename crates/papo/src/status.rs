@@ -286,8 +286,10 @@ struct StatusSearch {
 
 impl StatusSearch {
     fn ask_all(&mut self, context: &ZmqContext, servidores: &[HostPort], timeout: Duration) {
-        let answers =
-            in_parallel(servidores, |at| (at.clone(), ask_one(context, std::slice::from_ref(at), timeout)));
+        let answers = in_parallel(servidores, |at| {
+            let client = Client::new(context, std::slice::from_ref(at), timeout);
+            (at.clone(), client.map(Client::without_hint).and_then(status_of))
+        });
         for (at, answer) in answers {
             self.take(answer);
             self.asked.push(at);
@@ -431,7 +433,11 @@ pub(crate) fn ask_with_peers(context: &ZmqContext, names: &[HostPort], timeout: 
 }
 
 pub(crate) fn ask_one(context: &ZmqContext, at: &[HostPort], timeout: Duration) -> Result<Status, Failure> {
-    match Client::new(context, at, timeout)?.ask(&Request::new(Body::Status))? {
+    status_of(Client::new(context, at, timeout)?)
+}
+
+fn status_of(mut client: Client) -> Result<Status, Failure> {
+    match client.ask(&Request::new(Body::Status))? {
         // Release 0.1.0 does not report these keys, and must be named as too old.
         Answer::Status(status) if status.supported_version == 0 => Ok(Status {
             cluster_version: 1,

@@ -54,7 +54,7 @@ pub fn notes(servidores: &[&Status], now: WallTime) -> Vec<Note> {
         notes.extend((count > 0).then(|| Note::Bugs { servidor: status.name.clone(), count }));
     }
     // Without a coordinator, those that answer may not have applied the entries that name the places.
-    if leading.is_some() && places(servidores).iter().all(|place| place.of_original) {
+    if leading.is_some() && places(servidores).is_empty() {
         notes.push(Note::Unprotected);
     }
     notes

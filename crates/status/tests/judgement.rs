@@ -196,6 +196,14 @@ fn a_rehearsal_misses_only_its_own_places() {
 }
 
 #[test]
+fn a_rehearsal_is_not_told_to_set_up_the_archive_that_it_came_from() {
+    let mut chat = Chat::remembering(&["/original"]);
+    chat.details.iter_mut().for_each(|it| it.inherited_places.push("/original".into()));
+    chat.statuses.iter_mut().for_each(|it| it.rehearsal = true);
+    assert_eq!(chat.notes(), []);
+}
+
+#[test]
 fn a_place_beyond_the_limit_is_a_problem() {
     let names: Vec<_> = (0..MAX_PLACES).map(|number| format!("/old/{number}")).collect();
     let mut chat = Chat::remembering(&names.iter().map(String::as_str).collect::<Vec<_>>());
