@@ -113,6 +113,16 @@ fn the_addresses_of_the_last_30_days_reset_nothing_until_they_are_reinstated_or_
 }
 
 #[test]
+fn a_recovery_ends_the_tokens_without_waiting_for_a_new_password() {
+    let mut chat = company(5);
+    chat.must("ana", "token", json!({"name": "laptop"}));
+    let tokens = |chat: &mut MemoryChat| list(&chat.ask("ana", "tokens", json!({})).unwrap()["tokens"]).len();
+    assert_eq!(tokens(&mut chat), 1);
+    recover(&mut chat, "ana");
+    assert_eq!(tokens(&mut chat), 0);
+}
+
+#[test]
 fn a_connected_login_is_suspended_with_all_that_was_done_through_it() {
     let mut chat = company(5);
     chat.must("bia", "token", json!({"name": "older"}));
