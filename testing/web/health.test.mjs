@@ -85,13 +85,13 @@ const source = (path) => readFileSync(new URL(`../../crates/${path}`, import.met
 /** The names in one list of `papo status --help`. */
 function namesInHelp(heading) {
   const list = source('papo/src/status/help.rs').split(`\n${heading}`)[1].split('\n\n')[0];
-  return list.match(/(?<=^  )[a-z_]+/gm).sort();
+  return list.match(/(?<=^ {2})[a-z_]+/gm).sort();
 }
 
 /** The variants of a Rust enum, as JSON spells them. */
 function variants(path, name) {
   const body = source(path).split(`pub enum ${name} {`)[1].split('\n}')[0];
-  return body.match(/(?<=^    )[A-Z]\w+/gm).map((variant) => variant.replace(/\B[A-Z]/g, '_$&').toLowerCase()).sort();
+  return body.match(/(?<=^ {4})[A-Z]\w+/gm).map((variant) => variant.replace(/\B[A-Z]/g, '_$&').toLowerCase()).sort();
 }
 
 test('every kind and flaw in the help of `papo status` has a sentence', () => {
