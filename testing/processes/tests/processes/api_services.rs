@@ -111,7 +111,8 @@ fn every_operation_of_the_openapi_document_succeeds() {
     let cluster = start_with_mail(&mail, &[&flags.map(str::to_owned)[..], &livekit.flags()].concat());
     let gateway = Gateway::start(&cluster, "gateway", &["--call-url=https://meet.example"]);
     let page = gateway.send("GET /api/v1/docs?request=react", &[], b"");
-    assert!(page.status == 200 && page.body.to_string().contains("POST /api/v1/react"), "{}", page.body);
+    let html = String::from_utf8_lossy(&page.bytes);
+    assert!(page.status == 200 && html.contains("POST /api/v1/react"), "{html}");
     let mut api = Coverage { gateway: &gateway, succeeded: BTreeSet::new() };
     let [ana, bia, caio] = ["ana", "bia", "caio"].map(|user| gateway.session(user));
     let link = operate(&cluster, &["setup"]).expect("an operator may");
