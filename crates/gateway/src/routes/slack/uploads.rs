@@ -68,7 +68,11 @@ pub(super) async fn linked(call: &Call<'_>) -> Result<Vec<FileId>, Refused> {
 }
 
 async fn describe(call: &Call<'_>, id: FileId) -> Result<Value, Refused> {
-    let file = call.ask(DescribeFile { file: id, backup: false }).await?;
+    let mut file = call.ask(DescribeFile { file: id, backup: false }).await?;
+    if !file.complete {
+        // The bytes came over another connection, so the answer may be from a servidor that has not applied them yet.
+        file = call.web.transfers.upload_state(&call.token, id).await?;
+    }
     if !file.complete {
         return Err(Failure::new(None, Refusal::IncompleteFile.into()).into());
     }

@@ -24,6 +24,7 @@ use axum::http::header::{ACCEPT, AUTHORIZATION, CONNECTION};
 use axum::http::request::Parts;
 use axum::http::{HeaderValue, Method, Version};
 use axum::response::Response;
+use papo_client::query::FileState;
 use papo_client::{Client, ClientSettings, Events, Handle, Reason, Refusal, StartError};
 use papo_protocol::FileId;
 use papo_protocol::wire::limits::SESSION_BYTES;
@@ -85,6 +86,15 @@ impl Transfers {
             ticket_key: TicketKey::new(context.own_secret().as_deref()),
         };
         Ok((transfers, [up_events, down_events]))
+    }
+
+    /// Asks on the connection for uploads, whose answers reflect every chunk that this gateway has confirmed.
+    pub(in crate::routes) async fn upload_state(
+        &self,
+        bearer: &str,
+        file: FileId,
+    ) -> Result<FileState, Refused> {
+        Caller::new(&self.up, bearer).for_upload().state(file).await
     }
 }
 
