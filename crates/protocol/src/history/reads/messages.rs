@@ -42,7 +42,8 @@ pub struct Messages {
     /// The messages on both sides of this index.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub around: Option<Index>,
-    /// The messages around the one with this link, in its conversation or thread. It replaces all keys above.
+    /// The messages around the one with this link, in its conversation or thread. It replaces `channel`, `with`, `thread`,
+    /// `pinned`, `after`, `before` and `around`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub link: Option<String>,
     /// Whether the page ends where it has no room for more events, instead of leaving them out. It may then have no message.
