@@ -1,5 +1,6 @@
 # Adds calls with sound, camera and screen. Open port 7881 for UDP and TCP, and name this file after the one that you use:
 #
+#   echo COMPOSE_PATH_SEPARATOR=: >> .env      # on Windows, Compose would otherwise expect a semicolon
 #   echo COMPOSE_FILE=docker-compose.https.yml:docker-compose.calls.yml >> .env
 #   docker compose up --build -d --wait
 #

@@ -46,7 +46,7 @@ jobs:
       matrix:
         include:
           - cluster: kind
-            start: kind create cluster --wait 5m
+            start: kind create cluster --config k8s/kind.yaml --wait 5m
             load: kind load docker-image
           - cluster: minikube
             start: minikube start --driver=docker --nodes=3 --wait=all

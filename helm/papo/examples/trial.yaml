@@ -1,5 +1,4 @@
 # For a trial on kind or minikube, with any number of nodes. Do not use it for a chat that people rely on.
-# To try the loss of a node, create the cluster with `kind create cluster --config testing/e2e/kubernetes/kind.yaml`.
 #
 # Once minikube has been restarted, it keeps the folder of a deleted claim, and gives it to the next claim of that name. To start empty
 # without `minikube delete`, remove the folders too, with your namespace for `default`:
@@ -9,6 +8,10 @@
 # Without them, every pod of the cluster can reach the chat's ports.
 networkPolicy:
   enabled: false
+
+# For `--set calls.enabled=true`. The cluster must publish the port of calls on this machine, as k8s/kind.yaml does.
+calls:
+  address: 127.0.0.1
 
 # minikube's volumes ignore fsGroup, and belong to root on every node but the first.
 volumePermissions:

@@ -1,8 +1,9 @@
 """The values for kind and minikube, and the init container that they turn on."""
 
+import json
 import unittest
 
-from chart import ARCHIVE, CHART, container, render, rendered
+from chart import ARCHIVE, CHART, ROOT, container, environment, parse, render, rendered
 
 TRIAL = CHART / "examples" / "trial.yaml"
 ALL_CLAIMS = f"backup.enabled=true,restore.enabled=true,{ARCHIVE}"
@@ -25,6 +26,18 @@ class Trial(unittest.TestCase):
         setting = {"name": "PAPO_FOLLOW_CLOCK_JUMPS", "value": "true"}
         self.assertIn(setting, container(rendered(ALL_CLAIMS, values=TRIAL).pod("servidor"))["env"])
         self.assertNotIn(setting, container(rendered(ALL_CLAIMS).pod("servidor"))["env"])
+
+    def test_kind_and_minikube_publish_the_ports_that_browsers_are_given_for_calls(self):
+        objects = render("calls.enabled=true", values=TRIAL)
+        address = json.loads(environment(objects.pod("calls"))["LIVEKIT_CONFIG"])["rtc"]["node_ip"]
+        (media,) = [service["spec"] for service in objects.of("Service", "calls") if "type" in service["spec"]]
+        (cluster,) = parse((ROOT / "k8s" / "kind.yaml").read_text())
+        self.assertEqual(len(media["ports"]), 2)
+        for port in media["ports"]:
+            number, protocol = port["nodePort"], port["protocol"]
+            mapping = {"listenAddress": address, "hostPort": number, "containerPort": number, "protocol": protocol}
+            self.assertIn(mapping, cluster["nodes"][0]["extraPortMappings"])
+            self.assertIn(f"--ports={address}:{number}:{number}/{protocol.lower()}", (ROOT / "docs" / "kubernetes.md").read_text())
 
     def test_root_may_only_change_owners_and_sees_only_the_claim(self):
         found = volume_permissions(rendered(ALL_CLAIMS, values=TRIAL))
