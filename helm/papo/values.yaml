@@ -821,7 +821,7 @@ upgrade:
   # no longer possible. While it is true, a new image is refused. Argo CD skips that check, so set it back to false there
   finish: false
   # Seconds that this Job waits until every servidor runs the new release. They also limit the Job that runs `papo upgrade check` before a
-  # new release
+  # new image reaches the servidores
   timeoutSeconds: 240
   # Upgrade although a servidor is down and the chat will pause for lack of a majority, or although the installed chart is too old to roll
   # from. It also skips `papo upgrade check`. It counts only for the upgrade that turns it on

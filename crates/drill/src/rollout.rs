@@ -22,6 +22,21 @@ pub fn is_over(set: &StatefulSet) -> bool {
         && status.ready_replicas == Some(replicas(set))
 }
 
+/// Whether a pod with the newest template fails, while an older one still serves.
+///
+/// From Kubernetes 1.37, such a rollout does not simply wait. It also replaces each old pod that becomes unavailable.
+pub fn is_failing(set: &StatefulSet, pods: &[Pod]) -> bool {
+    new_one_fails(set, pods) && pods.iter().any(|pod| !is_new(set, pod) && is_ready(pod))
+}
+
+fn is_new(set: &StatefulSet, pod: &Pod) -> bool {
+    pod.labels().get(REVISION) == set.status.as_ref().and_then(|status| status.update_revision.as_ref())
+}
+
+fn new_one_fails(set: &StatefulSet, pods: &[Pod]) -> bool {
+    pods.iter().any(|pod| is_new(set, pod) && containers(pod).any(fails))
+}
+
 /// The pods that block a rollout: they are not ready, and have an old template.
 ///
 /// While a majority is ready, returns them only if the rollout stands still. Kubernetes 1.35.0 to 1.35.3 count such a
@@ -35,18 +50,16 @@ pub fn is_over(set: &StatefulSet) -> bool {
 /// that pod is gone.
 pub fn stuck<'a>(set: &StatefulSet, pods: &'a [Pod]) -> Vec<&'a Pod> {
     let status = set.status.clone().unwrap_or_default();
-    let is_new = |pod: &Pod| pod.labels().get(REVISION) == status.update_revision.as_ref();
     let wanted = usize::try_from(replicas(set)).unwrap_or(0);
     let ready = pods.iter().filter(|pod| is_ready(pod)).count();
-    let new_one_fails = pods.iter().any(|pod| is_new(pod) && containers(pod).any(fails));
-    if status.observed_generation != set.metadata.generation || new_one_fails {
+    if status.observed_generation != set.metadata.generation || new_one_fails(set, pods) {
         return Vec::new();
     }
-    let is_old = |pod: &&Pod| !is_new(pod) && !is_ready(pod) && !holds_data(set, pod);
+    let is_old = |pod: &&Pod| !is_new(set, pod) && !is_ready(pod) && !holds_data(set, pod);
     let old: Vec<&Pod> = pods.iter().filter(is_old).collect();
     if ready > wanted / 2 {
         let is_changing =
-            |pod: &Pod| pod.metadata.deletion_timestamp.is_some() || (is_new(pod) && !is_ready(pod));
+            |pod: &Pod| pod.metadata.deletion_timestamp.is_some() || (is_new(set, pod) && !is_ready(pod));
         let moves = pods.len() < wanted || pods.iter().any(is_changing);
         return if moves || is_held(set) { Vec::new() } else { old };
     }

@@ -31,13 +31,19 @@ and a rollback, which renders nothing, never meets it. Takes a dict of root, and
 {{- dig "metadata" "labels" "helm.sh/chart" "" . | regexFind "[0-9]+[.][0-9]+[.][0-9]+" -}}
 {{- end -}}
 
-{{- /* Whether a guarded upgrade brings a newer release. Only the chat knows its cluster version, so a Job must then ask it. */ -}}
-{{- define "papo.bringsNewRelease" -}}
+{{- /*
+Whether a Job must try the servidores' image before a guarded upgrade. A newer release must ask the chat for its cluster version. Any other
+image must at least start: from Kubernetes 1.37, a rollout that is stuck at one pod also takes each old pod that fails meanwhile.
+*/ -}}
+{{- define "papo.needsUpgradeCheck" -}}
 {{- $root := . -}}
 {{- $live := lookup "apps/v1" "StatefulSet" $root.Release.Namespace (include "papo.name" (dict "root" $root "component" "servidor")) -}}
+{{- if include "papo.isGuarded" (dict "root" $root "live" $live) -}}
 {{- $running := include "papo.releaseOf" $live -}}
-{{- if and $running (include "papo.isGuarded" (dict "root" $root "live" $live)) -}}
-{{- if semverCompare (print "<" $root.Chart.Version) $running }}yes{{ end -}}
+{{- $isNewRelease := and $running (semverCompare (print "<" $root.Chart.Version) $running) -}}
+{{- $image := include "papo.image" (dict "root" $root "values" $root.Values.servidor) -}}
+{{- $isNewImage := ne $image (first $live.spec.template.spec.containers).image -}}
+{{- if or $isNewRelease (and $isNewImage (dig "status" "readyReplicas" 0 $live)) }}yes{{ end -}}
 {{- end -}}
 {{- end -}}
 

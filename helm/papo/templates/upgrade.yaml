@@ -1,11 +1,12 @@
 {{- include "papo.defaults" . -}}
 {{- /*
 Like the Jobs of `members`, these talk to the servidores as an operator, so they share their values and their network policy. Takes a dict
-of root, action, hook (annotations), seconds (that the program may take), and own (as in papo.pod).
+of root, action, hook (annotations), seconds (that the program may take), own (as in papo.pod), and values (that replace those of `members`).
 */ -}}
 {{- define "papo.upgrade.job" -}}
 {{- $fullname := include "papo.fullname" .root -}}
 {{- $job := dict "root" .root "component" "members" "values" (omit .root.Values.members "extraArgs") -}}
+{{- range $key, $value := .values }}{{ $_ := set $job.values $key $value }}{{ end -}}
 {{- $env := list (dict "name" "PAPO_FROM" "value" (printf "%s-servidor:5570" $fullname)) -}}
 {{- $own := merge (dict "credential" "operators" "settings" false "restartPolicy" "Never" "stopSeconds" 5 "env" $env) .own -}}
 {{- $hook := set .hook "helm.sh/hook-delete-policy" "before-hook-creation,hook-succeeded" -}}
@@ -25,6 +26,8 @@ spec:
 action: check
 # Mostly for its node, which is the first to pull the new image.
 seconds: {{ .Values.upgrade.timeoutSeconds }}
+values:
+  image: {{ toJson .Values.servidor.image }}
 hook:
   helm.sh/hook: pre-upgrade
   # Before the members are changed.
@@ -55,7 +58,7 @@ own:
 {{- end -}}
 
 {{- if include "papo.runsHooks" . }}
-{{- if include "papo.bringsNewRelease" . }}
+{{- if include "papo.needsUpgradeCheck" . }}
 ---
 {{ include "papo.upgrade.job" (set (include "papo.upgrade.check" . | fromYaml) "root" .) }}
 {{- end }}

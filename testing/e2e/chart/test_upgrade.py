@@ -46,11 +46,12 @@ class OldValues(unittest.TestCase):
         self.assertEqual({name: after[name] for name in before}, before)
 
 
-def upgrade(chart_label, replicas=3, setting="image.tag=new", before=()):
+def upgrade(chart_label, replicas=3, setting="image.tag=new", before=(), ready=0):
     """Renders an upgrade. A file stands in for the cluster's StatefulSet."""
     live = copy.deepcopy(render(*before).one("StatefulSet", "papo-servidor"))
     live["metadata"]["labels"]["helm.sh/chart"] = chart_label
     live["spec"]["replicas"] = replicas
+    live["status"] = {"readyReplicas": ready}
     with tempfile.TemporaryDirectory() as directory:
         chart = shutil.copytree(CHART, pathlib.Path(directory, "papo"))
         (chart / "live.json").write_text(json.dumps(live))
@@ -70,12 +71,19 @@ class ClusterVersion(unittest.TestCase):
     def is_checked(self, *chart_label, **how):
         return f"Job/{self.CHECK}" in self.objects(*chart_label, **how).pods()
 
-    def test_only_a_running_chat_of_an_earlier_release_is_asked(self):
+    def test_a_running_chat_of_an_earlier_release_is_asked(self):
         self.assertTrue(self.is_checked())
         self.assertFalse(self.is_checked(replicas=0))
         for label in (labels(rendered().one("StatefulSet", "papo-servidor"))["helm.sh/chart"], "papo-10.0.0", ""):
             self.assertFalse(self.is_checked(label), label)
         self.assertNotIn(f"Job/{self.CHECK}", rendered().pods())
+
+    def test_a_new_image_is_tried_before_it_reaches_a_working_servidor(self):
+        for setting in ("image.tag=new", "servidor.image.tag=new,members.image.tag=other"):
+            check = self.objects("", setting=setting, ready=3).pods()[f"Job/{self.CHECK}"]
+            self.assertRegex(container(check)["image"], ":new$")
+        for setting in ("broker.image.tag=new", "log.level=debug", "image.tag=new,upgrade.force=true"):
+            self.assertFalse(self.is_checked("", setting=setting, ready=3), setting)
 
     def test_force_skips_the_check_once(self):
         self.assertFalse(self.is_checked(setting="upgrade.force=true"))

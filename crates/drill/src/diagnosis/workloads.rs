@@ -89,10 +89,23 @@ fn failed(snapshot: &Snapshot, job: &Job) -> Option<Finding> {
     Some(Finding::new(format!("the Job {name} has failed"), format!("job/{name}"), evidence, fix))
 }
 
-/// What `drill repair` does by itself, where it runs.
+/// A rollout that stands still. `drill repair`, where it runs, replaces the old pods that block it.
 fn stuck(snapshot: &Snapshot) -> Option<Finding> {
     let set = snapshot.sets.first().filter(|set| !rollout::is_over(set))?;
     let pods: Vec<Pod> = snapshot.pods.iter().filter(|pod| component(pod) == "servidor").cloned().collect();
+    if rollout::is_failing(set, &pods) {
+        let Snapshot { namespace, release, .. } = snapshot;
+        let fix = format!(
+            "Correct the values, or go back now. From Kubernetes 1.37, each old servidor that fails meanwhile gets \
+             them too:\n  helm -n {namespace} rollback {release}"
+        );
+        return Some(Finding::new(
+            "the rollout has stopped at a servidor that fails",
+            set.name_any(),
+            "",
+            fix,
+        ));
+    }
     let newest = set.status.as_ref()?.update_revision.as_ref();
     let old =
         rollout::stuck(set, &pods).into_iter().filter(|pod| pod.labels().get(rollout::REVISION) != newest);

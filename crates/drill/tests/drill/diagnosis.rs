@@ -245,6 +245,22 @@ fn a_stuck_rollout_names_the_pods_to_delete() {
 }
 
 #[test]
+fn a_rollout_that_fails_beside_old_servidores_must_be_rolled_back() {
+    let advises_rollback = |revision: &str| {
+        let mut healthy = running_since("11:00:00");
+        healthy
+            .metadata
+            .labels
+            .get_or_insert_default()
+            .insert("controller-revision-hash".into(), revision.into());
+        let findings = release(vec![healthy, crashing(64, "Error")], Vec::new()).diagnose();
+        findings.iter().any(|finding| finding.to_string().contains("helm -n chat rollback papo"))
+    };
+    assert!(advises_rollback("old"));
+    assert!(!advises_rollback("new"));
+}
+
+#[test]
 fn a_restore_that_runs_or_fails_is_named() {
     let restoring = |state: Value| {
         let status = |name: &str, state: Value| json!([{"name": name, "ready": false, "state": state}]);
