@@ -1,12 +1,13 @@
 //! How far a sender is let in, by its key, the flags of the services and the chat's own rules.
 
-use papo_chat::{ChatState, accounts, channels};
+use papo_chat::{ChatState, accounts, channels, descriptions};
+use papo_protocol::accounts::roles::OPERATOR;
 use papo_protocol::log::NameKind;
 use papo_protocol::operation::SetAdmission;
 use papo_protocol::query::Query;
 use papo_protocol::wire::envelope::Trust;
 use papo_protocol::wire::names;
-use papo_protocol::wire::reply::{Failure, Reason};
+use papo_protocol::wire::reply::{Failure, NameHolder, Reason};
 use papo_protocol::wire::request::{Access, Body, Registration, Sender};
 use papo_protocol::{
     ConversationId, ConversationName, ConversationTopic, Operation, Refusal, RegistrationRule,
@@ -94,8 +95,15 @@ impl Received {
         if lacks_login && self.session.is_none() && self.is_shut_out(chat) {
             Failure::closed_chat(self.service(), reason)
         } else {
-            Failure::new(self.service(), reason)
+            let taken_by = reason.is_taken_name().then(|| self.holder_of_wanted_name(chat)).flatten();
+            Failure { taken_by, ..Failure::new(self.service(), reason) }
         }
+    }
+
+    fn holder_of_wanted_name(&self, chat: &ChatState) -> Option<NameHolder> {
+        let (kind, name) = self.body.wanted_name()?;
+        let operator = (self.access.sender == Sender::Operator).then_some(OPERATOR);
+        descriptions::name_holder(chat, self.authenticated_user.or(operator), kind, &name)
     }
 
     /// Replaces a public topic by its pass, if the sender needs one and belongs to that conversation.

@@ -111,11 +111,13 @@ impl Ask {
     pub(crate) fn prepare(self, logged_in: bool) -> Result<(Body, Effect), Failure> {
         let service = self.service();
         let bad = |part: BadPart| {
-            let english = match &part {
-                BadPart::Name { error, .. } => error.to_string(),
-                _ => part.to_string(),
-            };
-            Failure::explained(service, Reason::BadRequest, part.description()).in_english(english)
+            let failure = Failure::explained(service, Reason::BadRequest, part.description());
+            match part {
+                BadPart::Name { error, .. } => {
+                    Failure { name_error: Some(error), ..failure.in_english(error.to_string()) }
+                }
+                _ => failure.in_english(part.to_string()),
+            }
         };
         let read = |mut query| check::query(&mut query).map(|()| Body::Read(query)).map_err(bad);
         let body = match self {

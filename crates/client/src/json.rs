@@ -259,6 +259,8 @@ pub fn failure_keys(failure: &Failure) -> Map<String, Value> {
     if let Some(after) = failure.retry_after {
         keys.insert("retry_after_ms".to_owned(), (after.as_millis() as u64).into());
     }
+    keys.extend(failure.taken_by.map(|holder| ("taken_by".to_owned(), holder.as_str().into())));
+    keys.extend(failure.name_error.map(|error| ("name_error".to_owned(), error.reason().into())));
     keys
 }
 

@@ -8,7 +8,7 @@ use papo_protocol::query::{Query, QueryReply};
 use papo_protocol::wire::Service;
 use papo_protocol::wire::check::{self, BadPart, Origin};
 use papo_protocol::wire::limits::NAME_LETTERS;
-use papo_protocol::wire::reply::{Answer, Reason};
+use papo_protocol::wire::reply::{Answer, NameHolder, Reason};
 use papo_protocol::wire::request::{Body, Request};
 use papo_protocol::{OLDEST_SERVED_VERSION, Operation, Refusal};
 use papo_service::{Failure, LocalChat};
@@ -60,13 +60,15 @@ impl Operator {
         let random = || body.service().is_write().then(|| Uuid::new_v4().simple().to_string());
         // The token is derived from `new`, so that a retry gets the same one.
         let (request_id, new) = (random(), random().map(Into::into));
-        let reply = self.client.reply(&Request { request_id, new, seen: self.seen, ..Request::new(body) })?;
+        let request = Request { request_id, new, seen: self.seen, ..Request::new(body) };
+        let reply = self.client.reply(&request)?;
         self.seen = self.seen.max(reply.index);
         match reply.answer {
             Ok(answer) => Ok(Ok(answer)),
-            Err(failure) => match failure.reason {
-                Reason::Refused(refusal) => Ok(Err(refusal)),
-                Reason::UnknownService | Reason::UpgradeUnfinished => Err(unfinished()),
+            Err(failure) => match (failure.reason, failure.taken_by) {
+                (_, Some(holder)) => Err(name_taken(&request.body, holder)),
+                (Reason::Refused(refusal), None) => Ok(Err(refusal)),
+                (Reason::UnknownService | Reason::UpgradeUnfinished, None) => Err(unfinished()),
                 _ => Err(Failure::failed(failure)),
             },
         }
@@ -160,6 +162,17 @@ pub(crate) fn about_account(name: &str, refusal: Refusal) -> String {
 /// The word that JSON has for a variant of an enum.
 pub(crate) fn word(variant: impl serde::Serialize) -> String {
     serde_json::json!(variant).as_str().unwrap_or_default().to_owned()
+}
+
+fn name_taken(body: &Body, holder: NameHolder) -> Failure {
+    let name = body.wanted_name().map(|(_, name)| name.display).unwrap_or_default();
+    let advice = match (body, holder) {
+        (Body::Write(Operation::CreateBot(_)), NameHolder::Bot) => {
+            ". `papo token` creates another token for it"
+        }
+        _ => "",
+    };
+    Failure::failed(format!("the name {name} is taken by {}{advice}", holder.english()))
 }
 
 fn unfinished() -> Failure {

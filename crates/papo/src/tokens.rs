@@ -99,13 +99,7 @@ pub(crate) fn bot(arguments: Vec<OsString>) -> ExitCode {
         // Checked first, so that a wrong label leaves no bot without a token.
         let token = checked(token_for(&name, label.as_deref()))?;
         let mut operator = Operator::new(&boot.context, servidores)?;
-        operator.write(bot, |refusal| {
-            (refusal == Refusal::UserExists).then(|| {
-                format!(
-                    "the name {name} is taken. If it is a bot's, `papo token` creates another token for it"
-                )
-            })
-        })?;
+        operator.write(bot, |_| None)?;
         let done = operator.write(token, |_| None).map_err(|error| {
             Failure::failed(format!(
                 "the bot {name} was created, but may lack a token (`papo token`): {error}"
@@ -140,7 +134,6 @@ pub(crate) fn hook(arguments: Vec<OsString>) -> ExitCode {
             Refusal::NoSuchChannel | Refusal::Denied => Some(format!(
                 "there is no public channel {channel}. The owner of a private one creates its webhooks, in the web app or with /hook"
             )),
-            Refusal::UserExists => Some(format!("the name {name} is taken by a person or a bot")),
             _ => None,
         })?)?;
         print_line(

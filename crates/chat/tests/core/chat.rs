@@ -19,6 +19,7 @@ mod inheritance;
 mod live;
 mod lookup;
 mod mail;
+mod name_holders;
 mod newcomers;
 mod notifications;
 mod paging;

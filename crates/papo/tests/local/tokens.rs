@@ -54,14 +54,14 @@ fn an_operator_lets_programs_in_and_out_again() {
     assert!(printed(&local, &["tokens"]).contains("(no token)"));
 
     for (arguments, cause) in [
-        (&["bot", "ANA"][..], "the name ANA is taken"),
+        (&["bot", "ANA"][..], "the name ANA is taken by a person"),
         (&["bot", "a:b"], "colon"),
         (&["bot", "other", " "], "a label is"),
         (&["token", "other"], "there is no bot other"),
         (&["token", "ana"], "ana is not a bot"),
         (&["hook", "nada", "alerts"], "there is no public channel nada"),
         (&["hook", "cofre", "alerts"], "there is no public channel cofre"),
-        (&["hook", "geral", "deploy"], "the name deploy is taken"),
+        (&["hook", "geral", "deploy"], "the name deploy is taken by a bot"),
         (&["revoke", &first], "no such token"),
         (&["revoke", "deploy"], "neither a token nor an id"),
     ] {

@@ -13,6 +13,7 @@ use crate::query::{Query, QueryReply};
 pub use self::records::{record, records};
 use crate::wire::Service;
 use crate::wire::limits::PASSWORD_BYTES;
+use crate::wire::reply::NameHolder;
 
 /// The services that can end their author's own tokens.
 pub const ENDING_TOKENS: [&str; 3] = ["login", "password", "logout"];
@@ -101,6 +102,12 @@ pub fn operation_reply() -> Value {
 
 /// The reply to a request that has failed.
 pub fn failure() -> Value {
+    let holders: Vec<_> =
+        NameHolder::ALL.iter().map(|it| format!("* `{}`: {}", it.as_str(), it.english())).collect();
+    let taken_by = format!(
+        "What has the name that the request wanted. It is left out if the caller may not know. Later releases add to these:\n\n{}",
+        holders.join("\n")
+    );
     let keys = json!({
         "status": { "type": "string", "const": "erro" },
         "reason": text("The cause, for programs."),
@@ -108,6 +115,7 @@ pub fn failure() -> Value {
         "message": text("The same sentence."),
         "outcome": { "type": "string", "const": "unknown", "description": "The request may have taken effect." },
         "retry_after_ms": number("When a retry may succeed."),
+        "taken_by": { "type": "string", "description": taken_by },
         "denied": flag("Whether a permission is missing."),
     });
     stamped(object(keys, &["status", "reason", "description"]))

@@ -3,7 +3,9 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
-use super::{Answer, ExportPage, Failure, Features, HistoryPage, Message, Reason, Reply, Status, SyncPage};
+use super::{
+    Answer, ExportPage, Failure, Features, HistoryPage, Message, NameHolder, Reason, Reply, Status, SyncPage,
+};
 use crate::codec::{FieldError, Value};
 use crate::log::Index;
 use crate::operation::OperationReply;
@@ -106,6 +108,8 @@ struct Refused<'a> {
     outcome: Option<&'a str>,
     #[serde(skip_serializing_if = "Option::is_none")]
     retry_after_ms: Option<u64>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    taken_by: Option<&'a str>,
     /// Whether the author lacks the permission.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     denied: bool,
@@ -229,6 +233,7 @@ impl<'a> Refused<'a> {
             outcome: (failure.reason == Reason::Unknown).then_some("unknown"),
             // Rounded up, so that a retry is never too early.
             retry_after_ms: failure.retry_after.map(|after| after.as_millis() as u64 + 1),
+            taken_by: failure.taken_by.map(NameHolder::as_str),
             denied: failure.reason.is_denial(),
         }
     }
@@ -245,6 +250,7 @@ struct Frame {
     description: Option<String>,
     message: Option<String>,
     retry_after_ms: Option<u32>,
+    taken_by: Option<String>,
 }
 
 impl Frame {
@@ -254,6 +260,9 @@ impl Frame {
             (_, Some(word)) => Reason::parse(&word),
             (_, None) => Reason::Other,
         };
+        if let Some(holder) = self.taken_by.as_deref().and_then(NameHolder::parse) {
+            return Failure::name_taken(service, reason, holder);
+        }
         let failure = match self.description.or(self.message) {
             Some(text) if reason == Reason::RateLimited && text == super::failure::SLOWED_DOWN => {
                 Failure::slowed_down(service)

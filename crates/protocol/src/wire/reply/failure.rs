@@ -3,9 +3,11 @@ use std::time::Duration;
 
 use thiserror::Error;
 
+use super::NameHolder;
 use crate::Refusal;
 use crate::wire::Service;
 use crate::wire::message::BadMessage;
+use crate::wire::names::NameError;
 use crate::wire::request::{BadRequest, Flaw};
 
 /// Why a request did not succeed.
@@ -22,6 +24,10 @@ pub struct Failure {
     pub english: Cow<'static, str>,
     /// After how long a retry may succeed, if that is known.
     pub retry_after: Option<Duration>,
+    /// What has the name that the request wanted, if its author may know that.
+    pub taken_by: Option<NameHolder>,
+    /// What is wrong with a name in the request. It does not travel: the client library finds it before it sends anything.
+    pub name_error: Option<NameError>,
 }
 
 /// Why a request did not succeed. The variants differ in what the client can do about it.
@@ -135,6 +141,8 @@ impl Failure {
             description: description.into(),
             english: Cow::Borrowed(english),
             retry_after: None,
+            taken_by: None,
+            name_error: None,
         }
     }
 
@@ -143,6 +151,14 @@ impl Failure {
         let english = "In 24 hours the chat has had nearly as many requests as the memory of its servidores holds, so it takes few \
                        a second. Try again, and ask its operator for more memory.";
         Self::explained(service, Reason::RateLimited, SLOWED_DOWN).in_english(english)
+    }
+
+    /// Creates the failure that says what has a name. Servidores send only [`Self::taken_by`], and leave these sentences to the reader
+    /// of the reply, because the course project's clients compare descriptions.
+    pub fn name_taken(service: impl Into<Option<Service>>, reason: Reason, holder: NameHolder) -> Self {
+        let failure = Self::explained(service, reason, format!("Este nome é de {}.", holder.portuguese()))
+            .in_english(format!("This name belongs to {}.", holder.english()));
+        Self { taken_by: Some(holder), ..failure }
     }
 
     /// Explains it in English, too.
@@ -237,6 +253,16 @@ impl Reason {
                 | Self::Unknown
                 | Self::Unavailable
                 | Self::Internal
+        )
+    }
+
+    /// Whether something else has the name that the request wanted.
+    pub const fn is_taken_name(self) -> bool {
+        matches!(
+            self,
+            Self::Refused(
+                Refusal::UserExists | Refusal::ChannelExists | Refusal::HandleTaken | Refusal::NotAPerson
+            )
         )
     }
 
