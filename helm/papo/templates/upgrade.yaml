@@ -1,7 +1,7 @@
 {{- include "papo.defaults" . -}}
 {{- /*
 Like the Jobs of `members`, these talk to the servidores as an operator, so they share their values and their network policy. Takes a dict
-of root, action, hook (annotations), seconds (that the program may take), own (as in papo.pod), and values (that replace those of `members`).
+of root, action, hook (annotations), seconds (that the program may take), own (as in papo.pod), and values (over those of `members`).
 */ -}}
 {{- define "papo.upgrade.job" -}}
 {{- $fullname := include "papo.fullname" .root -}}
