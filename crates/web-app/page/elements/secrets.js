@@ -30,17 +30,10 @@ export class SecretsView extends View {
 
   /** The number of fetches begun. Answers may overtake each other. */
   #fetches = 0;
-  #hear = (/** @type {Event} */ heard) => ['person', 'caught_up', 'restored'].includes(/** @type {CustomEvent} */ (heard).detail.event) && this.fetch();
 
   connectedCallback() {
     super.connectedCallback();
-    this.client.addEventListener('heard', this.#hear);
-    this.fetch();
-  }
-
-  disconnectedCallback() {
-    super.disconnectedCallback();
-    this.client.removeEventListener('heard', this.#hear);
+    this.keepCurrent(() => this.fetch());
   }
 
   /** @returns {Promise<void>} */
