@@ -13,7 +13,8 @@ const WORDS = ['q', '*q*', '**q', 'q**', '_q', 'q_', '~q~', '`q`', '@qa', '@QA q
 const LINES = ['', '', 'q', 'So *q* it is.', '*q', 'q*', '- q', '* _q_', '  - q', '    - q', '\t- q', '1. q', '2. q', '   1) q', '  q', '> q', '> - q', '> > q', '>q', '>',
   '- [ ] q', '# q', '---', '```', '```js', '  ```', '> ```', 'q```', '+ q', '05. q'];
 const PASTED = ['', '', 'Is *q* right?', '**q** @qa', '- *q*', '> q', '# q', 'git q *q*', 'q = _q_;', '$ ls *q*', 'if (q) {', '  q: *q*', 'q: 1', 'q:', '  at q(@qa)', 'q   *q*',
-  '@@ -1 q', '+q', 'q\t*q*', '| *q | q* |\n|-|-:|', '| `q|q` | _q_ |', '```'];
+  '@@ -1 q', '+q', 'q\t*q*', '| *q | q* |\n|-|-:|', '| `q|q` | _q_ |', '```',
+  '2027-01-05 10:00:00 *q*', 'INFO\t_q_', 'q-1 | *q*', '10:00:00 *q*', 'panic: *q*'];
 
 /** @param {number} count of each sort @param {number} [seed] @returns {string[]} */
 export function samples(count, seed) {

@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use crate::log_lines::begins_log;
 use crate::table::Table;
 use crate::verbatim::{continues, indentation, is_evident, is_formatted, is_prose};
 
@@ -37,11 +38,15 @@ pub(crate) fn regions<'a>(text: &'a str, fenced: &[Range<usize>]) -> Vec<Region<
             continue;
         }
         let goes_on = regions.last().is_some_and(|last| adjoins(last, at));
-        if let Some(table) = Table::read(&lines[at..]) {
+        let is_log = begins_log(&lines[at..]);
+        // Some logs part their fields with tabs.
+        let may_be_table = !(is_log && lines[at].contains('\t'));
+        if let Some(table) = may_be_table.then(|| Table::read(&lines[at..])).flatten() {
             done = at + table.lines();
             cells += table.rows.iter().map(Vec::len).sum::<usize>();
             regions.push(Region { range: bytes(at..done), table: (cells <= MAX_CELLS).then_some(table) });
-        } else if is_evident(lines[at], lines.get(at + 1).unwrap_or(&""))
+        } else if is_log
+            || is_evident(lines[at], lines.get(at + 1).unwrap_or(&""))
             || goes_on && continues(paragraph(&lines[at..]))
         {
             let before = lines[done..at].iter().rev().take_while(|line| !line.is_empty() && !is_prose(line));

@@ -2,6 +2,8 @@
 //!
 //! A wrong guess costs little: the lines are shown as typed, and their links and mentions still work.
 
+use crate::log_lines::is_log;
+
 /// How lines of scripts, diffs, traces and listings start, and no sentence does.
 const OPENINGS: [&str; 11] = [
     "#!/",
@@ -49,6 +51,7 @@ pub(crate) fn continues(lines: &[&str]) -> bool {
     };
     let is_added = |line: &&str| line.starts_with('+') && !line.starts_with("+1");
     match lines {
+        [first, ..] if is_log(first) => true,
         [first, second, ..] if first.starts_with("# ") && second.starts_with(char::is_lowercase) => true,
         [first, ..] if first.starts_with(['+', '-', ' ']) && lines.iter().any(is_added) => true,
         [first, ..] if is_item(first) => false,
@@ -73,7 +76,7 @@ pub(crate) fn is_prose(line: &str) -> bool {
     // These may have a colon or parentheses.
     let is_remark = line.starts_with('@') && !line.contains('(')
         || line.starts_with(char::is_uppercase) && line.ends_with(['?', ':']) && !line.contains("  ");
-    is_sentence && (!has_code || is_remark) && !is_statement(line) && !is_opening(line)
+    is_sentence && (!has_code || is_remark) && !is_statement(line) && !is_opening(line) && !is_log(line)
 }
 
 /// Whether a line has a quotation, a task, a labelled link or bold text, which are hardly ever an accident.

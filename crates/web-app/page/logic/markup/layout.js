@@ -1,5 +1,7 @@
 /** Finds the tables and the verbatim lines in a draft, as `layout.rs` and `table.rs` in `crates/markup/src` do in a message. */
-import { continues, indentation, isEvident, isFormatted, isProse } from './verbatim.js';
+import { indentation, isFormatted } from './line-marks.js';
+import { beginsLog } from './log-lines.js';
+import { continues, isEvident, isProse } from './verbatim.js';
 
 /** The lines from `first` to before `end`. @typedef {{kind: 'verbatim' | 'pipes' | 'tabs', first: number, end: number}} Region */
 
@@ -19,11 +21,12 @@ export function regionsOf(typed, isFenced) {
     if (!lines[at].trim()) continue;
     const last = regions.at(-1);
     const adjoins = (/** @type {number} */ line) => last?.kind === 'verbatim' && lastWritten(typed, line) < last.end;
-    const table = tableAt(lines, at);
+    const isLog = beginsLog(lines.slice(at, at + 3));
+    const table = !(isLog && lines[at].includes('\t')) && tableAt(lines, at);
     if (table) {
       regions.push(table);
       done = table.end;
-    } else if (isEvident(lines[at], lines[at + 1] ?? '') || (adjoins(at) && continues(paragraphAt(lines, at)))) {
+    } else if (isLog || isEvident(lines[at], lines[at + 1] ?? '') || (adjoins(at) && continues(paragraphAt(lines, at)))) {
       let first = at;
       while (first > done && lines[first - 1] && !isProse(lines[first - 1])) first--;
       done = at + 1 + Math.max(0, paragraphAt(lines, at).findLastIndex((line) => !isProse(line)));

@@ -8,7 +8,7 @@ import { inlineSpans } from './inline.js';
 import { CELL, regionsOf } from './layout.js';
 import { addressesIn } from './links.js';
 import { mask } from './mask.js';
-import { isItem } from './verbatim.js';
+import { isItem } from './line-marks.js';
 
 /**
  * A part of a draft. The kinds are those of a message's tree. Besides, a `mark` is Markdown's own sign, and a `label` is one that is no link.

@@ -1,4 +1,6 @@
 /** Recognizes code that was pasted without backticks. `crates/markup/src/verbatim.rs` has the same rules under the same names, and explains them. */
+import { indentation, isFormatted, isItem } from './line-marks.js';
+import { isLog } from './log-lines.js';
 
 const OPENING = /^(?:#!\/|#include |diff --git |@@ -|Traceback \(most|goroutine 1|<\?xml|\/\*\*|SELECT |drwx|-rw-)/;
 const COMMANDS = 'apt|apt-get|brew|cargo|cd|chmod|cp|curl|def|docker|echo|export|git|helm|import|kubectl|ls|mkdir|mv|npm|npx|pip|'
@@ -9,12 +11,6 @@ const KEY = new RegExp(`^${NAME}:(?: |$)`);
 const SETTING = new RegExp(`^(?=[a-z])${NAME}:(?: |$)`);
 const STATEMENT = new RegExp(String.raw`${SETTING.source}|^(?:${NAME}\s*=|\[${NAME}\]$|\./|(?:${COMMANDS}) (?!(?:${VERBS})(?: |$)))`);
 const OUTPUT = /^[ \t]+(?:at .*[(/]|File "|--> )|:in `|--\+--|─┼─|├─|└─/;
-
-/** @param {string} line @returns {boolean} */
-export const isItem = (line) => /^\d*[-*•.)] /.test(line);
-
-/** @param {string} line @returns {number} */
-export const indentation = (line) => line.replaceAll('\t', '    ').search(/[^ ]|$/);
 
 /** @param {string} line @param {string} next @returns {boolean} */
 export function isEvident(line, next) {
@@ -36,6 +32,7 @@ export function isEvident(line, next) {
 /** @param {string[]} lines @returns {boolean} */
 export function continues(lines) {
   const [first = '', second = ''] = lines;
+  if (isLog(first)) return true;
   if (first.startsWith('# ') && /^\p{Lowercase}/u.test(second)) return true;
   if (/^[-+ ]/.test(first) && lines.some((line) => /^\+(?!1)/.test(line))) return true;
   const decisive = lines.find((line) => isProse(line) || indentation(line) > 1 || STATEMENT.test(line) || /[;{}]$|"\$/.test(line));
@@ -49,14 +46,7 @@ export function isProse(line) {
   const isSentence = /[?!.:]$|^@.* | @/.test(line) || line.split(' ').length > 3;
   const hasCode = /[={;$|\t("]|[ :] | [-/][^ ]/.test(line);
   const isRemark = /^@[^(]*$/.test(line) || (/^\p{Uppercase}.*[?:]$/u.test(line) && !line.includes('  '));
-  return isSentence && (!hasCode || isRemark) && !STATEMENT.test(line) && !OPENING.test(line);
-}
-
-/** @param {string} line @returns {boolean} */
-export function isFormatted(line) {
-  const [before, inner, after] = line.split('**');
-  const isBold = after !== undefined && /^$| $/.test(before) && !/^$|^[ /(]|[ /(]$/.test(inner);
-  return isBold || /^(?:>|↪|- \[[ x]\]) |\]\(http/.test(line);
+  return isSentence && (!hasCode || isRemark) && !STATEMENT.test(line) && !OPENING.test(line) && !isLog(line);
 }
 
 /** @param {string} line @param {string} inner */
